@@ -17,18 +17,14 @@ from ipchain.checkers.verdict import Record
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.metrics.replayed_registers import replay
 from ipchain.names import Height, OfficeId, RightId
-from ipchain.rights import actions
 from ipchain.rights.accounts import Account
-from ipchain.rights.actions import Holding
 from ipchain.rights.certificates import why_outdated
-from ipchain.rights.earlier_marks import comparable
 from ipchain.rights.entry_reader import read
 from ipchain.rights.receipt import Receipt
 from ipchain.rights.right import Right, licensees_of
 from ipchain.scenario.checking.times import latest_start
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import neighbours_of
-from ipchain.scenario.sections.steps import Register
 from ipchain.scenario_driver.end_state import effect_shown, items_shown, life_shown
 from ipchain.trace import EffectShown, EntryExecuted, ItemsShown, LifeShown
 
@@ -53,8 +49,6 @@ class RunLaw:
         self._held = {name for one in scenario.whole.holdings for name in one.named}
         self._named = {step.right for step in scenario.whole.steps if step.right} | self._held
         self._flaws = flaws
-        if self._named and scenario.load and not scenario.ledger:
-            records = list(self._that_matter(scenario, records))
         self.changes: dict[str, list[Change]] = defaultdict(list)
         self.receipts: dict[str, list[tuple[EntryExecuted, Receipt]]] = defaultdict(list)
         """The entries with the receipts that have their grounds: by named right, or by reference if on no right."""
@@ -63,6 +57,8 @@ class RunLaw:
         run = replay(
             records if is_needed else (), profiles, latest_start(scenario), scenario.courts, neighbours_of(scenario)
         )
+        if self._named and scenario.load:
+            run.keep_only(self._named)
         self._registers = run.registers
         last: EntryExecuted | None = None
         for entry in run:
@@ -74,30 +70,6 @@ class RunLaw:
         own = {key: one for key, one in run.registers.deposits.items() if key in run.registers.confidential_entries}
         self.deposits = own if self.is_known and "" not in run.judged_otherwise else {}
         self.rights = {name: changes[-1].after for name, changes in self.changes.items() if self.is_known}
-
-    def _that_matter(self, scenario: Scenario, records: Sequence[Record]) -> Iterator[Record]:
-        """Without the filings of the load, unless one moves the ledger's day or may clash with a named right."""
-        acts = [step.act for step in scenario.whole.steps if isinstance(step.act, Register)]
-        held = [one for holdings in scenario.whole.holdings for one in holdings.rights if one.right in self._held]
-        named: list[Register | Holding] = [*acts, *held]
-        words, numbers = {comparable(one.words) for one in named}, {one.number for one in named} - {""}
-        seen, latest = set[str](), 0
-        for record in records:
-            entry = record[1]
-            if type(entry) is not EntryExecuted or entry.verb != "register" or entry.right in self._named:
-                yield record
-            elif entry.entry not in seen:
-                seen.add(entry.entry)
-                parsed = read(SignedTransaction(entry.body, entry.signature))
-                filing = parsed.action if isinstance(parsed.action, actions.Register) else None
-                if (
-                    not filing
-                    or parsed.legal_date > latest
-                    or comparable(filing.words) in words
-                    or filing.number in numbers
-                ):
-                    latest = max(latest, parsed.legal_date) if entry.outcome == "final" else latest
-                    yield record
 
     def _note(self, entry: EntryExecuted | None, receipt: Receipt | None) -> None:
         """Keep what this entry, which was just executed, made of the named rights."""

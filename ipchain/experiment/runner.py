@@ -14,7 +14,7 @@ from fractions import Fraction
 from functools import partial
 from itertools import chain
 from pathlib import Path
-from typing import Final, Literal, NamedTuple
+from typing import TYPE_CHECKING, Final, Literal, NamedTuple, cast
 
 from ipchain.checkers.guarantees import GuaranteeChecker
 from ipchain.checkers.judge import checkers_for, judged_in_time, overall, show_events, show_messages, watcher
@@ -34,6 +34,7 @@ from ipchain.experiment.transports import (
     worlds_for,
 )
 from ipchain.identity.keys import Verifier
+from ipchain.interop.record_shapes import Shape
 from ipchain.metrics.metric import Folds, Measurement
 from ipchain.metrics.packets import measure_links
 from ipchain.metrics.table import every_fold, measure
@@ -55,6 +56,9 @@ from ipchain.structs import reads_old_pickles
 from ipchain.trace import EntryExecuted, Event, FaultBegan, Listeners, RunEnded, Trace
 from ipchain.trace.journal import SHOWN_TOGETHER
 from ipchain.trace.lateness import Lateness
+
+if TYPE_CHECKING:
+    from ipchain.simulation.world import SimulatedWorld
 
 Signatures = Literal["ideal", "ed25519"]
 Ended = Literal["completed", "interrupted", "budget", "halted", "late"]
@@ -92,6 +96,7 @@ class Result:
     `folds` holds what limits and metrics have read of the trace, until the run is measured.
     `held_before` are the failed checks of a file without `law` that hold under the older edition `held_under`.
     `left_us` is the real time that its budget had left when it was judged; None without a budget.
+    `on_record` counts the records of the longest copy at the end; None if the page must execute the ledger for that.
     """
 
     scenario: Scenario
@@ -111,6 +116,7 @@ class Result:
     held_before: tuple[str, ...] = ()
     left_us: Micros | None = field(default=None, compare=False)
     held_under: str = EDITION_2026
+    on_record: Mapping[Shape, int] | None = field(default=None, compare=False)
 
     @property
     def seed(self) -> int:
@@ -170,7 +176,7 @@ def run(
         signatures = "ed25519"  # ideal signatures need shared memory
     result = _played(
         played, transport, speed, signatures, progress, wall_time_us,
-        keep_messages=keep_messages, is_measured=bool(measured), strict=strict,
+        keep_messages=keep_messages, measured=measured, strict=strict,
     )  # fmt: skip
     if not measured or measured == "later":
         return result
@@ -187,7 +193,7 @@ def _played(
     wall_time_us: Micros | None,
     *,
     keep_messages: bool,
-    is_measured: bool,
+    measured: bool | Literal["later"],
     strict: bool,
 ) -> Result:
     """Play the scenario. Each ledger is judged as if it stood alone, and several then also together."""
@@ -199,7 +205,7 @@ def _played(
     is_watched = bool(played.plugins or played.ledgers)
 
     def watchers(part: Scenario, verifier: Verifier) -> tuple[Listeners, ...]:
-        folds = every_fold(part) if is_measured else Folds(part)
+        folds = every_fold(part) if measured else Folds(part)
         ledger = ledgers[part.ledger] = _Ledger(part, checkers_for(part, verifier, folds), folds)
         return (watcher(ledger.checkers if is_watched else ()), counter.listeners)
 
@@ -215,10 +221,12 @@ def _played(
     begun_ns = time.monotonic_ns()
     with watching_random(is_wanted=bool(played.plugins) and transport == "simulated"):
         is_plain = transport == "simulated" and progress is None and most_us is None
-        whole.run(None if is_plain else _monitor(whole, counter, progress, most_us, speed, leaves_time=is_measured))
+        whole.run(
+            None if is_plain else _monitor(whole, counter, progress, most_us, speed, leaves_time=measured is True)
+        )
     lateness = whole.lateness
     live = None if lateness is None else LiveRun(transport, speed, lateness)
-    outcomes = {name: _Outcome.of(world) for name, world in worlds.items()}
+    outcomes = {name: _Outcome.of(world, has_page=measured is True) for name, world in worlds.items()}
     trace.drop_watchers()
     del whole, worlds
     collect_if_grown()  # in a long run, the checkers then take the memory that the offices had
@@ -321,11 +329,15 @@ class _Outcome(NamedTuple):
     trace: Trace
     lateness: Lateness | None
     ledgers: Mapping[OfficeId, tuple[BlockRecord, ...]]
+    on_record: Mapping[Shape, int] | None = None
 
     @classmethod
-    def of(cls, world: PlayedWorld) -> "_Outcome":
+    def of(cls, world: PlayedWorld, *, has_page: bool) -> "_Outcome":
         world.trace.drop_watchers()
-        return cls(world.trace, world.lateness, world.ledgers())
+        on_record = None
+        if has_page and world.lateness is None:
+            on_record = cast("SimulatedWorld", world).on_record()
+        return cls(world.trace, world.lateness, world.ledgers(), on_record)
 
 
 @gc_paused()
@@ -381,6 +393,7 @@ def _judged(
         parts=parts,
         folds=ledger.folds,
         left_us=left_until(until_ns),
+        on_record=outcome.on_record,
     )
 
 

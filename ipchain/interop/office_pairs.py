@@ -79,8 +79,8 @@ def all_pairs(
     """All ordered pairs of different offices: n (n - 1) of them, by sender in the order given, then by receiver."""
     partners = [partner(profile, kind, model, table) for profile in profiles]
     # Invented offices share one law, so most pairs of a large consortium have the same figures.
-    nameless = [_nameless(one) for one in partners]
-    alike = [nameless.index(one) for one in nameless]
+    laws = [nameless(one) for one in partners]
+    alike = [laws.index(one) for one in laws]
     known: dict[tuple[int, int], Pair] = {}
     pairs = []
     for (first, sender), (second, receiver) in permutations(zip(alike, partners, strict=True), 2):
@@ -90,7 +90,8 @@ def all_pairs(
     return tuple(pairs)
 
 
-def _nameless(one: Partner) -> Partner:
+def nameless(one: Partner) -> Partner:
+    """The partner without its office, so that two with one law are equal."""
     nobody, side = OfficeId(""), one.side
     side = replace(side, form=replace(side.form, office=nobody), codes=replace(side.codes, office=nobody))
     return Partner(nobody, one.cycle, replace(one.sources, office=nobody), side)

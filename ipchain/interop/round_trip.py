@@ -90,8 +90,8 @@ def there_and_back(record: Record, home: Side, model: CommonModel, via: Side | N
     if via is not None:
         travelling = to_common(from_common(travelling, via), via, model)
     back = from_common(travelling, home)
-    equal = [key for key, value in own.items() if value is not UNSAID and back.get(key) == value]
-    unsaid = [key for key in own if key not in equal and back.get(key, "") is UNSAID]
+    equal = {key for key, value in own.items() if value is not UNSAID and back.get(key) == value}
+    unsaid = {key for key in own if key not in equal and back.get(key, "") is UNSAID}
     lost = [key for key in own if key not in equal and key not in unsaid]
     return Trip(len(equal), len(lost), len(unsaid), tuple(dict.fromkeys(key.field for key in lost)))
 

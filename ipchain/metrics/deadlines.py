@@ -160,6 +160,22 @@ def claims_of(
     return tuple(claims)
 
 
+def keep_for_claims(run: Replay, steps: Iterable[Step]) -> None:
+    """Leave out the entries that `claims_of` does not need; without claims, all."""
+    asking = (step for step in steps if step.verb in {"oppose", "renew"} or getattr(step.act, "priority_of", None))
+    run.keep_only(
+        {name for step in asking for name in (step.right, getattr(step.act, "priority_of", "")) if name}, _is_claim
+    )
+
+
+def _is_claim(action: Action) -> bool:
+    match action:
+        case Oppose() | Renew() | Answer(accept=False):
+            return True
+        case _:
+            return type(action) is Register and bool(action.priority_of)
+
+
 def _limit(
     action: Action, office: OfficeId, registers: Registers, laws: Mapping[OfficeId, OfficeLaw]
 ) -> tuple[Sort, date] | None:

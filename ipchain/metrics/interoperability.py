@@ -10,26 +10,22 @@ identity resolution: parties have one name at all offices, so that no run has an
 
 from collections import Counter
 from collections.abc import Mapping, Sequence
-from datetime import date
-from itertools import permutations
-from typing import Final
 
 from msgspec import Struct
 
 from ipchain.interop.layers import Layer, Passed, Score, pass_rates, score
-from ipchain.interop.office_pairs import Pair, Partner, all_pairs, partner
-from ipchain.interop.record import EXCLUSIVE, Key, Record, record_of
-from ipchain.interop.record_form import STATUS
+from ipchain.interop.office_pairs import Pair, all_pairs, nameless, partner
+from ipchain.interop.record_shapes import Shape, shapes
+from ipchain.interop.record_shapes import shape_of as shape_of  # noqa: PLC0414 - released here
 from ipchain.interop.round_trip import Trip, there_and_back, together
 from ipchain.interop.status import Conflict, conflicts
 from ipchain.metrics.crossings import Crossing, Deliveries, crossings, deliveries
-from ipchain.metrics.deadlines import Claim, claims_of
+from ipchain.metrics.deadlines import Claim, claims_of, keep_for_claims
 from ipchain.metrics.legal_calendar import legal_calendar
 from ipchain.metrics.replayed_registers import replay
 from ipchain.metrics.replicas import Divergence, Staleness, divergence, staleness
 from ipchain.names import Micros, OfficeId
-from ipchain.rights.legal_profile import Kind, LegalProfile
-from ipchain.rights.register import Registers
+from ipchain.rights.legal_profile import LegalProfile
 from ipchain.scenario.checking.times import latest_start
 from ipchain.scenario.data.standards import Standards
 from ipchain.scenario.model import Scenario
@@ -39,67 +35,32 @@ from ipchain.trace import Event, Sent
 Route = tuple[OfficeId, OfficeId]
 """An ordered pair: the office whose record it is, and the one it goes to and comes back from."""
 
-_VALUE_DEPENDENT: Final = frozenset({STATUS, EXCLUSIVE})
-"""Fields whose loss depends on their value."""
-
-
-class Shape(Struct, frozen=True):
-    """What decides the loss of a record: its office and kind, and its fields as (name, licence, telling value)."""
-
-    office: OfficeId
-    kind: Kind
-    fields: tuple[tuple[str, int, str], ...]
-
-    def record(self) -> Record:
-        """A record of this shape."""
-        values = {Key(name, licence): value or f"a {name}" for name, licence, value in self.fields}
-        return Record(self.office, self.kind, values)
-
-
-def shape_of(record: Record) -> Shape:
-    """The shape of a record."""
-    fields = [
-        (key.field, key.licence, value if key.field in _VALUE_DEPENDENT else "") for key, value in record.values.items()
-    ]
-    return Shape(record.office, record.kind, tuple(sorted(fields)))
-
-
-def shapes(registers: Registers, offices: Sequence[OfficeId], on: date) -> Mapping[Shape, int]:
-    """How many records of each shape the offices have on a legal date."""
-    found: Counter[Shape] = Counter()
-    for name in registers.rights():
-        right = registers.right(name)
-        assert right is not None, name
-        records = (record_of(right, office, on) for office in offices)
-        found.update(shape_of(record) for record in records if record is not None)
-    return found
-
 
 def losses(
     on_record: Mapping[Shape, int], profiles: Mapping[OfficeId, LegalProfile], standards: Standards
 ) -> Mapping[Route, Trip]:
     """The data that records lose on a round trip between two offices. Routes without a record are left out.
 
-    Records of one shape lose the same, so each shape is converted once.
+    Records of one shape lose the same, and so do offices with one law, so each such trip is made once.
     """
-    known: dict[tuple[OfficeId, Kind], Partner] = {}
-
-    def one(office: OfficeId, kind: Kind) -> Partner:
-        if (office, kind) not in known:
-            known[office, kind] = partner(profiles[office], kind, standards.model, standards.table)
-        return known[office, kind]
-
+    kinds = dict.fromkeys(shape.kind for shape in on_record)
+    sides = {
+        office: {kind: nameless(partner(profile, kind, standards.model, standards.table)).side for kind in kinds}
+        for office, profile in profiles.items()
+    }
+    every = list(sides.values())
+    alike = {office: every.index(own) for office, own in sides.items()}
     found: dict[Route, Trip] = {}
-    for home, via in permutations(profiles, 2):
-        trips = [
-            there_and_back(
-                shape.record(), one(home, shape.kind).side, standards.model, one(via, shape.kind).side
-            ).times(count)
-            for shape, count in on_record.items()
-            if shape.office == home
-        ]
-        if trips:
-            found[home, via] = together(trips)
+    for home in profiles:
+        records = [(shape.record(), count) for shape, count in on_record.items() if shape.office == home]
+        known: dict[int, Trip] = {}
+        for via in (office for office in profiles if office != home and records):
+            if alike[via] not in known:
+                known[alike[via]] = together(
+                    there_and_back(one, sides[home][one.kind], standards.model, sides[via][one.kind]).times(count)
+                    for one, count in records
+                )
+            found[home, via] = known[alike[via]]
     return found
 
 
@@ -127,9 +88,12 @@ class Interoperability(Struct, frozen=True):
 
 
 def interoperability(
-    scenario: Scenario, records: Sequence[tuple[Micros, Event]], standards: Standards
+    scenario: Scenario,
+    records: Sequence[tuple[Micros, Event]],
+    standards: Standards,
+    on_record: Mapping[Shape, int] | None = None,
 ) -> Interoperability:
-    """Measure a run from its whole trace."""
+    """Measure a run from its whole trace. Without the `shapes` of its records, its ledger is executed again."""
     delivered = deliveries(records)
     records = [record for record in records if type(record[1]) is not Sent]
     profiles = {office.code: office.legal for office in scenario.offices}
@@ -139,9 +103,11 @@ def interoperability(
     # Before the replay, whose registers stay in memory.
     apart, ages = divergence(records, tuple(profiles)), staleness(records, tuple(profiles))
     run = replay(records, profiles, latest_start(scenario), scenario.courts, neighbours_of(scenario))
+    if on_record is not None:
+        keep_for_claims(run, scenario.steps)
     claims = claims_of(run, records, scenario.steps, calendar, profiles)
-    end = records[-1][0] if records else 0
-    on_record = shapes(run.registers, tuple(profiles), calendar.on(end))
+    if on_record is None:
+        on_record = shapes(run.registers, tuple(profiles), calendar.on(records[-1][0] if records else 0))
     return Interoperability(
         crossings=handed,
         rates=rates,

@@ -8,7 +8,7 @@ that no event carries.
 Not here: anything about forks; where offices hold different ledgers, this is that of the fastest office.
 """
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from datetime import date
 from typing import get_args
@@ -20,7 +20,7 @@ from ipchain.metrics.legal_calendar import EntryDates
 from ipchain.metrics.replayed_border import Crossed, ReplayedBorder
 from ipchain.names import Height, Micros, OfficeId, RightId
 from ipchain.office.new_day import NEW_DAY
-from ipchain.rights.actions import ALL_VERBS
+from ipchain.rights.actions import ALL_VERBS, Action, Register
 from ipchain.rights.entry_reader import ParsedEntry, read
 from ipchain.rights.legal_profile import LegalProfile
 from ipchain.rights.neighbours import ALONE, Neighbours
@@ -60,6 +60,28 @@ class Replay:
     def reading(self) -> ParsedEntry:
         """The entry that was yielded last, parsed."""
         return read(self._signed)
+
+    def keep_only(self, named: Iterable[str], needs: Callable[[Action], bool] = lambda _: False) -> None:
+        """Before the replay, leave out what cannot matter to the named rights, nor to the acts that `needs` accepts.
+
+        A right that was filed without words and number, as those of a load are, decides nothing about another.
+        """
+        wanted, kept, blank, new_days, latest = set(named), set[str](), set[str](), set[str](), 0
+        for entry in self.entries:
+            parsed = read(SignedTransaction(entry.body, entry.signature))
+            if parsed.action is not None and needs(parsed.action):
+                wanted.add(entry.right)
+            if type(filing := parsed.action) is Register:
+                kept.update(earlier := {filing.priority_of, filing.transforms} - {""})
+                (kept if filing.words or filing.number or earlier else blank).add(entry.right)
+            if parsed.legal_date > latest:
+                new_days.add(entry.entry)
+                if entry.outcome == "final":
+                    latest = max(latest, min(parsed.legal_date, self._dates.latest(entry.height)))
+        left_out = blank - kept - wanted if self.registers.neighbours is ALONE else ()
+        self.entries = tuple(
+            one for one in self.entries if wanted and (one.right not in left_out or one.entry in new_days)
+        )
 
     def __iter__(self) -> Iterator[EntryExecuted]:
         """Yield each entry, then execute it, so the caller sees the registers as they were before it."""

@@ -10,7 +10,7 @@ from struct import Struct as Layout
 from typing import Final
 
 from ipchain.consensus.core import Record
-from ipchain.encoding import size_bytes
+from ipchain.encoding import sizes_bytes
 from ipchain.identity.keys import SIGNATURE_BYTES
 from ipchain.names import Micros, OfficeId
 from ipchain.office.messages import BlockRecord
@@ -53,18 +53,26 @@ class StoreSize:
         self._room = _LEAF_BYTES
 
     def add(self, now: Micros, record: Record) -> None:
+        """Count one record."""
+        self.add_all((now,), (record,))
+
+    def add_all(self, moments: Sequence[Micros], records: Sequence[Record]) -> None:
         """A row that does not fit into the last page begins a new one, and pays for the room that stays empty."""
-        row = in_leaf = _ROW_BYTES + size_bytes(record)
-        if row > _MOST_IN_LEAF:
-            in_leaf = _LEAST_IN_LEAF + (row - _LEAST_IN_LEAF) % _OVERFLOW_BYTES
-            if in_leaf > _MOST_IN_LEAF:
-                in_leaf = _LEAST_IN_LEAF
-        overflow_pages = -((in_leaf - row) // _OVERFLOW_BYTES)
-        cell, unused = in_leaf + _CELL_BYTES, 0
-        if cell > self._room:
-            unused, self._room = self._room + PAGE_BYTES - _LEAF_BYTES, _LEAF_BYTES
-        self._room -= cell
-        self._meter.add(now, self._office, unused + cell + overflow_pages * PAGE_BYTES + _ROW_BYTES + _CELL_BYTES)
+        room, sizes = self._room, []
+        for size in sizes_bytes(records):
+            row = in_leaf = _ROW_BYTES + size
+            if row > _MOST_IN_LEAF:
+                in_leaf = _LEAST_IN_LEAF + (row - _LEAST_IN_LEAF) % _OVERFLOW_BYTES
+                if in_leaf > _MOST_IN_LEAF:
+                    in_leaf = _LEAST_IN_LEAF
+            overflow_pages = -((in_leaf - row) // _OVERFLOW_BYTES)
+            cell, unused = in_leaf + _CELL_BYTES, 0
+            if cell > room:
+                unused, room = room + PAGE_BYTES - _LEAF_BYTES, _LEAF_BYTES
+            room -= cell
+            sizes.append(unused + cell + overflow_pages * PAGE_BYTES + _ROW_BYTES + _CELL_BYTES)
+        self._room = room
+        self._meter.add_all(moments, self._office, sizes)
 
 
 def count_store(meter: Meter | None, office: OfficeId, records: Sequence[Record], end: Micros) -> None:

@@ -6,6 +6,7 @@ licence follows the right to its new owner.
 
 from collections.abc import Iterable, Sequence
 from fractions import Fraction
+from operator import attrgetter
 
 from msgspec.structs import replace
 
@@ -33,6 +34,7 @@ FINEST = 10**12
 MOVE_TOGETHER = "registers.trade-mark.rank.move_together"
 
 _NO_TERM = Term()
+_IS_EXCLUSIVE = attrgetter("exclusive")
 
 
 def assign(act: Assign, case: Case, right: Right, part: Part) -> Ruling:
@@ -321,10 +323,11 @@ def _against_others(licence: Licence, case: Case, right: Right) -> Ruling:
     """Enter the licence, unless this register's law lets an exclusive one on its record stop it."""
     # Naming all goods, or none, means the right as it stands.
     licence = replace(licence, goods=() if licence.goods == right.scope else licence.goods)
-    conflicts = collisions(
-        licence, [one for one in with_ends(right.licences) if one.until is None or one.begins < one.until]
-    )
-    here = {other.number for other in right.licences if other.office == case.office}
+    others = tuple(filter(_IS_EXCLUSIVE, right.licences))
+    # A plain licence collides only with exclusive ones. The others matter as the parents of sub-licences.
+    others = with_ends(right.licences if licence.exclusive or any(one.parent for one in (licence, *others)) else others)
+    conflicts = collisions(licence, [one for one in others if one.until is None or one.begins < one.until])
+    here = {other.number for other in others if other.office == case.office}
     if case.law.value("licence.exclusivity_blocks", right.kind) and not here.isdisjoint(conflicts):
         return _by_licence_law("exclusive-conflict", "exclusivity_blocks", case, right)
     return Entered(replace(right, licences=(*right.licences, replace(licence, conflicts=conflicts))))

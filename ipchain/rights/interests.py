@@ -7,7 +7,7 @@ taken and the missing fact is noted. An interest stays on the right when it is s
 Not here: the rank of interests and rival deals (`ranking`).
 """
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from datetime import date
 
 from msgspec import Struct
@@ -130,7 +130,7 @@ def with_consent(act: OwnersAct, disposal: Disposal, case: Case, right: Right) -
     if not case.law.has(clauses.CONSENT):
         return right
     owners = {token.owner for token in right.title.tokens}
-    licensees = {licence.licensee for licence in running(right.licences, case.today)}
+    licensees = {licence.licensee for licence in running(right.licences, case.today)} if act.consent else ()
     interests = right.standing_interests(case.today)
     if not set(act.consent) <= {*owners, *licensees, *(one.holder for one in interests), *disposal.parties}:
         return Refused("consent-by-stranger")
@@ -150,11 +150,11 @@ def with_consent(act: OwnersAct, disposal: Disposal, case: Case, right: Right) -
             # What every licence needs, an exclusive one needs too.
             general = path.replace("exclusive_license", "license")
             is_needed = law.value(general) or law.value(path)
-            if is_needed and parties - given:
-                lacking |= parties - given
+            if is_needed and (silent := set(parties) - given):
+                lacking |= silent
                 grounds = grounds or law.grounds(clauses.CONSENT, right.kind, general if law.value(general) else path)
             # No law that was read lets a licensee stop anything but a surrender.
-            if is_needed is None and parties - given and (whose != "licensees" or isinstance(act, Surrender)):
+            if is_needed is None and (whose != "licensees" or isinstance(act, Surrender)) and set(parties) - given:
                 missing.append(MissingFact(office, case.reference, path))
     if lacking:
         return Refused("consent-missing", grounds, frozenset(lacking))
@@ -163,7 +163,7 @@ def with_consent(act: OwnersAct, disposal: Disposal, case: Case, right: Right) -
 
 def _concerned(
     act: OwnersAct, disposal: Disposal, case: Case, right: Right, office: OfficeId
-) -> Iterator[tuple[str, set[PartyId]]]:
+) -> Iterator[tuple[str, Iterable[PartyId]]]:
     """The parties whose consent the law of this register could ask for, by their word in the office files."""
     # The title is one for all registers, so only the entering one judges who may sell it.
     if not isinstance(act, Assign) or (office == case.office):
@@ -176,5 +176,11 @@ def _concerned(
         if one.debtor in disposal.parties[:1] or not right.title.share_of(one.debtor) or isinstance(act, Surrender)
     )
     yield "pledgees", {one.holder for one in pledges}
-    licences = (one for one in running(right.licences, case.today) if office in one.territory)
-    yield "licensees", {one.licensee for one in licences if goods_overlap(one.goods, act.part_of)}
+    yield "licensees", _licensees(act, case, right, office)
+
+
+def _licensees(act: OwnersAct, case: Case, right: Right, office: OfficeId) -> Iterator[PartyId]:
+    """Found only if the law asks for them: a right may have thousands."""
+    for one in running(right.licences, case.today):
+        if office in one.territory and goods_overlap(one.goods, act.part_of):
+            yield one.licensee

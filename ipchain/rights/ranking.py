@@ -436,7 +436,7 @@ def _stretches(
             if deals:
                 yield before, deals, _held(record)
             before, deals, record = act.owners, [], _shares(act.owners)
-        if deal.is_entered:
+        if deal.is_entered and deal.share:
             record[deal.grantor] -= deal.share
             record[deal.grantee] += deal.share
         if deal.is_entered or _is_claim(deal, deals):

@@ -100,6 +100,13 @@ class Known(Struct, frozen=True):
     """For a shared right that was split off another, the entries that it inherits, those of other ledgers included."""
     by_any_division: bool
     """As in the traces before 2027-02: a division without a part at an office keeps a dealing alive there."""
+    _licences: dict[RightId, dict[Digest, Licence]] = {}
+
+    def licence(self, right: Right, entry: Digest) -> Licence | None:
+        """The licence that this entry has put on the right."""
+        if right.licences and right.id not in self._licences:
+            self._licences[right.id] = {one.entry: one for one in reversed(right.licences)}
+        return self._licences[right.id].get(entry) if right.licences else None
 
 
 def effects_at(
@@ -238,7 +245,7 @@ def _of_dealing(
         contract_on=contract_on,
         entered_on=entered_on,
         effect=effect_of(dealing, profile, route, known.on),
-        conflicts=_conflicts(act, right, by_entry),
+        conflicts=_conflicts(known.licence(right, act.entry), right, by_entry),
     )
 
 
@@ -248,7 +255,7 @@ def _end(
     """When a dealing ended at this office. It lives as long as it does in the right, or in goods split off from it."""
     ends: list[End | None] = []
     for one in _with_divisions(right, known.rights):
-        licence = next((held for held in one.licences if held.entry == act.entry), None)
+        licence = known.licence(one, act.entry)
         goods = licence.goods if licence else action.part_of
         has_it = one is right or any(at.entry == act.entry for at in one.history)
         has_it = has_it or act.entry in known.inherited.get(one.id, ())
@@ -307,12 +314,11 @@ def _route(act: Act, office: OfficeId) -> Route:
     return Route.INTERNATIONAL if act.register == INTERNATIONAL_BUREAU else Route.ELSEWHERE
 
 
-def _conflicts(act: Act, right: Right, by_entry: Mapping[Digest, str]) -> tuple[str, ...]:
+def _conflicts(mine: Licence | None, right: Right, by_entry: Mapping[Digest, str]) -> tuple[str, ...]:
     """The references of the licences that this one was found to collide with when it was entered."""
-    numbered = {licence.number: licence for licence in right.licences}
-    mine = next((licence for licence in right.licences if licence.entry == act.entry), None)
-    if mine is None:
+    if mine is None or not mine.conflicts:
         return ()
+    numbered = {licence.number: licence for licence in right.licences}
     return tuple(
         by_entry.get(numbered[number].entry) or held_licence_name(right.id, number)
         for number in mine.conflicts

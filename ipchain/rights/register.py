@@ -44,6 +44,7 @@ from ipchain.rights.entry_reader import ParsedEntry, counts_from, read
 from ipchain.rights.extracts import Extract, extracts_of
 from ipchain.rights.filing import clashing_classes, obstacle
 from ipchain.rights.grounds import Grounds
+from ipchain.rights.growing_lists import GrowingLists
 from ipchain.rights.items import Deposited
 from ipchain.rights.judge import is_order, judge
 from ipchain.rights.law import TABLES, OfficeLaw, laws_of, table_for_imports, without_kinds
@@ -131,6 +132,7 @@ class Registers:
         "_kept",
         "_laws",
         "_laws_anywhere",
+        "_lists",
         "_marks",
         "_memory",
         "_numbers",
@@ -184,6 +186,7 @@ class Registers:
         self._laws = without_kinds(laws or laws_of(profiles), self._courts)
         self._laws_anywhere = {**neighbours.laws, **self._laws}
         self._root = digest_of(("ipchain", "rights"))
+        self._lists = GrowingLists()
         self._today = date.min
         self._earlier: date | None = None
         """While an act is executed that counts from before `today`: that day."""
@@ -977,7 +980,7 @@ class Registers:
                 receipt.outcome,
                 receipt.reason,
                 self._today.toordinal(),
-                tuple(map(plain, written)),
+                [plain(right, self._lists) for right in written],
             )
         )
 

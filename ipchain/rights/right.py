@@ -15,6 +15,7 @@ from ipchain.encoding import encode
 from ipchain.names import Digest, OfficeId, PartyId, RightId
 from ipchain.rights import clauses
 from ipchain.rights.calendar import day_before
+from ipchain.rights.growing_lists import GrowingLists
 from ipchain.rights.items import Challenge, Interest, Items
 from ipchain.rights.law import OfficeLaw
 from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU, End
@@ -378,7 +379,7 @@ class Right(Struct, frozen=True, gc=False):
 
     def end_of(self, licence: Licence, office: OfficeId, on: date) -> End | None:
         """When a licence ended at this office: by its own term, with a licence above it, or with its goods."""
-        by_number = {one.number: one for one in self.licences}
+        by_number = {one.number: one for one in self.licences} if licence.parent else {}
         above = (by_number[number].until for number in ancestors(licence, by_number) if number in by_number)
         days = [("licence-ended", licence.until), *(("ended-with-parent", until) for until in above)]
         ends = [End(reason, day) for reason, day in days if day is not None and day <= on]
@@ -455,8 +456,9 @@ def shared(right: Right) -> Right:
     return right if abroad.is_whole else replace(right, abroad=replace(abroad, is_whole=True))
 
 
-def plain(right: Right) -> Plain:
-    """Everything that decides the right's future, as plain values in a fixed order."""
+def plain(right: Right, lists: GrowingLists | None = None) -> Plain:
+    """Everything that decides the right's future, as plain values in a fixed order. `lists` saves time on long ones."""
+    lists = lists or GrowingLists()
     return (
         right.id,
         right.kind.value,
@@ -469,19 +471,24 @@ def plain(right: Right) -> Plain:
         tuple(map(_plain_token, right.title.tokens)),
         tuple(map(_plain_part, right.parts)),
         tuple(map(_plain_designation, right.awaiting)) if right.awaiting else (),
-        tuple(map(_plain_licence, right.licences)) if right.licences else (),
-        tuple(map(_plain_correction, right.corrections)) if right.corrections else (),
+        lists.plain((right.id, "licences"), right.licences, _plain_licence) if right.licences else (),
+        lists.plain((right.id, "corrections"), right.corrections, _plain_correction) if right.corrections else (),
         len(right.history),
         # Left out while there is none: ledgers without such a sale keep their digests.
         *((right.unrecorded_at,) if right.unrecorded_at else ()),
         *(() if right.abroad is None else (astuple(right.abroad)[: None if right.is_shared else -1],)),
-        *(_plain_bases(right) if right.basis or right.international or right.goods else ()),
-        *(() if right.items is NO_ITEMS or right.items == NO_ITEMS else (encode(right.items),)),
+        *(_plain_bases(right, lists) if right.basis or right.international or right.goods else ()),
+        *(() if right.items is NO_ITEMS or right.items == NO_ITEMS else (_plain_items(right, lists),)),
     )
 
 
-def _plain_bases(right: Right) -> tuple[Plain, ...]:
-    return encode((right.basis, right.international, right.goods)), tuple(map(_plain_part, right.tacit))
+def _plain_bases(right: Right, lists: GrowingLists) -> tuple[Plain, ...]:
+    goods = lists.plain((right.id, "goods"), right.goods)
+    return encode((right.basis, right.international, goods)), tuple(map(_plain_part, right.tacit))
+
+
+def _plain_items(right: Right, lists: GrowingLists) -> bytes:
+    return encode([one and lists.plain((right.id, sort), one) for sort, one in enumerate(astuple(right.items))])
 
 
 def _plain_token(token: Token) -> Plain:

@@ -93,10 +93,11 @@ class OfficeHost:
         "_scheduler",
         "_short",
         "_stopped",
-        "_store_size",
         "_suspended",
         "_trace",
         "_waits",
+        "_written",
+        "_written_at",
         "busy",
         "clock",
         "config",
@@ -161,7 +162,8 @@ class OfficeHost:
         self._scheduler = scheduler
         self._network = network
         self._trace = trace
-        self._store_size = None if trace.stored is None else StoreSize(trace.stored, config.me)
+        self._written: list[Record] = []
+        self._written_at: list[Micros] = []
         self._stopped = stopped
         self._garbles = garbles
         self._short = short
@@ -183,6 +185,11 @@ class OfficeHost:
     def records(self) -> Sequence[Record]:
         """All that survives a crash."""
         return (*self.inherited, *self.disk.durable) if self.inherited else self.disk.durable
+
+    def count_stored(self) -> None:
+        """Put all that it has written on the trace's meter, once the run is over."""
+        if self._trace.stored is not None:
+            StoreSize(self._trace.stored, self.office_id).add_all(self._written_at, self._written)
 
     def local_time(self, now: Micros) -> Micros:
         """What the office's clock shows."""
@@ -314,8 +321,9 @@ class OfficeHost:
                 disk = self.disk
                 if self.recording is not None:
                     self.recording.changes(self.office_id)
-                if self._store_size is not None and not disk.is_full:
-                    self._store_size.add(now, effect.record)
+                if not disk.is_full:
+                    self._written.append(effect.record)
+                    self._written_at.append(now)
                 if not (disk.sync_us or disk.is_full):
                     disk.durable.append(effect.record)
                     continue

@@ -19,6 +19,7 @@ from ipchain.identity.key_ring import KeyRing
 from ipchain.identity.keys import Signer, Verifier
 from ipchain.identity.purposes import KeyRole
 from ipchain.interop.link import Link
+from ipchain.interop.record_shapes import Shape, shapes
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import Micros, OfficeId
 from ipchain.office.confidential_request import ConfidentialRequest, sealed
@@ -201,6 +202,8 @@ class SimulatedWorld:
         now, why = self._ended or ended or (self.scheduler.now, "interrupted")
         self._report_work(now)
         self.driver.close(now)
+        for host in self.hosts.values():
+            host.count_stored()
         offices = [
             OfficeAtEnd(office, host.office, host.records, self.ciphers[office]) for office, host in self.hosts.items()
         ]
@@ -214,6 +217,13 @@ class SimulatedWorld:
     def copies(self) -> Mapping[OfficeId, Office]:
         """The offices that are up."""
         return {code: host.office for code, host in self.hosts.items() if host.office is not None}
+
+    def on_record(self) -> Mapping[Shape, int] | None:
+        """The records of all registers at the end, by shape. None if no running office has the longest ledger."""
+        furthest = max(self.copies().values(), key=lambda office: office.height, default=None)
+        if furthest is None or furthest.height < max(map(len, self.ledgers().values())):
+            return None
+        return shapes(furthest.registers, tuple(self.hosts), self.driver.calendar.legal_date(self.trace.compact[-1][0]))
 
     def listen(self, listeners: Listeners) -> None:
         """Add listeners to the trace."""

@@ -6,6 +6,7 @@ The readings are no events, so they are in neither the digest nor the journal. O
 from array import array
 from bisect import bisect_left
 from collections.abc import Iterable
+from itertools import accumulate, islice
 
 from ipchain.names import Micros, OfficeId
 
@@ -21,11 +22,16 @@ class Meter:
 
     def add(self, now: Micros, office: OfficeId, size_bytes: int) -> None:
         """Count bytes. A moment before the office's last one counts as that one."""
+        self.add_all((now,), office, (size_bytes,))
+
+    def add_all(self, times: Iterable[Micros], office: OfficeId, sizes_bytes: Iterable[int]) -> None:
+        """Count each size at its time."""
         if office not in self._readings:
             self._readings[office] = array("q", (0,)), array("q", (0, 0))
         moments, totals = self._readings[office]
-        totals.append(totals[-1] + size_bytes)  # first, so that an interrupted run has a total for each moment
-        moments.append(max(now, moments[-1]))
+        # The totals first, so that an interrupted run has one for each moment.
+        totals.extend(islice(accumulate(sizes_bytes, initial=totals[-1]), 1, None))
+        moments.extend(islice(accumulate(times, max, initial=moments[-1]), 1, None))
 
     def inside(self, office: OfficeId, windows: Iterable[tuple[Micros, Micros]]) -> int:
         """The office's bytes in these half-open windows."""

@@ -23,7 +23,7 @@ from ipchain.report.answer.steps import line_of
 from ipchain.report.moments import clock
 from ipchain.scenario.changes import with_dependants
 from ipchain.scenario.completing.captions import fault_caption, step_caption
-from ipchain.scenario.completing.change_names import row_name
+from ipchain.scenario.completing.change_names import row_names
 from ipchain.scenario.completing.questions import questions_of
 from ipchain.scenario.completing.run_names import RunNames
 from ipchain.scenario.completing.setting_names import settings_of
@@ -160,10 +160,11 @@ def _settings(story: Scenario, paths: Mapping[str, Path]) -> Iterator[Row]:
 def _events(story: Scenario, paths: Mapping[str, Path]) -> Iterator[Row]:
     written = story.written or story
     names, played = RunNames(written), set(row_ids(story))
+    noun_of = row_names(written, names)
     causes = {one: name for name in reversed(story.switched_off) for one in with_dependants(written, [name])}
 
     def row(name: str, kind: Kind, said: LocalizedText | None, number: int = 0) -> Row:
-        noun, is_named = row_name(name, written, names), name in story.switched_off
+        noun, is_named = noun_of(name), name in story.switched_off
         return Row(
             switch=name,
             kind=kind,

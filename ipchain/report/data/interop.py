@@ -5,20 +5,23 @@ A share is stored as numerator and denominator, so that a page can show both. A 
 
 from collections.abc import Mapping, Sequence
 from fractions import Fraction
-from typing import Annotated
+from typing import Annotated, Final
 
 from msgspec import Meta, Struct
 
 from ipchain.experiment.runner import Result
 from ipchain.interop.layers import NOT_DELIVERED, SCHEMA_FAULTS, Layer
 from ipchain.interop.office_pairs import Pair
-from ipchain.interop.round_trip import Trip
+from ipchain.interop.round_trip import Trip, together
 from ipchain.interop.status import Kappa, conflicts
 from ipchain.metrics.deadlines import Sort, survival
 from ipchain.metrics.interoperability import Interoperability, interoperability
 from ipchain.scenario.data.standards import Standards, load_standards
 from ipchain.sentences.localized import LocalizedText, in_every_language
 from ipchain.sentences.reasons import OF_REGISTERS, OF_VOTES
+
+MOST_OFFICES: Final = 20
+"""Offices in a table of pairs; a larger one cannot be read. The command `ipchain list pairs` has them all."""
 
 
 class Exact(Struct, frozen=True):
@@ -120,6 +123,7 @@ class InteropShown(Struct, frozen=True, kw_only=True):
 
     `handed` were handed over, `through` got through all layers. `strict` and `weakest` are None where a layer saw
     nothing. Identity resolution has no field: parties have one name at all offices, so no run can show any.
+    `pairs` and `routes` are those among twenty offices at most. `other_routes` is the sum of the remaining routes.
     """
 
     offices: tuple[str, ...]
@@ -144,12 +148,18 @@ class InteropShown(Struct, frozen=True, kw_only=True):
     stale_p95_us: int | None
     readers: tuple[ReaderShown, ...]
     deadlines: tuple[DeadlineShown, ...]
+    other_routes: RouteShown | None = None
+
+    @property
+    def all_routes(self) -> tuple[RouteShown, ...]:
+        """The routes, with the sum of the others if there are any."""
+        return (*self.routes, self.other_routes) if self.other_routes else self.routes
 
     @property
     def round_trip(self) -> tuple[int, int]:
         """Fields of this run's records that came back equal, of all that went out, over all routes."""
-        out = sum(route.equal + route.lost + route.unsaid for route in self.routes)
-        return sum(route.equal for route in self.routes), out
+        out = sum(route.equal + route.lost + route.unsaid for route in self.all_routes)
+        return sum(route.equal for route in self.all_routes), out
 
     @property
     def well_formed(self) -> tuple[int, int]:
@@ -167,13 +177,16 @@ class InteropShown(Struct, frozen=True, kw_only=True):
 def gather_interop(result: Result) -> InteropShown:
     """Measure a run and keep what its page shows."""
     standards = load_standards()
-    return shown(interoperability(result.scenario, result.trace.compact, standards), standards)
+    return shown(interoperability(result.scenario, result.trace.compact, standards, result.on_record), standards)
 
 
 def shown(found: Interoperability, standards: Standards) -> InteropShown:
     """Convert the measurements to page data."""
     offices = tuple(found.by_office)
     stale = found.staleness
+    first, senders = offices[:MOST_OFFICES], list(dict.fromkeys(home for home, _ in found.losses))[:MOST_OFFICES]
+    routes = {(home, via): found.losses[home, via] for home in senders for via in first if via != home}
+    others = [trip for route, trip in found.losses.items() if route not in routes]
     return InteropShown(
         offices=offices,
         handed=len(found.crossings),
@@ -192,9 +205,10 @@ def shown(found: Interoperability, standards: Standards) -> InteropShown:
         messages=found.deliveries.sent,
         messages_lost=found.deliveries.lost,
         messages_refused=found.deliveries.refused,
-        pairs=tuple(_pair(pair) for pair in found.pairs),
+        pairs=tuple(_pair(pair) for pair in found.pairs if pair.sender in first and pair.receiver in first),
         records=found.records,
-        routes=tuple(_route(route, trip, standards) for route, trip in found.losses.items()),
+        routes=tuple(_route(route, trip, standards) for route, trip in routes.items()),
+        other_routes=_route(("", ""), together(others), standards) if others else None,
         labels=_labels(standards, offices),
         bound_us=found.divergence.bound_us,
         rights=found.divergence.rights,

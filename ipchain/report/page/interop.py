@@ -5,14 +5,11 @@ from fractions import Fraction
 from typing import Final
 
 from ipchain.interop.layers import Layer
-from ipchain.report.data.interop import InteropShown, KappaShown, PairShown, RouteShown
+from ipchain.report.data.interop import MOST_OFFICES, InteropShown, KappaShown, PairShown, RouteShown
 from ipchain.report.data.run import RunData
 from ipchain.report.document.blocks import Block, Details, Finding, Heading, Paragraph, Table
 from ipchain.report.page.words import quoted
 from ipchain.report.page.writer import Writer
-
-MOST_OFFICES: Final = 20
-"""Offices in a matrix; a larger one cannot be read. The command `ipchain list pairs` has them all."""
 
 _DEFINED: Final = ("layer", "score", "coverage", "kappa", "loss", "divergence", "staleness", "deadline", "identity")
 _UNITS: Final = {"kappa": "unit-kappa", "staleness": "unit-time"}
@@ -136,14 +133,14 @@ def _records(interop: InteropShown, say: Writer) -> tuple[Block, ...]:
     table = say.table(
         "interop-records",
         say("records"),
-        interop.routes,
-        way=lambda one: say("route", sender=one.sender, receiver=one.receiver),
+        interop.all_routes,
+        way=lambda one: say("route", sender=one.sender, receiver=one.receiver) if one.sender else say("other-routes"),
         fields=lambda one: say.number(one.equal + one.lost + one.unsaid),
         loss=lambda one: _losses(say, one)["loss"],
         certain=lambda one: _losses(say, one)["certain"],
         lost_fields=lambda one: say.list(map(say.said, one.gone)) or say("nothing-lost"),
     )
-    finding = say("records-lose", count=interop.records, **_losses(say, *interop.routes))
+    finding = say("records-lose", count=interop.records, **_losses(say, *interop.all_routes))
     return _titled(table, finding, say("loss-note"), is_closed=len(table.rows) > MOST_OFFICES)
 
 

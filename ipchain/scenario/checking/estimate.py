@@ -46,12 +46,12 @@ class Work(NamedTuple):
 
 
 PRICES: Final = {
-    "runs": Estimate(1_000_000, 70_000_000, 300_000),
-    "entries": Estimate(400, 5_000, 1_000),
+    "runs": Estimate(1_300_000, 85_000_000, 300_000),
+    "entries": Estimate(600, 3_000, 1_000),
     "copies": Estimate(50, 500, 1_000),
-    "block_copies": Estimate(100, 1_000, 1_000),
-    "messages": Estimate(6, 0, 80),
-    "deliveries": Estimate(3, 0, 15),
+    "block_copies": Estimate(200, 1_200, 2_000),
+    "messages": Estimate(7, 0, 60),
+    "deliveries": Estimate(4, 0, 15),
     "imported": Estimate(150, 10_000, 2_000),
 }
 """What one of each field of `Work` costs, on the computer of docs/performance.md."""
@@ -109,11 +109,13 @@ def _work_on(ledger: Scenario, until_us: Micros) -> Work:
     # Raft's leader hears from each office, and a hub is silent. Under the other models every office tells all.
     messages, deliveries = {"raft": (2 * offices, 2 * offices), "hub": (0, 0)}.get(model.name, (offices, offices**2))
     for_block = model.messages(validators) + offices - validators
+    # A chain needs further blocks to make one final.
+    chained = {"hotstuff": 4, "authority": model.quorum(validators)}.get(model.name, 1)
     return Work(
         runs=0,
         entries=entries,
         copies=entries * (min(offices, 3 + offices / 10) if has_short_trace(ledger) else offices),
-        block_copies=blocks * offices,
+        block_copies=blocks * chained * offices,
         messages=beats * messages,
         deliveries=beats * deliveries + blocks * for_block,
         imported=sum(len(holdings.rights) for holdings in ledger.holdings),
@@ -134,7 +136,7 @@ def advise_on_budget(top: ParsedMapping, scenario: Scenario, report: ProblemRepo
     remedies = [f"Write {more_time}a shorter 'duration' or less 'load'."]
     skipping = estimate(replace(scenario, skip_quiet=True))
     if 2 * skipping.time_us < needs.time_us and not scenario.consensus.plugin:
-        remedies.insert(0, f"It is mostly idle. With 'skip_quiet: true' it needs roughly {skipping}.")
+        remedies.insert(0, f"It is mostly idle. With 'skip_quiet: yes' it needs roughly {skipping}.")
     said = f"this run needs roughly {needs}, and its budget stops it within {span_text(budget_us)}"
     report.add("W660", top.position_of("budget" if "budget" in top.fields else "duration"), said, "", *remedies)
 

@@ -1,7 +1,8 @@
 """What an answer calls a change to its story: `without the cut line`, `with dating by receipt`."""
 
 import re
-from collections.abc import Callable, Sequence
+from collections import Counter
+from collections.abc import Callable, Iterator, Sequence
 from functools import partial
 from typing import Final, TypeVar
 
@@ -48,13 +49,22 @@ def change_name(change: Change, story: Scenario, names: RunNames) -> Sentence:
 
 def row_name(name: str, story: Scenario, names: RunNames) -> Sentence:
     """A step, a fault or a load as a noun that tells it from the others."""
-    for step in (one for one in story.steps if one.id == name):
-        return _distinct(step, story.steps, partial(_of_step, story=story, names=names), names)
-    for fault in (one for one in story.faults if one.id == name):
-        return _distinct(fault, story.faults, partial(_of_fault, names=names), names)
-    if any(one.id == name for one in story.load):
-        return _say("named", what=_say("load"), name=name) if story.load[1:] else _say("load")
-    return _say("random-faults", name=name)
+    return row_names(story, names)(name)
+
+
+def row_names(story: Scenario, names: RunNames) -> Callable[[str], Sentence]:
+    """`row_name` for many rows of one story."""
+    nouns = dict(_distinct(story.faults, partial(_of_fault, names=names), names))
+    nouns.update(_distinct(story.steps, partial(_of_step, story=story, names=names), names))
+
+    def noun(name: str) -> Sentence:
+        if name in nouns:
+            return nouns[name]
+        if any(one.id == name for one in story.load):
+            return _say("named", what=_say("load"), name=name) if story.load[1:] else _say("load")
+        return _say("random-faults", name=name)
+
+    return noun
 
 
 def _of_setting(change: Change) -> Sentence:
@@ -66,16 +76,19 @@ def _of_setting(change: Change) -> Sentence:
     return _say(f"set-{key}") if f"set-{key}" in _say else _say("setting", key=change.key, value=change.value)
 
 
-def _distinct(event: Event, every: Sequence[Event], noun: Callable[[Event], Sentence], names: RunNames) -> Sentence:
-    """With its office, or else its id, if another has the same words."""
-    what = noun(event)
-    alike = [one for one in every if one is not event and noun(one) == what]
-    if not alike:
-        return what
-    office = OfficeId(getattr(event, "office", ""))
-    if office and all(getattr(one, "office", "") != office for one in alike):
-        return _say("at", what=what, office=names.office(office))
-    return _say("named", what=what, name=event.id)
+def _distinct(
+    every: Sequence[Event], noun: Callable[[Event], Sentence], names: RunNames
+) -> Iterator[tuple[str, Sentence]]:
+    """Each id with its noun; with its office, or else its id, if another has the same words."""
+    nouns = [(noun(event), OfficeId(getattr(event, "office", ""))) for event in every]
+    alike, alike_at = Counter(what for what, _ in nouns), Counter(nouns)
+    for event, (what, office) in zip(every, nouns, strict=True):
+        if alike[what] == 1:
+            yield event.id, what
+        elif office and alike_at[what, office] == 1:
+            yield event.id, _say("at", what=what, office=names.office(office))
+        else:
+            yield event.id, _say("named", what=what, name=event.id)
 
 
 def _of_step(step: Step, story: Scenario, names: RunNames) -> Sentence:

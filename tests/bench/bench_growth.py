@@ -1,0 +1,126 @@
+"""Ten times the size must take at most twelve times the processor time. Exits with 1 if a case takes more.
+
+    python tests/bench/bench_growth.py                   # all cases; about two minutes
+    python tests/bench/bench_growth.py licences page
+
+A case is timed from the loaded scenario to its written folder. `page` times only the page and its data, and
+`designations` extensions as in the Madrid System. The two sizes take turns, and the least time counts.
+"""
+
+import argparse
+import gc
+import sys
+import tempfile
+import time
+from pathlib import Path
+
+from ipchain.experiment.generated_scenarios import office_codes
+from ipchain.experiment.runner import run
+from ipchain.report.data.run import collect_run_data
+from ipchain.report.page.render import page
+from ipchain.report.provenance import Stopwatch
+from ipchain.report.run_files import file_run
+from ipchain.scenario.loader import load
+
+MOST = 12
+
+
+def on_one_right(verb):
+    """A load of one filing, and then so many acts on it."""
+
+    def text(count):
+        timing = f"rate: 10 / s, model: evenly-spaced, from: 3 s, until: {3 + count // 10} s"
+        acts = f"{{register: {{kind: trade-mark}}, at_offices: [EM], {timing}, mix: {{register: 1, {verb}: 1000000}}}}"
+        return f"duration: {10 + count // 10} s\noffices: [EM, JP, US]\nload: [{acts}]"
+
+    return text
+
+
+def in_steps(*acts):
+    """A filing, and then these acts in turn, as steps. An act can use its `{number}`."""
+
+    def text(count):
+        first = "register: {right: r, kind: trade-mark, at_office: EM, owner: a, words: NOVA, nice_classes: [9]}"
+        steps = [f"  - {{at: 3 s, {first}}}", "  - {at: 6 s, jump: 1 year}"]
+        for number in range(count):
+            act = acts[number % len(acts)].replace("{number}", str(number))
+            steps.append(f"  - {{at: {8000 + 100 * number} ms, {act}}}")
+        parties = "parties: {a: {name: Aurora, home: EM}, b: {name: Borealis, home: EM}}"
+        return f"duration: {15 + count // 10} s\noffices: [EM, JP, US]\n{parties}\nsteps:\n" + "\n".join(steps)
+
+    return text
+
+
+def many_offices(count):
+    acts = "{register: {kind: trade-mark}, rate: 50 / s, share: equal, from: 3 s, until: 13 s}"
+    return f"duration: 25 s\noffices: {count}\nload: [{acts}]"
+
+
+def designations(count):
+    codes = office_codes(count)
+    where = f"at_offices: [{', '.join(codes[:10])}], to: [{', '.join(codes)}]"
+    timing = "rate: 50 / s, share: equal, from: 3 s, until: 23 s"
+    acts = f"{{register: {{kind: trade-mark}}, {timing}, mix: {{register: 1, extend: 7}}, {where}}}"
+    return f"duration: 30 s\noffices: {count}\nload: [{acts}]"
+
+
+CASES = {
+    "licences": (on_one_right("license"), 200),
+    "sales": (on_one_right("assign"), 200),
+    "renewals": (on_one_right("renew"), 200),
+    "licence-steps": (in_steps("license: {right: r, at_office: EM, from: a, to: b, territory: [EM]}"), 100),
+    "uses": (in_steps("use: {right: r, at_office: EM, by: a}"), 100),
+    "corrections": (in_steps("correct: {right: r, at_office: EM, grounds: slip {number}}"), 100),
+    "pledges": (
+        in_steps("pledge: {right: r, at_office: EM, from: a, to: b}", "discharge: {right: r, at_office: EM, by: b}"),
+        100,
+    ),
+    "page": (many_offices, 12),
+    "designations": (designations, 12),
+}
+"""The scenario for a size, and the smaller size: acts on one right, or offices."""
+
+
+def loaded(name, size, folder):
+    file = Path(folder, f"{name}-{size}.ipchain.yaml")
+    file.write_text(f"ipchain: 1\ntitle: {name}\n{CASES[name][0](size)}\n")
+    return load(file, allow_large=True)
+
+
+def seconds(name, scenario):
+    gc.collect()
+    began = time.process_time()
+    result = run(scenario)
+    assert result.ok, result
+    if name == "page":
+        began = time.process_time()
+        page(collect_run_data(result), "en")
+    else:
+        with tempfile.TemporaryDirectory() as runs:
+            file_run(result, Path(runs), Stopwatch().invocation(), keep_trace=True)
+    return time.process_time() - began
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("cases", nargs="*", metavar="CASE", help=", ".join(CASES))
+    parser.add_argument("--rounds", type=int, default=2)
+    chosen = parser.parse_args()
+    if not set(chosen.cases) <= set(CASES) or chosen.rounds < 1:
+        parser.error(f"cases are {', '.join(CASES)}; rounds are 1 or more")
+    print("| Case | Size | Time | At ten times the size | Ratio |\n| --- | --- | --- | --- | --- |")
+    ratios = []
+    for name in chosen.cases or CASES:
+        size = CASES[name][1]
+        with tempfile.TemporaryDirectory() as folder:
+            pair = [loaded(name, one, folder) for one in (size, 10 * size)]
+        seconds(name, pair[0])  # imports and tables
+        rounds = [[seconds(name, one) for one in pair] for _ in range(chosen.rounds)]
+        small, large = map(min, zip(*rounds, strict=True))
+        ratios.append(large / small)
+        print(f"| {name} | {size} | {small:.2f} s | {large:.2f} s | {ratios[-1]:.1f} |", flush=True)
+    sys.exit(max(ratios) > MOST)
+
+
+if __name__ == "__main__":
+    main()

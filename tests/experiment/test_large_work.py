@@ -1,0 +1,107 @@
+"""A run knows its cost beforehand, and does no work twice."""
+
+import hashlib
+
+import pytest
+from msgspec.structs import replace as changed
+
+from ipchain.encoding import encode
+from ipchain.experiment.runner import run
+from ipchain.metrics.interoperability import interoperability
+from ipchain.report.data.interop import MOST_OFFICES, shown
+from ipchain.report.data.run import collect_run_data
+from ipchain.rights import growing_lists, right
+from ipchain.rights.growing_lists import GrowingLists
+from ipchain.rights.register import Registers
+from ipchain.scenario.checking.estimate import estimate, work_of
+from ipchain.scenario.data.standards import load_standards
+from ipchain.scenario.loader import load, parse
+from ipchain.trace import EntryExecuted
+
+THREE = "offices: [EM, JP, US]\nduration: 20 s\n"
+MIXED = (
+    "load: [{register: {kind: trade-mark}, rate: 4 / s, from: 2 s, until: 15 s, to: [EM, JP, US],"
+    " mix: {register: 4, extend: 3, assign: 1, license: 1%s}}]\n"
+)
+LICENCES = (
+    f"{THREE}load: [{{register: {{kind: trade-mark}}, at_offices: [EM], rate: 20 / s, from: 3 s, until: 13 s,"
+    " model: evenly-spaced, mix: {register: 1, license: 1000000}}]"
+)
+MONTH = "offices: 6\nduration: 720 h\nload: [{register: {kind: trade-mark}, rate: 137 / day, share: equal}]\n"
+
+
+def parsed(keys):
+    return parse(f"ipchain: 1\ntitle: Large\n{keys}", "large.ipchain.yaml")
+
+
+def counted(monkeypatch, owner, name):
+    calls, function = [], getattr(owner, name)
+    monkeypatch.setattr(owner, name, lambda *given: calls.append(1) or function(*given))
+    return calls
+
+
+def test_an_idle_month_is_told_to_skip_and_then_fits_its_budget():
+    (advice,) = parsed(MONTH)[1]
+    assert advice.code == "W660"
+    assert "skip_quiet" in advice.advice[0]
+    skipping, problems = parsed(f"{MONTH}skip_quiet: yes")
+    assert not problems
+    assert 20 * estimate(skipping).disk_bytes < estimate(parsed(MONTH)[0]).disk_bytes
+
+
+def test_a_busy_run_is_not_told_to_skip():
+    (advice,) = parsed(f"{THREE}{MIXED.replace('4 / s', '100 / s') % ''}budget: {{wall_time: 1 s}}")[1]
+    assert (advice.code, [one for one in advice.advice if "skip_quiet" in one]) == ("W660", [])
+
+
+@pytest.mark.parametrize("model", ["raft", "pbft", "hotstuff", "tendermint"])
+def test_the_estimate_counts_about_the_entries_and_messages_of_the_run(model):
+    keys = "offices: 7\nduration: 10 min\nload: [{register: {kind: trade-mark}, rate: 3 / min, share: equal}]\n"
+    scenario, _ = parsed(f"{keys}consensus: {model}")
+    work, trace = work_of(scenario, scenario.duration_us), run(scenario, measured=False).trace
+    assert 1 / 2 < work.copies / len(trace.only(EntryExecuted)) < 2
+    assert 1 / 2 < work.deliveries / sum(trace.counts.values()) < 2
+
+
+def test_the_page_executes_no_entry_of_a_load(monkeypatch):
+    result = run(parsed(THREE + MIXED % "")[0])
+    executed = counted(monkeypatch, Registers, "execute")
+    assert collect_run_data(result).interop.records > 50
+    assert not executed
+
+
+@pytest.mark.parametrize("name", ["renewals", "priority-race", "late-refusal", "opposition-mix"])
+def test_the_figures_are_those_of_a_second_execution(name):
+    renewals = f"{THREE}{MIXED % ', renew: 1'}steps: [{{at: 8 s, jump: 9 years 8 months}}]"
+    result = run(parsed(renewals)[0] if name == "renewals" else load(name))
+    given = result.scenario, result.trace.compact, load_standards()
+    again = interoperability(*given)
+    assert result.on_record
+    assert again.claims
+    assert interoperability(*given, result.on_record) == again
+
+
+def test_a_page_of_many_offices_has_few_pairs_and_the_loss_of_all():
+    result = run(parsed("offices: 24\nduration: 8 s\nload: [{register: {kind: trade-mark}, rate: 1 / s}]")[0])
+    found = interoperability(result.scenario, result.trace.compact, load_standards(), result.on_record)
+    page = shown(found, load_standards())
+    assert len(page.pairs) == MOST_OFFICES * (MOST_OFFICES - 1) == len(page.routes) < len(found.losses)
+    trips = found.losses.values()
+    assert page.round_trip == (sum(one.equal for one in trips), sum(one.fields for one in trips))
+    assert changed(page, other_routes=None).round_trip < page.round_trip
+
+
+def test_a_licence_is_encoded_a_few_times_and_the_trace_is_that_of_encoding_all(monkeypatch):
+    scenario, _ = parsed(LICENCES)
+    encoded = counted(monkeypatch, right, "_plain_licence")
+    digest, few = run(scenario, measured=False).digest, len(encoded)
+    monkeypatch.setattr(growing_lists, "LONG", 10**9)
+    assert run(scenario, measured=False).digest == digest
+    assert few < 4 * 200 < 200 * 190 // 2 < len(encoded)
+
+
+@pytest.mark.parametrize("count", [0, 15, 16, 17, 65_535, 65_536])
+def test_a_list_keeps_its_bytes_when_it_grows_changes_or_shrinks(count):
+    lists, items = GrowingLists(), tuple(range(count))
+    for now in (items, (*items, "new"), ("changed", *items), items):
+        assert hashlib.sha256(encode(lists.plain("key", now))).digest() == hashlib.sha256(encode(now)).digest()
