@@ -181,7 +181,7 @@ def status(*, folder: Folder = HERE, output: Output = PLAIN) -> Exit:
                 health = _health(statuses.get(office), problems.get(office))
                 print(visible_text(f"  {name:<8} {_process(state, running, name)}{health}"))
         for office, address in gateways.items():
-            ended = f"has ended; 'ipchain network up --gateways{_of(folder)}' starts it"
+            ended = f"has ended; 'ipchain network up --gateways{folder_option(folder)}' starts it"
             print(visible_text(f"  gateway of {office}: {address or ended}"))
         for warning in warnings:
             print(visible_text(f"warning: {warning}"))

@@ -106,7 +106,7 @@ class Trace:
         """Messages sent by kind, counted once per receiver."""
         self.copy: list[tuple[Micros, Event]] | None = None
         """If set, it gets every record, also the messages that are not kept."""
-        self._watchers = (*watchers, listeners or {}, {QuietSkipped: (self._count_skipped,)})
+        self._watchers = (*watchers, listeners or {})
         self._callbacks: dict[type[Event], tuple[Watcher, ...]] = {}
         """The callbacks for each kind, cached at its first event."""
         self._keep_messages = keep_messages
@@ -269,6 +269,8 @@ class Trace:
                 callbacks.append(watcher)
             else:
                 callbacks += watcher.get(kind, ())
+        if kind is QuietSkipped:
+            callbacks.append(self._count_skipped)
         self._callbacks[kind] = tuple(callbacks)
         return self._callbacks[kind]
 

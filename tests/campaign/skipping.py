@@ -4,8 +4,8 @@
     python tests/campaign/skipping.py 1 6 --day      one pause lasts a day
 
 The models take turns. Acts and faults begin well apart, so that no race decides an outcome: all facts must be equal.
-Races do decide how many blocks and rounds a protocol needs. Where traffic or storage is more than 3 % off at any office,
-the full run is therefore played with further seeds, and each figure must be within 3 % of what these give.
+Races do decide how many blocks and rounds a protocol needs. Where traffic or storage is more than 3 % off at any
+office, the full run is therefore played with further seeds, and each figure must be within 3 % of what these give.
 """
 
 import json
