@@ -15,7 +15,16 @@ from ipchain.scenario.checking.times import latest_start
 from ipchain.scenario.completing.guarantees import TRUE_DATES
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.faults import Byzantine, Skew
+from ipchain.sentences.sentence import Sentence
 from ipchain.trace import BlockCommitted, EntryExecuted, Event, FaultBegan, Requested
+
+
+def skip_notices(skipped_us: Micros | None, end_us: Micros) -> tuple[Sentence, ...]:
+    """How much a run with `skip_quiet` has skipped."""
+    if skipped_us is None:
+        return ()
+    share = f"{skipped_us * 10_000 // max(1, end_us) / 100:g}"
+    return (say("quiet.skipped", share=share) if skipped_us else say("quiet.none"),)
 
 
 class TrueDates:

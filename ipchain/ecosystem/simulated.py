@@ -75,7 +75,7 @@ class SimulatedEcosystem(Ecosystem[SimulatedWorld]):
     def _skip_quiet_time(self) -> None:
         ledgers = [world.quiet_ledger() for world in self.worlds.values()]
         for ledger in ledgers:
-            ledger.follow_faults(self.trace)
+            ledger.follow_changes(self.trace)
         relayers = [one for of_link in self._relayers.values() for one in of_link if isinstance(one, Relayer)]
         QuietSkipper(self.scheduler, ledgers, lambda since: all(one.is_idle(since) for one in relayers))
 

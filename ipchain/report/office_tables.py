@@ -17,7 +17,7 @@ from ipchain.report.costs import paid_by_office
 from ipchain.report.tables import Column, Table, Value
 from ipchain.scenario.sections.metric_words import METRICS, PAID
 from ipchain.scenario.sections.steps import ENTERS_NOTHING
-from ipchain.trace import Contradicted, OfficeStopped, Requested, Sent
+from ipchain.trace import Contradicted, OfficeStopped, QuietSkipped, Requested, Sent
 
 _SECOND = (
     Column("office", "text", "the office"),
@@ -45,7 +45,7 @@ _OFFICE = (
 
 
 def series_table(run: RunFacts) -> Table:
-    """One row for each office and second of the run."""
+    """One row for each office and second of the run that was played, wholly or in part."""
     entries = run.folded(Entries())
     submitted: dict[OfficeId, list[Micros]] = {office: [] for office in run.profiles}
     decided: dict[OfficeId, list[Micros]] = {office: [] for office in run.profiles}
@@ -73,8 +73,17 @@ def series_table(run: RunFacts) -> Table:
             _leads(run.leadership, office, end - 1),
         )
 
-    rows = tuple(row(office, second) for office in run.profiles for second in range(run.end_us // SECOND + 1))
+    seconds = list(_played_seconds(run))
+    rows = tuple(row(office, second) for office in run.profiles for second in seconds)
     return Table("series", "office x second", _SECOND, rows)
+
+
+def _played_seconds(run: RunFacts) -> Iterator[int]:
+    first = 0
+    for now, skip in run.events(QuietSkipped):
+        yield from range(first, now // SECOND + 1)
+        first = max(now // SECOND + 1, skip.until // SECOND)
+    yield from range(first, run.end_us // SECOND + 1)
 
 
 def offices_table(run: RunFacts) -> Table:

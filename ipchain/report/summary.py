@@ -13,7 +13,8 @@ import msgspec
 from msgspec import Meta, Struct
 
 from ipchain.checkers.lost_votes import LostVote, lost_vote_notices
-from ipchain.checkers.verdict import Finding, Verdict, say
+from ipchain.checkers.true_dates import skip_notices
+from ipchain.checkers.verdict import Finding, Verdict
 from ipchain.consensus.catalogue import MODELS
 from ipchain.experiment.run_facts import RunFacts, StepResult
 from ipchain.experiment.runner import Result
@@ -34,7 +35,7 @@ from ipchain.scenario.sections.faults import RelayFault
 from ipchain.scenario.sections.steps import Step
 from ipchain.scenario_driver.gc_pause import gc_paused
 from ipchain.sentences.models import BEYOND, KEYS_BEYOND, NOBODY_LIED, model_caution
-from ipchain.sentences.sentence import Section, Sentence
+from ipchain.sentences.sentence import Section
 from ipchain.trace import QuietSkipped
 from ipchain.version import VERSION
 
@@ -354,14 +355,6 @@ def _skipped_us(ledger: Result) -> Micros | None:
         return None
     skips = ledger.trace.only(QuietSkipped)
     return sum(min(one.until, ledger.ended_at_us) - now for now, one in skips if type(one) is QuietSkipped)
-
-
-def skip_notices(skipped_us: Micros | None, end_us: Micros) -> tuple[Sentence, ...]:
-    """How much a run with `skip_quiet` has skipped."""
-    if skipped_us is None:
-        return ()
-    share = f"{skipped_us * 10_000 // max(1, end_us) / 100:g}"
-    return (say("quiet.skipped", share=share) if skipped_us else say("quiet.none"),)
 
 
 def together(runs: Sequence[Summary]) -> Summaries:

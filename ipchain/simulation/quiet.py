@@ -24,7 +24,7 @@ from ipchain.scenario_driver.network import Network
 from ipchain.simulation.office_host import OfficeHost, Timers
 from ipchain.simulation.processor import Processor
 from ipchain.simulation.scheduler import Entry, HeapScheduler, Scheduler
-from ipchain.trace import NEVER, Event, FaultBegan, FaultEnded, Lost, QuietSkipped, Sent, Trace, Worked
+from ipchain.trace import NEVER, Event, FaultBegan, FaultEnded, Lost, ProofCarried, QuietSkipped, Sent, Trace, Worked
 
 SAMPLE_PERIODS: Final = 12
 """A sample lasts so many heartbeats or leader timeouts, whichever is longer: no protocol waits longer to act."""
@@ -82,17 +82,17 @@ class QuietLedger:
         self._sample: _Sample | None = None
         self._state: object = None
         self._heights: dict[OfficeId, Height] = dict.fromkeys(hosts, 0)
-        self._faults = 0
+        self._changes = 0
         self._skipped_until: Micros = 0
         self._clocks: list[Micros] = []
-        self.follow_faults(trace)
+        self.follow_changes(trace)
 
-    def follow_faults(self, trace: Trace) -> None:
-        """The start and the end of each fault in this trace make a new situation."""
-        trace.listen(dict.fromkeys((FaultBegan, FaultEnded), (self._count_fault,)))
+    def follow_changes(self, trace: Trace) -> None:
+        """In this trace, each fault makes a new situation, and so does each carried proof: relayers hear of it."""
+        trace.listen(dict.fromkeys((FaultBegan, FaultEnded, ProofCarried), (self._count_change,)))
 
-    def _count_fault(self, _now: Micros, _event: Event) -> None:
-        self._faults += 1
+    def _count_change(self, _now: Micros, _event: Event) -> None:
+        self._changes += 1
 
     def is_quiet(self, now: Micros) -> bool:
         """True if `pace` says what the ledger does from now on. Otherwise this begins or ends a sample."""
@@ -126,7 +126,7 @@ class QuietLedger:
         behind = [height if height < top else None for height in heights.values()]
         starts = [(code, hosts[code].start_number) for code in running]
         members = [(office.roster.at(office.height), office.roster.newest, office.keys) for office in running.values()]
-        return self._faults, self._network.changes, starts, behind, waiting, members
+        return self._changes, self._network.changes, starts, behind, waiting, members
 
     def _has_pace(self, now: Micros, situation: object) -> bool:
         pace = self.pace

@@ -6,8 +6,15 @@ from ipchain.experiment.runner import run
 from ipchain.scenario.files import LARGE, shipped_scenarios
 from ipchain.scenario.loader import load
 
+SIX = ("china", "united-states", "japan", "korea", "europe", "germany")
 SHORTENED: dict[str, tuple[str, ...]] = {
     "large/year-of-madrid": ("duration=16 h", "load.filings.until=8 h"),
+    "large/year-of-six-offices": (
+        "duration=6 days",
+        "faults.china-stops.at=3 days",
+        "faults.united-states-stop.at=5 days",
+        *(f"load.{one}.until=5 days" for one in SIX),
+    ),
 }
 """For each large scenario, what `--set` makes it a run of a few seconds."""
 

@@ -175,6 +175,7 @@ def spelt_keys():
         found.update(keys_spelt_in(path.read_text(encoding="utf-8"), section))
     for path in (*(REPORT / "advice").glob("*.py"), REPORT.parent / "experiment/advice/replays.py"):
         found.update(keys_spelt_in(path.read_text(encoding="utf-8"), "advice"))
+    found.update(keys_spelt_in((REPORT.parent / "gateway/page.py").read_text(encoding="utf-8"), "network"))
     for path in (REPORT / "page/templates").glob("*.j2"):
         found.update(key for key in QUOTED.findall(path.read_text(encoding="utf-8")) if KEY.fullmatch(key))
     return found

@@ -6,9 +6,10 @@ from typing import Annotated, Literal
 from msgspec import Meta, Struct
 
 from ipchain.checkers.lost_votes import lost_vote_notices
+from ipchain.checkers.true_dates import skip_notices
 from ipchain.experiment.run_facts import RunFacts
 from ipchain.report.data.localized import localized
-from ipchain.report.summary import PlayedLive, Summary, skip_notices
+from ipchain.report.summary import PlayedLive, Summary
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import ledger_promise, validators_in_words
 from ipchain.sentences.localized import LocalizedText

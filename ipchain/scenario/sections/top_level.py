@@ -142,7 +142,7 @@ HEADER: Final = with_defaults(
                 "short": "an office does not repeat what another has reported of the load; the verdicts are the same",
             },
         ),
-        "how a simulated run is recorded; always full with liars, plugins, a refounding or several ledgers",
+        "how a run is recorded; always full with liars, plugins, a refounding or several ledgers",
     ),
 )
 """The keys that are plain attributes of `Scenario`."""

@@ -1,0 +1,69 @@
+"""Skipping quiet time changes no outcome or date, and its traffic is counted. `skipping.py` is the whole campaign."""
+
+from datetime import date
+
+import pytest
+from skipping import MODELS, compared, drawn, played
+
+from ipchain.checkers.verdict import Finding
+from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.runner import run
+from ipchain.report.office_tables import series_table
+from ipchain.report.summary import made_from, summarise
+from ipchain.scenario.loader import parse
+from ipchain.scenario_driver.office_clock import ClockError
+from ipchain.simulation.quiet import QuietLedger
+
+LATE_FILING = """
+ipchain: 1
+title: A filing on the fourth day
+calendar: 2026-01-01
+duration: 73 h
+offices: 4
+consensus: pbft
+parties: {aurora: {name: Aurora, home: QM}}
+steps:
+  - {at: 72 h 5 min, id: filing, register: {right: r, kind: patent, at_office: QM, owner: aurora}}
+"""
+
+
+def true_dates(result):
+    return next(one.finding for one in result.verdicts if "true-dates" in one.id)
+
+
+@pytest.mark.parametrize("seed", [6, 7, 14, 9, 10, 11, 23])
+def test_a_drawn_scenario_gives_the_same_with_skipping(seed):
+    """One for each model; the last has a link, whose relayers' traffic grows with what they have carried."""
+    one = compared(drawn(seed))
+    assert (one.differing, one.holds) == ({}, True), MODELS[seed % len(MODELS)]
+    assert one.skipped > 0.3
+
+
+def test_a_filing_after_three_quiet_days_has_its_date_and_the_run_says_what_it_skipped():
+    result = played(LATE_FILING, skips=True)
+    facts = RunFacts(result)
+    assert (facts.results["filing"].decided_on, true_dates(result)) == (date(2026, 1, 4), Finding.HOLDS)
+    summary = summarise(result, made_from(result, b""), None, facts)
+    assert (summary.skipped_us > 0.99 * result.ended_at_us, len(summary.notices)) == (True, 1)
+    played_s = (result.ended_at_us - summary.skipped_us) // 10**6
+    assert 4 * played_s <= len(series_table(facts).rows) <= 8 * played_s
+
+
+def test_clocks_that_miss_the_skips_are_found(monkeypatch):
+    errors, skip = [], QuietLedger.skip
+
+    def skip_unseen(ledger, now, until):
+        skip(ledger, now, until)
+        errors.append(ClockError(now, now - until, 0))
+        for host in ledger._hosts.values():
+            host.set_clock(now, errors)
+
+    monkeypatch.setattr(QuietLedger, "skip", skip_unseen)
+    result = played(LATE_FILING, skips=True)
+    assert RunFacts(result).results["filing"].decided_on < date(2026, 1, 4)
+    assert true_dates(result) is Finding.DOES_NOT_HOLD
+
+
+def test_the_trace_is_the_same_whether_progress_is_shown_or_not():
+    scenario, _ = parse(drawn(6), "pauses", overrides=["skip_quiet=yes"])
+    assert run(scenario).trace.digest() == run(scenario, progress=lambda _: None).trace.digest()
