@@ -42,7 +42,7 @@ def test_a_drawn_scenario_gives_the_same_with_skipping(seed):
 def test_a_filing_after_three_quiet_days_has_its_date_and_the_run_says_what_it_skipped():
     result = played(LATE_FILING, skips=True)
     facts = RunFacts(result)
-    assert (facts.results["filing"].decided_on, true_dates(result)) == (date(2026, 1, 4), Finding.HOLDS)
+    assert (facts.registers.extracts[0].filed_on, true_dates(result)) == (date(2026, 1, 4), Finding.HOLDS)
     summary = summarise(result, made_from(result, b""), None, facts)
     assert (summary.skipped_us > 0.99 * result.ended_at_us, len(summary.notices)) == (True, 1)
     played_s = (result.ended_at_us - summary.skipped_us) // 10**6
@@ -60,7 +60,7 @@ def test_clocks_that_miss_the_skips_are_found(monkeypatch):
 
     monkeypatch.setattr(QuietLedger, "skip", skip_unseen)
     result = played(LATE_FILING, skips=True)
-    assert RunFacts(result).results["filing"].decided_on < date(2026, 1, 4)
+    assert RunFacts(result).registers.extracts[0].filed_on < date(2026, 1, 4)
     assert true_dates(result) is Finding.DOES_NOT_HOLD
 
 
