@@ -422,8 +422,8 @@ def _monitor(
 ) -> Callable[[Micros], None]:
     """A callback for the world that reports progress, and stops a run that is over its budget or too late.
 
-    The budget covers the report too, which takes about half as long as a simulation. So with `leaves_time`, a run stops
-    once half of the budget is spent, unless it will end within three quarters.
+    A report takes about half as long as a simulation. So with `leaves_time`, a run that will not end within its budget
+    stops once half of it is spent.
     """
     begun_ns, scenario = time.monotonic_ns(), counter.scenario
     interval_us = max(1, scenario.duration_us // REPORTS_PER_RUN)
@@ -438,13 +438,7 @@ def _monitor(
             return
         due_at, due_after_us = now - now % interval_us + interval_us, spent_us + SECOND // 10
         left_us = _time_left(scenario, now, spent_us) if late is None and spent_us > SECOND // 2 else None
-        if (
-            leaves_time
-            and budget_us
-            and left_us
-            and spent_us > budget_us / 2
-            and spent_us + left_us > budget_us * 3 / 4
-        ):
+        if leaves_time and budget_us and left_us and spent_us > budget_us / 2 and spent_us + left_us > budget_us:
             raise StopRun("budget")
         if progress is not None:
             late_us = late.worst_us if late is not None and late.is_too_much else 0

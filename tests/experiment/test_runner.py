@@ -145,7 +145,7 @@ def test_a_run_knows_the_time_left_and_is_not_stopped_if_it_will_end_in_time(mon
     clock, seen, idle = with_real_time(monkeypatch, 1000), [], replace(scenario(), duration_us=600 * SECOND, load=())
     plain = run(idle, wall_time_us=10**12)
     took_us, clock.ns = clock.ns // 1000, 0
-    result = run(idle, wall_time_us=took_us * 3 // 2, progress=lambda one: seen.append((clock.ns // 1000, one.left_us)))
+    result = run(idle, wall_time_us=took_us * 6 // 5, progress=lambda one: seen.append((clock.ns // 1000, one.left_us)))
     assert (result.ended, result.digest) == ("completed", plain.digest)
     spent_us, left_us = seen[len(seen) // 2]
     assert spent_us + left_us == pytest.approx(took_us, rel=0.1)

@@ -70,7 +70,7 @@ BUDGET: Final = Group(
         Key(
             "wall_time",
             Scalar("duration"),
-            "the longest a run, or a whole comparison, may take here, with its report",
+            "the longest a run, or a whole comparison, may take here",
             default="10 min for a run, no limit for a comparison",
         ),
         Key("events", Scalar("whole"), "the most events of a run", default="no limit"),
