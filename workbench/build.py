@@ -47,6 +47,8 @@ BUNDLED = ("libsodium", "libsodium-wrappers", "preact", "yaml")
 """The packages of npm whose code is in the folder, beside Pyodide."""
 PYTHON = ("ipchain", "libraries", "stdlib")
 """The parts that the browser runs."""
+UNUSED = re.compile(r"/tests/|-linux-|/RECORD$|^ipchain/(gateway/|report/page/\w+/network\.)")
+"""Files that the browser has no use for: tests, Linux code, lists of files, and the gateway with its page."""
 
 Make = Callable[[Path], None]
 """Writes a part into an empty folder."""
@@ -148,10 +150,10 @@ def _stdlib(folder: Path) -> None:
 
 
 def _compiled(archives: Iterable[Path], folder: Path) -> Path:
-    """Unpack the archives into the folder, without tests, Linux code and lists of files, as bytecode."""
+    """Unpack the archives into the folder, without the unused files, as bytecode."""
     for path in list(archives):
         with zipfile.ZipFile(path) as archive:
-            needed = [name for name in archive.namelist() if not re.search("/tests/|-linux-|/RECORD$", name)]
+            needed = [name for name in archive.namelist() if not UNUSED.search(name)]
             archive.extractall(folder, needed)
     subprocess.run(("node", RUNTIME / "compile.mjs", folder), check=True)
     for bytecode in folder.rglob("*.pyc"):
