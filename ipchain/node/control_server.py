@@ -237,7 +237,7 @@ class ControlServer:
         self._clients = Clients(self._handle, node)
         self._postponed: list[tuple[Client, HandIn]] = []
         self._repeats: dict[str, list[tuple[Client, HandIn]]] = {}
-        """For each reference that is submitted and not answered yet, the later requests with it."""
+        """For each new reference that is submitted and not answered yet, the later requests with it."""
         self._not_admitted = ""
         self._readings = Readings()
         self._decoder: msgpack.Decoder[Asked] = msgpack.Decoder(Asked)
@@ -456,10 +456,11 @@ class ControlServer:
                 RequestAccepted(call, at, is_in, was_in or is_other, outcome is None, refusal, is_other, height)
             )
             self._node.reach_soon("after-answer")
-            for waiting in self._repeats.pop(asked.reference):
+            for waiting in () if was_in else self._repeats.pop(asked.reference):
                 self._hand_in(*waiting)
 
-        self._repeats[asked.reference] = []
+        if not was_in:
+            self._repeats[asked.reference] = []
         host.submit(Submitted(asked.legal_day, asked.reference, request), told)
 
     def _gathers(self, client: Client, asked: HandIn, request: Request | ConfidentialRequest) -> bool:

@@ -31,6 +31,7 @@ from ipchain.node.control_messages import (
     unpacked,
 )
 from ipchain.node.control_server import NAME, ControlServer, short_address
+from ipchain.node.node import Node
 from ipchain.office.queries import UNKNOWN_RIGHT, CertificateCheck, CertificateQuery, RightQuery
 from ipchain.office.state import encode_request
 from ipchain.scenario_driver.gc_pause import gc_paused
@@ -121,6 +122,18 @@ def test_of_overlapping_requests_with_one_reference_only_the_entered_one_is_new(
     assert len(entered) == 1
     assert [number for number, one in zip((1, 2, 1, 3), taken, strict=True) if not one.was_in] == entered
     assert [one.is_other for one in taken] == [number not in entered for number in (1, 2, 1, 3)]
+
+
+def test_the_work_for_overlapping_repeats_grows_with_their_number_only(alone, monkeypatch):
+    calls, refuses_work = [], Node.refuses_work
+    monkeypatch.setattr(Node, "refuses_work", lambda node: calls.append(1) or refuses_work(node))
+
+    async def play():
+        async with alone.run_in_process("EM"), alone.client("EM") as em:
+            return await asyncio.gather(*(em.hand_in(DAY, "once", mark(1)) for _ in range(200)))
+
+    assert [one.was_in for one in asyncio.run(play())] == [False, *[True] * 199]
+    assert len(calls) < 1000
 
 
 def test_filings_blocks_and_pages_are_the_same_after_a_restart(alone):
