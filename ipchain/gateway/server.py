@@ -8,6 +8,7 @@ import time
 from base64 import b64decode
 from collections import Counter
 from contextlib import suppress
+from itertools import chain
 from typing import Any, ClassVar, Final
 
 import msgspec
@@ -46,6 +47,7 @@ MOST_OPEN: Final = {"requests": 200, "streams": 32}
 """For the clients with the token, and again for those without it, who so cannot shut the others out."""
 
 MOST_CONNECTIONS: Final = 512
+MOST_HEAD_BYTES: Final = 16 * 1024
 OFFICE_TIMEOUT_S: Final = LONGEST_WAIT_S + 10
 
 _READS: Final = frozenset({"GET", "HEAD"})
@@ -58,6 +60,7 @@ def serve(link: OfficeLink, listening: socket.socket, token: str, rate: int) -> 
     config = uvicorn.Config(
         Gateway(link, token, rate, reads_need_token=not _is_loopback(listening.getsockname()[0])),
         http=_Connection,
+        h11_max_incomplete_event_size=MOST_HEAD_BYTES,
         ws="none",
         lifespan="off",
         proxy_headers=False,
@@ -82,7 +85,8 @@ class Gateway:
         self._buckets = {has_token: Bucket(Rate(rate, rate)) for has_token in (False, True)}
         self._open: Counter[tuple[bool, str]] = Counter()
         routes = (*ROUTES, Route(f"{API}/openapi.json", self._openapi, (), {}), Route("/", page, ("q", "lang"), {}))
-        self._app = Starlette(routes=list(map(self._route, routes)), exception_handlers={HTTPException: _no_route})
+        handlers = {HTTPException: _no_route, Exception: _own_fault}
+        self._app = Starlette(routes=list(map(self._route, routes)), exception_handlers=handlers)
         self._app.router.redirect_slashes = False
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
@@ -118,6 +122,11 @@ class Gateway:
         if not bucket.holds(1, time.monotonic_ns() // 1000):
             return Refusal(429, "rate", f"it takes {self._rate:,} requests a second", "send fewer, or raise --rate")
         bucket.take(1)
+        head = (request.scope["path"], request.scope["query_string"], *chain.from_iterable(request.headers.raw))
+        if sum(map(len, head)) > MOST_HEAD_BYTES:
+            return Refusal(
+                431, "too-long", f"address and headers have at most {MOST_HEAD_BYTES:,} bytes", "shorten them"
+            )
         if not has_token and (request.method not in _READS or self._reads_need_token or not _is_local(request)):
             remedy = "send 'Authorization: Bearer TOKEN', with the content of the gateway's token file"
             return Refusal(401, "token", "this request needs the token", remedy)
@@ -180,6 +189,11 @@ def _no_route(request: Request, error: Exception) -> Response:
     return response
 
 
+def _own_fault(_request: Request, _error: Exception) -> Response:
+    remedy = "report it with the gateway's log; a filing with the same key is entered once"
+    return Refusal(500, "fault", "this is a fault of ipchain", remedy).response()
+
+
 def _is_local(request: Request) -> bool:
     """False behind a proxy, and for a web page whose name was pointed at this computer."""
     host = request.headers.get("host", "").lower()
@@ -207,6 +221,17 @@ class _Connection(H11Protocol):
     def data_received(self, data: bytes) -> None:
         super().data_received(data)
         self._places.use(self.transport, rank=int(bool(self.cycle)))
+
+    def send_400_response(self, msg: str) -> None:
+        """Answer what the parser of HTTP refuses, in the form of every other error."""
+        remedy = (
+            f"percent-encode blanks and other letters in the address; keep the head within {MOST_HEAD_BYTES:,} bytes"
+        )
+        answer = Refusal(400, "not-http", "the request cannot be read as HTTP/1.1", remedy).response()
+        headers = b"".join(b"%b: %b\r\n" % one for one in answer.raw_headers)
+        if not self.cycle or self.cycle.response_complete or not self.cycle.response_started:
+            self.transport.write(b"HTTP/1.1 400 Bad Request\r\nconnection: close\r\n%b\r\n%b" % (headers, answer.body))
+        self.transport.close()
 
     def connection_lost(self, exc: Exception | None) -> None:
         self._places.forget(self.transport)

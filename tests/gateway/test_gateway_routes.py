@@ -5,15 +5,16 @@ import socket
 from base64 import b64encode
 from contextlib import ExitStack
 from datetime import UTC, datetime
+from http.client import HTTPResponse
 from itertools import islice
 from xml.etree import ElementTree as ET
 
 import pytest
-from gateway_harness import API, BEARER, TOKEN, blocks_in, gateway_of, mark_named
+from gateway_harness import API, BEARER, TOKEN, Answer, blocks_in, gateway_of, mark_named
 from node_network import mark, open_network
 
 from ipchain.gateway.link import OfficeLink
-from ipchain.gateway.server import MOST_CONNECTIONS, MOST_OPEN, Gateway
+from ipchain.gateway.server import MOST_CONNECTIONS, MOST_HEAD_BYTES, MOST_OPEN, Gateway
 from ipchain.office.confidential_request import confidential_request, deposit_request
 
 XML = {"Accept": "application/xml"}
@@ -123,6 +124,32 @@ def test_mistakes_get_a_code_and_leave_the_key_free(gateway):
     assert {gateway.get(f"/rights?{one}").code for one in ("limit=0", "limt=1", "q=a&q=b")} == {(400, "parameter")}
     assert gateway.get("/acts/renew").code == (405, "no-route")
     assert gateway.file("free", "register", mark_named("m")).json["state"] == "final"
+
+
+@pytest.mark.parametrize("address", ["/rights/my mark", "/rights?q=商标"])
+def test_an_address_that_is_not_encoded_gets_an_error_of_the_usual_form(gateway, address):
+    with socket.create_connection(("127.0.0.1", gateway.port), 60) as connection, HTTPResponse(connection) as answer:
+        connection.sendall(f"GET {API}{address} HTTP/1.1\r\nHost: localhost\r\n\r\n".encode())
+        answer.begin()
+        assert Answer(answer.status, answer.headers, answer.read().decode()).code == (400, "not-http")
+
+
+def test_address_and_headers_have_a_limit(gateway):
+    assert gateway.get(f"/rights?q={'x' * (MOST_HEAD_BYTES - 1000)}").status == 200
+    assert gateway.get(f"/rights?q={'x' * MOST_HEAD_BYTES}").code == (431, "too-long")
+
+
+def test_a_fault_of_the_gateway_has_the_usual_form_and_is_raised_for_the_log(tmp_path, monkeypatch):
+    sent, link = [], OfficeLink("US", tmp_path)
+
+    async def send(message):
+        sent.append(message)
+
+    monkeypatch.setattr(link, "client", lambda: 1 / 0)
+    scope = {"type": "http", "method": "GET", "path": "/", "query_string": b"", "headers": [(b"host", b"localhost")]}
+    with pytest.raises(ZeroDivisionError):
+        asyncio.run(Gateway(link, TOKEN, 2, reads_need_token=False)(scope, None, send))
+    assert (sent[0]["status"], b'"code":"fault"' in sent[1]["body"]) == (500, True)
 
 
 def test_open_streams_and_silent_connections_shut_nobody_out(gateway):
