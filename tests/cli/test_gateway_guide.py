@@ -11,6 +11,8 @@ from pathlib import Path
 import pytest
 from commands import environment, ipchain
 
+from ipchain.node.local_network.gateways import token_in
+
 ROOT = Path(__file__).parents[2]
 GUIDE = re.findall(r"```sh\n(.*?)```", (ROOT / "docs" / "gateway.md").read_text(encoding="utf-8"), re.DOTALL)
 
@@ -47,6 +49,20 @@ def test_mistakes_name_their_remedy(tmp_path):
     assert said("--folder", ".") == (2, ["delete"])
     (tmp_path / "gateway-token").chmod(0o644)
     assert said("--folder", ".") == (2, ["chmod"])
+
+
+def test_an_address_that_cannot_be_written_is_named(tmp_path):
+    (tmp_path / "gateway-address").mkdir()
+    done = ipchain("gateway", "EM", "--folder", ".", "--port", "0", cwd=tmp_path)
+    assert (done.code, "cannot write gateway-address" in done.err) == (4, True), done
+
+
+@pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", "utf-16-be"])
+def test_a_token_is_read_in_any_usual_encoding(tmp_path, encoding):
+    file = tmp_path / "token"
+    file.touch(0o600)
+    file.write_bytes(f"{'a' * 16}\r\n".encode(encoding))
+    assert token_in(file) == "a" * 16
 
 
 @pytest.mark.parametrize("command", [("gateway", "EM"), ("network", "up", "cable-cut", "--gateways")])

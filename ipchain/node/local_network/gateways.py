@@ -15,6 +15,7 @@ from ipchain.node.local_network.offices import ended_at_once, start_listed
 from ipchain.node.local_network.state import NetworkState
 from ipchain.node.storage.atomic_files import put_file
 from ipchain.node.storage.disk import FolderOnDisk, exposure_of
+from ipchain.text_files import text_in
 
 LOOPBACK: Final = "127.0.0.1"
 TOKEN: Final = "gateway-token"  # noqa: S105 - the name of its file
@@ -31,7 +32,7 @@ def token_in(file: Path) -> str:
             put_file(FolderOnDisk(file.parent), file.name, f"{randombytes(32).hex()}\n".encode())
         if exposed := exposure_of(file):
             raise UsageError(exposed)
-        token = file.read_text(encoding="utf-8-sig", errors="replace").strip()
+        token = text_in(file.read_bytes()).strip()
     except OSError as error:
         raise ComputerError(f"cannot use {file}: {error.strerror or error}; name another --token-file") from error
     if not re.fullmatch("[!-~]{16,1000}", token):
@@ -43,7 +44,11 @@ def publish_address(home: Path, listening: socket.socket) -> str:
     """Write the address of a gateway into its office's folder, and return it."""
     host, port = listening.getsockname()[:2]
     address = f"http://[{host}]:{port}" if ":" in host else f"http://{host}:{port}"
-    put_file(FolderOnDisk(home), ADDRESS, f"{address}\n".encode())
+    try:
+        put_file(FolderOnDisk(home), ADDRESS, f"{address}\n".encode())
+    except OSError as error:
+        remedy = "run the gateway as the office's user, and let it write there"
+        raise ComputerError(f"cannot write {home / ADDRESS}: {error.strerror or error}; {remedy}") from error
     return address
 
 
