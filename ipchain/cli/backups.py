@@ -113,7 +113,7 @@ def restore(
         raise UsageError(f"there is no file {copy}; name one that 'ipchain node backup' made")
     member = OfficeId(office)
     restore_store(copy, place, StoreIdentity(file.network, member, file.store_key(member)))
-    print(visible_text(f"{office} has its records of the copy again, in {place}; start it as usual, without --new"))
+    print(visible_text(f"{office} has its records of the copy again, in {place}; run 'ipchain node' without --new"))
     print(_VOTE)
     print(visible_text(f"It votes again under a new key: {new_key_words(office, home / 'keys', str(consortium))}"))
     print("Stop every office before that; docs/operating.md, 'Lost disk', has the steps.")

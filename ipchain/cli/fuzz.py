@@ -344,8 +344,9 @@ def _tell(target: str, cells: tuple[Choice, ...], lineage: Lineage, played: Play
     print(f"  Reproduce: ipchain run {shlex.quote(str(file))}{allowed}", flush=True)
     # A check with a deadline keeps the run as long as it is. One of the register may only follow from a fork.
     check = min(played.broken, key=lambda one: (is_timed(schedule, one), one not in ON_MESSAGES))
-    chosen = f" --check {shlex.quote(check)}" * (check != played.broken[0])
-    print(f"  Keep the smallest case for pytest: ipchain shrink {shlex.quote(str(file))}{chosen}{allowed}", flush=True)
+    name, chosen = shlex.quote(str(file)), shlex.quote(check)
+    shrink = f"ipchain shrink {name}" if check == played.broken[0] else f"ipchain shrink {name} --check {chosen}"
+    print(f"  Keep the smallest case for pytest: {shrink}{allowed}", flush=True)
     return True
 
 

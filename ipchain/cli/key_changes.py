@@ -7,6 +7,7 @@ An interruption loses nothing: the new key is on disk before it is announced, an
 """
 
 import asyncio
+import shlex
 from collections.abc import Awaitable, Callable
 from datetime import UTC, datetime
 from pathlib import Path
@@ -160,7 +161,7 @@ async def _enter(client: ControlClient, outcome: Outcome, network: str, signed: 
         path = Path(f"{act.office}-{act.role}-pending.yaml")
         write_files({path: change_text(network, signed).encode()}, force=True)
         print("the office has stored the change, but it is not final: the old key still counts")
-        print(visible_text(f"See who is up with 'ipchain network status'; then: ipchain node enter {path} {_AT}"))
+        print(visible_text(f"See who is up with 'ipchain network status'; then: {_enter_command(path)}"))
         return Exit.NOT_TESTED
     if outcome.reason:
         raise UsageError(f"block {outcome.height} refused the change: {_words(outcome.reason)}")
@@ -208,9 +209,6 @@ Window = Annotated[
     Path | None, flag("--at-window", help="The data folder of a running office, which enters the change.")
 ]
 TestKeys = Annotated[bool, flag("--test-keys", help="Open keys without a passphrase; with --at-window.")]
-
-_THEN: Final = "Now: ipchain consortium renew CONSORTIUM"
-_AT: Final = "--at-window FOLDER"
 
 
 def rotate(
@@ -294,8 +292,7 @@ def revoke(
         signed = SignedChange(change, by_recovery=signature_of(change, file.network, member, key))
         if at_window is not None:
             return enter_at(at_window, file.network, signed)
-    then = _THEN if at_window is None else "Then: ipchain node enter"
-    return _written(file, signed, out, force=force, then=then, more="--after BLOCK" if at_window is None else _AT)
+    return _written(file, signed, out, force=force, is_for_ledger=at_window is not None)
 
 
 def agree(
@@ -410,14 +407,19 @@ def _written(
     out: Path | None,
     *,
     force: bool,
-    then: str = _THEN,
-    more: str = "--after BLOCK",
+    is_for_ledger: bool = False,
 ) -> Exit:
     change = signed.change
     path = out or _change_file(change.office, change.role)
     write_files({path: change_text(file.network, signed).encode()}, force=force)
     print(visible_text(f"made {path}, which contains the signed change"))
+    name = shlex.quote(str(path))
     if isinstance(change, RevokeKey) and not signed.by_recovery:
-        print(visible_text(f"Two thirds of the other offices have to sign it: ipchain node agree OFFICE {path}"))
-    print(visible_text(f"{then} {path} {more}"))
+        print(visible_text(f"Two thirds of the other offices have to sign it: ipchain node agree OFFICE {name}"))
+    renew = f"Now: ipchain consortium renew CONSORTIUM {name} --after BLOCK"
+    print(visible_text(f"Then: {_enter_command(path)}" if is_for_ledger else renew))
     return Exit.HELD
+
+
+def _enter_command(change: Path) -> str:
+    return f"ipchain node enter {shlex.quote(str(change))} --at-window FOLDER"

@@ -22,10 +22,10 @@ def replay_lives(
 ) -> Exit:
     """Replay the recorded inputs of an office, and compare every effect."""
     if not place.exists():
-        raise UsageError(f"there is no {place}; 'ipchain node OFFICE --record FOLDER' makes recordings")
+        raise UsageError(f"there is no {place}; give 'ipchain node' the option --record FOLDER")
     paths = sorted(place.glob(f"*{SUFFIX}")) if place.is_dir() else [place]
     if not paths:
-        raise NothingToRun(f"no recording of an office in {place}; 'ipchain node OFFICE --record FOLDER' makes them")
+        raise NothingToRun(f"no recording of an office in {place}; give 'ipchain node' the option --record FOLDER")
     code = Exit.HELD
     for path in paths:
         played = replay(path, model)

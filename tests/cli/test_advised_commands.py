@@ -20,8 +20,9 @@ HOLE = "\0"
 """Where a message has a value of the moment."""
 
 _OPTION = re.compile(r"(?<![\w(-])--[a-z][a-z-]*[a-z]\b")
-_WORD = r"[A-Za-z0-9\0=./<>_-]+"
-_COMMAND = re.compile(rf"(?:^|(?<=['“`])|(?<=: )|(?<=  ))ipchain ([a-z]+(?: {_WORD})*)", re.MULTILINE)
+_WORD = r'"[^"]*"|[A-Za-z0-9\0=/<>_-]+(?:\.[A-Za-z0-9\0=/<>_-]+)*'
+_COMMAND = re.compile(rf"(?:^|(?<=['“`])|(?<=: )|(?<=[ $] ))ipchain ([a-z]+(?: (?:{_WORD}))*)", re.MULTILINE)
+_FIELD = re.compile(r"\{[^{}]*\}")
 _PROSE = {"plays", "does", "has", "knows"}
 """Words after which "ipchain" is the subject of a sentence."""
 
@@ -37,12 +38,12 @@ def texts_in(tree):
             skipped |= set(map(id, node.values))
             yield "".join(one.value if isinstance(one, ast.Constant) else HOLE for one in node.values)
         elif isinstance(node, ast.Constant) and isinstance(node.value, str) and id(node) not in skipped:
-            yield node.value
+            yield _FIELD.sub(HOLE, node.value)
 
 
 def values_in(table):
     for value in table.values() if isinstance(table, dict) else table:
-        yield from [re.sub(r"\{[^{}]*\}", HOLE, value)] if isinstance(value, str) else ()
+        yield from [_FIELD.sub(HOLE, value)] if isinstance(value, str) else ()
         yield from values_in(value) if isinstance(value, dict | list) else ()
 
 
@@ -76,11 +77,15 @@ def commands():
     return found
 
 
+def command_in(words):
+    return next((one for one in (tuple(words[:2]), tuple(words[:1])) if one in commands()), None)
+
+
 def fault_of(advised):
     """Why the command line would not take these words. A command without arguments is only named, and needs none."""
-    words = [word for word in shlex.split(advised.rstrip(".")) if word != "--allow-code"]
+    words = [word for word in shlex.split(advised) if word != "--allow-code"]
     words = [re.sub(rf"(?<=[a-zA-Z]){HOLE}+$", "", word) for word in words]  # options that are added where needed
-    name = next((one for one in (tuple(words[:2]), tuple(words[:1])) if one in commands()), None)
+    name = command_in(words)
     if name is None:
         return "" if words[0] in _PROSE or words[1:] == [HOLE, "--help"] else "no such command"
     rest = words[len(name) :]
@@ -113,14 +118,16 @@ def test_wrong_advice_is_noticed(planted):
     assert fault_of(*_COMMAND.findall(f"it failed; try 'ipchain {planted}'"))
 
 
-def test_an_option_that_is_advised_alone_belongs_to_a_command_of_its_module():
+def test_an_option_that_is_advised_alone_belongs_to_a_command_of_its_message_or_module():
     """A module without commands speaks for many, so any may have the option."""
     every, wrong = set().union(*(options for options, _ in commands().values())), set()
     for path, text in messages():
         module = ".".join(path.relative_to(PACKAGE.parent).with_suffix("").parts)
         own = set().union(*(options for options, home in commands().values() if home == module))
+        beside = (command_in(found.split()) for found in _COMMAND.findall(text))
+        allowed = (own or every).union(*(commands()[name][0] for name in beside if name))
         if "var(--" not in text:
             named = set(_OPTION.findall(_COMMAND.sub("", text)))
-            wrong |= {(path.name, one) for one in named - (own or every) - _OF_OTHERS}
+            wrong |= {(path.name, one) for one in named - allowed - _OF_OTHERS}
 
     assert sorted(wrong) == []

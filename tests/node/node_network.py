@@ -142,9 +142,9 @@ class NodeNetwork:
 
 
 @contextmanager
-def open_network(folder, offices, model="raft", law="", more=""):
+def open_network(folder, offices, model="raft", law="", more="", *, secured=False):
     """A network with a running broker and no running office. All processes are killed at the end."""
-    with running_broker(folder / "network", NETWORK, offices) as broker:
+    with running_broker(folder / "network", NETWORK, offices, secured=secured) as broker:
         made = NodeNetwork(folder, broker, scenario_of(offices, model, law, more))
         try:
             yield made

@@ -62,6 +62,7 @@ def test_a_sealed_key_opens_after_it_and_its_passphrase_were_saved_again(tmp_pat
 
 
 @pytest.mark.asyncio
+@pytest.mark.parametrize("secured", [True])
 async def test_an_office_runs_with_keys_and_credentials_in_utf_16_and_takes_proofs_in_any_encoding(desk):  # noqa: F811
     folder, credentials = desk.network.folder, desk.network.broker.tls_for("EM").folder
     expiry = expiry_of(credentials)
