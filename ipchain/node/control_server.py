@@ -342,6 +342,8 @@ class ControlServer:
                 self._answer(client, call, ContentsQuery(entered_by, reference, code))
             case ShowContents(call, raw, keep, code):
                 self._answer(client, call, ContentsCheck(msgpack.decode(raw, type=Disclosure), keep, code))
+            case KeepContents(call) if node.is_catching_up:
+                client.reply(Refused(call, "behind", "it is catching up; repeat this once it has the whole ledger"))
             case KeepContents(call, key, held):
                 try:
                     node.deposits.restore(key, held)

@@ -55,12 +55,12 @@ class DepositChecks:
 
     def check_all(self) -> None:
         """Check every deposit now."""
-        for key in self._office.registers.deposits:
-            self.check(key)
+        self._round.clear()
+        self._check_new()
 
     def tick(self) -> None:
-        """Check the next few deposits, new ones first."""
-        self._round.extendleft(list(islice(self._office.registers.deposits, len(self._round), None)))
+        """Check the new deposits, and the next few of the others."""
+        self._check_new()
         for _ in range(min(CHECKS_A_TICK, len(self._round))):
             self.check(self._round[0])
             self._round.rotate(-1)
@@ -80,6 +80,11 @@ class DepositChecks:
         """Keep these contents if they fit the ledger, and the office lacks them. Raises OSError."""
         if not (key in self._vault and self.check(key)) and (entry := entry_with_contents(self._office, *key)):
             check_disclosure(self._office, self._cipher, Disclosure(entry, held.opening), keep=True, code=held.code)
+            self.check(key)
+
+    def _check_new(self) -> None:
+        for key in list(islice(self._office.registers.deposits, len(self._round), None)):
+            self._round.append(key)
             self.check(key)
 
     def _is_to_be_kept(self, key: DepositKey) -> bool:

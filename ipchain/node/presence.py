@@ -45,6 +45,6 @@ def _locked(folder: Path, operation: int) -> Iterator[None]:
 
 
 def data_option(office: str, data: Path) -> str:
-    """What an advised command needs to reach the office in this folder; empty for that of a default network."""
-    is_default = data.parts[-4:] == ("network", "offices", office, "data")
+    """What an advised command needs to reach the office in this folder; empty if that is the default here."""
+    is_default = data.absolute() == Path("network", "offices", office, "data").absolute()
     return "" if is_default else f" --data {shlex.quote(str(data.absolute()))}"

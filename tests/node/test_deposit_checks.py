@@ -7,6 +7,7 @@ import shutil
 import sqlite3
 import tracemalloc
 from contextlib import closing
+from pathlib import Path
 
 import pytest
 from node_network import open_network, until
@@ -17,7 +18,10 @@ from ipchain.cli.app import main
 from ipchain.cli.exit_codes import Exit
 from ipchain.encoding import encode
 from ipchain.identity.confidential import Held, Opening
+from ipchain.node import deposit_checks
 from ipchain.node.deposit_checks import DepositChecks
+from ipchain.node.node import Node
+from ipchain.node.presence import data_option
 from ipchain.node.status_page import ailment
 from ipchain.node.storage import vault
 from ipchain.node.storage.disk import FolderOnDisk
@@ -163,6 +167,41 @@ async def test_a_reader_needs_no_copy_but_notices_by_itself_that_it_lost_one(des
         assert "ipchain_deposits_whole 0" in au.figures()
         assert (await desk.follow(await desk.health("AU"), "verify", "ann.json"))[0] == Exit.HELD
         assert TEXT in await desk.at("AU", "contents read AU recipe --entered-by EM")
+
+
+@pytest.mark.asyncio
+async def test_a_backup_does_not_pass_a_damaged_access_code_off_as_whole(desk):
+    async with desk.network.run_in_process("EM"):
+        await desk.deposit()
+        DAMAGE["code"](desk.file("EM"))
+        await desk.at("EM", "node backup EM bad.db", Exit.NOT_HELD)
+        desk.file("EM").unlink()
+        assert "access code" in await desk.at("EM", "contents restore EM bad.db", Exit.NOT_HELD)
+        assert TEXT in await desk.at("EM", "contents read EM recipe")
+
+
+@pytest.mark.asyncio
+async def test_an_office_that_catches_up_refuses_a_backup_and_then_checks_all_new_deposits(desk, monkeypatch):
+    monkeypatch.setattr(deposit_checks, "CHECKS_A_TICK", 0)
+    async with desk.network.run_in_process("EM") as node:
+        await desk.deposit()
+        await desk.at("EM", "node backup EM good.db")
+        desk.file("EM").unlink()
+        with monkeypatch.context() as patch:
+            patch.setattr(Node, "is_catching_up", True)
+            code, said = await desk.run("contents", "restore", "EM", "good.db", "--data", desk.network.data("EM"))
+            assert (code != Exit.HELD, "catching up" in said) == (True, True)
+            node.deposits._round.clear()  # as if the deposit had come with the fetched blocks
+        await until(lambda: desk.health("EM"))
+        await desk.at("EM", "contents restore EM good.db")
+
+
+def test_advice_names_the_folder_of_a_default_network_that_lies_elsewhere(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    inside = Path("network/offices/EM/data")
+
+    assert data_option("EM", inside) == data_option("EM", tmp_path / inside) == ""
+    assert shlex.split(data_option("EM", "my pilot" / inside)) == ["--data", str(tmp_path / "my pilot" / inside)]
 
 
 def restored(folder, deposits, ledger_bytes=0):

@@ -61,6 +61,20 @@ def test_a_sealed_key_opens_after_it_and_its_passphrase_were_saved_again(tmp_pat
         opened("sesame\n")
 
 
+@pytest.mark.parametrize("how", ["utf-8 with mark", "utf-16", "utf-32"])
+def test_a_passphrase_from_a_file_with_a_mark_can_also_be_typed(tmp_path, how):
+    label, path = key_file.Label("did:ipchain:pacific:EM", KeyRole.EVENT), tmp_path / "passphrase"
+    path.touch(0o600)
+    path.write_bytes(SAVED[how]("sésame\r\n"))
+    sealed = key_file.sealed(Secret(bytes(32)), label, from_file(path), key_file.LEAST)
+
+    for passphrase in (from_file(path), Secret("sésame".encode())):
+        assert key_file.opened(sealed, path, label, passphrase, test_keys=False).expose() == bytes(32)
+    path.write_bytes(SAVED[how]("\n"))
+    with pytest.raises(UsageError, match="empty"):
+        key_file.sealed(Secret(bytes(32)), label, from_file(path), key_file.LEAST)
+
+
 @pytest.mark.asyncio
 @pytest.mark.parametrize("secured", [True])
 async def test_an_office_runs_with_keys_and_credentials_in_utf_16_and_takes_proofs_in_any_encoding(desk):  # noqa: F811

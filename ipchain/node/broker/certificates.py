@@ -23,7 +23,7 @@ from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.hazmat.primitives.asymmetric.types import CertificatePublicKeyTypes
 from cryptography.x509.oid import ExtendedKeyUsageOID, NameOID
 
-from ipchain.node.broker.address import AUTHORITY, CERTIFICATE, KEY, write_private
+from ipchain.node.broker.address import AUTHORITY, CERTIFICATE, KEY, pem_in, write_private
 from ipchain.node.broker.errors import BrokerProblem
 from ipchain.node.broker.expiry import RENEW
 
@@ -44,8 +44,8 @@ class Authority:
         """Read it. Raises BrokerProblem when it is missing or damaged."""
         self._folder = folder
         try:
-            key = serialization.load_pem_private_key((folder / KEY).read_bytes(), None)
-            self._certificate = x509.load_pem_x509_certificate((folder / AUTHORITY).read_bytes())
+            key = serialization.load_pem_private_key(pem_in(folder / KEY), None)
+            self._certificate = x509.load_pem_x509_certificate(pem_in(folder / AUTHORITY))
             self._revoked = x509.load_pem_x509_crl((folder / REVOKED).read_bytes())
         except OSError as error:
             raise BrokerProblem(
@@ -216,7 +216,7 @@ def _check_key(folder: Path, certificate: x509.Certificate) -> None:
     if not (folder / KEY).exists():
         return
     try:
-        public = serialization.load_pem_private_key((folder / KEY).read_bytes(), None).public_key()
+        public = serialization.load_pem_private_key(pem_in(folder / KEY), None).public_key()
     except (OSError, ValueError, TypeError, UnsupportedAlgorithm):
         public = None
     if public != certificate.public_key():
@@ -233,7 +233,7 @@ def _copy(authority: Path, office: str) -> Path:
 def _read(path: Path) -> list[x509.Certificate]:
     """The certificates in a file, newest first."""
     try:
-        return x509.load_pem_x509_certificates(path.read_bytes())
+        return x509.load_pem_x509_certificates(pem_in(path))
     except (OSError, ValueError) as error:
         raise BrokerProblem(
             f"cannot read the certificate {path}; restore it from a backup, or make a new network in another folder"

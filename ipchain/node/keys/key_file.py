@@ -25,11 +25,11 @@ from nacl.pwhash import argon2id
 from nacl.signing import SigningKey
 
 from ipchain.encoding import encode
-from ipchain.errors import ComputerError
+from ipchain.errors import ComputerError, UsageError
 from ipchain.identity.purposes import KeyRole
 from ipchain.identity.secret import Secret
 from ipchain.node.keys.errors import KeyRefused, Reason
-from ipchain.text_files import text_in
+from ipchain.text_files import BYTE_ORDER_MARKS, text_in
 
 MOST_BYTES: Final = 4_096
 """A key file has about 700."""
@@ -101,7 +101,11 @@ class Unsealed(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=
 
 
 def sealed(secret: Secret, label: Label, passphrase: Secret, cost: Cost = MODERATE) -> bytes:
-    """The file of a key that opens with this passphrase."""
+    """The file of a key that opens with this passphrase. A byte order mark makes it a text, which can also be typed."""
+    if passphrase.expose().startswith(tuple(mark for mark, _ in BYTE_ORDER_MARKS)):
+        passphrase = Secret(_as_typed(passphrase.expose()))
+        if not passphrase.expose():
+            raise UsageError("the passphrase is empty; it needs at least one character")
     header = Sealed(
         version=1,
         ops=cost.ops,
@@ -118,6 +122,10 @@ def sealed(secret: Secret, label: Label, passphrase: Secret, cost: Cost = MODERA
         secret.expose(), header.associated(), bytes.fromhex(header.nonce), _stretched(passphrase, header)
     )
     return _written(msgspec.structs.replace(header, ciphertext=ciphertext.hex()))
+
+
+def _as_typed(line: bytes) -> bytes:
+    return text_in(line, "cp1252").rstrip("\r\ufffd").encode()
 
 
 def unsealed(secret: Secret, label: Label) -> bytes:
@@ -206,7 +214,7 @@ class _File:
             self.refuse("passphrase", "the key is sealed", "give its passphrase, for example with '--passphrase-file'")
         # The bytes of a passphrase count. If they fail, its file may have been saved again in another encoding.
         raw = passphrase.expose()
-        for spelling in dict.fromkeys((raw, text_in(raw, "cp1252").rstrip("\r\ufffd").encode())):
+        for spelling in dict.fromkeys((raw, _as_typed(raw))):
             key = _stretched(Secret(spelling), found)
             with suppress(CryptoError):
                 return Secret(crypto_aead_xchacha20poly1305_ietf_decrypt(ciphertext, found.associated(), nonce, key))

@@ -128,10 +128,19 @@ def count_changed(folder: NodeFolder) -> int:
 
 
 def pack(folder: NodeFolder, backup: Database) -> None:
-    """Add the contents in this folder to a backup. Those that are erased meanwhile are left out."""
+    """Add the contents in this folder to a backup. Those that are erased meanwhile are left out.
+
+    Contents without their checksum lose their access code, since the ledger cannot show a restored code to be damaged.
+    """
+    checksums = _checksums_in(folder)
+
+    def packed(name: str, key: DepositKey, held: Held) -> bytes:
+        is_changed = name in checksums and checksums[name] != _checksum_of((key, held))
+        return encode((key, Held(held.opening) if is_changed else held))
+
     names = [name for name in folder.names() if name.startswith(PREFIX) and name != _MAKING]
     if names:
-        tables.put_facts(backup, ((name, encode(found)) for name in names if (found := _read(folder, name))))
+        tables.put_facts(backup, ((name, packed(name, *found)) for name in names if (found := _read(folder, name))))
 
 
 def packed_in(backup: Database) -> Iterator[tuple[DepositKey, Held]]:
