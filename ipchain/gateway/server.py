@@ -3,6 +3,7 @@
 import asyncio
 import hmac
 import ipaddress
+import re
 import socket
 import time
 from base64 import b64decode
@@ -156,7 +157,9 @@ class Gateway:
             is_page = route.handle is page and refusal.problem.status == 503
             return page_of_problem(request, self._link.code, refusal.problem) if is_page else refusal.response()
 
-        return routing.Route(route.path, answer, methods=["POST" if route.takes else "GET"])
+        served = routing.Route(route.path, answer, methods=["POST" if route.takes else "GET"])
+        served.path_regex = re.compile(served.path_regex.pattern, re.DOTALL)  # a name may have a line break
+        return served
 
     async def _openapi(self, _call: Call) -> Response:
         return reply(openapi(self._link.registers, reads_need_token=self._reads_need_token))

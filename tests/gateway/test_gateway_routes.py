@@ -66,6 +66,12 @@ def test_rights_are_shown_listed_and_searched_also_as_st96(gateway):
     assert gateway.get("/rights?q=nothing", XML).status == 204
 
 
+def test_a_right_with_a_line_break_in_its_name_is_found(gateway):
+    gateway.file("broken", "register", mark_named("two\nlines"))
+    assert gateway.get("/rights/two%0Alines").json["right"] == "two\nlines"
+    assert gateway.get("/certificates/two%0Alines").status == 200
+
+
 def test_a_stream_begins_at_a_height_and_goes_on_with_new_blocks(gateway):
     height = gateway.file("early", "register", mark_named("early")).json["block"]
     with gateway.stream("?from=1") as whole, gateway.stream() as new:
