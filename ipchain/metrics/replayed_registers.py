@@ -64,7 +64,8 @@ class Replay:
     def keep_only(self, named: Iterable[str], needs: Callable[[Action], bool] = lambda _: False) -> None:
         """Before the replay, leave out what cannot matter to the named rights, nor to the acts that `needs` accepts.
 
-        A right that was filed without words and number, as those of a load are, decides nothing about another.
+        A right that was filed without words and number, as those of a load are, decides nothing about another,
+        except about those that were split off from it, and about an entry that uses one of its entries' numbers again.
         """
         wanted, kept, blank, new_days, latest = set(named), set[str](), set[str](), set[str](), 0
         for entry in self.entries:
@@ -78,7 +79,9 @@ class Replay:
                 new_days.add(entry.entry)
                 if entry.outcome == "final":
                     latest = max(latest, min(parsed.legal_date, self._dates.latest(entry.height)))
-        left_out = blank - kept - wanted if self.registers.neighbours is ALONE else ()
+        can_leave_out = self.registers.neighbours is ALONE and all(one.reason != "number-used" for one in self.entries)
+        needed = {one for name in kept | wanted for one in (name, name.partition("/")[0])}
+        left_out = blank - needed if can_leave_out else ()
         self.entries = tuple(
             one for one in self.entries if wanted and (one.right not in left_out or one.entry in new_days)
         )

@@ -8,6 +8,7 @@ from msgspec.structs import replace as changed
 from ipchain.encoding import encode
 from ipchain.experiment.runner import run
 from ipchain.metrics.interoperability import interoperability
+from ipchain.metrics.replayed_registers import replay
 from ipchain.report.data.interop import MOST_OFFICES, shown
 from ipchain.report.data.run import collect_run_data
 from ipchain.rights import growing_lists, right
@@ -79,6 +80,36 @@ def test_the_figures_are_those_of_a_second_execution(name):
     assert result.on_record
     assert again.claims
     assert interoperability(*given, result.on_record) == again
+
+
+def test_the_renewal_of_a_right_that_was_split_off_is_a_claim():
+    """The first entry of a day is always replayed, so another filing comes first."""
+    scenario, problems = parsed(f"""{THREE}
+parties: {{a: {{name: Aurora, home: EM}}, b: {{name: Borealis, home: EM}}}}
+steps:
+  - {{at: 2 s, register: {{right: first, kind: trade-mark, at_office: EM, owner: a, nice_classes: [1]}}}}
+  - {{at: 3 s, register: {{right: r, kind: trade-mark, at_office: EM, owner: a, nice_classes: [9, 25]}}}}
+  - {{at: 5 s, jump: 1 year}}
+  - {{at: 8 s, assign: {{right: r, at_office: EM, from: a, to: b, part_of: [25]}}}}
+  - {{at: 11 s, jump: 8 years 8 months}}
+  - {{at: 14 s, renew: {{right: r/2, at_office: EM, by: b}}}}
+""")
+    assert scenario, problems
+    result = run(scenario)
+    given = result.scenario, result.trace.compact, load_standards()
+    assert [claim.right for claim in interoperability(*given).claims] == ["r/2"]
+    assert interoperability(*given, result.on_record) == interoperability(*given)
+
+
+def test_no_entry_is_left_out_if_one_was_refused_for_the_number_of_another():
+    scenario, _ = parsed(THREE + MIXED % "")
+    records, laws = run(scenario, measured=False).trace.compact, {one.code: one.legal for one in scenario.offices}
+    plain, clashing = replay(records, laws, None), replay(records, laws, None)
+    *before, last = plain.entries
+    clashing.entries = (*before, changed(last, outcome="refused", reason="number-used"))
+    plain.keep_only({last.right})
+    clashing.keep_only({last.right})
+    assert len(plain.entries) < len(before) < len(clashing.entries)
 
 
 def test_a_page_of_many_offices_has_few_pairs_and_the_loss_of_all():
