@@ -12,7 +12,7 @@ tags: [consensus]
 duration: 8767 h                           # 365 days, and time for the last answers
 offices: 115
 trace: short                               # offices do not repeat each other's reports of the load
-budget: {wall_time: 3 h}
+budget: {wall_time: 120 h}                 # for other models too, whose default timers make the year take days
 
 consensus:
   model: raft
@@ -51,8 +51,10 @@ faults:
     crash: [QS]
 
 expect:
+  # A request waits at most 30 min to be relayed and 2 h for its block. Only those at the stopped office wait longer,
+  # and they are fewer than 5 in 100 once the filings last for more than half a day.
   - id: entered-within-hours
-    limit: {metric: time_to_final, stat: p95, at_most: 4 h}
+    limit: {metric: time_to_final, stat: p95, at_most: 3 h}
     workstream: use-cases
     why: A request waits for the next block
 

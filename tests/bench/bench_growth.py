@@ -14,12 +14,12 @@ import tempfile
 import time
 from pathlib import Path
 
-from ipchain.experiment.generated_scenarios import office_codes
 from ipchain.experiment.runner import run
 from ipchain.report.data.run import collect_run_data
 from ipchain.report.page.render import page
 from ipchain.report.provenance import Stopwatch
 from ipchain.report.run_files import file_run
+from ipchain.scenario.data.offices import ALL_INVENTED_CODES
 from ipchain.scenario.loader import load
 
 MOST = 12
@@ -57,7 +57,7 @@ def many_offices(count):
 
 
 def designations(count):
-    codes = office_codes(count)
+    codes = ALL_INVENTED_CODES[:count]
     where = f"at_offices: [{', '.join(codes[:10])}], to: [{', '.join(codes)}]"
     timing = "rate: 50 / s, share: equal, from: 3 s, until: 23 s"
     acts = f"{{register: {{kind: trade-mark}}, {timing}, mix: {{register: 1, extend: 7}}, {where}}}"

@@ -8,7 +8,7 @@ from ipchain.scenario.loader import load
 
 SIX = ("china", "united-states", "japan", "korea", "europe", "germany")
 SHORTENED: dict[str, tuple[str, ...]] = {
-    "large/year-of-madrid": ("duration=16 h", "load.filings.until=8 h"),
+    "large/year-of-madrid": ("duration=31 h", "load.filings.until=24 h", "load.filings.rate=15 / h"),
     "large/year-of-six-offices": (
         "duration=6 days",
         "faults.china-stops.at=3 days",

@@ -55,8 +55,7 @@ def test_a_shipped_scenario_is_valid_and_without_advice(name):
 @pytest.mark.parametrize("name", FOR_PBFT)
 def test_a_shipped_scenario_with_four_offices_is_valid_under_pbft_too(name):
     scenario, problems = examine(name, overrides=("consensus.model=pbft",), allow_large=True)
-    # The other model has its default timers, with which a whole year may be beyond the budget.
-    assert [one for one in problems if not (name.startswith(LARGE) and one.code == "W660")] == []
+    assert problems == ()
     assert scenario.consensus.model == "pbft"
 
 
