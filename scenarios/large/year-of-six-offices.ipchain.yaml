@@ -45,8 +45,8 @@ faults:
     say: Germany's line is cut for two hours
     partition: {isolate: DE}
 
-  - {id: china-stops, at: 120 days, for: 4 h, crash: [CN]}
-  - {id: united-states-stop, at: 250 days, for: 12 h, crash: [US]}
+  - {id: china-stops, at: 120 days, for: 4 h, crash: [CN], say: China's computer stops for four hours}
+  - {id: united-states-stop, at: 250 days, for: 12 h, crash: [US], say: The USPTO's computer stops for half a day}
 
 expect:
   - id: entered-within-seconds

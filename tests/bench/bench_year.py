@@ -19,7 +19,7 @@ LOAD = "load: [{register: {kind: trade-mark}, share: equal, rate: %s}]\n"
 
 
 def measured(more):
-    scenario, _ = parse(STORY + more, "year")
+    scenario, _ = parse(STORY + "measure: {warm_up: 10 s}\n" + more, "year")
     return {one.name: one for one in run(scenario).measurements}
 
 
@@ -34,8 +34,8 @@ def main():
     print(
         f"{used.ru_utime + used.ru_stime:.0f} s, {used.ru_maxrss / 1e3:.0f} MB of memory, {disk / 1e6:.0f} MB of disk"
     )
-    busy = measured(LOAD % "6 / min, model: evenly-spaced" + "duration: 400 s")
-    year = forecast(measured("duration: 100 s"), busy, 137 * 365)
+    busy = measured(LOAD % "6 / min, model: evenly-spaced" + "duration: 410 s")
+    year = forecast(measured("duration: 110 s"), busy, 137 * 365)
     for name in ("storage", "traffic"):
         played = next(one["detail"] for one in summary["metrics"] if one["name"] == f"office_{name}")
         for office, amount in played.items():

@@ -176,6 +176,9 @@ def spelt_keys():
     for path in (*(REPORT / "advice").glob("*.py"), REPORT.parent / "experiment/advice/replays.py"):
         found.update(keys_spelt_in(path.read_text(encoding="utf-8"), "advice"))
     found.update(keys_spelt_in((REPORT.parent / "gateway/page.py").read_text(encoding="utf-8"), "network"))
+    served = (REPORT.parent / "gateway/page.py", REPORT / "page/templates/network.html.j2")
+    words = (word for path in served for word in re.findall(r'"([a-z-]+)"', path.read_text(encoding="utf-8")))
+    found.update(PAGE_KEYS.intersection(f"network.{word}" for word in words))
     for path in (REPORT / "page/templates").glob("*.j2"):
         found.update(key for key in QUOTED.findall(path.read_text(encoding="utf-8")) if KEY.fullmatch(key))
     return found

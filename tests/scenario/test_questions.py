@@ -256,6 +256,7 @@ def test_only_a_change_with_a_value_reads_the_file_again(monkeypatch):
     assert asking("{owner: nova, but_for: cut}").ask
 
 
+@pytest.mark.slow
 def test_a_shrunk_scenario_has_lost_its_question():
     scenario = asking("{power: motion, but_for: cut}", more="expect: [{outcome: {step: filing, is: refused}}]")
     small = shrink(scenario).body
