@@ -20,7 +20,7 @@ from starlette.exceptions import HTTPException
 from starlette.requests import ClientDisconnect, Request
 from starlette.responses import Response
 from starlette.types import Receive, Scope, Send
-from uvicorn.protocols.http.h11_impl import H11Protocol
+from uvicorn.protocols.http.h11_impl import H11Protocol, RequestResponseCycle
 
 from ipchain.errors import ComputerError
 from ipchain.gateway.link import OfficeLink
@@ -232,8 +232,9 @@ class _Connection(H11Protocol):
         )
         answer = Refusal(400, "not-http", "the request cannot be read as HTTP/1.1", remedy).response()
         headers = b"".join(b"%b: %b\r\n" % one for one in answer.raw_headers)
-        if not self.cycle or self.cycle.response_complete or not self.cycle.response_started:
-            self.transport.write(b"HTTP/1.1 400 Bad Request\r\nconnection: close\r\n%b\r\n%b" % (headers, answer.body))
+        cycle: RequestResponseCycle | None = self.cycle
+        if cycle is None or cycle.response_complete or not cycle.response_started:
+            self.transport.write(b"HTTP/1.1 400 Bad Request\r\nconnection: close\r\n%b\r\n" % headers + answer.body)
         self.transport.close()
 
     def connection_lost(self, exc: Exception | None) -> None:

@@ -25,6 +25,8 @@ from node_network import mark, open_network
 from ipchain.node.control_client import RequestRefused
 
 OFFICES = ("AU", "EM", "RU")
+RAFT = "{model: raft, block_interval: 20 ms}"
+"""With the default of a second, both ways would only wait for the next block."""
 DAY = datetime.now(UTC).date()
 NUMBERS = count()
 
@@ -92,7 +94,7 @@ def read_ms(gateway, rights):
 
 
 def main(clients, filings, rounds, rights):
-    with tempfile.TemporaryDirectory() as scratch, open_network(Path(scratch), OFFICES) as network:
+    with tempfile.TemporaryDirectory() as scratch, open_network(Path(scratch), OFFICES, RAFT) as network:
         for office in OFFICES:
             network.start(office)
         with gateway_of(network, "EM") as gateway:
