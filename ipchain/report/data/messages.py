@@ -125,7 +125,7 @@ def gather_messages(run: RunFacts) -> Messages:
     marks = [mark for mark in marks if mark[2] in seat]  # a deposit can be proved on another ledger
     counts = run.trace.counts if traffic else {}
     near = _near(traffic, sum(counts.values()), start or 0)
-    may_wait = run.result.live is not None or service_queue.is_needed(run.scenario)
+    may_wait = run.result.live is not None or service_queue.is_needed(run.scenario) or run.scenario.skip_quiet
     sent = _Sent(seat, may_wait=may_wait, is_partial=near.start > 0)
     sent.kinds = {kind: number for number, kind in enumerate(counts)}
     for now, part in traffic[near]:
@@ -236,8 +236,8 @@ class _Sent:
     """The messages of a run with their outcomes, one row per receiver.
 
     A message to a stopped office is usually lost at its arrival time. With `may_wait` it can be lost later: a live run
-    handles it slightly late, and a simulated office may have a queue (`simulation.service_queue`). If several messages
-    wait, the last one is taken as lost.
+    handles it slightly late, and a simulated office may have a queue (`simulation.service_queue`), and a skip of quiet
+    time postpones it. If several messages wait, the last one is taken as lost.
     """
 
     def __init__(self, seat: Mapping[OfficeId, int], *, may_wait: bool = False, is_partial: bool = False) -> None:
