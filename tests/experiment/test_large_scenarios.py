@@ -2,7 +2,9 @@
 
 import pytest
 
+from ipchain.experiment.run_facts import RunFacts
 from ipchain.experiment.runner import run
+from ipchain.report.data.messages import gather_messages
 from ipchain.scenario.files import LARGE, shipped_scenarios
 from ipchain.scenario.loader import load
 
@@ -27,3 +29,9 @@ def test_every_large_scenario_has_a_shortened_copy():
 def test_a_shortened_copy_holds(name):
     result = run(load(name, overrides=SHORTENED[name], allow_large=True))
     assert (result.complete, result.ok) == (True, True)
+
+
+def test_the_page_finds_a_message_that_a_skip_postponed_until_its_office_had_stopped():
+    name = "large/year-of-six-offices"
+    result = run(load(name, overrides=SHORTENED[name], allow_large=True))
+    assert gather_messages(RunFacts(result)) is not None
