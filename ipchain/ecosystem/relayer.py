@@ -109,10 +109,12 @@ class Relayer:
         self._record = record
         self._liars = liars
         self._repeats_at: Micros = 0
+        self._looks_at: Micros = 0
 
     def begin(self) -> None:
         """Schedule the first look."""
-        self._at(self._stream.below(LOOK_EVERY_US), Routine(self._look))
+        self._looks_at = self._stream.below(LOOK_EVERY_US)
+        self._at(self._looks_at, Routine(self._look))
 
     def set_fault(self, name: str, fault: RelayFault | None) -> None:
         """Begin the fault with this id, or end it."""
@@ -150,11 +152,14 @@ class Relayer:
     # ---- reading ---------------------------------------------------------------------------------
 
     def _look(self, now: Micros) -> None:
-        self._at(now + LOOK_EVERY_US, Routine(self._look))
+        # Skipped looks count, so that it goes on at the times and offices of a run that is played in full.
+        looks = 1 + max(0, now - self._looks_at) // LOOK_EVERY_US
+        self._looks_at += looks * LOOK_EVERY_US
+        self._at(self._looks_at, Routine(self._look))
         if self._is("silent"):
             return
         for side, other in (self._sides, self._sides[::-1]):
-            side.looks += 1
+            side.looks += looks
             if office := side.end.free_office(side.looks + self._number):
                 question = LinkQuery(self._link, side.sizes.get(office, 0))
                 self._ask(now, side, office, question, partial(self._read, side, other, office, now))

@@ -4,8 +4,9 @@
     python tests/campaign/skipping.py 1 6 --day      one pause lasts a day
 
 The models take turns. Acts and faults begin well apart, so that no race decides an outcome: all facts must be equal.
-Races do decide how many blocks and rounds a protocol needs. Where traffic or storage is more than 3 % off at any
-office, the full run is therefore played with further seeds, and each figure must be within 3 % of what these give.
+Races between messages do decide how many blocks and rounds a protocol needs, and skipping changes the drawn delays.
+Where traffic or storage is more than 3 % off at any office, both runs are therefore played again without jitter, and
+must then be within 3 % at every office.
 """
 
 import json
@@ -26,7 +27,7 @@ OFFICES = ("QM", "QN", "QO", "QP", "QQ", "QR", "QS")
 FAR = ("QT", "QU", "QV", "QW")
 DAY_S = 86_400
 TOLERANCE = 0.03
-FURTHER_SEEDS = 20
+NO_JITTER = "network.jitter=0 ms"
 
 
 def drawn(seed, *, has_day=False):
@@ -98,10 +99,10 @@ def _fault(draw, model, office):
     return draw.choice(kinds[:2] + kinds[3:] if model == "hub" else kinds)
 
 
-def played(text, *, skips, seed=None):
-    scenario, problems = parse(text, "pauses", overrides=["skip_quiet=yes"] if skips else [])
+def played(text, *changes, skips):
+    scenario, problems = parse(text, "pauses", overrides=[*changes, *["skip_quiet=yes"] * skips])
     assert scenario is not None, problems
-    return run(scenario, seed=seed)
+    return run(scenario)
 
 
 def facts_of(result):
@@ -132,54 +133,52 @@ def skipped_share(result):
     return sum(one.until - now for now, one in skips) / result.ended_at_us
 
 
-def deviations(amounts, full_runs):
-    """For each metric, how far the worst office lies outside of what the full runs give."""
+def deviations(amounts, in_full):
+    """For each metric, how far the worst office is from the full run."""
     worst = {}
-    for key, amount in amounts.items():
-        low, high = min(one[key] for one in full_runs), max(one[key] for one in full_runs)
-        worst[key[2]] = max(worst.get(key[2], 0), (low - amount) / max(1, low), (amount - high) / max(1, high))
+    for key, amount in in_full.items():
+        worst[key[2]] = max(worst.get(key[2], 0), abs(amounts[key] - amount) / max(1, amount))
     return worst
 
 
 class Comparison(NamedTuple):
     differing: dict
-    first: dict
-    """The deviations from the full run with the same seed."""
-    last: dict
-    full_runs: int
+    deviations: dict
     skipped: float
 
     @property
     def holds(self):
-        return not self.differing and max(self.last.values()) <= TOLERANCE
+        return not self.differing and max(self.deviations.values()) <= TOLERANCE
+
+    def __str__(self):
+        said = ", ".join(f"{metric} {off:.1%}" for metric, off in self.deviations.items())
+        return f"skipped {self.skipped:.0%}, {said} {self.differing or ''}"
 
 
-def compared(text):
-    full, skipping = played(text, skips=False), played(text, skips=True)
+def compared(text, *changes):
+    full, skipping = played(text, *changes, skips=False), played(text, *changes, skips=True)
     before, after = facts_of(full), facts_of(skipping)
     differing = {key: (before.get(key), after.get(key)) for key in before | after if before.get(key) != after.get(key)}
     if any(one.finding is not Finding.HOLDS for one in skipping.verdicts if "true-dates" in one.id and one.checks):
         differing["true-dates"] = "does not hold"
-    amounts, full_runs = paid(skipping), [paid(full)]
-    while max((last := deviations(amounts, full_runs)).values()) > TOLERANCE and len(full_runs) <= FURTHER_SEEDS:
-        full_runs.append(paid(played(text, skips=False, seed=1_000_000 + len(full_runs))))
-    return Comparison(differing, deviations(amounts, full_runs[:1]), last, len(full_runs), skipped_share(skipping))
+    return Comparison(differing, deviations(paid(skipping), paid(full)), skipped_share(skipping))
 
 
 def main():
     first, count = map(int, sys.argv[1:3])
-    results = {}
+    results, failed = [], []
     for seed in range(first, first + count):
-        one = results[seed] = compared(drawn(seed, has_day="--day" in sys.argv))
-        said = ", ".join(f"{metric} {off:.1%}" for metric, off in one.first.items())
-        more = f"; {max(one.last.values()):.1%} outside of {one.full_runs} full runs" if one.full_runs > 1 else ""
-        print(f"{seed} {MODELS[seed % len(MODELS)]}: skipped {one.skipped:.0%}, {said}{more}", one.differing or "")
-    failed = [seed for seed, one in results.items() if not one.holds]
-    print(f"{count} scenarios, {mean(one.skipped for one in results.values()):.0%} skipped on average")
+        text = drawn(seed, has_day="--day" in sys.argv)
+        results.append(one := compared(text))
+        print(f"{seed} {MODELS[seed % len(MODELS)]}: {one}", flush=True)
+        if not one.holds and not one.differing:
+            print(f"    without jitter: {(one := compared(text, NO_JITTER))}")
+        failed += [] if one.holds else [seed]
+    print(f"{count} scenarios, {mean(one.skipped for one in results):.0%} skipped on average")
     for metric in ("office_traffic", "office_storage"):
-        offs = [one.first[metric] for one in results.values()]
-        print(f"{metric}: median {median(offs):.2%}, within 3 % at the same seed {sum(x <= TOLERANCE for x in offs)}")
-    print(f"other facts: {sum(bool(one.differing) for one in results.values())}; failed: {failed or 'none'}")
+        offs = [one.deviations[metric] for one in results]
+        print(f"{metric}: median {median(offs):.2%}, within 3 % with jitter {sum(x <= TOLERANCE for x in offs)}")
+    print(f"other facts: {sum(bool(one.differing) for one in results)}; failed: {failed or 'none'}")
     return int(bool(failed))
 
 

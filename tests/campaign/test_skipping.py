@@ -3,7 +3,7 @@
 from datetime import date
 
 import pytest
-from skipping import MODELS, compared, drawn, played
+from skipping import MODELS, NO_JITTER, compared, drawn, played
 
 from ipchain.checkers.verdict import Finding
 from ipchain.experiment.run_facts import RunFacts
@@ -37,6 +37,12 @@ def test_a_drawn_scenario_gives_the_same_with_skipping(seed):
     one = compared(drawn(seed))
     assert (one.differing, one.holds) == ({}, True), MODELS[seed % len(MODELS)]
     assert one.skipped > 0.3
+
+
+def test_relayers_keep_their_turns_across_a_skip():
+    """A relayer that asks another office first hears of an entry a second later, and the ledger gets other blocks."""
+    one = compared(drawn(32), NO_JITTER)
+    assert (one.holds, one.deviations["office_storage"]) == (True, 0)
 
 
 def test_a_filing_after_three_quiet_days_has_its_date_and_the_run_says_what_it_skipped():
