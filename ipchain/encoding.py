@@ -7,7 +7,7 @@ Source of the format: the MessagePack specification.
 """
 
 import hashlib
-from collections.abc import Callable, Container, Iterable, Iterator, Mapping
+from collections.abc import Callable, Container, Mapping
 from functools import lru_cache
 from typing import Any, TypeVar
 
@@ -85,11 +85,6 @@ def decode_under(verb: str, raw: bytes, kinds: Mapping[str, type[Value]]) -> Val
 def size_bytes(message: Any) -> int:
     """How many bytes the message takes on the wire. Hosts call it once per message, not per receiver."""
     return len(_ENCODER.encode(message))
-
-
-def sizes_bytes(values: Iterable[Any]) -> Iterator[int]:
-    """`size_bytes` of each, without a call of Python for each."""
-    return map(len, map(_ENCODER.encode, values))
 
 
 def digest(raw: bytes) -> Digest:

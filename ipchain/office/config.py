@@ -35,7 +35,7 @@ RETRANSMIT_AFTER_US: Final[Micros] = 2 * SECOND
 EVICT_EVERY: Final = 1024
 """Once in so many blocks, an office evicts the shared results that are as many blocks old."""
 
-MOST_RESULTS: Final = 20_000
+MOST_RESULTS: Final = 5_000
 """With more shared results, as large blocks bring, only those of the newest `FEW_BLOCKS` stay."""
 FEW_BLOCKS: Final = 16
 

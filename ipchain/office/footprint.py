@@ -10,7 +10,7 @@ from struct import Struct as Layout
 from typing import Final
 
 from ipchain.consensus.core import Record
-from ipchain.encoding import sizes_bytes
+from ipchain.encoding import size_bytes
 from ipchain.identity.keys import SIGNATURE_BYTES
 from ipchain.names import Micros, OfficeId
 from ipchain.office.messages import BlockRecord
@@ -42,6 +42,22 @@ _CELL_BYTES: Final = 6
 """A row's length, its number and its pointer."""
 
 
+class RecordSizes:
+    """Offices that agree store equal records at about the same time. Only the first of these is encoded."""
+
+    __slots__ = ("_last",)
+
+    def __init__(self) -> None:
+        self._last: dict[type[Record], tuple[Record, int]] = {}
+
+    def of(self, record: Record) -> int:
+        """The bytes of the record's encoding."""
+        last = self._last.get(type(record))
+        if last is None or last[0] != record:
+            last = self._last[type(record)] = record, size_bytes(record)
+        return last[1]
+
+
 class StoreSize:
     """Counts on a meter how one office's store grows. Each record has a row in `records` and one in `seals`."""
 
@@ -54,12 +70,12 @@ class StoreSize:
 
     def add(self, now: Micros, record: Record) -> None:
         """Count one record."""
-        self.add_all((now,), (record,))
+        self.add_all((now,), (size_bytes(record),))
 
-    def add_all(self, moments: Sequence[Micros], records: Sequence[Record]) -> None:
+    def add_all(self, moments: Sequence[Micros], sizes_bytes: Sequence[int]) -> None:
         """A row that does not fit into the last page begins a new one, and pays for the room that stays empty."""
         room, sizes = self._room, []
-        for size in sizes_bytes(records):
+        for size in sizes_bytes:
             row = in_leaf = _ROW_BYTES + size
             if row > _MOST_IN_LEAF:
                 in_leaf = _LEAST_IN_LEAF + (row - _LEAST_IN_LEAF) % _OVERFLOW_BYTES

@@ -51,6 +51,33 @@ class CachedExecution(Struct, frozen=True):
         )
 
 
+class SharedActs(Sequence[Act]):
+    """One office's dealings: the first `count` of a list that others have too. It copies them if it deviates."""
+
+    __slots__ = ("_acts", "_count")
+
+    def __init__(self, acts: list[Act], count: int) -> None:
+        self._acts, self._count = acts, count
+
+    def __len__(self) -> int:
+        return self._count
+
+    def __getitem__(self, place: Any) -> Any:
+        return self._acts[range(self._count)[place]]
+
+    def append(self, act: Act) -> None:
+        """Append a dealing."""
+        if self._count == len(self._acts):
+            self._acts.append(act)
+        elif self._acts[self._count] != act:
+            self._acts = [*self._acts[: self._count], act]
+        self._count += 1
+
+    def copy(self) -> "SharedActs":
+        """The same dealings, to be continued apart from these."""
+        return SharedActs(self._acts, self._count)
+
+
 class CachedBlock(Struct, frozen=True):
     """What a block has changed in the registers and their indexes, so that an office takes it in a few steps."""
 
@@ -59,7 +86,7 @@ class CachedBlock(Struct, frozen=True):
     shared: int | None
     numbers: Mapping[OfficeId, Any]
     rights: Mapping[RightId, Right]
-    acts: Sequence[Act]
+    acts: SharedActs
     dealings_of: Mapping[RightId, list[int]]
     retitled: Mapping[RightId, int]
     awaiting: Mapping[RightId, dict[OfficeId, int]]

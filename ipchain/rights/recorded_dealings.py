@@ -7,6 +7,7 @@ extension the designated offices. The International Bureau has no territory.
 Not here: the rules of effect (`legal_effect`), and when a status is settled (`settling`).
 """
 
+from collections import defaultdict
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from datetime import date
 from itertools import count
@@ -109,25 +110,37 @@ class Known(Struct, frozen=True):
         return self._licences[right.id].get(entry) if right.licences else None
 
 
+class ActsByOffice:
+    """The places of the acts that can concern each office: most are extensions to others, and their answers."""
+
+    def __init__(self, acts: Sequence[Act]) -> None:
+        self._acts = acts
+        self.count: Final = len(acts)
+        self.at_all: Final[list[int]] = []
+        self._at_one: defaultdict[OfficeId, list[int]] = defaultdict(list)
+        for place, act in enumerate(acts):
+            if type(act.action) is Answer:
+                self._at_one[act.register].append(place)
+            elif type(act.action) is Extend:
+                for office in dict.fromkeys(act.action.to):
+                    self._at_one[office].append(place)
+            else:
+                self.at_all.append(place)
+
+    def at(self, office: OfficeId) -> list[tuple[int, Act]]:
+        """The office's acts with their places, in order."""
+        return [(place, self._acts[place]) for place in sorted(self.at_all + self._at_one[office])]
+
+
 def effects_at(
-    office: OfficeId, acts: Sequence[Act], law_of: Callable[[int], LegalProfile], known: Known
+    office: OfficeId, acts: Sequence[Act] | ActsByOffice, law_of: Callable[[int], LegalProfile], known: Known
 ) -> tuple[EffectView, ...]:
-    """Return the effect of each act at this office. `law_of(i)` is the office's law when `acts[i]` was executed."""
+    """Return the effect of each act at this office. `law_of(i)` is the office's law when act `i` was executed."""
     if office == INTERNATIONAL_BUREAU and not known.by_class_alone:
         return ()
-    # Most acts of a ledger of many offices are extensions to others, and their answers.
-    here = [
-        (place, act)
-        for place, act in enumerate(acts)
-        if (
-            act.register == office
-            if type(act.action) is Answer
-            else type(act.action) is not Extend or office in act.action.to
-        )
-    ]
-    acts = [act for _, act in here]
-    by_entry = {act.entry: act.reference for act in acts}
-    taken_over = _taken_over(here, office)
+    here = (acts if isinstance(acts, ActsByOffice) else ActsByOffice(acts)).at(office)
+    by_entry = {act.entry: act.reference for _, act in here}
+    taken_over, declined = _taken_over(here, office), _declined(here)
     views = []
     for place, act in here:
         right = known.rights.get(act.action.right)
@@ -135,7 +148,7 @@ def effects_at(
             continue
         profile = law_of(place)
         if isinstance(act.action, Extend):
-            views.append(_of_extension(act, right, office, acts, profile, known))
+            views.append(_of_extension(act, right, office, declined.get(right.id, ""), profile, known))
         elif isinstance(act.action, Assign | License | Pledge):
             entry = _counting_here(act, taken_over.get(right.id, ()), place, office)
             views.append(_of_dealing(act, act.action, entry, right, office, profile, known, by_entry))
@@ -332,10 +345,10 @@ def held_licence_name(right: RightId, number: int) -> str:
 
 
 def _of_extension(
-    act: Act, right: Right, office: OfficeId, acts: Sequence[Act], profile: LegalProfile, known: Known
+    act: Act, right: Right, office: OfficeId, declined: str, profile: LegalProfile, known: Known
 ) -> EffectView:
     part = right.part(office, known.on)
-    effect = _effect_of_extension(act, right, part, acts, profile)
+    effect = _effect_of_extension(act, right, part, declined, profile)
     if flaw := known.flaws.get(act.reference):
         effect = flawed(flaw)
     elif effect.reason == "right-ended" and not known.by_class_alone:
@@ -355,7 +368,7 @@ def _of_extension(
 
 
 def _effect_of_extension(
-    act: Act, right: Right, part: Part | None, acts: Sequence[Act], profile: LegalProfile
+    act: Act, right: Right, part: Part | None, declined: str, profile: LegalProfile
 ) -> LegalEffect:
     """The office's own answer decides, and then the state of the right in its register."""
     grounds = _opposition_grounds(profile, right.kind)
@@ -372,7 +385,7 @@ def _effect_of_extension(
     if part.phase is Phase.PENDING:
         return LegalEffect(None, "no", None, "not-registered-yet", grounds=grounds)
     if PHASE[part.stays[0].state] is Phase.ENDED:
-        return LegalEffect(None, "no", None, "office-refused", (("refusal", _answered(acts, right, profile.office)),))
+        return LegalEffect(None, "no", None, "office-refused", (("refusal", declined),))
     return LegalEffect(None, "no", None, "right-ended", grounds=grounds)
 
 
@@ -385,12 +398,10 @@ def _opposition_grounds(profile: LegalProfile, kind: Kind) -> tuple[Ground, ...]
     return (mode,) if law.window is None else (mode, ground(f"{leaf}.window", law.window))
 
 
-def _answered(acts: Sequence[Act], right: Right, office: OfficeId) -> str:
-    """Return why the office declined an extension. Only an earlier mark turns an acceptance into a refusal."""
-    answers = (
-        "earlier-mark" if act.action.accept else act.action.reason
-        for act in acts
-        if isinstance(act.action, Answer) and act.action.right == right.id and act.register == office
-        if not (act.action.accept and act.refusal)
-    )
-    return next(answers, "")
+def _declined(acts: Sequence[tuple[int, Act]]) -> Mapping[RightId, str]:
+    """Why the office declined each extension, if it did. Only an earlier mark turns an acceptance into a refusal."""
+    return {
+        act.action.right: "earlier-mark" if act.action.accept else act.action.reason
+        for _, act in reversed(acts)
+        if isinstance(act.action, Answer) and not (act.action.accept and act.refusal)
+    }

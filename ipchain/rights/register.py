@@ -32,8 +32,8 @@ from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import Digest, Height, OfficeId, PartyId, RightId
 from ipchain.rights import clauses, periods
 from ipchain.rights.accounts import Account, accounts_of
-from ipchain.rights.actions import Action, Answer, Assign, Extend, Import, Register
-from ipchain.rights.cached_execution import CachedBlock, CachedExecution, Indexed
+from ipchain.rights.actions import Action, Answer, Assign, Import, Register
+from ipchain.rights.cached_execution import CachedBlock, CachedExecution, Indexed, SharedActs
 from ipchain.rights.calendar import LAST_DAY, is_ordinal
 from ipchain.rights.certificates import why_outdated
 from ipchain.rights.dealing import MOVE_TOGETHER
@@ -57,7 +57,7 @@ from ipchain.rights.ranking import overturned, ranked_effect, standing, with_ran
 from ipchain.rights.reasons import CLAUSE_OF
 from ipchain.rights.receipt import Outcome, Receipt
 from ipchain.rights.record_items import FILING, TITLE, RecordItem, deposits_in, is_valid
-from ipchain.rights.recorded_dealings import RECORDED, Act, EffectView, Known, effects_at, life_at
+from ipchain.rights.recorded_dealings import RECORDED, Act, ActsByOffice, EffectView, Known, effects_at, life_at
 from ipchain.rights.right import Right, plain, shared, view_of
 from ipchain.rights.ruling import Case, Entered, Imported, Refused, Ruling
 from ipchain.rights.settling import LifeView
@@ -123,6 +123,7 @@ class Registers:
         "_acts",
         "_alike",
         "_awaiting",
+        "_by_office",
         "_confidential_entries",
         "_courts",
         "_dealings_of",
@@ -176,7 +177,8 @@ class Registers:
         self._shares_blocks = order is not None and len(profiles) >= MANY_OFFICES
         self._profiles = [(0, profiles)]
         """Each law that was in force, newest first, with the number of dealings executed before it."""
-        self._acts: list[Act] | Dealings = Dealings() if memory is None else []
+        self._acts: SharedActs | Dealings = Dealings() if memory is None else SharedActs([], 0)
+        self._by_office: ActsByOffice | None = None
         self._dealings_of: dict[RightId, list[int]] = {}
         """The places in `_acts` of each right's entries since the edition 2027-01."""
         self._dependants: dict[RightId, dict[RightId, None]] = {}
@@ -294,7 +296,9 @@ class Registers:
             return next(profiles[office] for first, profiles in self._profiles if first <= place)
 
         day, profile = max(on, self._today), self._profiles[0][1][office]
-        dealt = {act.action.right for act in self._acts if act.owners and type(act.action) not in {Extend, Answer}}
+        if self._by_office is None or self._by_office.count != len(self._acts):
+            self._by_office = ActsByOffice(self._acts)
+        dealt = {act.action.right for place in self._by_office.at_all if (act := self._acts[place]).owners}
         names = [name for name in self._dealings_of if name in dealt and name in self._rights] if dealt else []
         ranked = {
             (name, deal.reference): ranked_effect(deal)
@@ -311,7 +315,7 @@ class Registers:
         }
         lacks_rank, lacks_own_end = (flaws is None and not profile.has(one) for one in (clauses.RANK, clauses.OWN_END))
         known = Known(rights, day, found, ranked, lacks_rank, inherited, lacks_own_end)
-        return effects_at(office, tuple(self._acts), law_of, known)
+        return effects_at(office, self._by_office, law_of, known)
 
     def _sold_at(self, office: OfficeId, names: Sequence[RightId]) -> dict[RightId, Right]:
         """For each right whose part at this office was sold, the right that has that part now."""
@@ -705,7 +709,7 @@ class Registers:
 
     def _key_of_block(self, height: Height, batch: Batch, first: int) -> ExecutionKey | None:
         """None where offices do not share the result of this block."""
-        if not self._shares_blocks or len(batch.entries) - first < 2:
+        if not self._shares_blocks or len(batch.entries) <= first:
             return None
         return (self._root, height, -1 - first, batch.entries_root, self.latest_day)
 
@@ -716,6 +720,7 @@ class Registers:
         if len(plain) < len(results) or self.records or not self._dependants.keys().isdisjoint(rights):
             return None
         assert isinstance(self.executed, ExecutedEntries)
+        assert isinstance(self._acts, SharedActs)
         acts = [one.indexed.act for one in plain if one.indexed and one.indexed.act]
         return CachedBlock(
             receipts=receipts,
@@ -723,7 +728,7 @@ class Registers:
             shared=self.executed.shared,
             numbers={one.signer: self._numbers[one.signer] for one in receipts if one.signer in self._numbers},
             rights=rights,
-            acts=acts,
+            acts=self._acts.copy(),
             dealings_of={act.action.right: self._dealings_of[act.action.right] for act in acts if act.owners},
             retitled={name: self._retitled[name] for name in rights if name in self._retitled},
             awaiting={name: self._awaiting[name] for name in rights if name in self._awaiting},
@@ -733,12 +738,11 @@ class Registers:
 
     def _apply_block(self, known: CachedBlock) -> None:
         """Take the result of a block. The offices then share the values of the indexes, so none changes in place."""
-        assert isinstance(self._acts, list)
         assert isinstance(self.executed, ExecutedEntries)
         self.executed.add_block(known.entries, known.shared)
         self._numbers.update(known.numbers)
         self._rights.update(known.rights)
-        self._acts += known.acts
+        self._acts = known.acts.copy()
         self._dealings_of.update(known.dealings_of)
         self._retitled.update(known.retitled)
         for name in known.rights.keys() & self._awaiting.keys():

@@ -13,7 +13,7 @@ from msgspec.structs import asdict
 from ipchain.consensus.core import Record
 from ipchain.identity.confidential import Fingerprint, Opening, TextCipher
 from ipchain.ledger.transaction import SignedTransaction
-from ipchain.names import Micros, OfficeId, RightId
+from ipchain.names import Digest, Micros, OfficeId, RightId
 from ipchain.office.disclosure import entries_with_contents, erase_due
 from ipchain.office.history import blocks_of
 from ipchain.office.office import Office
@@ -75,13 +75,14 @@ def record_end_state(
             for event in () if view is None else right_shown(host.office_id, view):
                 record(now, event)
 
+    alike: dict[Digest, Registers] = {}  # equal copies sort their acts by office only once
     for host in hosts:
         if host.office is None:
             continue
         registers = host.office.registers
         for event in own_register_shown(host.office_id, registers, rights, today):
             record(now, event)
-        for one in registers.effects(host.office_id, today):
+        for one in alike.setdefault(registers.root, registers).effects(host.office_id, today):
             record(now, effect_shown(one))
         for event in _contents_shown(host.office, host.cipher, today):
             record(now, event)

@@ -29,7 +29,7 @@ from ipchain.names import Height, Micros, OfficeId
 from ipchain.office.config import OfficeConfig
 from ipchain.office.equivocation_detector import EquivocationDetector
 from ipchain.office.executed_block import BlockExecuted
-from ipchain.office.footprint import StoreSize
+from ipchain.office.footprint import RecordSizes, StoreSize
 from ipchain.office.history import blocks_of
 from ipchain.office.messages import Relay
 from ipchain.office.office import Office
@@ -92,12 +92,13 @@ class OfficeHost:
         "_scenario",
         "_scheduler",
         "_short",
+        "_sizes",
         "_stopped",
         "_suspended",
         "_trace",
         "_waits",
-        "_written",
         "_written_at",
+        "_written_bytes",
         "busy",
         "clock",
         "config",
@@ -130,6 +131,7 @@ class OfficeHost:
         stopped: Callable[[Micros, OfficeId], None],
         garbles: Garbles | None = None,
         short: ShortTrace | None = None,
+        sizes: RecordSizes | None = None,
     ) -> None:
         self.office_id: Final = config.me
         self.config = config
@@ -162,7 +164,8 @@ class OfficeHost:
         self._scheduler = scheduler
         self._network = network
         self._trace = trace
-        self._written: list[Record] = []
+        self._sizes = None if trace.stored is None else sizes or RecordSizes()
+        self._written_bytes: list[int] = []
         self._written_at: list[Micros] = []
         self._stopped = stopped
         self._garbles = garbles
@@ -189,7 +192,7 @@ class OfficeHost:
     def count_stored(self) -> None:
         """Put all that it has written on the trace's meter, once the run is over."""
         if self._trace.stored is not None:
-            StoreSize(self._trace.stored, self.office_id).add_all(self._written_at, self._written)
+            StoreSize(self._trace.stored, self.office_id).add_all(self._written_at, self._written_bytes)
 
     def local_time(self, now: Micros) -> Micros:
         """What the office's clock shows."""
@@ -321,8 +324,8 @@ class OfficeHost:
                 disk = self.disk
                 if self.recording is not None:
                     self.recording.changes(self.office_id)
-                if not disk.is_full:
-                    self._written.append(effect.record)
+                if self._sizes is not None and not disk.is_full:
+                    self._written_bytes.append(self._sizes.of(effect.record))
                     self._written_at.append(now)
                 if not (disk.sync_us or disk.is_full):
                     disk.durable.append(effect.record)

@@ -24,6 +24,7 @@ from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import Micros, OfficeId
 from ipchain.office.confidential_request import ConfidentialRequest, sealed
 from ipchain.office.config import SharedExecution
+from ipchain.office.footprint import RecordSizes
 from ipchain.office.history import blocks_of
 from ipchain.office.messages import BlockRecord, Relay
 from ipchain.office.new_day import NewDay
@@ -120,6 +121,7 @@ class SimulatedWorld:
         configs = office_configs(scenario, signers, self.verifier, SharedExecution() if share_execution else None)
         short = ShortTrace(scenario, self.trace) if has_short_trace(scenario) else None
         garbles = None if noise is None else partial(self._garbles, noise)
+        sizes = RecordSizes()
         self.hosts = {
             office: OfficeHost(
                 scenario,
@@ -130,6 +132,7 @@ class SimulatedWorld:
                 stopped=self._reached_crash_point,
                 garbles=garbles,
                 short=short,
+                sizes=sizes,
             )
             for office in topology.offices
         }

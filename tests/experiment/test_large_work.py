@@ -9,15 +9,20 @@ from ipchain.encoding import encode
 from ipchain.experiment.runner import run
 from ipchain.metrics.interoperability import interoperability
 from ipchain.metrics.replayed_registers import replay
+from ipchain.office import footprint
+from ipchain.office.messages import SubmissionRecord
 from ipchain.report.data.interop import MOST_OFFICES, shown
 from ipchain.report.data.run import collect_run_data
-from ipchain.rights import growing_lists, right
+from ipchain.rights import growing_lists, register, right
+from ipchain.rights.cached_execution import SharedActs
 from ipchain.rights.growing_lists import GrowingLists
 from ipchain.rights.register import Registers
 from ipchain.scenario.checking.estimate import estimate, work_of
 from ipchain.scenario.data.standards import load_standards
 from ipchain.scenario.loader import load, parse
+from ipchain.simulation.world import SimulatedWorld
 from ipchain.trace import EntryExecuted
+from ipchain.trace.meter import Meter
 
 THREE = "offices: [EM, JP, US]\nduration: 20 s\n"
 MIXED = (
@@ -120,6 +125,33 @@ def test_a_page_of_many_offices_has_few_pairs_and_the_loss_of_all():
     trips = found.losses.values()
     assert page.round_trip == (sum(one.equal for one in trips), sum(one.fields for one in trips))
     assert changed(page, other_routes=None).round_trip < page.round_trip
+
+
+def test_offices_that_agree_share_the_work_on_records_refusals_and_dealings(monkeypatch):
+    codes = "[QM, QN, QO, QP, QQ, QR, QS, QT, QU, QV]"
+    scenario, _ = parsed(f"offices: 10\nduration: 20 s\n{MIXED.replace('[EM, JP, US]', codes) % ', renew: 3'}")
+    encoded, sorted_acts = counted(monkeypatch, footprint, "size_bytes"), counted(monkeypatch, register, "ActsByOffice")
+    world = SimulatedWorld(scenario, keep_messages=True)
+    world.run()
+    is_own = [type(one) is SubmissionRecord for host in world.hosts.values() for one in host.records]
+    assert len(encoded) < is_own.count(True) + is_own.count(False) / 3
+    assert len(sorted_acts) == 1
+    first, *others = (office._remarks for office in world.copies().values())
+    assert first
+    assert all(other[height] is remarks for other in others for height, remarks in first.items())
+    meter, whole = Meter(), [(0, scenario.duration_us + 1)]
+    for code, host in world.hosts.items():
+        footprint.count_store(meter, code, host.records, scenario.duration_us)
+        assert world.trace.stored.inside(code, whole) == meter.inside(code, whole)
+
+
+def test_an_office_sees_only_its_own_of_the_shared_dealings():
+    ahead = SharedActs(["first"], 1)
+    behind, agreeing, deviating = ahead.copy(), ahead.copy(), ahead.copy()
+    for acts, act in ((ahead, "second"), (ahead, "third"), (agreeing, "second"), (deviating, "other")):
+        acts.append(act)
+    assert (list(ahead), list(behind)) == (["first", "second", "third"], ["first"])
+    assert (list(agreeing), list(deviating)) == (["first", "second"], ["first", "other"])
 
 
 def test_a_licence_is_encoded_a_few_times_and_the_trace_is_that_of_encoding_all(monkeypatch):

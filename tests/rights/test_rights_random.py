@@ -40,7 +40,7 @@ def test_rights_and_dealings_that_were_held_as_bytes_are_the_same(seed, monkeypa
     assert sum(isinstance(right, bytes) for right in packed._rights._rights.values()) > len(packed.rights()) - 3
     assert packed.root == plain.root
     assert [packed.right(name) for name in packed.rights()] == [plain.right(name) for name in plain.rights()]
-    assert list(packed._acts) == plain._acts
+    assert list(packed._acts) == list(plain._acts)
     for office in OFFICES:
         assert packed.effects(office, harness.today) == plain.effects(office, harness.today)
 
