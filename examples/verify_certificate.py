@@ -376,6 +376,7 @@ FIELDS = {  # as far as a rule reads them; of the other acts, only the right
     "assign": "right assignor assignee share_numerator share_denominator part_of documents signed_on consent knew_of "
     "ordered together territory",
     "license": "right licensor licensee territory exclusive term_years term_months term_days sublicence part_of",
+    "decide": "right upheld",
     "pledge": "right by to part_of",
     "seize": "right by",
     "insolvency": "right of administrator",
@@ -383,6 +384,7 @@ FIELDS = {  # as far as a rule reads them; of the other acts, only the right
     "import": "holdings",
 }
 HOLDING = "right kind number state owners words"
+DIVISION = "(/[2-9]|/[1-9][0-9]+)"
 
 
 def named(items, fields):
@@ -403,8 +405,8 @@ def act_in(body, right):
         holdings = [named(one, HOLDING) for one in act.holdings if one[0] == right]
         need(holdings, OTHER_RIGHT)
         return holdings[0]
-    may_divide = body.verb == "assign" and (act.part_of or act.territory)
-    divisions = "(/[0-9]+)*" if may_divide or body.verb in {"decide", "hand-over"} else ""
+    may_divide = (body.verb == "assign" and (act.part_of or act.territory)) or (body.verb == "decide" and act.upheld)
+    divisions = f"{DIVISION}*" if body.verb == "hand-over" else f"{DIVISION}?" if may_divide else ""
     need(act.right and re.fullmatch(re.escape(act.right) + divisions, right), OTHER_RIGHT)
     return act
 
@@ -428,6 +430,8 @@ def shows(extract, body, act):
                 return extract.owners == [(act.assignee, 1, 1)]
             shares = [(part, whole) for party, part, whole in extract.owners if party == act.assignee]
             return any(part * act.share_denominator >= act.share_numerator * whole for part, whole in shares)
+        case "decide" if act.right != extract.right:
+            return [(part, whole) for _, part, whole in extract.owners] == [(1, 1)]
         case "license" if act.licensor in owners and not protected_at.isdisjoint(act.territory):
             is_limited = act.term_years or act.term_months or act.term_days or act.part_of
             return is_limited or act.licensee in extract.licensees
@@ -553,6 +557,8 @@ def main(arguments):
     owners = ", ".join(f"{party!r} ({part}/{whole})" for party, part, whole in extract.owners)
     print(f"{verdict}: {'anybody can forge with these keys' if verdict == 'demonstration' else 'all signatures fit'}")
     print(f"The entry: {body.verb!r}, signed by {body.office}.")
+    if body.verb not in LINK_VERBS and (right := act_in(body, extract.right).right) != extract.right:
+        print(f"Not proven: that {extract.right!r} was divided from {right!r}, which the entry is about.")
     print(f"Only the issuer's word: on {date.fromordinal(extract.day)}, {extract.right!r} was owned by {owners}.")
     return EXIT_CODES[verdict]
 

@@ -20,8 +20,8 @@ from ipchain.rights.actions import Action, Holding, decode_action
 OTHER_RIGHT: Final = "extract-of-another-right"
 CONTRADICTED: Final = "extract-contradicts-entry"
 
-_DIVISIONS: Final = re.compile(r"(/[0-9]+)+")
-"""What divisions add to the name of a right."""
+_DIVISION: Final = "(/[2-9]|/[1-9][0-9]+)"
+"""What a division adds to the name of a right."""
 _PROTECTED: Final = frozenset({"registered", "in-force"})
 
 
@@ -54,15 +54,18 @@ def action_in(content: Transaction) -> Action | None:
 
 
 def part_about(action: Action, right: str) -> Action | Holding | None:
-    """The act, or its holding in an import, if it is about this right or one from which this right was divided."""
+    """The act, or its holding in an import, if it is about this right or may have led to it by a division."""
     if isinstance(action, actions.Import):
         return next((one for one in action.holdings if one.right == right), None)
-    reaches_divisions = isinstance(action, actions.Decide | actions.HandOver) or _may_divide(action)
-    is_division = right.startswith(action.right) and _DIVISIONS.fullmatch(right, len(action.right))
-    return action if action.right and (action.right == right or (reaches_divisions and is_division)) else None
+    # An act divides a right once at most. A batch of goods stays with every later division.
+    endings = f"{_DIVISION}*" if isinstance(action, actions.HandOver) else f"{_DIVISION}?" if _may_divide(action) else ""
+    is_about = right.startswith(action.right) and re.fullmatch(endings, right.removeprefix(action.right))
+    return action if action.right and is_about else None
 
 
 def _may_divide(action: Action) -> bool:
+    if isinstance(action, actions.Decide):
+        return action.upheld
     return isinstance(action, actions.Assign) and bool(action.part_of or action.territory)
 
 
@@ -87,6 +90,8 @@ def _shows(extract: Extract, act: Action | Holding, office: OfficeId) -> bool:
                 party == act.assignee and part * act.share_denominator >= act.share_numerator * whole
                 for party, part, whole in extract.owners
             )
+        case actions.Decide() if act.right != extract.right:  # the goods went to the one who claimed them
+            return [(part, whole) for _, part, whole in extract.owners] == [(1, 1)]
         case actions.License(term_years=0, term_months=0, term_days=0, part_of=()) if act.licensor in owners:
             return act.licensee in extract.licensees or protected_at.isdisjoint(act.territory)
         case actions.Pledge(part_of=()) if office in protected_at:

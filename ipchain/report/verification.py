@@ -142,6 +142,10 @@ def verify_certificate(certificate: bytes, keys: bytes | None) -> Verification:
         on_keys,
     )
     headline = say(verdict, office=content.office, day=day(on))
+    if act and act.right != file.extract.right:
+        rights = {"right": _quoted(act.right), "division": _quoted(file.extract.right)}
+        entry = headline if known.is_of_a_run else say("only-entry", office=content.office, day=day(on))
+        headline = say("of-division", entry=entry, issuer=file.certificate.issuer, **rights)
     return Verification(verdict, "", headline, sections, _facts(file, known, act, digits))
 
 

@@ -142,6 +142,14 @@ def of_acts():
     yield "act: import", *only(dataclasses.replace(joins, steps=admission, expect=()), right), GENUINE
 
 
+def of_decisions():
+    claim = "challenge: {right: mark, at_office: EM, by: bob, ground: title, part_of: [25]}"
+    for name, upheld, right in (("awarded goods", "yes", "mark/2"), ("rejected claim", "no", "mark")):
+        decision = f"decide: {{right: mark, at_office: EM, upheld: {upheld}}}"
+        steps = [f"at: 1 s, {filing('mark')}", "jump: 1 year", claim, decision, CERTIFY.replace("mark", right)]
+        yield f"act: {name}", *only(story("raft", steps)), GENUINE
+
+
 def of_key_changes():
     steps = [f"at: 1 s, {filing('mark')}", SALE, CERTIFY]
 
@@ -278,6 +286,12 @@ def refusals(cases, secrets):
         "extract-signature-wrong": changed("pbft", ("file", 4, 5), "Aurora", signed=False),
         "extract-of-another-right": changed("pbft", ("file", 4, 3), "first"),
         "extract-of-another-right: no division": changed("pbft", ("file", 4, 3), "mark/2"),
+        "extract-of-another-right: nothing awarded": changed("act: rejected claim", ("file", 4, 3), "mark/2"),
+        "extract-of-another-right: awarded twice": changed("act: awarded goods", ("file", 4, 3), "mark/2/2"),
+        **{
+            f"extract-of-another-right: {name}": changed("act: division-2", ("file", 4, 3), name)
+            for name in ("division/1", "division/02", "division/2/2")
+        },
         "extract-contradicts-entry: owner": changed("pbft", ("file", 4, 6), [["ann", 1, 1]]),
         "extract-contradicts-entry: older": changed("pbft", ("file", 4, 1), 0),
     }.items():
@@ -291,6 +305,7 @@ def refusals(cases, secrets):
         ("import", "owners", [["bob", 1, 1]]),
         ("share", "owners", [["ann", 3, 4], ["bob", 1, 4]]),
         ("division-2", "owners", [["ann", 1, 1]]),
+        ("awarded goods", "owners", [["ann", 1, 2], ["bob", 1, 2]]),
         ("licence", "licensees", []),
         ("pledge", "interests", []),
         ("seizure", "interests", [["pledge", "bob"]]),
@@ -315,7 +330,7 @@ def secret_keys(public_keys):
 
 def main(release):
     cases = {}
-    for make in (of_models, of_acts, of_key_changes, of_refoundings, of_runs):
+    for make in (of_models, of_acts, of_decisions, of_key_changes, of_refoundings, of_runs):
         cases |= {name: (certificate_text(file), keys_text(keys), answer) for name, file, keys, answer in make()}
     cases |= {name: rest for name, *rest in of_release(release)}
     secrets = secret_keys([one for _, keys, _ in cases.values() for one in json.loads(keys)["keys"]])

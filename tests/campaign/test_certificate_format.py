@@ -25,6 +25,13 @@ def act_rows():
         yield f"| `{verb}` | {act.__struct_config__.tag} | {', '.join(act.__struct_fields__)} |"
 
 
+def written(case, folder):
+    paths = [folder / "certificate.txt", folder / "keys.json"]
+    for path, content in zip(paths, files_of(case), strict=True):
+        path.write_bytes(content)
+    return paths
+
+
 def steps_of_pbft():
     _, certificate = example.read_certificate(CASES["pbft"]["certificate"].encode())
     header, proof, block = certificate.header, certificate.proof, example.digest(certificate.header)
@@ -49,6 +56,15 @@ def test_both_verifiers_give_the_answer_of_a_vector(name):
     assert found.text("zh") != found.text("en")
 
 
+@pytest.mark.parametrize(("name", "division"), [("act: division-2", "division/2"), ("act: awarded goods", "mark/2")])
+def test_the_name_of_a_division_is_not_called_genuine(name, division, tmp_path, capsys):
+    headline = verify_certificate(*files_of(CASES[name])).headline
+    example.main(written(CASES[name], tmp_path))
+
+    assert (headline.key, division in str(headline), "Genuine" in str(headline)) == ("of-division", True, False)
+    assert f"Not proven: that '{division}'" in capsys.readouterr().out
+
+
 def test_a_voucher_that_does_not_count_is_not_named():
     found = verify_certificate(*files_of(CASES["a spare voucher under a key that was stolen"]))
 
@@ -60,9 +76,7 @@ def test_a_voucher_that_does_not_count_is_not_named():
     "name", ["pbft", "release 0.2.0: raft", "voucher-wrong", "no-certificate", "outcome-not-proven"]
 )
 def test_the_example_runs_without_ipchain_and_exits_like_it(name, tmp_path):
-    paths = [tmp_path / "certificate.txt", tmp_path / "keys.json"]
-    for path, content in zip(paths, files_of(CASES[name]), strict=True):
-        path.write_bytes(content)
+    paths = written(CASES[name], tmp_path)
     command = [sys.executable, "-c", WITHOUT_IPCHAIN, EXAMPLE, *paths]
     done = subprocess.run(command, capture_output=True, text=True, check=False)
 
