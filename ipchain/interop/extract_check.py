@@ -58,7 +58,9 @@ def part_about(action: Action, right: str) -> Action | Holding | None:
     if isinstance(action, actions.Import):
         return next((one for one in action.holdings if one.right == right), None)
     # An act divides a right once at most. A batch of goods stays with every later division.
-    endings = f"{_DIVISION}*" if isinstance(action, actions.HandOver) else f"{_DIVISION}?" if _may_divide(action) else ""
+    endings = (
+        f"{_DIVISION}*" if isinstance(action, actions.HandOver) else f"{_DIVISION}?" if _may_divide(action) else ""
+    )
     is_about = right.startswith(action.right) and re.fullmatch(endings, right.removeprefix(action.right))
     return action if action.right and is_about else None
 

@@ -15,7 +15,7 @@ from contextlib import asynccontextmanager
 from datetime import date
 from itertools import count
 from pathlib import Path
-from typing import Any, Final, TypeVar
+from typing import Any, Final, TypeVar, cast
 
 from msgspec import MsgspecError, Struct, msgpack
 
@@ -332,9 +332,8 @@ class ControlClient(asyncio.Protocol):
 
     def connection_made(self, transport: asyncio.BaseTransport) -> None:
         """Store the transport."""
-        assert isinstance(transport, asyncio.Transport)
-        self._transport = transport
-        self._outgoing = FrameWriter(transport)
+        self._transport = cast("asyncio.Transport", transport)  # that of uvloop is no subclass
+        self._outgoing = FrameWriter(self._transport)
 
     def data_received(self, data: bytes) -> None:
         """Decode and dispatch complete messages."""

@@ -1,8 +1,10 @@
 """Final filings a second over HTTP and over the control socket, and the time of a read among few and many rights.
 
-    python tests/bench/bench_gateway.py --clients 32 --filings 1000 --rounds 3 --rights 100000
+    python tests/bench/bench_gateway.py --clients 32 160 --filings 2000 --rounds 5 --rights 100000 --block-ms 20
 
 Three Raft offices. The two ways take turns in one run, and each client waits until its filing is final.
+So few clients measure how many blocks a filing waits for, and many how much work it takes.
+With the usual block interval of 1000 ms, both ways only wait for the next block.
 """
 
 import argparse
@@ -25,10 +27,9 @@ from node_network import mark, open_network
 from ipchain.node.control_client import RequestRefused
 
 OFFICES = ("AU", "EM", "RU")
-RAFT = "{model: raft, block_interval: 20 ms}"
-"""With the default of a second, both ways would only wait for the next block."""
 DAY = datetime.now(UTC).date()
 NUMBERS = count()
+XML = {"Accept": "application/xml"}
 
 
 async def over_socket(network, numbers):
@@ -80,31 +81,39 @@ async def fill(network, rights):
 
 def read_ms(gateway, rights):
     asked = {
-        "one right": (f"/rights/mark-{rights // 2}", {}),
-        "one right as ST.96": (f"/rights/mark-{rights // 2}", {"Accept": "application/xml"}),
-        "a late page": (f"/rights?offset={rights - 400}", {}),
+        "one right": (f"{API}/rights/mark-{rights // 2}", {}),
+        "one right as ST.96": (f"{API}/rights/mark-{rights // 2}", XML),
+        "the first page": (f"{API}/rights", {}),
+        "a late page": (f"{API}/rights?offset={rights - 400}", {}),
+        "a late page as ST.96": (f"{API}/rights?offset={rights - 400}", XML),
+        "the HTML page": ("/", {}),
+        "a search on the HTML page": (f"/?q=mark-{rights - 1}", {}),
+        "a search that finds nothing": (f"{API}/rights?q=nothing", {}),
     }
     took = {name: [] for name in asked}
-    for _ in range(200):
-        for name, request in asked.items():
+    for _ in range(50):
+        for name, (path, headers) in asked.items():
             start = time.perf_counter()
-            assert gateway.get(*request).status == 200
+            assert gateway.ask("GET", path, None, headers).status == 200
             took[name].append(1000 * (time.perf_counter() - start))
     return {name: statistics.median(times) for name, times in took.items()}
 
 
-def main(clients, filings, rounds, rights):
-    with tempfile.TemporaryDirectory() as scratch, open_network(Path(scratch), OFFICES, RAFT) as network:
+def main(clients, filings, rounds, rights, block_ms):
+    raft = f"{{model: raft, block_interval: {block_ms} ms}}"
+    with tempfile.TemporaryDirectory() as scratch, open_network(Path(scratch), OFFICES, raft) as network:
         for office in OFFICES:
             network.start(office)
-        with gateway_of(network, "EM") as gateway:
+        with gateway_of(network, "EM", "--rate", 100_000) as gateway:
             asyncio.run(fill(network, 1000))
             few, ways = read_ms(gateway, 1000), ((over_socket, network), (over_http, gateway))
-            rates = [[asyncio.run(per_second(*way, clients, filings)) for way in ways] for _ in range(rounds)]
-            socket, http = map(statistics.median, zip(*rates, strict=True))
-            print(
-                f"final filings a second: socket {socket:.0f}, HTTP {http:.0f}, {http / socket:.2f} of it", flush=True
-            )
+            for at_once in clients:
+                rates = [[asyncio.run(per_second(*way, at_once, filings)) for way in ways] for _ in range(rounds)]
+                socket, http = map(statistics.median, zip(*rates, strict=True))
+                said = f"socket {socket:.0f}, HTTP {http:.0f}, {http / socket:.2f} of it"
+                print(f"final filings a second, {at_once} clients: {said}", flush=True)
+            if not rights:
+                return
             asyncio.run(fill(network, rights))
             for name, many in read_ms(gateway, rights).items():
                 print(f"{name}: {few[name]:.2f} ms among 1,000, {many:.2f} ms among {rights:,}, {many / few[name]:.2f}")
@@ -112,6 +121,7 @@ def main(clients, filings, rounds, rights):
 
 if __name__ == "__main__":
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    for flag, default in {"clients": 32, "filings": 1000, "rounds": 3, "rights": 100_000}.items():
+    parser.add_argument("--clients", type=int, nargs="+", default=[32, 160])
+    for flag, default in {"filings": 2000, "rounds": 5, "rights": 100_000, "block-ms": 20}.items():
         parser.add_argument(f"--{flag}", type=int, default=default)
     main(**vars(parser.parse_args()))
