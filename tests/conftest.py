@@ -31,6 +31,7 @@ WAITS_S = {
     "test_node_event_keys.py": 35,
     "test_office_status.py": 35,
     "test_erasure.py": 20,
+    "test_advice_as_printed.py": 20,
     "test_released_files.py": 35,
     "test_process_world.py": 25,
     "test_office_costs.py": 25,

@@ -42,6 +42,7 @@ from ipchain.ledger.key_registry import KEY_FAULTS
 from ipchain.names import OfficeId, PartyId, RightId
 from ipchain.node.control_client import ControlClient, OfficeGone
 from ipchain.node.control_messages import Happened, Heard, Spoke, unpacked
+from ipchain.node.local_network.state import status_advice
 from ipchain.office.confidential_request import DepositRequest
 from ipchain.office.state import is_entry_of
 from ipchain.office.used_references import NUMBER_USED, REFERENCE_USED
@@ -256,7 +257,7 @@ def enter(
     async def exchange() -> Exit:
         async with connect_when_ready(place, outcome) as client:
             _check_registers(action, (await check_office(client, office, place)).registers)
-            result = await _entered(client, office, action, on or datetime.now(UTC).date(), outcome)
+            result = await _entered(client, office, place, action, on or datetime.now(UTC).date(), outcome)
         if json:
             shown = {"message": " ".join(result.message), "block": result.block or None}
             print_json(msgspec.json.encode({"reference": name, **result._asdict(), **shown}))
@@ -321,7 +322,7 @@ _EXITS: Final = {"final": Exit.HELD, "refused": Exit.NOT_HELD, "pending": Exit.N
 
 
 async def _entered(
-    client: ControlClient, office: str, action: Action | DepositRequest, on: date, outcome: _Outcome
+    client: ControlClient, office: str, place: Path, action: Action | DepositRequest, on: date, outcome: _Outcome
 ) -> _Result:
     try:
         async with asyncio.timeout(TIMEOUT_S):
@@ -351,7 +352,7 @@ async def _entered(
         return _Result("pending", (*lines, said), is_new=is_new)
     if done is None:
         said = f"{office} has stored it and keeps sending it to the others; it is not final yet."
-        return _Result("pending", (*lines, said, "See who is up: ipchain network status"), is_new=is_new)
+        return _Result("pending", (*lines, said, f"See who is up with {status_advice(place)}."), is_new=is_new)
     if not is_entry_of(action, done.body):  # a copy of the office was first
         return conflict
     state = "refused" if done.outcome == "refused" else "final"

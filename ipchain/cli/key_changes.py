@@ -37,6 +37,7 @@ from ipchain.node.keys.errors import KeyRefused
 from ipchain.node.keys.event_keys import new_event_key, note_entered, open_event_key
 from ipchain.node.keys.key_file import MODERATE, Cost, public_half
 from ipchain.node.keys.key_store import later_names, next_key, open_key
+from ipchain.node.local_network.state import status_advice
 from ipchain.node.storage.disk import FolderOnDisk
 from ipchain.recovery.record_chain import StoreIdentity
 from ipchain.report.visible_text import visible_text
@@ -91,7 +92,7 @@ def rotate_at(
             await client.take_key(new, role)
         else:
             print(visible_text(f"{office} holds the new key from its next start on"))
-        entered = await _enter(client, outcome, network, signed)
+        entered = await _enter(client, outcome, data, network, signed)
         if role is KeyRole.CONSENSUS and recovery is not None and outcome.ended.is_set():
             note_entered(folder, public_half(new))
         return entered
@@ -109,7 +110,7 @@ def recovery_key(
 
 def enter_at(data: Path, network: str, signed: SignedChange) -> Exit:
     """Enter a change that is signed already."""
-    return _at(data, lambda client, outcome: _enter(client, outcome, network, signed))
+    return _at(data, lambda client, outcome: _enter(client, outcome, data, network, signed))
 
 
 class Outcome:
@@ -142,7 +143,7 @@ class Outcome:
                 print(visible_text(f"contested since the theft: {', '.join(one[:12] for one in event.contested)}"))
 
 
-async def _enter(client: ControlClient, outcome: Outcome, network: str, signed: SignedChange) -> Exit:
+async def _enter(client: ControlClient, outcome: Outcome, data: Path, network: str, signed: SignedChange) -> Exit:
     act = act_of_change(signed)
     key = act.old.hex()[:12]
     outcome.reference = f"key/{act.office}/{digest_of(act).hex()[:16]}"
@@ -161,7 +162,7 @@ async def _enter(client: ControlClient, outcome: Outcome, network: str, signed: 
         path = Path(f"{act.office}-{act.role}-pending.yaml")
         write_files({path: change_text(network, signed).encode()}, force=True)
         print("the office has stored the change, but it is not final: the old key still counts")
-        print(visible_text(f"See who is up with 'ipchain network status'; then: {_enter_command(path)}"))
+        print(visible_text(f"See who is up with {status_advice(data)}; then: {_enter_command(path, data)}"))
         return Exit.NOT_TESTED
     if outcome.reason:
         raise UsageError(f"block {outcome.height} refused the change: {_words(outcome.reason)}")
@@ -208,7 +209,7 @@ Out = Annotated[Path | None, flag("--out", "-o", help="The file for the signed c
 Window = Annotated[
     Path | None, flag("--at-window", help="The data folder of a running office, which enters the change.")
 ]
-TestKeys = Annotated[bool, flag("--test-keys", help="Open keys without a passphrase; with --at-window.")]
+TestKeys = Annotated[bool, flag("--test-keys", help="Open and make keys without a passphrase.")]
 
 
 def rotate(
@@ -242,7 +243,7 @@ def rotate(
     if not force:
         # Before the new key is made: left behind, it would block the next attempt.
         check_absent(out or _change_file(member, which))
-    secret = passphrase.read()
+    secret = None if test_keys else passphrase.read()
     agreeing = _held(recovery or folder, file, member, KeyRole.RECOVERY if recovery is not None else which, secret)
     if recovery is not None:
         _check_folder(folder, file.network, member, which, secret)
@@ -288,11 +289,11 @@ def revoke(
         if at_window is not None:
             key = recovery_key(at_window, file.network, member, recovery, secret, test_keys=test_keys)
         else:
-            key = _held(recovery, file, member, KeyRole.RECOVERY, secret, test_keys=test_keys)
+            key = _held(recovery, file, member, KeyRole.RECOVERY, secret)
         signed = SignedChange(change, by_recovery=signature_of(change, file.network, member, key))
         if at_window is not None:
             return enter_at(at_window, file.network, signed)
-    return _written(file, signed, out, force=force, is_for_ledger=at_window is not None)
+    return _written(file, signed, out, force=force, at_window=at_window, test_keys=test_keys)
 
 
 def agree(
@@ -308,6 +309,7 @@ def agree(
         Path | None,
         flag("--consortium", help="The consortium file, which names that key while the network is stopped."),
     ] = None,
+    test_keys: TestKeys = False,
     passphrase: Passphrase = ASKED,
 ) -> Exit:
     """Sign the revocation of another office's key, with the event key of this one."""
@@ -324,11 +326,11 @@ def agree(
         raise UsageError(f"{office} has had several event keys; say which counts, with '--at-window' or '--consortium'")
     else:
         counts = None
-    secret = passphrase.read()
+    secret = None if test_keys else passphrase.read()
     if counts is None:
-        key = open_key(folder, network, member, KeyRole.EVENT, secret)
+        key = open_key(folder, network, member, KeyRole.EVENT, secret, test_keys=test_keys)
     else:
-        key = open_event_key(folder, network, member, counts, secret)
+        key = open_event_key(folder, network, member, counts, secret, test_keys=test_keys)
     others = {**signed.by_others, member: signature_of(signed.change, network, member, key)}
     more = SignedChange(signed.change, signed.by_old, signed.by_new, signed.by_recovery, others)
     write_files({change: change_text(network, more).encode()}, force=True)
@@ -374,18 +376,10 @@ def _check_changes(role: KeyRole, file: ConsortiumFile) -> None:
     )
 
 
-def _held(
-    folder: Path,
-    file: ConsortiumFile,
-    office: OfficeId,
-    role: KeyRole,
-    passphrase: Secret | None,
-    *,
-    test_keys: bool = False,
-) -> Secret:
+def _held(folder: Path, file: ConsortiumFile, office: OfficeId, role: KeyRole, passphrase: Secret | None) -> Secret:
     """The secret half of the newest key that the file has for an office: it may have come over the ledger."""
     _, _, wanted = _named(file, office, role.value)
-    return open_event_key(folder, file.network, office, wanted, passphrase, test_keys=test_keys, role=role)
+    return open_event_key(folder, file.network, office, wanted, passphrase, test_keys=passphrase is None, role=role)
 
 
 def _named(file: ConsortiumFile, office: str, role: str) -> tuple[OfficeId, KeyRole, bytes]:
@@ -407,7 +401,8 @@ def _written(
     out: Path | None,
     *,
     force: bool,
-    is_for_ledger: bool = False,
+    at_window: Path | None = None,
+    test_keys: bool = False,
 ) -> Exit:
     change = signed.change
     path = out or _change_file(change.office, change.role)
@@ -415,11 +410,13 @@ def _written(
     print(visible_text(f"made {path}, which contains the signed change"))
     name = shlex.quote(str(path))
     if isinstance(change, RevokeKey) and not signed.by_recovery:
-        print(visible_text(f"Two thirds of the other offices have to sign it: ipchain node agree OFFICE {name}"))
+        agree = f"ipchain node agree OFFICE {name} --keys ITS-KEYS"
+        options = (" --at-window ITS-DATA" if at_window else " --consortium CONSORTIUM") + " --test-keys" * test_keys
+        print(visible_text(f"Two thirds of the other offices have to sign it: {agree}{options}"))
     renew = f"Now: ipchain consortium renew CONSORTIUM {name} --after BLOCK"
-    print(visible_text(f"Then: {_enter_command(path)}" if is_for_ledger else renew))
+    print(visible_text(f"Then: {_enter_command(path, at_window)}" if at_window else renew))
     return Exit.HELD
 
 
-def _enter_command(change: Path) -> str:
-    return f"ipchain node enter {shlex.quote(str(change))} --at-window FOLDER"
+def _enter_command(change: Path, data: Path) -> str:
+    return f"ipchain node enter {shlex.quote(str(change))} --at-window {shlex.quote(str(data))}"

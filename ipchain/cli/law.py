@@ -23,6 +23,7 @@ from ipchain.governance.motions import Ballot, Motion, Upgrade
 from ipchain.names import DAY, OfficeId
 from ipchain.node.control_client import ControlClient
 from ipchain.node.control_messages import LawMotion, LawStatus
+from ipchain.node.local_network.state import status_advice
 from ipchain.node.presence import data_option
 from ipchain.report.visible_text import visible_text
 from ipchain.rights.clauses import EDITIONS
@@ -73,7 +74,7 @@ def law(
         return answered(office, exchange())
     except TimeoutError:
         raise ComputerError(
-            f"nothing was final within {TIMEOUT_S} s; see 'ipchain network status', then repeat"
+            f"nothing was final within {TIMEOUT_S} s; see {status_advice(place)}, then repeat"
         ) from None
 
 
@@ -143,7 +144,7 @@ def _show(status: LawStatus, installed: str, command: str, offices: Sequence[Off
         lines.append(f"Proposal of {_named(motion.law)}: {motion.status} ({ballots or 'no votes'})")
     if motion is not None and motion.status == "open":
         lines += _changes(status.law, motion.law, offices, new_facts=new_facts)
-        lines.append(f"Waiting for {', '.join(motion.awaited)}: ipchain node law OFFICE --vote yes")
+        lines.append(f"Waiting for {', '.join(motion.awaited)}: ipchain node law OFFICE --vote yes --folder ITS-FOLDER")
     elif installed != status.law:
         lines.append(f"Installed here: {_named(installed)}")
         lines += _changes(status.law, installed, offices, new_facts=new_facts)

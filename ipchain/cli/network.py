@@ -219,7 +219,7 @@ def down(*, folder: Folder = HERE) -> Exit:
     print(visible_text(f"{state.network} is down; ended: {', '.join(ended) or 'nothing, as nothing ran'}"))
     if others:
         print(visible_text(f"Not started from here, and still running: {', '.join(others)}"))
-    print(visible_text(f"Its folder stays: 'ipchain network up{folder_option(folder)}' goes on with it."))
+    print(visible_text(f"Its folder stays: '{_up_again(folder, state)}' goes on with it."))
     print("For another scenario, use another --folder or delete this one.")
     return Exit.HELD
 
@@ -290,6 +290,13 @@ def _tell_offices(folder: Path, state: NetworkState) -> None:
         print(visible_text(f"  ipchain {shlex.join(command_of(folder, state, office))}"))
 
 
+def _up_again(folder: Path, state: NetworkState) -> str:
+    """The command that starts all that was started from this folder."""
+    offices = " --offices" if state.processes.keys() & set(state.offices) else ""
+    started = " --gateways" if _gateways(folder, state) else offices
+    return f"ipchain network up{started}{folder_option(folder)}"
+
+
 def _gateways(folder: Path, state: NetworkState) -> dict[OfficeId, str | None]:
     """The address of each gateway that was started from this folder; None if it has ended."""
     started = (office for office in state.offices if gateway_of(office) in state.processes)
@@ -302,7 +309,7 @@ def _answer(folder: Path, state: NetworkState, region: Region) -> tuple[int | No
         return round_us(folder, state, region), ""
     except ConnectFailed as error:
         if error.reason == NOT_LISTENING:
-            return None, f"it is down; 'ipchain network up{folder_option(folder)}' starts it, or its service"
+            return None, f"it is down; '{_up_again(folder, state)}' starts it, or its service"
         return None, error.reason
 
 

@@ -19,6 +19,7 @@ from ipchain.cli.running_office import (
     data_of,
 )
 from ipchain.errors import ComputerError
+from ipchain.node.local_network.state import status_advice
 from ipchain.report.export import st96_files, table_files
 from ipchain.report.register_tables import REGISTER_TABLES
 from ipchain.rights.extracts import Extract
@@ -54,4 +55,4 @@ def export(
     try:
         return answered(office, ask())
     except TimeoutError:
-        raise ComputerError(f"{office} has not answered for {TIMEOUT_S} s; see 'ipchain network status'") from None
+        raise ComputerError(f"{office} has not answered for {TIMEOUT_S} s; see {status_advice(place)}") from None

@@ -27,6 +27,7 @@ from ipchain.cli.running_office import (
 from ipchain.errors import ComputerError, UsageError
 from ipchain.names import RightId
 from ipchain.node.control_messages import EntryTold, RightTold
+from ipchain.node.local_network.state import status_advice
 from ipchain.problems import shortened
 from ipchain.report.visible_text import visible_text
 from ipchain.rights.items import Deposited
@@ -77,7 +78,7 @@ def show(
     try:
         return answered(office, ask())
     except TimeoutError:
-        raise ComputerError(f"{office} has not answered for {TIMEOUT_S} s; see 'ipchain network status'") from None
+        raise ComputerError(f"{office} has not answered for {TIMEOUT_S} s; see {status_advice(place)}") from None
 
 
 def _blocks(read: RightTold) -> str:

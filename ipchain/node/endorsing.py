@@ -95,5 +95,5 @@ class Endorsing:
         return (
             f"{self._office.state.settings.signatures_for(act)} offices must sign '{act}', and too few did"
             + (f" (no answer from {', '.join(silent)})" if silent else "")
-            + ". Nothing is entered; see 'ipchain network status', then repeat"
+            + ". Nothing is entered; repeat it when enough offices run"
         )

@@ -6,11 +6,12 @@ has no marker yet and gets a new store. If the ledger sets such a key, and the o
 that key is marked too.
 """
 
-import shlex
 from pathlib import Path
 from typing import Final
 
 from ipchain.errors import ComputerError, UsageError
+from ipchain.identity.purposes import KeyRole
+from ipchain.node.keys.key_file import replacing_command
 from ipchain.node.storage.atomic_files import put_file
 from ipchain.node.storage.disk import FolderOnDisk
 from ipchain.node.storage.opening import create_store
@@ -23,8 +24,7 @@ _WORDS: Final = "This key was given a store in '{}'. Should that be lost, the ke
 
 def new_key_words(office: str, keys: Path, consortium: str) -> str:
     """The command that replaces the consensus key in the folder `keys` by means of the recovery key."""
-    folder, file = shlex.quote(str(keys)), shlex.quote(consortium)
-    return f"ipchain node rotate {office} consensus --keys {folder} --recovery FOLDER --consortium {file}"
+    return replacing_command(office, KeyRole.CONSENSUS, keys, consortium)
 
 
 def had_store(keys: Path, identity: StoreIdentity) -> bool:

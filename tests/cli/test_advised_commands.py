@@ -1,4 +1,7 @@
-"""Every command and option that a message names is one that the real command line takes."""
+"""Every command and option that a message names is one that the real command line takes.
+
+`test_advice_as_printed.py` runs those that an operator is advised.
+"""
 
 import ast
 import re
@@ -94,7 +97,7 @@ def fault_of(advised):
     if "--help" in rest or all(word.startswith("-") for word in rest):
         return ""
     errors = []
-    for value in ("1", "2026-01-01", "offices"):
+    for value in ("1", "2026-01-01", "offices", "event"):
         try:
             _parsed(tuple(re.sub(rf"{HOLE}+|^(N|BLOCK)$", value, word) for word in words))
         except UsageError as error:

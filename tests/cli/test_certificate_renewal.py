@@ -79,7 +79,7 @@ def test_renewal_breaks_no_connection_and_revocation_covers_old_and_new(network,
 @pytest.mark.parametrize("ending", ["CERTIFICATE_LASTS", "AUTHORITY_LASTS"])
 def test_expired_certificates_are_named_and_can_still_be_renewed(network, tmp_path, program, ending):
     up(network, "--program", program, **{ending: timedelta(minutes=-1)})
-    with pytest.raises(BrokerUnreachable, match=r"certificates expired on .* 'ipchain network renew'"):
+    with pytest.raises(BrokerUnreachable, match=r"certificates expired on .* 'ipchain network renew --folder"):
         connect(tmp_path)
     assert network("status").code == 1
 

@@ -6,6 +6,7 @@ from shutil import copytree, rmtree
 
 import pytest
 from commands import HEALTHY, ipchain
+from printed_advice import advised
 
 from ipchain.errors import InvariantViolation
 from ipchain.identity.key_changes import RotateKey, SignedChange, signature_of
@@ -337,3 +338,56 @@ def test_a_card_of_before_is_known_as_such(network):
     said = ipchain("consortium", "show", "consortium.yaml", "--card", "EM/keys/public-keys.yaml", cwd=network)
     assert said.code == 0
     assert "replaced or revoked since: event" in said.out
+
+
+def follow(cwd, message, start, **placeholders):
+    said = ipchain(*advised(message, start, **placeholders), cwd=cwd)
+    assert said.code == 0, said
+    return said.out
+
+
+@pytest.fixture
+def terminal(monkeypatch):
+    """What is typed when a command asks for a passphrase: the items of this list, then the usual one."""
+    typed = []
+
+    def ask(**_):
+        return Secret((typed.pop(0) if typed else SECRET).encode())
+
+    monkeypatch.setattr("ipchain.node.keys.passphrase.from_terminal", ask)
+    return typed
+
+
+@pytest.mark.usefixtures("terminal")
+@pytest.mark.parametrize("role", ["event", "consensus"])
+@pytest.mark.parametrize("damage", [lambda file: file.unlink(), lambda file: file.write_text("{")])
+def test_the_advice_on_a_lost_key_file_works_as_printed(network, role, damage):
+    damage(network / f"EM/keys/{role}.key.json")
+    with pytest.raises(KeyRefused) as refused:
+        hand(network)
+    said = follow(network, str(refused.value), "node rotate", FOLDER="safe/EM", FILE="consortium.yaml")
+    follow(network, said, "consortium renew", CONSORTIUM="consortium.yaml", BLOCK=5)
+    assert hand(network)
+
+
+@pytest.mark.usefixtures("terminal")
+def test_the_advice_to_an_office_without_keys_makes_them_where_they_were_sought(network):
+    sought = (network / "new office/keys", "pacific", "JP", KeyRole.EVENT, Secret(SECRET.encode()))
+    with pytest.raises(KeyRefused) as refused:
+        open_key(*sought)
+    follow(network, str(refused.value), "node keygen")
+    assert open_key(*sought)
+
+
+def test_the_advice_on_two_passphrases_and_on_a_revocation_works_as_printed(network, terminal):
+    other, rotate = "another long passphrase", ("rotate", "EM", "consensus", "--recovery", "safe/EM")
+    seal_again(network / "EM/keys", "pacific", "EM", Secret(SECRET.encode()), Secret(other.encode()), LEAST)
+    terminal.append(other)
+    follow(network, node(network, *rotate).err, "node reseal", FOLDER="EM/keys")
+    assert node(network, *rotate).code == 0
+
+    said = node(network, "revoke", "EM", "event").out
+    for office in ("AU", "RU"):
+        follow(network, said, "node agree", OFFICE=office, ITS_KEYS=f"{office}/keys", CONSORTIUM="consortium.yaml")
+    follow(network, said, "consortium renew", CONSORTIUM="consortium.yaml", BLOCK=5)
+    assert read_consortium(network / "consortium.yaml").key_of("EM", KeyRole.EVENT) is None

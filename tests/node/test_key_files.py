@@ -234,12 +234,12 @@ def test_keys_of_another_user_are_refused(folder, monkeypatch):
     assert "chown" in said
 
 
-def test_a_missing_key_is_called_absent_with_the_command_that_makes_it(folder):
+def test_a_missing_key_is_called_absent_with_the_command_that_replaces_it(folder):
     (folder / EVENT).unlink()
 
     reason, said = refused_in(folder)
     assert reason == "absent"
-    assert f"ipchain node keygen EM --network {NETWORK}" in said
+    assert "ipchain node rotate EM event" in said
 
 
 def test_keys_are_never_written_over(folder):

@@ -6,13 +6,15 @@ from datetime import UTC, datetime
 
 import pytest
 from node_network import NETWORK, mark, open_network, until
+from printed_advice import advised
 
 from ipchain.cli import key_changes
+from ipchain.cli.app import main
 from ipchain.cli.exit_codes import Exit
 from ipchain.errors import ComputerError
 from ipchain.identity.key_changes import RotateKey, SignedChange, signature_of
 from ipchain.identity.purposes import KeyRole
-from ipchain.node.keys import open_signer, renewed
+from ipchain.node.keys import open_signer, read_consortium, renewed, write_consortium
 from ipchain.node.keys.event_keys import event_keys
 from ipchain.node.keys.key_file import public_half
 from ipchain.node.keys.key_store import next_key, open_key
@@ -63,10 +65,12 @@ async def test_a_renewal_before_a_block_of_the_old_key_is_named_and_can_be_moved
             await started(stack, network, "AU", "EM")
             assert await files(network, 1, 2, 3) == 3
         network.consortium = renewed(network.consortium, [change_of(network, "AU", role)], after=1)
-        with pytest.raises(ComputerError, match=f"renew FILE --after {named}"):
+        with pytest.raises(ComputerError, match=f"renew FILE --after {named}") as refused:
             await started(AsyncExitStack(), network, "EM")
 
-        network.consortium = renewed(network.consortium, [], after=3)
+        write_consortium(file := tmp_path / "consortium.yaml", network.consortium)
+        assert main(advised(str(refused.value), "consortium renew", FILE=file, LAST_BLOCK=3)) == 0
+        network.consortium = read_consortium(file)
         async with AsyncExitStack() as stack:
             await started(stack, network, "AU", "EM")
             assert await files(network, 4) == 4

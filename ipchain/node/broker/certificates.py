@@ -9,6 +9,7 @@ replacement has another serial number in its subject: a NATS server reads no suc
 Not here: the offices' signing keys (`node.keys`), which the broker never sees.
 """
 
+import shlex
 from collections.abc import Sequence
 from contextlib import suppress
 from datetime import UTC, datetime, timedelta
@@ -121,7 +122,8 @@ class Authority:
         """Issue a new certificate for the office's present key, which need not be in the folder."""
         issued = _read(_copy(self._folder, office))
         if self._revoked.get_revoked_certificate_by_serial_number(issued[0].serial_number) is not None:
-            raise BrokerProblem(f"the key of {office} is revoked; run 'ipchain network revoke {office}' once more")
+            command = f"ipchain network revoke {office} --folder {shlex.quote(str(self._folder.parent))}"
+            raise BrokerProblem(f"the key of {office} is revoked; run '{command}' once more")
         _check_key(folder, issued[0])
         renewed = self._renewed(issued[0], CERTIFICATE_LASTS)
         # Recorded before it is handed out, so that `revoke` finds every certificate of this key.

@@ -13,7 +13,7 @@ from ipchain.node.broker.address import AUTHORITY, CERTIFICATE, pem_in
 from ipchain.node.broker.errors import BrokerProblem
 
 WARNING_PERIOD: Final = timedelta(days=60)
-RENEW: Final = "run 'ipchain network renew' on the broker's computer"
+RENEW: Final = "run 'ipchain network renew --folder NETWORK' on the broker's computer"
 
 
 @dataclass(frozen=True, slots=True)

@@ -9,6 +9,7 @@ Not here: owners, modes and folders (`key_store`).
 """
 
 import re
+import shlex
 from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
@@ -147,18 +148,19 @@ def opened(raw: bytes, path: Path, label: Label, passphrase: Secret | None, *, t
 
     `test_keys`: a key that nothing protects opens as well.
     """
-    file = _File(path)
+    anew = if_lost(label, path.parent)
+    file = _File(path, anew)
     found = file.read(raw)
     file.check(found.purpose == label.role.value, "role", f"this is a key for '{found.purpose}'", _named(label))
     file.check(found.did == label.did, "owner", f"this is a key of {_shown(found.did)}", _named(label))
     if isinstance(found, Unsealed):
-        file.check(found.test, "malformed", "a key without protection that is not marked 'test: true'", _ANEW)
+        file.check(found.test, "malformed", "a key without protection that is not marked 'test: true'", anew)
         file.check(test_keys, "test-key", "a test key, which nothing protects", "make real keys, with a passphrase")
         secret = Secret(file.from_hex("seed", found.seed, _SEED_BYTES))
     else:
         secret = file.unlocked(found, passphrase)
     public_key = file.from_hex("public_key", found.public_key, _SEED_BYTES)
-    file.check(public_half(secret) == public_key, "inconsistent", "the public key is not that of the secret one", _ANEW)
+    file.check(public_half(secret) == public_key, "inconsistent", "the public key is not that of the secret one", anew)
     return secret
 
 
@@ -175,14 +177,36 @@ def public_half(secret: Secret) -> bytes:
     return SigningKey(secret.expose()).verify_key.encode()
 
 
-_ANEW: Final = "restore the file from a backup, or make new keys with 'ipchain node keygen'"
+def option_for_keys(folder: Path) -> str:
+    """What an advised command needs to open the keys in this folder; empty unless they are test keys."""
+    for path in filter(Path.is_file, folder.glob("*.key.json")):
+        with suppress(OSError, msgspec.DecodeError, UnicodeDecodeError), path.open("rb") as file:
+            msgspec.json.decode(text_in(file.read(MOST_BYTES)), type=Unsealed)
+            return " --test-keys"
+    return ""
+
+
+def replacing_command(office: str, role: KeyRole, keys: Path, consortium: str = "FILE") -> str:
+    """The command that replaces a key in the folder `keys` by means of the recovery key."""
+    folder, file = shlex.quote(str(keys)), shlex.quote(consortium)
+    command = f"ipchain node rotate {office} {role.value} --keys {folder} --recovery FOLDER --consortium {file}"
+    return command + option_for_keys(keys)
+
+
+def if_lost(label: Label, folder: Path) -> str:
+    """The remedy for a key file that is missing or damaged."""
+    restore, office = "restore the file from a backup", label.did.rpartition(":")[2]
+    if label.role is KeyRole.RECOVERY:
+        return restore
+    return f"{restore}, or replace the key: {replacing_command(office, label.role, folder)}"
 
 
 class _File:
     """Reads one key file and names it in every refusal."""
 
-    def __init__(self, path: Path) -> None:
+    def __init__(self, path: Path, anew: str) -> None:
         self._path = path
+        self._anew = anew
 
     def check(self, right: bool, reason: Reason, found: str, remedy: str) -> None:  # noqa: FBT001 - the finding itself
         if not right:
@@ -193,19 +217,19 @@ class _File:
         raise KeyRefused(reason, self._path, found, remedy) from None
 
     def read(self, raw: bytes) -> Sealed | Unsealed:
-        self.check(len(raw) <= MOST_BYTES, "malformed", f"{len(raw):,} bytes are no key file", _ANEW)
+        self.check(len(raw) <= MOST_BYTES, "malformed", f"{len(raw):,} bytes are no key file", self._anew)
         try:
             return msgspec.json.decode(text_in(raw), type=Sealed | Unsealed)
         except msgspec.ValidationError as error:
-            self.refuse("malformed", f"not a key file of this version ({error})", _ANEW)
+            self.refuse("malformed", f"not a key file of this version ({error})", self._anew)
         except (msgspec.DecodeError, UnicodeDecodeError):
-            self.refuse("malformed", "this is not JSON", _ANEW)
+            self.refuse("malformed", "this is not JSON", self._anew)
 
     def unlocked(self, found: Sealed, passphrase: Secret | None) -> Secret:
         # First what it would cost to try: a file from elsewhere could ask for hours, or for all memory.
         in_bounds = LEAST.ops <= found.ops <= MOST_OPS and LEAST.memory_bytes <= found.mem <= MOST_MEMORY_BYTES
         told = f"it asks for {found.ops} passes over {found.mem:,} bytes"
-        allowed = f"at most {MOST_OPS} over {MOST_MEMORY_BYTES:,} are allowed: {_ANEW}"
+        allowed = f"at most {MOST_OPS} over {MOST_MEMORY_BYTES:,} are allowed: {self._anew}"
         self.check(in_bounds, "cost", told, allowed)
         self.from_hex("salt", found.salt, argon2id.SALTBYTES)
         nonce = self.from_hex("nonce", found.nonce, _NONCE_BYTES)
@@ -223,7 +247,7 @@ class _File:
 
     def from_hex(self, field: str, text: str, size_bytes: int) -> bytes:
         right = len(text) == 2 * size_bytes and _HEX.fullmatch(text) is not None
-        self.check(right, "malformed", f"'{field}' is not {2 * size_bytes} hexadecimal digits", _ANEW)
+        self.check(right, "malformed", f"'{field}' is not {2 * size_bytes} hexadecimal digits", self._anew)
         return bytes.fromhex(text)
 
 

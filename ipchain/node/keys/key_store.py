@@ -6,6 +6,7 @@ belongs offline. Replaced reading keys stay, because only they decrypt older tex
 Not here: the file format (`key_file`), the members (`consortium`).
 """
 
+import shlex
 from collections.abc import Mapping
 from pathlib import Path
 from typing import Final
@@ -22,7 +23,7 @@ from ipchain.node.keys.cards import NAME, Card, card_text
 from ipchain.node.keys.confidential import SealingCipher
 from ipchain.node.keys.consortium import ConsortiumFile
 from ipchain.node.keys.errors import KeyRefused
-from ipchain.node.keys.key_file import MODERATE, Cost, Label, claims, opened, public_half, sealed, unsealed
+from ipchain.node.keys.key_file import MODERATE, Cost, Label, claims, if_lost, opened, public_half, sealed, unsealed
 from ipchain.node.storage.atomic_files import put_file
 from ipchain.node.storage.disk import FolderOnDisk
 
@@ -243,17 +244,19 @@ def open_file(
     test_keys: bool = False,
 ) -> Secret:
     """The key in the file of this name. Raises like `open_key`."""
-    path = folder / name
+    path, label = folder / name, Label(did_of(network, office), role)
     here = FolderOnDisk(folder)
     try:
         private(here, folder, (path.name,))
         raw = here.read(path.name)
     except FileNotFoundError:
-        remedy = f"make it with 'ipchain node keygen {office} --network {network}'"
+        keygen = f"ipchain node keygen {office} --network {network} --keys {shlex.quote(str(folder))}"
+        if_none = f"name the folder of the keys with --keys; a new office makes them with: {keygen}"
+        remedy = if_none if {NAME, *FILES.values()}.isdisjoint(here.names()) else if_lost(label, folder)
         raise KeyRefused("absent", path, "there is no such key", remedy) from None
     except OSError as error:
         raise ComputerError(f"cannot read {path}: {error.strerror}") from error
-    return opened(raw, path, Label(did_of(network, office), role), passphrase, test_keys=test_keys)
+    return opened(raw, path, label, passphrase, test_keys=test_keys)
 
 
 def later(role: KeyRole) -> str:

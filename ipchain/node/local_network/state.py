@@ -125,3 +125,11 @@ def write_state(folder: Path, state: NetworkState) -> None:
 def folder_option(folder: Path) -> str:
     """What an advised `ipchain network` command needs to reach this folder; empty for the default."""
     return "" if folder.absolute() == Path("network").absolute() else f" --folder {shlex.quote(str(folder))}"
+
+
+def status_advice(data: Path) -> str:
+    """How the operator of the office with this data folder sees who is up."""
+    folder = data.resolve().parent.parent.parent
+    if (folder / FILE).is_file():
+        return f"'ipchain network status{folder_option(folder)}'"
+    return "'ipchain network status --folder NETWORK' on the broker's computer"
