@@ -128,7 +128,7 @@ def _entries(newest: Sequence[_Placed], say: Writer) -> Table:
             (
                 noted(say.number(listed.height), Span(f"{time:%Y-%m-%d %H:%M:%S} UTC", "time")),
                 entry.office,
-                noted(Own(entry.right), details.words and Own(details.words)),
+                entry.right and noted(Own(entry.right), details.words and Own(details.words)),
                 of_rights("attempt", did=did) if entry.state == "refused" else did,
                 noted(badge(tone, say(key)), reason and reason.text(say.language)),
             )

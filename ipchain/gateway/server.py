@@ -170,6 +170,8 @@ def _parameters(request: Request, names: tuple[str, ...]) -> dict[str, Any]:
         )
     for name in names:
         texts = (request.query_params if name in in_query else request.headers).getlist(name)
+        if name == "Prefer":  # a list, which may come in several lines (RFC 7240)
+            texts = [",".join(texts)]
         try:
             if texts or name in REQUIRED:
                 (text,) = texts

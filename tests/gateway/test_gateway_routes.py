@@ -151,6 +151,11 @@ def test_what_cannot_be_parsed_gets_an_error_of_the_usual_form(gateway, sent, co
         assert Answer(answer.status, answer.headers, answer.read().decode()).code == code
 
 
+def test_preferences_may_come_in_several_lines(gateway):
+    headers = {**BEARER, "Idempotency-Key": "lines", "prefer": "respond-async", "Prefer": "wait=30"}
+    assert gateway.ask("POST", f"{API}/acts/register", json.dumps(mark_named("lines")), headers).status == 200
+
+
 def test_a_filing_that_offers_http2_keeps_its_body(gateway):
     headers = {**BEARER, "Idempotency-Key": "offer", "Prefer": "wait=30", "Connection": "Upgrade", "Upgrade": "h2c"}
     with gateway.connection() as connection:
