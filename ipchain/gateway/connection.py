@@ -1,12 +1,13 @@
 """One connection of a client: uvicorn's protocol on httptools, with the limits that it lacks."""
 
 import asyncio
-from typing import ClassVar, Final
+from typing import ClassVar, Final, cast
 
 from httptools import HttpParserError, HttpParserUpgrade, HttpRequestParser
 from uvicorn.protocols.http.httptools_impl import HttpToolsProtocol, RequestResponseCycle
 
 from ipchain.gateway.refusals import Refusal
+from ipchain.node.control_messages import FrameWriter
 from ipchain.node.listening import Connections
 
 MOST_CONNECTIONS: Final = 512
@@ -35,6 +36,7 @@ class Connection(HttpToolsProtocol):
         """Take a place."""
         super().connection_made(transport)
         self._places.use(transport)
+        self._outgoing = FrameWriter(transport)
 
     def connection_lost(self, exc: Exception | None) -> None:
         """Free the place, and end all its requests; uvicorn ends only the last."""
@@ -64,7 +66,9 @@ class Connection(HttpToolsProtocol):
         if len(self._unanswered) > MOST_PIPELINED or self.parser.get_method() == b"CONNECT":
             raise HttpParserError
         self._unfinished_bytes = 0
-        super().on_headers_complete()
+        if not self.parser.should_upgrade():
+            super().on_headers_complete()
+            self.cycle.transport = cast("asyncio.Transport", self._outgoing)  # one write for head and body
 
     def on_body(self, body: bytes) -> None:
         """Pass it to the request, which has its own limit."""
@@ -86,7 +90,7 @@ class Connection(HttpToolsProtocol):
         return b""
 
     def _should_upgrade(self) -> bool:
-        """Keeps uvicorn from starting a request that is parsed again."""
+        """Keeps uvicorn from ending a request that is parsed again."""
         return True
 
     def _end_with(self, refusal: Refusal) -> None:
@@ -99,8 +103,8 @@ class Connection(HttpToolsProtocol):
         ):
             answer, problem = refusal.response(), refusal.problem
             line = f"HTTP/1.1 {problem.status} {problem.title}\r\n".encode()
-            self.transport.write(line + _lines([(b"connection", b"close"), *answer.raw_headers]) + answer.body)
-        self.transport.close()
+            self._outgoing.write(line + _lines([(b"connection", b"close"), *answer.raw_headers]) + answer.body)
+        self._outgoing.close()
 
 
 def _lines(headers: list[tuple[bytes, bytes]]) -> bytes:

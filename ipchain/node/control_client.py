@@ -327,8 +327,7 @@ class ControlClient(asyncio.Protocol):
 
     def leave(self) -> None:
         """Flush pending requests and close the connection."""
-        self._outgoing.flush()
-        self._transport.close()
+        self._outgoing.close()
 
     def connection_made(self, transport: asyncio.BaseTransport) -> None:
         """Store the transport."""

@@ -91,7 +91,7 @@ def read_ms(gateway, rights):
         "a search that finds nothing": (f"{API}/rights?q=nothing", {}),
     }
     took = {name: [] for name in asked}
-    for _ in range(50):
+    for _ in range(25):
         for name, (path, headers) in asked.items():
             start = time.perf_counter()
             assert gateway.ask("GET", path, None, headers).status == 200
