@@ -62,7 +62,8 @@ class Connection(HttpToolsProtocol):
 
     def on_headers_complete(self) -> None:
         """Start or queue the request."""
-        self._unanswered = tuple(one for one in (*self._unanswered, self.cycle) if one and not one.response_complete)
+        earlier: tuple[RequestResponseCycle | None, ...] = (*self._unanswered, self.cycle)
+        self._unanswered = tuple(one for one in earlier if one and not one.response_complete)
         if len(self._unanswered) > MOST_PIPELINED or self.parser.get_method() == b"CONNECT":
             raise HttpParserError
         self._unfinished_bytes = 0
