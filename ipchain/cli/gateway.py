@@ -53,8 +53,8 @@ def gateway(
 
 def require_extra() -> None:
     """Raise ComputerError unless the libraries of a gateway are installed."""
-    if not all(map(find_spec, ("starlette", "uvicorn", "httptools"))):
-        raise ComputerError("a gateway needs the extra 'gateway': pip install starlette uvicorn httptools uvloop")
+    if not all(map(find_spec, ("starlette", "uvicorn"))):
+        raise ComputerError("a gateway needs the extra 'gateway': pip install starlette uvicorn")
 
 
 def _listening(address: str, port: int) -> socket.socket:

@@ -10,7 +10,7 @@ from base64 import b64decode
 from collections import Counter
 from contextlib import suppress
 from itertools import chain
-from typing import Any, Final
+from typing import Any, ClassVar, Final
 
 import msgspec
 import uvicorn
@@ -20,9 +20,9 @@ from starlette.exceptions import HTTPException
 from starlette.requests import ClientDisconnect, Request
 from starlette.responses import Response
 from starlette.types import Receive, Scope, Send
+from uvicorn.protocols.http.h11_impl import H11Protocol, RequestResponseCycle
 
 from ipchain.errors import ComputerError
-from ipchain.gateway.connection import LONG_HEAD, MOST_HEAD_BYTES, Connection
 from ipchain.gateway.link import OfficeLink
 from ipchain.gateway.openapi import openapi
 from ipchain.gateway.page import page, page_of_problem
@@ -40,6 +40,7 @@ from ipchain.gateway.routes import (
     reply,
 )
 from ipchain.node.control_client import OfficeGone, RequestRefused
+from ipchain.node.listening import Connections
 from ipchain.node.wire.rate_limit import Bucket, Rate
 from ipchain.problems import shortened
 from ipchain.scenario_driver.gc_pause import gc_reduced
@@ -47,6 +48,8 @@ from ipchain.scenario_driver.gc_pause import gc_reduced
 MOST_OPEN: Final = {"requests": 200, "streams": 32}
 """For the clients with the token, and again for those without it, who so cannot shut the others out."""
 
+MOST_CONNECTIONS: Final = 512
+MOST_HEAD_BYTES: Final = 16 * 1024
 OFFICE_TIMEOUT_S: Final = LONGEST_WAIT_S + 10
 
 _READS: Final = frozenset({"GET", "HEAD"})
@@ -58,7 +61,8 @@ def serve(link: OfficeLink, listening: socket.socket, token: str, rate: int) -> 
     """Answer on this socket until SIGTERM or SIGINT."""
     config = uvicorn.Config(
         Gateway(link, token, rate, reads_need_token=not _is_loopback(listening.getsockname()[0])),
-        http=Connection,
+        http=_Connection,
+        h11_max_incomplete_event_size=MOST_HEAD_BYTES,
         ws="none",
         lifespan="off",
         proxy_headers=False,
@@ -123,7 +127,9 @@ class Gateway:
         bucket.take(1)
         head = (request.scope["path"], request.scope["query_string"], *chain.from_iterable(request.headers.raw))
         if sum(map(len, head)) > MOST_HEAD_BYTES:
-            return LONG_HEAD
+            return Refusal(
+                431, "too-long", f"address and headers have at most {MOST_HEAD_BYTES:,} bytes", "shorten them"
+            )
         if not has_token and (request.method not in _READS or self._reads_need_token or not _is_local(request)):
             remedy = "send 'Authorization: Bearer TOKEN', with the content of the gateway's token file"
             return Refusal(401, "token", "this request needs the token", remedy)
@@ -208,3 +214,33 @@ def _is_loopback(address: str) -> bool:
         return ipaddress.ip_address(address).is_loopback
     except ValueError:
         return False
+
+
+class _Connection(H11Protocol):
+    """A connection beyond the limit closes a quiet one, if possible one that never sent a request."""
+
+    _places: ClassVar = Connections(MOST_CONNECTIONS)
+
+    def connection_made(self, transport: asyncio.Transport) -> None:  # type: ignore[override]
+        super().connection_made(transport)
+        self._places.use(transport)
+
+    def data_received(self, data: bytes) -> None:
+        super().data_received(data)
+        self._places.use(self.transport, rank=int(bool(self.cycle)))
+
+    def send_400_response(self, msg: str) -> None:
+        """Answer what the parser of HTTP refuses, in the form of every other error."""
+        remedy = (
+            f"percent-encode blanks and other letters in the address; keep the head within {MOST_HEAD_BYTES:,} bytes"
+        )
+        answer = Refusal(400, "not-http", "the request cannot be read as HTTP/1.1", remedy).response()
+        headers = b"".join(b"%b: %b\r\n" % one for one in answer.raw_headers)
+        cycle: RequestResponseCycle | None = self.cycle
+        if cycle is None or cycle.response_complete or not cycle.response_started:
+            self.transport.write(b"HTTP/1.1 400 Bad Request\r\nconnection: close\r\n%b\r\n" % headers + answer.body)
+        self.transport.close()
+
+    def connection_lost(self, exc: Exception | None) -> None:
+        self._places.forget(self.transport)
+        super().connection_lost(exc)

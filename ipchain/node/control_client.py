@@ -327,7 +327,8 @@ class ControlClient(asyncio.Protocol):
 
     def leave(self) -> None:
         """Flush pending requests and close the connection."""
-        self._outgoing.close()
+        self._outgoing.flush()
+        self._transport.close()
 
     def connection_made(self, transport: asyncio.BaseTransport) -> None:
         """Store the transport."""

@@ -620,15 +620,6 @@ class FrameWriter:
         if said and not self._transport.is_closing():
             self._transport.write(b"".join(said))
 
-    def close(self) -> None:
-        """Write the queued frames, and close the connection."""
-        self.flush()
-        self._transport.close()
-
-    def is_closing(self) -> bool:
-        """True if the connection takes no more."""
-        return self._transport.is_closing()
-
 
 class FrameReader:
     """Splits a byte stream into frames."""

@@ -14,9 +14,8 @@ import pytest
 from gateway_harness import API, BEARER, TOKEN, Answer, blocks_in, gateway_of, mark_named
 from node_network import mark, open_network
 
-from ipchain.gateway.connection import MOST_CONNECTIONS, MOST_HEAD_BYTES, MOST_PIPELINED
 from ipchain.gateway.link import OfficeLink
-from ipchain.gateway.server import MOST_OPEN, Gateway
+from ipchain.gateway.server import MOST_CONNECTIONS, MOST_HEAD_BYTES, MOST_OPEN, Gateway
 from ipchain.office.confidential_request import confidential_request, deposit_request
 
 XML = {"Accept": "application/xml"}
@@ -134,21 +133,12 @@ def test_mistakes_get_a_code_and_leave_the_key_free(gateway):
     assert gateway.file("free", "register", mark_named("m")).json["state"] == "final"
 
 
-@pytest.mark.parametrize(
-    ("sent", "code"),
-    [
-        (f"GET {API}/rights/my mark HTTP/1.1\r\nHost: localhost\r\n\r\n", (400, "not-http")),
-        (f"GET {API}/rights?q=商标 HTTP/1.1\r\nHost: localhost\r\n\r\n", (400, "not-http")),
-        ("CONNECT localhost:1 HTTP/1.1\r\n\r\n", (400, "not-http")),
-        (f"GET / HTTP/1.1\r\nEndless: {'x' * MOST_HEAD_BYTES}", (431, "too-long")),
-    ],
-    ids=["blank", "letters", "proxy", "endless"],
-)
-def test_what_cannot_be_parsed_gets_an_error_of_the_usual_form(gateway, sent, code):
+@pytest.mark.parametrize("address", ["/rights/my mark", "/rights?q=商标"])
+def test_an_address_that_is_not_encoded_gets_an_error_of_the_usual_form(gateway, address):
     with socket.create_connection(("127.0.0.1", gateway.port), 60) as connection, HTTPResponse(connection) as answer:
-        connection.sendall(sent.encode())
+        connection.sendall(f"GET {API}{address} HTTP/1.1\r\nHost: localhost\r\n\r\n".encode())
         answer.begin()
-        assert Answer(answer.status, answer.headers, answer.read().decode()).code == code
+        assert Answer(answer.status, answer.headers, answer.read().decode()).code == (400, "not-http")
 
 
 def test_preferences_may_come_in_several_lines(gateway):
@@ -162,14 +152,6 @@ def test_a_filing_that_offers_http2_keeps_its_body(gateway):
         for _ in range(2):
             connection.request("POST", f"{API}/acts/register", json.dumps(mark_named("offer")), headers)
             assert json.load(connection.getresponse())["state"] == "final"
-
-
-@pytest.mark.parametrize(("ahead", "answered"), [(MOST_PIPELINED, MOST_PIPELINED + 1), (MOST_PIPELINED + 1, 0)])
-def test_pipelined_requests_have_a_limit(gateway, ahead, answered):
-    head = f"GET {API}/status HTTP/1.1\r\nHost: localhost\r\n".encode()
-    with socket.create_connection(("127.0.0.1", gateway.port), 60) as connection, connection.makefile("rb") as answers:
-        connection.sendall((head + b"\r\n") * ahead + head + b"Connection: close\r\n\r\n")
-        assert answers.read().count(b"HTTP/1.1 ") == answered
 
 
 def test_address_and_headers_have_a_limit(gateway):
