@@ -34,6 +34,11 @@ class Batch(Struct, frozen=True, array_like=True, tag=3, dict=True):
         return root([entry.body for entry in self.entries])
 
     @cached_field
+    def entries_bytes(self) -> int:
+        """The size of the entries' bodies and signatures."""
+        return sum(len(entry.body) + len(entry.signature) for entry in self.entries)
+
+    @cached_field
     def entry_digests(self) -> frozenset[Digest]:
         """The entries' digests."""
         return frozenset(entry.digest for entry in self.entries)

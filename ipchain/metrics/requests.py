@@ -8,6 +8,7 @@ is left out.
 """
 
 from bisect import bisect_left, bisect_right
+from collections import defaultdict
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Final
 
@@ -73,7 +74,7 @@ class Requests(BulkFold):
         self._executed: list[Request] = []
         self._heights: list[int] = []
         """The heights of the requests in `_executed`, ascending."""
-        self.taken: dict[tuple[Rule, Micros], list[Sample]] = {}
+        self.taken: dict[tuple[Rule, Micros], dict[OfficeId | None, list[Sample]]] = {}
         """Samples cached since the last event, because tables ask for many statistics of them."""
 
     def read(self, records: Sequence[tuple[Micros, Event]]) -> None:
@@ -150,24 +151,25 @@ Rule = Callable[[Request, Micros], Observation | None]
 """From a request and the run's end to a sample; None when the request is none."""
 
 
-def samples_of(rule: Rule, requests: Requests, end: Micros) -> list[Sample]:
-    """One for each request that the rule takes, in the order in which they were made."""
+def samples_of(rule: Rule, requests: Requests, end: Micros, office: OfficeId | None = None) -> list[Sample]:
+    """One for each request that the rule takes, at this office or all, in the order in which they were made."""
     known = requests.taken.get((rule, end))
     if known is not None:
-        return known
-    found: list[Sample] = []
+        return known[office]
+    found: dict[OfficeId | None, list[Sample]] = defaultdict(list)
     for request in requests:
         taken = rule(request, end)
         if taken is not None:
             value, until = taken
-            found.append(Sample(request.due, until, value, request.verb, request.office))
+            found[None].append(sample := Sample(request.due, until, value, request.verb, request.office))
+            found[request.office].append(sample)
     requests.taken[rule, end] = found
-    return found
+    return found[office]
 
 
 def of_requests(rule: Rule) -> Callable[[Requests, str, Cut], Figure]:
     """The figure over the requests that were due inside the windows."""
-    return lambda requests, stat, cut: of_samples(stat, chosen(samples_of(rule, requests, cut.end), cut))
+    return lambda requests, stat, cut: of_samples(stat, chosen(samples_of(rule, requests, cut.end, cut.office), cut))
 
 
 def time_to_final(request: Request, end: Micros) -> Observation | None:

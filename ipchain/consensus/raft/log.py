@@ -179,7 +179,4 @@ class Log:
 
 def size_of(batch: Batch) -> int:
     """About how many bytes a batch takes in a message: bodies, signatures and an allowance. Never encodes."""
-    total = ENVELOPE_BYTES
-    for entry in batch.entries:
-        total += len(entry.body) + len(entry.signature) + ENVELOPE_BYTES
-    return total
+    return batch.entries_bytes + ENVELOPE_BYTES * (1 + len(batch.entries))
