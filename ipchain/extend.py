@@ -4,6 +4,7 @@ from ipchain.extend import Broadcast, Commit, Value, events
 """
 
 from ipchain.adversary.plugin_liar import LiarContext
+from ipchain.consensus.bridge import Bridge, ReadingBridge
 from ipchain.consensus.core import (
     Broadcast,
     CancelTimer,
@@ -37,6 +38,7 @@ __all__ = [
     "SECOND",
     "Arrival",
     "Batch",
+    "Bridge",
     "Broadcast",
     "CancelTimer",
     "Chamber",
@@ -50,6 +52,7 @@ __all__ = [
     "PluginError",
     "PluginSettings",
     "RandomStream",
+    "ReadingBridge",
     "Send",
     "SetTimer",
     "Transmission",

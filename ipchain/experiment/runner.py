@@ -42,7 +42,7 @@ from ipchain.metrics.usage import metered, share_offices
 from ipchain.names import SECOND, Micros, OfficeId
 from ipchain.office.messages import BlockRecord
 from ipchain.plugins.mistakes import watching_random
-from ipchain.plugins.plugin import prepare
+from ipchain.plugins.plugin import ending_children, prepare
 from ipchain.rights.clauses import EDITION_2026
 from ipchain.scenario.checking.estimate import share_done
 from ipchain.scenario.describing.law_changes import changed_steps
@@ -174,10 +174,11 @@ def run(
         check_plays_live(played, has_bytes=transport in BY_PROCESSES)
     if transport in BY_PROCESSES:
         signatures = "ed25519"  # ideal signatures need shared memory
-    result = _played(
-        played, transport, speed, signatures, progress, wall_time_us,
-        keep_messages=keep_messages, measured=measured, strict=strict,
-    )  # fmt: skip
+    with ending_children(played.plugins):
+        result = _played(
+            played, transport, speed, signatures, progress, wall_time_us,
+            keep_messages=keep_messages, measured=measured, strict=strict,
+        )  # fmt: skip
     if not measured or measured == "later":
         return result
     collect_if_grown()  # the checkers are done

@@ -53,9 +53,12 @@ def exploration(
 ) -> Exploration:
     """Offices AA, AB, ... under a model or its `plugin`; by default as few as it works with, but three at least.
 
-    Raises UsageError for fewer offices than the model works with, for more than MOST_OFFICES, and for reads
-    that the model does not offer.
+    Raises UsageError for fewer offices than the model works with, for more than MOST_OFFICES, for reads
+    that the model does not offer, and for a protocol in another process.
     """
+    if plugin and plugin.description.programs:
+        cause = f"{model} keeps its state in another process, where 'explore' cannot see it"
+        raise UsageError(f"{cause}; search it with 'ipchain fuzz'")
     family = (plugin.description.variant_of or plugin.name) if plugin else model
     described = MODELS[family]
     if offices is not None and not described.smallest <= offices <= MOST_OFFICES:

@@ -5,6 +5,7 @@ Not here: how a scenario names one (`ipchain.scenario.plugins`), and what each k
 
 import hashlib
 from collections.abc import Callable, Mapping
+from contextlib import AbstractContextManager, nullcontext
 from dataclasses import dataclass, field
 from functools import cache, partial
 from importlib import import_module
@@ -57,7 +58,8 @@ class Description(Struct, frozen=True, omit_defaults=True):
     `meaning` is the first line of its docstring. `is_whole_run` marks a check or metric that sees the run only when it
     is over. `quorums` and `tolerated` are those of a protocol among 1, 2, 3, ... members. `version` identifies the code
     of an installed plugin. `variant_of` is the built-in protocol that a protocol derives from. `chambers` are
-    the answers of a governance rule so far in each turn, by the weights that it was given.
+    the answers of a governance rule so far in each turn, by the weights that it was given. `programs` are the SHA-256
+    and name of each file in the command of a protocol in another process.
     """
 
     meaning: str = ""
@@ -75,6 +77,7 @@ class Description(Struct, frozen=True, omit_defaults=True):
     leader_timeout_us: Annotated[int, Meta(ge=1_000)] = 1_000_000
     takes_turns: bool = False
     chambers: dict[str, Annotated[tuple[tuple[StoredChamber, ...], ...], Meta(min_length=1)]] = {}
+    programs: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -92,6 +95,11 @@ class Plugin:
     written: tuple[tuple[str, str], ...] = ()
     arguments: tuple[tuple[str, object], ...] = ()
     description: Description = field(default_factory=Description, repr=False, compare=False)
+
+    @property
+    def to_allow(self) -> Files:
+        """What needs `--allow-code`: its files, or its reference if parameters could change an installed command."""
+        return self.files or (((self.reference, b""),) if self.written and self.description.programs else ())
 
     def definition(self, beside: "Plugin | None" = None) -> Any:
         """The class or function. This is the only way to a plugin's code. Raises CodeNotAllowed and PluginError.
@@ -158,6 +166,15 @@ def prepare(plugins: tuple[Plugin, ...]) -> None:
     register(plugins)
     for one in plugins:
         one.definition()
+
+
+def ending_children(plugins: tuple[Plugin, ...]) -> AbstractContextManager[None]:
+    """Around a run: the programs that its plugins start end with it."""
+    if not any(one.description.programs for one in plugins):
+        return nullcontext()
+    from ipchain.plugins.child import own_children  # noqa: PLC0415 - few runs need it
+
+    return own_children()
 
 
 def is_registered(kind: Kind, name: str) -> bool:

@@ -144,8 +144,8 @@ class Scenario:
 
     @property
     def has_code(self) -> bool:
-        """True if it has a plugin from a file, and so needs `--allow-code`."""
-        return any(one.files for one in self.plugins)
+        """True if it has a plugin that needs `--allow-code`."""
+        return any(one.to_allow for one in self.plugins)
 
     def plugin(self, name: str) -> Plugin | None:
         """The plugin of this name."""

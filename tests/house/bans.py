@@ -12,6 +12,7 @@ CLOCK = (
     "ipchain.experiment.runner",
     "ipchain.experiment.comparison",
     "ipchain.experiment.workers",
+    "ipchain.plugins.child",
     "ipchain.cli",
     "ipchain.report",
 )

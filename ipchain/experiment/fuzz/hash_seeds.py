@@ -79,7 +79,7 @@ def differing(schedules: Sequence[Scenario], first: Process, known: Sequence[str
 
 
 def _line(schedule: Scenario) -> str:
-    code = [(name, raw.hex()) for one in schedule.plugins if one.is_allowed for name, raw in one.files]
+    code = [(name, raw.hex()) for one in schedule.plugins if one.is_allowed for name, raw in one.to_allow]
     return json.dumps((schedule.name, self_contained(schedule), code)) + "\n"
 
 

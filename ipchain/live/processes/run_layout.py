@@ -39,7 +39,7 @@ class RunLayout(Struct, frozen=True):
     ) -> "RunLayout":
         """The layout of one run."""
         written = None if recordings is None else str(recordings.absolute())
-        code = tuple(file for plugin in scenario.plugins if plugin.is_allowed for file in plugin.files)
+        code = tuple(file for plugin in scenario.plugins if plugin.is_allowed for file in plugin.to_allow)
         return cls(scenario.name, self_contained(scenario), network, str(folder), secured, written, code)
 
     def scenario(self) -> Scenario:

@@ -10,9 +10,11 @@ from typing import Any, Final
 
 import msgspec
 
+from ipchain.consensus.bridge import Bridge
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.plugin_core import record_decoders, wire_types
 from ipchain.consensus.quorum import byzantine_quorum, majority
+from ipchain.plugins.child import ChildFailed, checksums, resolved
 from ipchain.plugins.mistakes import called, check_call, misbehaved
 from ipchain.plugins.plugin import BUILT_IN, INSTALLED, Description, Plugin, installed
 from ipchain.problems import InvalidValue
@@ -129,6 +131,7 @@ def _of_protocol(plugin: Plugin, definition: Any) -> dict[str, object]:
     tolerated = [called(name, stated, members) if callable(stated) else stated for members in sizes]
     return {
         "trust": trust,
+        "programs": _programs(plugin, definition) if is_bridge(definition) else (),
         "smallest": next((size for size in (1, 2, 3) if tolerated[size - 1]), 4) if trust == "may lie" else 1,
         "confirms": hasattr(definition, "confirm"),
         "quorums": [called(name, quorum, members) for members in sizes],
@@ -139,6 +142,21 @@ def _of_protocol(plugin: Plugin, definition: Any) -> dict[str, object]:
             if hasattr(definition, key)
         },
     }
+
+
+def is_bridge(definition: Any) -> bool:
+    """True for a protocol in another process."""
+    inner = getattr(definition, "func", definition)
+    return inspect.isclass(inner) and issubclass(inner, Bridge)
+
+
+def _programs(plugin: Plugin, bridge: type[Bridge]) -> tuple[str, ...]:
+    try:
+        return checksums(resolved(getattr(plugin.code(), "keywords", {}).get("command", bridge.command)))
+    except ChildFailed as failure:
+        raise misbehaved(plugin.name, f"its program {failure}", None) from None
+    except (OSError, ValueError) as error:
+        raise misbehaved(plugin.name, f"its 'command' cannot be read: {error}", None) from None
 
 
 def _variant_of(definition: Any) -> str:

@@ -2,21 +2,24 @@
 
 A file runs if `CodeAccess` names it or allows all. An installed entry point needs no permission, because the user has
 installed it; nor does ipchain's own code. Opening a stored run runs none of them: the plugin gets its stored
-description, and refuses to be played.
+description, and refuses to be played. Parameters of an installed plugin that runs a program need the permission too.
 """
 
 from dataclasses import replace
 from functools import partial
+from typing import Final
 
 from ipchain.plugins.imports import files_of
 from ipchain.plugins.mistakes import PluginError
 from ipchain.plugins.plugin import BUILT_IN, INSTALLED, Plugin, installed
 from ipchain.problems import Position
 from ipchain.scenario.files import Found, NotReadable
-from ipchain.scenario.plugins.interfaces import arguments_of, description_of
+from ipchain.scenario.plugins.interfaces import arguments_of, description_of, is_bridge
 from ipchain.scenario.plugins.section import DESCRIPTIONS, read_descriptions
 from ipchain.scenario.reading.parsed import ProblemReport
 from ipchain.suggestions import listed
+
+_ADVICE: Final = "Code can do whatever you can do on this computer. In Python write allow_code=True."
 
 
 def loaded(wanted: Plugin, spot: Position, found: Found, report: ProblemReport) -> Plugin | None:
@@ -49,11 +52,20 @@ def loaded(wanted: Plugin, spot: Position, found: Found, report: ProblemReport) 
         return None
     if not all(found.code.allows(name) for name, _ in files):
         names = listed([f"'{name}'" for name, _ in files])
-        advice = "Code can do whatever you can do on this computer. In Python write allow_code=True."
-        report.add("E120", spot, f"this would run the code in {names}", "read it, then add --allow-code", advice)
+        report.add("E120", spot, f"this would run the code in {names}", "read it, then add --allow-code", _ADVICE)
         return None
     plugin = replace(wanted, files=files, is_allowed=True)
     try:
+        if (
+            is_installed
+            and plugin.written
+            and not found.code.allows(plugin.reference)
+            and is_bridge(plugin.definition())
+        ):
+            given = listed([f"{key}: {text!r}" for key, text in plugin.written])
+            said = f"this would let '{plugin.name}' run a program with {given}"
+            report.add("E120", spot, said, "read it, then add --allow-code", _ADVICE)
+            return None
         plugin = replace(plugin, arguments=arguments_of(plugin))
         return replace(plugin, description=description_of(plugin))
     except PluginError as error:

@@ -1,0 +1,252 @@
+"""A protocol in another process, over the JSON lines of docs/other-languages.md.
+
+One child holds all replicas of a run, and sees batches as bytes. The mempool, the block interval and the ledger stay
+here. Not here: the process and its deadline (`ipchain.plugins.child`).
+"""
+
+import weakref
+from collections.abc import Iterator, Sequence
+from pathlib import Path
+from typing import Annotated, Final, assert_never
+
+import msgspec
+from msgspec import Meta, Struct
+
+from ipchain.consensus.core import (
+    CancelTimer,
+    Commit,
+    CoreContext,
+    CoreStatus,
+    Effect,
+    Observe,
+    Persist,
+    Send,
+    SetTimer,
+)
+from ipchain.consensus.plugin_core import Value
+from ipchain.consensus.plugin_model import PluginSettings
+from ipchain.encoding import encode
+from ipchain.ledger.block import Batch
+from ipchain.names import SECOND, Height, Micros, OfficeId
+from ipchain.plugins.child import CHILDREN, Child, ChildFailed, checksums, resolved
+from ipchain.plugins.mistakes import PluginError
+from ipchain.trace.events import CopyConfirmed
+
+_VERSION: Final = 1
+_BATCH_TIMER: Final = "bridge:batch"
+
+_Whole = Annotated[int, Meta(ge=0, le=2**62)]
+
+
+class Packet(Value, frozen=True):
+    """A message of the child. Diagrams show what it `says`."""
+
+    says: str
+    data: bytes
+
+
+class Stored(Value, frozen=True):
+    """A record of the child."""
+
+    data: bytes
+
+
+class _Effect(Struct, tag_field="do", forbid_unknown_fields=True):
+    pass
+
+
+class _Store(_Effect, tag="store"):
+    data: bytes
+
+
+class _Send(_Effect, tag="send"):
+    to: OfficeId
+    data: bytes
+    says: str = ""
+
+
+class _Timer(_Effect, tag="timer"):
+    name: Annotated[str, Meta(pattern=r"\A(?!office:|bridge:)")]
+    after: _Whole | None = None
+
+
+class _Decide(_Effect, tag="decide"):
+    height: Annotated[int, Meta(ge=1)]
+    data: bytes
+
+
+class _Confirm(_Effect, tag="confirm"):
+    name: str
+
+
+class _Answer(Struct, forbid_unknown_fields=True):
+    n: int
+    effects: Annotated[list[_Store | _Send | _Timer | _Decide | _Confirm], Meta(max_length=100_000)] = []
+    role: Annotated[str, Meta(pattern=r"\A[a-z-]{1,30}\Z")] = "member"
+    round: _Whole = 0
+    leader: OfficeId | None = None
+    accepts: bool = False
+    error: str = ""
+
+
+_ANSWER: Final = msgspec.json.Decoder(_Answer)
+_BATCH: Final = msgspec.msgpack.Decoder(Batch)
+
+
+class Bridge:
+    """A protocol in another process. Derive from it and set `command`; `patience_s` limits each answer."""
+
+    messages = (Packet,)
+    records = (Stored,)
+    command: Sequence[str | Path] = ()
+    patience_s: float = 10
+
+    def __init__(self, context: CoreContext, settings: PluginSettings) -> None:
+        self.context, self.settings = context, settings
+        self._child: Child | None = None
+        self._node, self._last = 0, _Answer(0)
+        self._proposed_at: Micros | None = None
+        self._is_pacing = False
+        self._height = context.history.height
+        self._decided: dict[Height, Batch] = {}
+        """The batches of the current input, which the ledger does not have yet."""
+
+    @property
+    def status(self) -> CoreStatus:
+        """What the child said last."""
+        return CoreStatus(self._last.role, self._last.round, self._last.leader, self.context.history.height)
+
+    def start(self, now: Micros) -> Iterator[Effect]:
+        """Begin a node, which is one life of this office. The first of a run starts the child."""
+        try:
+            child = self._connect()
+        except ChildFailed as failure:
+            raise self._failed(now, "hello", failure) from None
+        self._node = next(child.nodes)
+        weakref.finalize(self, child.forgotten.append, self._node)  # nobody tells a core that it has crashed
+        return self._step(
+            now,
+            "start",
+            me=self.context.me,
+            members=list(self.context.roster.newest.offices),
+            first=self.settings.first_leader,
+            records=[one.data for one in self.context.recovered if isinstance(one, Stored)],
+            forget=[child.forgotten.pop() for _ in range(len(child.forgotten))],
+        )
+
+    def receive(self, now: Micros, sender: OfficeId, message: Packet) -> Iterator[Effect]:
+        """Forward a message."""
+        return self._step(now, "receive", sender=sender, data=message.data)
+
+    def request(self, now: Micros) -> Iterator[Effect]:
+        """Wait for the block interval; also for one of 0, so that the entries of one instant share a block."""
+        if self._last.accepts and not self._is_pacing:
+            self._is_pacing = True
+            due = now if self._proposed_at is None else self._proposed_at + self.settings.block_interval_us
+            yield SetTimer(_BATCH_TIMER, max(0, due - now))
+
+    def timeout(self, now: Micros, timer: str) -> Iterator[Effect]:
+        """Forward a timer of the child, or propose the entries that wait."""
+        if timer != _BATCH_TIMER:
+            yield from self._step(now, "timeout", name=timer)
+            return
+        self._is_pacing = False
+        # After a change of round the entries wait again, and a new timer is set for them.
+        while self._may_propose() and (batch := self.context.pending.next_batch(now, self.settings.block_size)):
+            self._proposed_at = now
+            yield from self._step(now, "propose", data=encode(batch))
+
+    def _may_propose(self) -> bool:
+        return self._last.accepts and not self._is_pacing
+
+    def _connect(self) -> Child:
+        command, children = resolved(self.command), CHILDREN.get()
+        self._child = children.get(command)
+        if self._child is None or not self._child.is_usable:
+            # The permission to run, and the run's record, are for the program that was found at loading.
+            if checksums(command) != self.settings.plugin.description.programs:
+                raise ChildFailed("is not the one that the plugin's class had as 'command' when it was loaded")
+            self._child = children[command] = Child(command)
+            self._ask({"do": "hello", "version": _VERSION})
+        return self._child
+
+    def _step(self, now: Micros, do: str, **fields: object) -> Iterator[Effect]:
+        before, seed = self._last, self.context.dice.one32()
+        try:
+            self._last = last = self._ask({"do": do, **fields, "node": self._node, "now": now, "seed": seed})
+            yield from self._effects(last)
+        except ChildFailed as failure:
+            raise self._failed(now, do, failure) from None
+        if (before.accepts or last.accepts) and (before.accepts, before.round) != (last.accepts, last.round):
+            self.context.pending.take_back()
+            yield from self.request(now)
+
+    def _ask(self, question: dict[str, object]) -> _Answer:
+        assert self._child is not None
+        question["n"] = number = next(self._child.lines)
+        line = self._child.exchange(msgspec.json.encode(question) + b"\n", self.patience_s)
+        try:
+            answer = _ANSWER.decode(line)
+        except (msgspec.DecodeError, ValueError, RecursionError) as error:
+            raise ChildFailed(f"wrote {line[:60]!r}, which is no answer ({str(error)[:200]!r})") from None
+        if answer.n != number:
+            raise ChildFailed(f"answered line {number} with {line[:60]!r}, which has another 'n'")
+        if answer.error:
+            raise ChildFailed(f"failed: {answer.error[:400]!r}")
+        return answer
+
+    def _effects(self, answer: _Answer) -> Iterator[Effect]:
+        me, members = self.context.me, self.context.roster.newest.offices
+        if answer.leader is not None and answer.leader not in members:
+            raise ChildFailed(f"names the leader {answer.leader[:60]!r}, which is no member")
+        for effect in answer.effects:
+            match effect:
+                case _Send(to, data, says):
+                    if to == me or to not in members:
+                        raise ChildFailed(f"sends to {to[:60]!r}, which is not another member")
+                    yield Send(to, Packet(says, data))
+                case _Store(data):
+                    yield Persist(Stored(data))
+                case _Timer(name, after):
+                    yield CancelTimer(name) if after is None else SetTimer(name, after)
+                case _Decide(height, data):
+                    yield from self._decide(height, data)
+                case _Confirm(name):
+                    yield Observe(CopyConfirmed(me, name, self._height))
+                case _:
+                    assert_never(effect)
+
+    def _decide(self, height: Height, data: bytes) -> Iterator[Effect]:
+        """Commit the next height. A restarted library applies its log again, so an old one is compared."""
+        try:
+            batch = _BATCH.decode(data)
+        except (msgspec.DecodeError, ValueError, RecursionError):
+            raise ChildFailed(f"decides {data[:60]!r}, which is not the data of a 'propose'") from None
+        history = self.context.history
+        if history.height == self._height:
+            self._decided.clear()
+        if height > self._height + 1:
+            raise ChildFailed(f"decides height {height}; the next is {self._height + 1}")
+        if height > self._height:
+            self._height, self._decided[height] = height, batch
+            yield Commit(height, batch, None)
+        elif batch.digest != (self._decided[height] if height > history.height else history.decision(height)[0]).digest:
+            raise ChildFailed(f"decides height {height} again, and differently")
+
+    def _failed(self, now: Micros, do: str, failure: ChildFailed) -> PluginError:
+        """End the child, whose lines are out of step now, and say where it failed."""
+        log = ""
+        if self._child is not None:
+            self._child.end()
+            log = self._child.log.decode(errors="replace").strip()
+        when = f"at '{do}' of {self.context.me} at {now // SECOND}.{now % SECOND:06} s"
+        said = f"a mistake in the plugin '{self.settings.plugin.name}': {when}, its program {failure}"
+        return PluginError(f"{said}; its log ends with {log!r}" if log else f"{said}; its log is empty")
+
+
+class ReadingBridge(Bridge):
+    """A protocol in another process that also answers linearizable reads."""
+
+    def confirm(self, now: Micros, reference: str) -> Iterator[Effect]:
+        """Forward a read."""
+        return self._step(now, "read", name=reference)
