@@ -14,6 +14,11 @@ TEXTS  ?= 50
 ONLY   ?=
 WITHOUT ?=
 COMPILED ?=
+# Debian's Go and its libraries. ETCD_PATCH: a patch for a scratch copy of etcd's folder raft.
+GO     ?= $(firstword $(shell command -v go) $(wildcard /usr/lib/go-*/bin/go))
+GOCODE ?= /usr/share/gocode
+ETCD_PATCH ?=
+ETCD_RAFT ?= $(VENV)/bin/etcd-raft
 PORT   ?= 8000
 # The most seeds with which the workbench plays the comparisons of its gallery; 0: all.
 MOST_SEEDS ?= 0
@@ -29,7 +34,7 @@ unexport PYTHONDONTWRITEBYTECODE
 
 .DEFAULT_GOAL := help
 .PHONY: help setup demo fmt lint test test-fast test-compiled coverage bench throughput campaign kills failpoints replays soak canaries mutants compare validate docs wheel clean
-.PHONY: workbench workbench-serve workbench-lint workbench-test
+.PHONY: etcd-raft workbench workbench-serve workbench-lint workbench-test
 
 help:  ## Show this list
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-15s %s\n", $$1, $$2 }' $(firstword $(MAKEFILE_LIST))
@@ -115,6 +120,13 @@ compare: $(READY)  ## Play the shipped comparison: 120 runs over all processors
 
 validate: $(READY)  ## Make published measurements again and compare (minutes; SMOKE=--quick: a slice)
 	@$(VENV)/bin/ipchain validate $(SMOKE)
+
+etcd-raft: $(BARE)  ## Build examples/etcd-raft (needs Debian 12's golang-go and golang-etcd-server-dev)
+	@test -n "$(GO)" -a -d $(GOCODE)/src/go.etcd.io/etcd/raft || { echo "install golang-go and golang-etcd-server-dev"; exit 1; }
+	@set -e; scratch=$$(mktemp -d); trap 'rm -rf "$$scratch"' EXIT; etcd=$$scratch/src/go.etcd.io/etcd; \
+	  mkdir -p "$$etcd"; cp -RL $(GOCODE)/src/go.etcd.io/etcd/raft "$$etcd"; \
+	  $(if $(ETCD_PATCH),patch -s -p1 -d "$$etcd" < "$(ETCD_PATCH)";) \
+	  GO111MODULE=off CGO_ENABLED=0 GOPATH="$$scratch:$(GOCODE)" $(GO) build -trimpath -o "$(ETCD_RAFT)" examples/etcd-raft/*.go
 
 docs: $(READY)  ## Renew the output and picture in the README, and check the documents
 	@$(PY) tests/house/picture.py
