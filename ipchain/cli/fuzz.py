@@ -36,7 +36,7 @@ from ipchain.experiment.runner import Signatures
 from ipchain.experiment.shrinking.reproduction import CRASH, PLUGIN_CRASH, is_timed
 from ipchain.experiment.workers import WorkerPool
 from ipchain.names import MINUTE
-from ipchain.plugins.mistakes import PluginError, not_repeatable
+from ipchain.plugins.mistakes import BrokenProgram, PluginError, not_repeatable
 from ipchain.problems import shortened
 from ipchain.report.build import commit
 from ipchain.report.folder import ready, writable, write_whole
@@ -278,6 +278,8 @@ def _one(target: str, drawn: Callable[[], Scenario], seed: int, search: Search) 
         played = play_for(target, drawn(), search.signatures)
     except (MemoryError, ComputerError):
         raise
+    except BrokenProgram as error:
+        raise BrokenProgram(f"seed {seed}: {error}") from None
     except PluginError as error:
         return Played(seed, "", 0, 0, (PLUGIN_CRASH,), (), (Breach(PLUGIN_CRASH, str(error), (error.place,)),))
     except Exception:  # noqa: BLE001 - the seed and all schedules before it are kept

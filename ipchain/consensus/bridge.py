@@ -4,6 +4,7 @@ One child holds all replicas of a run, and sees batches as bytes. The mempool, t
 here. Not here: the process and its deadline (`ipchain.plugins.child`).
 """
 
+import re
 import weakref
 from collections.abc import Iterator, Sequence
 from pathlib import Path
@@ -28,8 +29,8 @@ from ipchain.consensus.plugin_model import PluginSettings
 from ipchain.encoding import encode
 from ipchain.ledger.block import Batch
 from ipchain.names import SECOND, Height, Micros, OfficeId
-from ipchain.plugins.child import CHILDREN, Child, ChildFailed, checksums, resolved
-from ipchain.plugins.mistakes import PluginError
+from ipchain.plugins.child import CHILDREN, Child, ChildFailed, ReplicaFailed, checksums, resolved
+from ipchain.plugins.mistakes import BrokenProgram, PluginError
 from ipchain.trace.events import CopyConfirmed
 
 _VERSION: Final = 1
@@ -192,7 +193,7 @@ class Bridge:
         if answer.n != number:
             raise ChildFailed(f"answered line {number} with {line[:60]!r}, which has another 'n'")
         if answer.error:
-            raise ChildFailed(f"failed: {answer.error[:400]!r}")
+            raise ReplicaFailed(f"failed: {answer.error[:400]!r}")
         return answer
 
     def _effects(self, answer: _Answer) -> Iterator[Effect]:
@@ -221,17 +222,17 @@ class Bridge:
         try:
             batch = _BATCH.decode(data)
         except (msgspec.DecodeError, ValueError, RecursionError):
-            raise ChildFailed(f"decides {data[:60]!r}, which is not the data of a 'propose'") from None
+            raise ReplicaFailed(f"decides {data[:60]!r}, which is not the data of a 'propose'") from None
         history = self.context.history
         if history.height == self._height:
             self._decided.clear()
         if height > self._height + 1:
-            raise ChildFailed(f"decides height {height}; the next is {self._height + 1}")
+            raise ReplicaFailed(f"decides height {height}; the next is {self._height + 1}")
         if height > self._height:
             self._height, self._decided[height] = height, batch
             yield Commit(height, batch, None)
         elif batch.digest != (self._decided[height] if height > history.height else history.decision(height)[0]).digest:
-            raise ChildFailed(f"decides height {height} again, and differently")
+            raise ReplicaFailed(f"decides height {height} again, and differently")
 
     def _failed(self, now: Micros, do: str, failure: ChildFailed) -> PluginError:
         """End the child, whose lines are out of step now, and say where it failed."""
@@ -241,7 +242,10 @@ class Bridge:
             log = self._child.log.decode(errors="replace").strip()
         when = f"at '{do}' of {self.context.me} at {now // SECOND}.{now % SECOND:06} s"
         said = f"a mistake in the plugin '{self.settings.plugin.name}': {when}, its program {failure}"
-        return PluginError(f"{said}; its log ends with {log!r}" if log else f"{said}; its log is empty")
+        kind = PluginError if isinstance(failure, ReplicaFailed) and do != "hello" else BrokenProgram
+        # Failures of one place count as one finding, and shrinking keeps the place.
+        place = re.sub(r"\d+", "N", str(failure))
+        return kind(f"{said}; its log ends with {log!r}" if log else f"{said}; its log is empty", place)
 
 
 class ReadingBridge(Bridge):

@@ -14,7 +14,7 @@ from ipchain.interop.certificate_file import CertificateFile
 from ipchain.interop.consortium_keys import ConsortiumKeys
 from ipchain.names import Micros, OfficeId, RightId
 from ipchain.office.office import Office
-from ipchain.plugins.plugin import prepare
+from ipchain.plugins.plugin import ending_children, prepare
 from ipchain.problems import shortened
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.steps import Certify
@@ -49,7 +49,8 @@ def certificates_of(scenario: Scenario, right: str = "", office: str = "", goods
     files: list[tuple[str, str, CertificateFile]] = []
     for world in () if right else worlds.values():
         world.listen({CertificateIssued: (partial(_keep, files, world),)})
-    whole.run()
+    with ending_children(played.plugins):
+        whole.run()
     if whole.trace.compact[-1][1] != RunEnded("completed"):
         raise UsageError(f"the run of '{scenario.name}' was stopped before its end")
     for ledger, world in worlds.items() if right else ():

@@ -24,6 +24,7 @@ from ipchain.experiment.runner import Result, Signatures, time_limit
 from ipchain.experiment.transports import Playable, worlds_for
 from ipchain.names import Micros, OfficeId
 from ipchain.plugins.mistakes import PluginError
+from ipchain.plugins.plugin import ending_children
 from ipchain.problems import shortened
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.expectations import Always, Eventually, is_needed
@@ -235,7 +236,8 @@ def _recorded(
     scenario: Scenario, ledger: str, signatures: Signatures, moments: Sequence[Micros], watcher: Watcher
 ) -> Iterator[tuple[Playable, SimulatedWorld, Recording]]:
     """What to run, the world of this ledger, and its recording. `watcher` sees each event before the recording."""
-    with recorded_lies() as lies, redirect_stdout(StringIO()):  # what a plugin prints, it has printed before
+    # What a plugin prints, it has printed before.
+    with recorded_lies() as lies, redirect_stdout(StringIO()), ending_children(scenario.plugins):
         recording = Recording(lies, moments)
         listeners = dict.fromkeys(KINDS, (watcher, recording.observe))
         whole, worlds = worlds_for(

@@ -35,6 +35,10 @@ class ChildFailed(Exception):
     """Says what the program did wrong, as the rest of a sentence about it."""
 
 
+class ReplicaFailed(ChildFailed):
+    """It ended, reported an error or decided wrongly, as a library does when a schedule finds its bug."""
+
+
 def resolved(command: object) -> Command:
     """The words of a command, with the program from the PATH or from this Python's scripts. Raises ChildFailed."""
     if os.name != "posix":
@@ -111,7 +115,7 @@ class Child:
                     continue
                 if not chunk:
                     with suppress(subprocess.TimeoutExpired):
-                        raise ChildFailed(f"ended with status {self._process.wait(min(left_s, 1))}")
+                        raise ReplicaFailed(f"ended with status {self._process.wait(min(left_s, 1))}")
                     raise ChildFailed("closed its output")
                 line += chunk
                 if len(line) > _LONGEST_LINE:

@@ -31,6 +31,10 @@ class PluginError(UsageError):
         self.place = place
 
 
+class BrokenProgram(PluginError):
+    """A plugin's program hangs, or writes what is no answer. That ends a search too: each seed could wait as long."""
+
+
 class CodeNotAllowed(UsageError):
     """A run needs a plugin from a file that the user has not allowed to run. Exit code 2."""
 
