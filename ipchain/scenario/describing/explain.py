@@ -24,7 +24,7 @@ from ipchain.scenario.completing.guarantees import built_in_guarantees
 from ipchain.scenario.describing.error_pages import error_pages
 from ipchain.scenario.describing.fit_forecast import describe_fits
 from ipchain.scenario.describing.lexicon import Entry as WordEntry
-from ipchain.scenario.describing.lexicon import lexicon, reasons
+from ipchain.scenario.describing.lexicon import alarms, lexicon, reasons
 from ipchain.scenario.describing.vote_forecast import describe_ballots, describe_constitution, is_governed
 from ipchain.scenario.loader import load_cells, text_of
 from ipchain.scenario.model import Scenario
@@ -131,12 +131,14 @@ def explain_code(code: str) -> str:
 
 
 def explain_word(word: str) -> str:
-    """A word of the format, then its rows in the glossary. Raises UsageError where neither knows it."""
+    """A word of the format or of an alarm, then its rows in the glossary. Raises UsageError where neither knows it."""
     entries, rows = lexicon().get(word.strip(), ()), meanings(word)
+    if alarm := alarms().get(word.strip()):
+        entries = (*entries, alarm)
     told = {entry.meaning for entry in entries}
     refusals = [said for said in reasons().get(word.strip(), ()) if said not in told]
     if not entries and not rows and not refusals:
-        known = (*lexicon(), *reasons(), *(row.term for row in glossary()))
+        known = (*lexicon(), *reasons(), *alarms(), *(row.term for row in glossary()))
         note = did_you_mean(word, known) or "'ipchain list' shows what there is"
         raise UsageError(f"the format has no word '{shortened(word)}' and the glossary neither; {note}")
     pages = [*(_entry(word.strip(), entry) for entry in entries)]

@@ -3,10 +3,11 @@
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from functools import cache
+from importlib.resources import files
 from types import MappingProxyType
 from typing import assert_never
 
-from msgspec import Struct
+from msgspec import Struct, toml
 
 from ipchain.rights.legal_effect import EFFECT_REASONS
 from ipchain.scenario.reading.binding import (
@@ -169,6 +170,19 @@ def _together(places: list[str]) -> str:
     others = [place for place in places if not place.startswith("key of '")]
     listed = [f"key of {', '.join(keys[:-1])} and {keys[-1]}" if len(keys) > 1 else f"key of {keys[0]}"] if keys else []
     return "; ".join([*others, *listed])
+
+
+@cache
+def alarms() -> Mapping[str, Entry]:
+    """The checks of a search and the rules of the audit, by the names that alarms give them."""
+    source = files(__package__).joinpath("alarms.toml").read_bytes()
+    tables = toml.decode(source, type=dict[str, dict[str, str]])
+    checks, shared = tables.pop("checks"), tables.pop("rules")
+    rules = shared | {f"{model}.{name}": said for model, own in tables.items() for name, said in (shared | own).items()}
+    return {
+        **{name: Entry("check of a search", said) for name, said in checks.items()},
+        **{name: Entry("rule of messages-keep-rules", said) for name, said in rules.items()},
+    }
 
 
 def reasons() -> Mapping[str, tuple[str, ...]]:
