@@ -22,7 +22,6 @@ from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import PLAIN, Output, check_jobs, flag
 from ipchain.consensus.catalogue import MODELS
 from ipchain.errors import ComputerError, UsageError
-from ipchain.experiment.explanation import ON_MESSAGES
 from ipchain.experiment.fuzz.campaign import Breach, Campaign, Played, is_model, play_for, schedule_of, variant_of
 from ipchain.experiment.fuzz.guidance import Corpus, Lineage
 from ipchain.experiment.fuzz.hash_seeds import SAME_TRACE, Process, begin, differing, started
@@ -33,7 +32,7 @@ from ipchain.experiment.fuzz.schedule import NEWEST, Draw, preload
 from ipchain.experiment.plan import cells_where
 from ipchain.experiment.processes import Processes
 from ipchain.experiment.runner import Signatures
-from ipchain.experiment.shrinking.reproduction import CRASH, PLUGIN_CRASH, is_timed
+from ipchain.experiment.shrinking.reproduction import CRASH, PLUGIN_CRASH
 from ipchain.experiment.workers import WorkerPool
 from ipchain.names import MINUTE
 from ipchain.plugins.mistakes import BrokenProgram, PluginError, not_repeatable
@@ -344,11 +343,7 @@ def _tell(target: str, cells: tuple[Choice, ...], lineage: Lineage, played: Play
     _keep(target, schedule, played.seed, played.broken, file)
     allowed = " --allow-code" * schedule.has_code
     print(f"  Reproduce: ipchain run {shlex.quote(str(file))}{allowed}", flush=True)
-    # A check with a deadline keeps the run as long as it is. One of the register may only follow from a fork.
-    check = min(played.broken, key=lambda one: (is_timed(schedule, one), one not in ON_MESSAGES))
-    name, chosen = shlex.quote(str(file)), shlex.quote(check)
-    shrink = f"ipchain shrink {name}" if check == played.broken[0] else f"ipchain shrink {name} --check {chosen}"
-    print(f"  Keep the smallest case for pytest: {shrink}{allowed}", flush=True)
+    print(f"  Keep the smallest case for pytest: ipchain shrink {shlex.quote(str(file))}{allowed}", flush=True)
     return True
 
 
@@ -379,6 +374,8 @@ def _conclude(campaign: Campaign, record: dict[str, object], planned: int | None
         if campaign.uncounted[name]:
             broke += f", broke in {campaign.uncounted[name]:,} (not guaranteed)"
         print(f"  {name:<32} tested in {count:,}{broke}")
+        for why, times in campaign.excuses.get(name, {}).items():
+            print(f"    no alarm in {times:,}: {why}")
     for name, count in campaign.reached.items():
         print(f"  reached in {count:>7,}  {name}")
     for name in campaign.unreached:

@@ -42,7 +42,7 @@ def shrink_scenario(
     /,
     *,
     seed: Annotated[int | None, flag("--seed", help="Play it with this seed instead of its own.", whole=True)] = None,
-    check: Annotated[str, flag("--check", help="Keep this check broken; the first that breaks by default.")] = "",
+    check: Annotated[str, flag("--check", help="Keep this check broken; by default the earliest to break.")] = "",
     time_budget: Annotated[str, flag("--time-budget", help="Stop after this real time: 2min.")] = "2min",
     jobs: Annotated[
         int | None, flag("--jobs", help="Processes; one for each processor by default.", whole=True)

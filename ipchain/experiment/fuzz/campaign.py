@@ -11,7 +11,7 @@ from itertools import chain
 from typing import Final, cast, get_args
 
 from ipchain.checkers.second_reading.register_rules import RegisterRules
-from ipchain.checkers.verdict import Finding
+from ipchain.checkers.verdict import Finding, Verdict
 from ipchain.consensus.catalogue import MODELS
 from ipchain.experiment.fuzz.coverage import (
     PROBES,
@@ -39,8 +39,10 @@ from ipchain.experiment.fuzz.tuning import ModelName
 from ipchain.experiment.runner import Signatures, run_through
 from ipchain.experiment.shrinking.reproduction import kind_of
 from ipchain.names import SECOND, Micros
+from ipchain.scenario.completing.guarantees import links_promise, promises, refounds
 from ipchain.scenario.loader import cell_of, load, text_of
 from ipchain.scenario.model import Scenario
+from ipchain.scenario.parts import ledgers_of
 from ipchain.scenario.plugins.reference import names_plugin, scenario_under
 from ipchain.scenario.sections.comparison import Choice
 from ipchain.scenario.sections.expectations import is_needed
@@ -67,7 +69,7 @@ class Played:
     `digest` is the trace hash and `lasted_us` the simulated time. `tested` lists the exercised checks, `reached` the
     situations of `coverage`, and `uncounted` the failed checks that the model does not guarantee. `pairs` are
     those of state and event, and `sent` the kinds of message. `counts` are the entries and rights of a story without
-    consensus, and how many of them the second reading has judged.
+    consensus, and how many of them the second reading has judged. `excuses` say why each of `uncounted` is no alarm.
     """
 
     seed: int
@@ -81,6 +83,7 @@ class Played:
     pairs: frozenset[Pair] = frozenset()
     sent: frozenset[str] = frozenset()
     counts: tuple[tuple[str, int], ...] = ()
+    excuses: tuple[str, ...] = ()
 
     @property
     def broken(self) -> tuple[str, ...]:
@@ -166,7 +169,20 @@ def play(scenario: Scenario, signatures: Signatures = "ideal") -> Played:
         uncounted=tuple(one.id for one in broken if one not in counted),
         pairs=frozenset().union(*(pairs_reached(trace.compact) for trace in traces)),
         sent=frozenset(result.trace.counts),
+        excuses=tuple(_excuse(scenario, one) for one in broken if one not in counted),
     )
+
+
+def _excuse(scenario: Scenario, broken: Verdict) -> str:
+    if is_needed(broken.severity):
+        return "a fault delayed a hash lock, which is known to double a title then (docs/several-ledgers.md)"
+    if not all(map(promises, ledgers_of(scenario))):
+        return "more offices lied than the protocol tolerates"
+    if not links_promise(scenario):
+        return "lying relayers held as many keys as their link asks for"
+    if refounds(scenario) and broken.id in {"same-ledger", "nothing-lost"}:
+        return "the schedule has the emergency clause, which gives up this guarantee to go on without a quorum"
+    return "the scenario says that it should hold, not that it must"
 
 
 @gc_afterwards()
@@ -244,6 +260,7 @@ class Campaign:
         self.tested: Counter[str] = Counter()
         self.broken: Counter[str] = Counter()
         self.uncounted: Counter[str] = Counter()
+        self.excuses: dict[str, Counter[str]] = {}
         self.reached: Counter[str] = Counter()
         self.pairs: Counter[Pair] = Counter()
         self.counts: Counter[str] = Counter()
@@ -261,6 +278,8 @@ class Campaign:
         self.tested.update(played.tested)
         self.broken.update(played.broken)
         self.uncounted.update(played.uncounted)
+        for name, why in zip(played.uncounted, played.excuses, strict=False):
+            self.excuses.setdefault(name, Counter())[why] += 1
         self.reached.update(played.reached)
         if not played.pairs <= self.pairs.keys():
             self.last_new = len(self.seeds)

@@ -1,7 +1,7 @@
 """Decide whether a smaller scenario reproduces a failure.
 
-The same check must fail with the same kind of sentence. The scenario must also stay within the protocol's fault bound
-("fair"): with too many liars or too few healthy offices, checks fail without any bug.
+The same check must fail with the same kind of sentence, and by the same rule. The scenario must also stay within the
+protocol's fault bound ("fair"): with too many liars or too few healthy offices, checks fail without any bug.
 """
 
 from dataclasses import replace
@@ -11,14 +11,15 @@ from typing import Final
 
 from msgspec import Struct
 
-from ipchain.checkers.verdict import Finding
+from ipchain.checkers.verdict import Finding, Verdict
 from ipchain.consensus.catalogue import MODELS
 from ipchain.errors import ComputerError, UsageError
+from ipchain.experiment.explanation import ON_MESSAGES
 from ipchain.experiment.runner import Signatures, run_through
 from ipchain.names import Micros
 from ipchain.plugins.mistakes import PluginError
 from ipchain.problems import ScenarioError
-from ipchain.scenario.completing.guarantees import links_promise, promises
+from ipchain.scenario.completing.guarantees import AUDITED, links_promise, promises
 from ipchain.scenario.files import ScenarioText
 from ipchain.scenario.loader import load_text
 from ipchain.scenario.model import Scenario
@@ -59,10 +60,11 @@ class Broken(Struct, frozen=True):
 
 
 def kind_of(observed: object) -> tuple[str, ...]:
-    """The keys of a sentence and of its nested sentences, without times, offices and figures."""
+    """The keys of a sentence and of its nested sentences, and the rule that it names; no times, offices and figures."""
     if not isinstance(observed, Sentence):
         return ()
-    return (observed.key, *(key for fact in observed.facts.values() for key in kind_of(fact)))
+    rule = [str(observed.facts["rule"])] if observed.key == "audit.broken" else []
+    return (observed.key, *rule, *(key for fact in observed.facts.values() for key in kind_of(fact)))
 
 
 def read(goal: Goal, text: str) -> Scenario | None:
@@ -85,7 +87,7 @@ def breaks(goal: Goal, text: str, wall_time_us: Micros | None = None) -> Broken 
 def failure(
     scenario: Scenario, check: str, signatures: Signatures, wall_time_us: Micros | None = None
 ) -> Broken | None:
-    """Run the scenario and return the failure of this check, or without a name of the first `must` that fails.
+    """Run the scenario and return the failure of this check, or without a name of the earliest `must` that fails.
 
     An exception inside ipchain is a failure of `CRASH`; its kind is its type and the lines that raised it.
     """
@@ -101,10 +103,28 @@ def failure(
         return Broken(CRASH, f"{name} at {' > '.join(lines)}: {error}", (name, *lines), None, "")
     if wall_time_us is not None and result.ended == "budget":
         return None
-    for one in result.verdicts:
-        if one.finding is Finding.DOES_NOT_HOLD and (one.id == check if check else is_needed(one.severity)):
-            return Broken(one.id, str(one.observed), kind_of(one.observed), one.first_bad_at, result.digest)
-    return None
+    wanted = (one for one in result.verdicts if (one.id == check if check else is_needed(one.severity)))
+    if not (broken := [one for one in wanted if one.finding is Finding.DOES_NOT_HOLD]):
+        return None
+    one = _earliest(scenario, broken)
+    return Broken(one.id, str(one.observed), kind_of(one.observed), one.first_bad_at, result.digest)
+
+
+def _earliest(scenario: Scenario, broken: list[Verdict]) -> Verdict:
+    """Later failures may only follow from it. At one instant, those of registers and deadlines follow from a fork."""
+
+    def guarantee(one: Verdict) -> str:
+        asked = expectation(scenario, one.id)
+        return asked.check.guarantee if asked and isinstance(asked.check, Always) else one.id
+
+    def order(one: Verdict) -> tuple[Micros, bool, bool]:
+        at_us = scenario.duration_us if one.first_bad_at is None else one.first_bad_at
+        return at_us, is_timed(scenario, one.id), guarantee(one) not in ON_MESSAGES
+
+    first, *later = sorted(broken, key=order)
+    # The audit may object one message before the same office votes twice. The two votes show that mistake whole.
+    is_double_vote = later and (guarantee(first), guarantee(later[0])) == (AUDITED, "votes-once")
+    return later[0] if is_double_vote and later[0].offices == first.offices else first
 
 
 def expectation(scenario: Scenario, check: str) -> Expectation | None:

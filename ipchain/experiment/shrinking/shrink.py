@@ -109,7 +109,7 @@ def shrink(
     where: WorkerPool = EVERYWHERE,
     signatures: Signatures = "ideal",
 ) -> Shrunk | None:
-    """Shrink for this check, or for the first failing `must`. None if nothing fails.
+    """Shrink for this check, or for the earliest failing `must`. None if nothing fails.
 
     When no time is `left`, the smallest scenario so far is returned.
     """
