@@ -1,10 +1,10 @@
-"""Finds the offices that could not vote because their store had lost data, and what each needs to vote again."""
+"""Finds the offices that could not vote because their store had lost data or was unconfirmed, and what each needs."""
 
 from collections.abc import Iterable, Iterator
 from typing import Annotated, Final, Literal
 
 from msgspec import Meta, Struct
-from msgspec.structs import replace
+from msgspec.structs import asdict, replace
 
 from ipchain.checkers.timeline import ACTIONS, Quarantine
 from ipchain.checkers.verdict import Record, say
@@ -15,7 +15,7 @@ from ipchain.recovery.diagnosis import Action
 from ipchain.scenario.model import Scenario
 from ipchain.sentences.sentence import Sentence
 from ipchain.trace import DecisionEnacted, KeyChanged, LeaderChosen, OfficeStarted, StoreOpened, Trace
-from ipchain.trace.events import NEW_STORE
+from ipchain.trace.events import NEW_STORE, OfficeStopped, PeersAwaited
 
 _REMEDIES: Final = {
     "records": "no-vote.lacks-records",
@@ -59,8 +59,26 @@ def lost_votes(records: Iterable[Record]) -> tuple[LostVote, ...]:
     return tuple(sorted((*ended, *current.values()), key=lambda lost: (lost.office, lost.since_us)))
 
 
+def _waits(trace: Trace) -> Iterator[Sentence]:
+    """For each office, the wait that lasted to the end of the run, or else its longest."""
+    waiting: dict[OfficeId, tuple[int, PeersAwaited]] = {}
+    ended: list[tuple[int, int, PeersAwaited]] = []
+    for now, event in trace.only(PeersAwaited, OfficeStarted, OfficeStopped):
+        assert isinstance(event, PeersAwaited | OfficeStarted | OfficeStopped)
+        since, wait = waiting.pop(event.office, (now, None))
+        if isinstance(event, PeersAwaited):
+            waiting[event.office] = since, event
+        elif wait:
+            ended.append((now - since, now, wait))
+    ended.sort(key=lambda one: one[0])
+    said = {wait.office: say("no-vote.waited", until=until, **asdict(wait)) for _, until, wait in ended}
+    said |= {office: say("no-vote.waits", **asdict(wait)) for office, (_, wait) in waiting.items()}
+    return (said[office] for office in sorted(said))
+
+
 def lost_vote_notices(scenario: Scenario, trace: Trace, lost: tuple[LostVote, ...]) -> Iterator[Sentence]:
-    """One sentence per lost vote, and one more if the remaining members cannot decide."""
+    """One sentence per office that waited for peers and per lost vote, and one if the other members cannot decide."""
+    yield from _waits(trace)
     for one in lost:
         if one.until_us is None:
             remedy = say(_REMEDIES[one.lacks])

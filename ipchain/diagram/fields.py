@@ -14,10 +14,13 @@ from ipchain.problems import shortened
 
 DIGEST_BYTES: Final = 32
 SIGNATURE_BYTES: Final = 64
+NIL: Final = bytes(DIGEST_BYTES)
+"""The digest that stands for no value."""
 
 _DIGITS: Final = 4
 _MOST_ITEMS: Final = 8
 _DEEPEST: Final = 6
+_LONGEST_WORDS: Final = 160
 
 Said = Mapping[str, object]
 """The plain fields of the structs around a part, by name."""
@@ -35,6 +38,12 @@ def is_signature(value: object) -> bool:
     return isinstance(value, bytes) and len(value) == SIGNATURE_BYTES
 
 
+def own_words(message: Struct) -> str:
+    """What a message of opaque bytes `says` of itself; empty for any other."""
+    is_opaque = isinstance(getattr(message, "data", None), bytes)
+    return shortened(str(getattr(message, "says", "")).strip(), _LONGEST_WORDS) if is_opaque else ""
+
+
 class Writer:
     """Writes the values of one diagram. Digests that begin alike get different names."""
 
@@ -45,7 +54,7 @@ class Writer:
     def message(self, message: Struct, sender: str = "") -> str:
         """Its kind and fields. A field that names the sender as the signer is left out."""
         hidden = self._signer_field(message) if self.signer(message) == sender else ""
-        return f"{type(message).__name__} {self._fields(message, {}, 0, hidden)}".rstrip()
+        return own_words(message) or f"{type(message).__name__} {self._fields(message, {}, 0, hidden)}".rstrip()
 
     def signer(self, value: object) -> str:
         """The office that a signed struct names; empty for any other value."""
@@ -53,6 +62,8 @@ class Writer:
 
     def digest(self, digest: bytes) -> str:
         """The short name of a digest."""
+        if digest == NIL:
+            return "nil"
         start = digest.hex()[:_DIGITS]
         alike = self._digests.setdefault(start, [])
         if digest not in alike:

@@ -15,7 +15,7 @@ from msgspec import Struct
 
 from ipchain.adversary.lies import Lie, changes
 from ipchain.adversary.message_parts import walk
-from ipchain.diagram.fields import Writer, fields_of, is_signature
+from ipchain.diagram.fields import Writer, fields_of, is_signature, own_words
 from ipchain.diagram.model import ACTS, DOWN, LATE, LOST, READS, REFUSES, SENDS, UP, Diagram, Row, Tone, say
 from ipchain.diagram.recording import Copy, Fact, Recording, Send, Step, body_of
 from ipchain.diagram.selection import Chosen, Rank, Selection
@@ -40,7 +40,7 @@ from ipchain.trace import (
     StoreOpened,
     VoteCast,
 )
-from ipchain.trace.events import RuleBroken
+from ipchain.trace.events import CopyAsked, CopyConfirmed, PeersAwaited, RuleBroken
 
 MOST_LINES: Final = 64
 """Of the rows, if each has so many letters."""
@@ -122,7 +122,8 @@ def _cause(fact: Fact, key: str) -> str:
     if fact.step.cause is None or isinstance(fact.what, OfficeStarted | LedgerShown):
         return say(key)
     send = fact.step.cause.send
-    return say(f"{key}-after", kind=type(send.message).__name__, sender=send.office)
+    kind = own_words(body_of(send.message)).partition(" ")[0] or type(send.message).__name__
+    return say(f"{key}-after", kind=kind, sender=send.office)
 
 
 def _merged(lines: Sequence[_Line]) -> list[_Line]:
@@ -197,7 +198,9 @@ class _Wording:
                 yield from self._message(one, one.entry)
                 continue
             fact, what = one.entry, one.entry.what
-            is_fault = isinstance(what, FaultBegan | FaultEnded | OfficeStopped | OfficePaused | StoreOpened)
+            is_fault = isinstance(
+                what, FaultBegan | FaultEnded | OfficeStopped | OfficePaused | StoreOpened | PeersAwaited
+            )
             tone: Tone = "violation" if one.rank is Rank.VIOLATION else "fault" if is_fault else ""
             text = what if isinstance(what, str) else self._event(what)
             marks = {fact.office: ACTS} if fact.office else {}
@@ -298,6 +301,9 @@ _EVENT_KEYS: Final[dict[type[Event], str]] = {
     VoteCast: "votes",
     LeaderChosen: "leads",
     OfficeStarted: "starts-at",
+    PeersAwaited: "awaits-peers",
+    CopyAsked: "asked-latest",
+    CopyConfirmed: "confirms-copy",
     OfficePaused: "pauses",
     OfficeResumed: "resumes",
     OfficeHalted: "halts",

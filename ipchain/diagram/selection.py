@@ -5,8 +5,10 @@
    `height`, or by the batch that it answers. One that says none counts from the block before.
 3. They matter: they carry a digest, or their sender or a reader voted, wrote a record or decided. That leaves out
    heartbeats and the like, without knowing them.
+4. They are not of an earlier round that left no value behind.
 
-The direct causes of the violation stay, whatever they are about. A repetition stays only for a new reader.
+The direct causes of the violation stay, whatever they are about, and so do the votes that were counted with them.
+A repetition stays only for a new reader.
 Of several forgeries of one proposal, those stay that somebody acted on.
 """
 
@@ -20,7 +22,7 @@ from msgspec import Struct
 
 from ipchain.adversary.forger import batch_of
 from ipchain.adversary.message_parts import walk
-from ipchain.diagram.fields import DIGEST_BYTES, fields_of
+from ipchain.diagram.fields import DIGEST_BYTES, NIL, fields_of
 from ipchain.diagram.recording import Copy, Fact, Send, Step, body_of
 from ipchain.encoding import encode
 from ipchain.ledger.block import Batch
@@ -41,10 +43,12 @@ from ipchain.trace import (
     VoteCast,
     VotersChanged,
 )
+from ipchain.trace.events import CopyAsked, CopyConfirmed, PeersAwaited
 
+_ROUND_NAMES: Final = frozenset({"round", "view", "term", "ballot"})
 _HEIGHT_NAMES: Final = frozenset({"height", "sequence", "seq", "slot", "index", "instance"})
 _LONGEST_CHAIN: Final = 8
-_TROUBLES: Final = (OfficeStopped, OfficeHalted, StoreOpened, VotersChanged)
+_TROUBLES: Final = (OfficeStopped, OfficeHalted, StoreOpened, VotersChanged, PeersAwaited)
 _TELLING_FAULTS: Final = frozenset({"partition", "byzantine"})
 """Other faults show only in their effects."""
 
@@ -81,6 +85,9 @@ class Selection:
 
 def leading_to(entries: Sequence[Send | Fact], violation: Sequence[Fact]) -> Selection:
     """What these events depend on. If they are one office's, what that office sent and read goes first."""
+    reads = [fact.what for fact in violation if isinstance(fact.what, CopyConfirmed)]
+    violation = [*_first_missed(entries, reads), *violation]
+    asked = {(read.office, read.reference) for read in reads}
     last = _causal_past(entries, violation)
     causes = {copy for fact in violation for copy in _direct_causes(fact.step)}
     # What a step sends after the event shows the event: a vote, or a message against the rules.
@@ -92,6 +99,7 @@ def leading_to(entries: Sequence[Send | Fact], violation: Sequence[Fact]) -> Sel
 
     def choose(stake: "_Stake") -> list[Chosen]:
         chosen = []
+        counted = {send for fact in violation for send in _counted(entries, fact, stake)}
         for entry in entries:
             rank: Rank | None = None
             if entry in violation:
@@ -101,8 +109,9 @@ def leading_to(entries: Sequence[Send | Fact], violation: Sequence[Fact]) -> Sel
             elif entry.place > (last.get(entry.office, 0) if entry.office else violation[-1].place):
                 continue
             elif isinstance(entry, Fact):
-                rank = stake.rank_of_fact(entry)
-            elif not causes.isdisjoint(entry.copies) and stake.may_cause(entry):
+                is_asked = isinstance(entry.what, CopyAsked) and (entry.office, entry.what.reference) in asked
+                rank = Rank.CAUSE if is_asked else stake.rank_of_fact(entry)
+            elif entry in counted or (not causes.isdisjoint(entry.copies) and stake.may_cause(entry)):
                 rank = Rank.CAUSE
             else:
                 rank = stake.rank_of_send(
@@ -110,7 +119,7 @@ def leading_to(entries: Sequence[Send | Fact], violation: Sequence[Fact]) -> Sel
                 )
             if rank is not None:
                 chosen.append(Chosen(entry, rank, list(entry.copies) if isinstance(entry, Send) else []))
-        return chosen
+        return _without_idle_rounds(chosen, violation, stake)
 
     # Without a height, all from the office's next block on is at stake; or from its last, if nothing came after it.
     reached = _reached(entries, violation[0].office, violation[0].place)
@@ -134,9 +143,13 @@ def standing_still(entries: Sequence[Send | Fact], offices: Sequence[OfficeId]) 
     stake = _Stake(entries, height, is_exact=True)
     last: dict[OfficeId | None, int] = dict.fromkeys((entry.office for entry in entries), end)
     chosen, latest = [], {}
+    lives = (PeersAwaited, OfficeStarted, OfficeStopped)
+    states = {one.office: one for one in entries if isinstance(one, Fact) and isinstance(one.what, lives)}
     for entry in entries:
         if isinstance(entry, Fact):
-            if (rank := stake.rank_of_fact(entry)) is not None:
+            if isinstance(entry.what, PeersAwaited) and states[entry.office] is entry:
+                chosen.append(Chosen(entry, Rank.CAUSE, []))
+            elif (rank := stake.rank_of_fact(entry)) is not None:
                 chosen.append(Chosen(entry, rank, []))
         elif (rank := stake.rank_of_send(entry, [copy.read for copy in entry.copies if copy.read])) is not None:
             chosen.append(Chosen(entry, rank, list(entry.copies)))
@@ -163,6 +176,72 @@ def whole_story(entries: Sequence[Send | Fact], *, is_broken: bool) -> Selection
         or any(copy.read or copy.is_lost for copy in entry.copies)
     ]
     return Selection(chosen, dict.fromkeys((entry.office for entry in entries), end), None)
+
+
+def _first_missed(entries: Sequence[Send | Fact], reads: Sequence[CopyConfirmed]) -> list[Fact]:
+    """The first commit of a block that a stale read lacks. No message leads from it to the read."""
+    commits = ((one, one.what) for one in entries if isinstance(one, Fact) and isinstance(one.what, BlockCommitted))
+    return [fact for fact, block in commits if any(block.height > read.height for read in reads)][:1]
+
+
+def _round(send: Send) -> int | None:
+    fields = fields_of(body_of(send.message))
+    return next((one for name, one in fields if name in _ROUND_NAMES and type(one) is int), None)
+
+
+def _counted(entries: Sequence[Send | Fact], fact: Fact, stake: "_Stake") -> Collection[Send]:
+    """The votes that the office held at this event, from the round of the message that it had just read.
+
+    A vote has no batch, and has a digest or is of that message's kind. Of those without a digest, the last counts.
+    """
+    cause = fact.step.cause
+    if cause is None or (least := _round(cause.send)) is None:
+        return ()
+    votes: dict[object, Send] = {}
+    for send in entries:
+        if not isinstance(send, Send) or (number := _round(send)) is None or number < least:
+            continue
+        if not any(_is_past(copy, {fact.office: fact.place}) and not copy.refusal for copy in send.copies):
+            continue
+        batches, digests = stake.carried(send)
+        if not batches and stake.may_concern(send) and (digests or type(send.message) is type(cause.send.message)):
+            key = (send.office, type(send.message), number, frozenset(digests))
+            votes[key] = votes.get(key, send) if digests else send
+    return votes.values()
+
+
+def _without_idle_rounds(chosen: list[Chosen], violation: Sequence[Fact], stake: "_Stake") -> list[Chosen]:
+    """Drop the rounds before those of the violation, unless one had a value that may bind its offices.
+
+    That is a value that was decided, or that one of them sent, or a batch that it stored. A message also stays if they
+    read it after they had left its round.
+    """
+    own = [_round(fact.step.cause.send) if fact.step.cause else None for fact in violation]
+    first, offices = min(number or 0 for number in own), {fact.office for fact in violation}
+    sends = [(one, one.entry, _round(one.entry)) for one in chosen if isinstance(one.entry, Send)]
+    left = next((send.place for _, send, number in sends if send.office in offices and number == first), None)
+    earlier = [(one, send, number) for one, send, number in sends if number is not None and number < first]
+
+    def readings(send: Send) -> list[Step]:
+        return [copy.read for copy in send.copies if copy.read and copy.receiver in offices and not copy.refusal]
+
+    def binds(send: Send) -> bool:
+        batches, digests = stake.carried(send)
+        is_theirs = send.office in offices or (bool(batches) and any(step.has_changed for step in readings(send)))
+        return not stake.batches.isdisjoint(batches | digests) or (is_theirs and bool((batches | digests) - {NIL}))
+
+    binding = {number for _, send, number in earlier if binds(send)}
+    idle = {
+        one
+        for one, send, number in earlier
+        if one.rank > Rank.CAUSE and number not in binding
+        if left is None or all(step.place < left for step in readings(send))
+    }
+    # The leaders of those rounds go with them.
+    shown = min((send.step.place for one, send, _ in sends if one not in idle), default=0) if idle else 0
+    leaders = (one for one in chosen if isinstance(one.entry, Fact) and isinstance(one.entry.what, LeaderChosen))
+    idle.update(one for one in leaders if one.rank > Rank.CAUSE and one.entry.place < shown)
+    return [one for one in chosen if one not in idle]
 
 
 def _focus(chosen: Sequence[Chosen], offices: Collection[OfficeId | None]) -> None:
@@ -198,6 +277,8 @@ def _ends(send: Send) -> tuple[OfficeId, ...]:
 
 
 def _height_of_event(fact: Fact) -> Height | None:
+    if isinstance(fact.what, CopyConfirmed):
+        return fact.what.height + 1
     return fact.what.sequence if isinstance(fact.what, VoteCast) else getattr(fact.what, "height", None)
 
 
@@ -287,10 +368,10 @@ class _Stake:
         ]
         for _, block in blocks:
             self._decided.setdefault(bytes.fromhex(block.batch), set()).add(block.height)
-        self._batches = {batch for batch, heights in self._decided.items() if any(map(self._has, heights))}
+        self.batches = {batch for batch, heights in self._decided.items() if any(map(self._has, heights))}
         self.since = next((place for place, block in blocks if block.height == height - 1), 0)
         carriers = [
-            one for one in entries if isinstance(one, Send) and not one.lie and self._carried(one)[0] & self._batches
+            one for one in entries if isinstance(one, Send) and not one.lie and self.carried(one)[0] & self.batches
         ]
         self.since = min([self.since, *(one.step.place for one in carriers[:1])])
         # A protocol may count its heights from 0, or anew after a refounding.
@@ -306,6 +387,11 @@ class _Stake:
         heights = self._heights(send)
         return not isinstance(send.message, Relay) and (not heights or max(heights) >= self._height)
 
+    def may_concern(self, send: Send) -> bool:
+        """False for a message that says that it is about other heights."""
+        heights = self._heights(send)
+        return not heights or any(map(self._has, heights))
+
     def rank_of_send(self, send: Send, read: Sequence[Step]) -> Rank | None:
         """None if it is left out. `read` are the steps that read it in time."""
         heights = self._heights(send)
@@ -313,9 +399,9 @@ class _Stake:
             any(map(self._has, heights)) if heights else send.place >= self.since
         ):
             return None
-        batches, digests = self._carried(send)
+        batches, digests = self.carried(send)
         has_effect = any(map(self._matters, read))
-        is_at_stake = not self._batches.isdisjoint(batches | digests)
+        is_at_stake = not self.batches.isdisjoint(batches | digests)
         if send.lie is not None:
             if has_effect:
                 return Rank.CAUSE
@@ -351,18 +437,18 @@ class _Stake:
         """The heights that a message is about; none if it does not say."""
         heights = self._own_heights(send)
         cause = send.step.cause
-        if not heights and cause is not None and not self._carried(send)[0] and self._carried(cause.send)[0]:
+        if not heights and cause is not None and not self.carried(send)[0] and self.carried(cause.send)[0]:
             return self._own_heights(cause.send)
         return heights
 
     def _own_heights(self, send: Send) -> set[Height]:
         named = {number - self._offset for number in _named(send)}
-        batches = self._carried(send)[0]
+        batches = self.carried(send)[0]
         if named or not batches <= self._decided.keys():
-            return named | ({self._height} if batches & self._batches and not named else set())
+            return named | ({self._height} if batches & self.batches and not named else set())
         return {height for batch in batches for height in self._decided[batch]}
 
-    def _carried(self, send: Send) -> tuple[set[bytes], set[bytes]]:
+    def carried(self, send: Send) -> tuple[set[bytes], set[bytes]]:
         """The digests of the batches in a message, and its other digests."""
         if id(send.message) not in self._contents:
             parts = () if isinstance(send.message, Relay) else [one for _, one in walk(send.message)]

@@ -200,6 +200,12 @@ class Restart:
         """True while as many peers hear the office as it needs for a start."""
         return len(self._peers) - len(self.unheard_by) >= self._quorum
 
+    @property
+    def awaited(self) -> tuple[tuple[OfficeId, ...], int] | None:
+        """The silent peers, and how many of them must answer; None unless that keeps the office from starting."""
+        needed = self._quorum - len(self._peers) + len(self._awaited)
+        return (tuple(sorted(self._awaited)), needed) if self.state is State.ASKING and needed > 0 else None
+
     # ---- inputs ----------------------------------------------------------------------------------
 
     def start(self) -> list[Output]:

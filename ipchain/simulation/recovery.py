@@ -45,7 +45,7 @@ from ipchain.trace import (
     StoreOpened,
     Trace,
 )
-from ipchain.trace.events import NEW_STORE
+from ipchain.trace.events import NEW_STORE, PeersAwaited
 
 
 class Learner(Office):
@@ -100,6 +100,7 @@ class _Start:
     machine: restart.Restart
     told: dict[OfficeId, int] = field(default_factory=dict)
     resting_timer: Callable[[Micros], None] | None = None
+    awaited: tuple[tuple[OfficeId, ...], int] | None = None
 
 
 def is_needed(scenario: Scenario) -> bool:
@@ -229,6 +230,9 @@ class Recovery:
         def timeout(then: Micros) -> None:
             if not is_running():
                 return
+            if (awaited := machine.awaited) and awaited != start.awaited:
+                start.awaited = awaited
+                self._trace.record(then, PeersAwaited(me, *awaited))
             if machine.state in {restart.State.VOTING, restart.State.LEARNER} and not self._uninformed_peers(host):
                 start.resting_timer = timeout
             else:

@@ -1078,6 +1078,17 @@ class LedgerEnded(Event, frozen=True, tag=True):
     digest: str
 
 
+class PeersAwaited(Event, frozen=True, tag=True):
+    """A restarted office does not start until `needed` more of these silent peers confirm its store.
+
+    The digest leaves it out, so that released runs keep theirs.
+    """
+
+    office: OfficeId
+    peers: tuple[OfficeId, ...]
+    needed: int
+
+
 TURN_OVER: Final = "turn over"
 """The reason for entering a round or stepping down in a regular rotation of leaders."""
 

@@ -346,7 +346,7 @@ class Proof(Struct):
 
 
 def test_fields_are_short_and_never_make_different_values_equal():
-    one, other = bytes(32), bytes(31) + b"\x01"
+    one, other = bytes(31) + b"\x02", bytes(31) + b"\x01"
     votes = [Vote(1, one, "QM", bytes(64)), Vote(1, one, "QN", bytes(64)), Vote(0, other, "QN", bytes(64))]
     write = Writer({"QM", "QN"})
 
