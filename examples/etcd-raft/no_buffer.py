@@ -1,0 +1,12 @@
+"""ipchain's Raft without the buffer that makes it slower than etcd's when messages are lost."""
+
+from dataclasses import replace
+
+from ipchain.consensus.raft.core import RaftCore
+
+
+class NoBuffer(RaftCore):
+    """Raft whose followers refuse an append behind a gap, as etcd's do."""
+
+    def __init__(self, context, settings):
+        super().__init__(context, replace(settings, max_early_appends=0))
