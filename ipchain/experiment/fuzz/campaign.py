@@ -32,6 +32,7 @@ from ipchain.experiment.fuzz.schedule import (
     drawn_story,
     law_of,
     sometimes_with_history,
+    sometimes_with_leader_changes,
     sometimes_with_non_validators,
 )
 from ipchain.experiment.fuzz.settings import sometimes_with_settings
@@ -132,6 +133,7 @@ def _drawn(name: str, seed: int, *, liars: bool, draw: Draw) -> Scenario:
         (sometimes_with_settings(model, seed, law_of(draw)) if may_change else None)
         or (sometimes_with_history(model, seed, liars=liars) if draw > 2 else None)
         or (sometimes_with_non_validators(model, seed, liars=liars, draw=draw) if draw > 4 else None)
+        or (sometimes_with_leader_changes(model, seed) if draw > 5 and not liars else None)
         or drawn(model, seed, liars=liars, draw=draw)
     )
 

@@ -70,7 +70,7 @@ def with_cut_rounds(scenario: Scenario, chance: RandomStream, targets: FaultTarg
     steps: list[Step] = []
     at_us, quorum = 2 * targets.pace.timeout_us, MODELS[scenario.consensus.model].quorum(len(targets.offices))
     for _ in range(2):
-        steps += _filings(scenario, targets.offices, at_us + 1, len(steps))
+        steps += filings_at(scenario, targets.offices, at_us + 1, len(steps))
         at_us = _cut_rounds(faults, chance, targets, quorum, at_us) + _MOST_WAITS * targets.pace.timeout_us
     return replace(scenario, faults=tuple(faults), steps=tuple(steps), duration_us=at_us)
 
@@ -141,7 +141,7 @@ def with_rival_locks(scenario: Scenario, chance: RandomStream, targets: FaultTar
     rivals = offices[2:4] if chance.happens(3, 4) else chance.sample(offices, 2)
     faults: list[Fault] = []
     at_us = 2 * timeout_us
-    steps = _filings(scenario, offices, at_us, 0)
+    steps = filings_at(scenario, offices, at_us, 0)
     for round_ in range(chance.choose((3, 3, 3, 4, 7))):
         proposer, locker, rival = offices[round_ % len(offices)], rivals[round_ % 2], rivals[1 - round_ % 2]
         nil = rival if rival != proposer else next(one for one in offices if one not in rivals)
@@ -160,7 +160,7 @@ def with_rival_locks(scenario: Scenario, chance: RandomStream, targets: FaultTar
     return replace(scenario, consensus=consensus, faults=tuple(faults), steps=steps, duration_us=at_us)
 
 
-def _filings(scenario: Scenario, offices: Sequence[OfficeId], at_us: Micros, first: int) -> tuple[Step, ...]:
+def filings_at(scenario: Scenario, offices: Sequence[OfficeId], at_us: Micros, first: int) -> tuple[Step, ...]:
     """One at each office, numbered from `first`."""
     names = {office: f"round-{number}" for number, office in enumerate(offices, first)}
     acts = (Register(RightId(name), Kind.DESIGN, office, scenario.parties[0].id) for office, name in names.items())

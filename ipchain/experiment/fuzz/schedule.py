@@ -15,7 +15,9 @@ That is draw 1. Draw 2 adds to it, from random streams of its own: more liars, l
 replies, deposed leaders and calm networks (`occasions`). Both are under the law 2026-12. Draw 3 puts a
 quarter of the schedules, none of them with legal acts, under the edition 2027-01 and adds a story (`stories`), and its
 liars make false certificates. Draw 4 has the edition 2027-02 in place of 2027-01, and its acts in the stories. Draw 5
-has `sometimes_with_non_validators`. A released draw never changes, so a recorded seed keeps its schedule.
+has `sometimes_with_non_validators`. Draw 6 has `sometimes_with_leader_changes`, misplaced acts in the stories, and for
+every protocol of a user a storm that lasts several of its timeouts.
+A released draw never changes, so a recorded seed keeps its schedule.
 
 Since draw 3 a user's Byzantine protocol has a storm of 8 to 16 of its own timeouts, no legal acts, and `own_liars`.
 `sometimes_with_history` gives some seeds of draw 3 another schedule, with one of the `histories` in place of the storm.
@@ -38,7 +40,8 @@ from ipchain.consensus.raft.settings import RaftSettings
 from ipchain.experiment.fuzz import occasions
 from ipchain.experiment.fuzz.acts import with_acts
 from ipchain.experiment.fuzz.fault_kinds import FaultTargets, fault, silences, storm
-from ipchain.experiment.fuzz.histories import histories_of, with_interrupted_changes, with_lost_disk
+from ipchain.experiment.fuzz.histories import History, histories_of, with_interrupted_changes, with_lost_disk
+from ipchain.experiment.fuzz.leader_changes import with_leader_changes
 from ipchain.experiment.fuzz.own_liars import with_behaviours, with_own_liars
 from ipchain.experiment.fuzz.stories import with_story
 from ipchain.experiment.fuzz.time_bounds import GOES_ON, agrees_us, goes_on_us, settles_us
@@ -75,10 +78,10 @@ from ipchain.scenario.sections.faults import (
 from ipchain.scenario.sections.steps import Assign, Extend, Query, Register, Step, StepAction, Verb
 from ipchain.scenario_driver.distributions import exponential, normal, uniform
 
-Draw = Literal[1, 2, 3, 4, 5]
+Draw = Literal[1, 2, 3, 4, 5, 6]
 """A version of the generator."""
 
-NEWEST: Final[Draw] = 5
+NEWEST: Final[Draw] = 6
 
 
 def law_of(draw: Draw) -> str:
@@ -261,6 +264,9 @@ def drawn(
     # Liveness is not guaranteed under more load than small blocks can take.
     rate = Fraction(chance.between(1, 6) if quick.block_size >= 500 else 1)
     rate = Fraction(max(1, 3 * SECOND // quick.timeout_us)) if is_own else rate
+    if draw > 5 and not is_own and model not in get_args(ModelName):
+        storm_us = max(storm_us, quick.timeout_us * chance.between(8, 16))
+        rate = min(rate, Fraction(max(1, 3 * SECOND // quick.timeout_us)))
     loss = Fraction(chance.choose((0, 0, 0, 1, 3, 8)), 100)
     network = uniform_network(
         quick.delay_us,
@@ -317,7 +323,7 @@ def drawn(
     if has_story:
         away = {one.id.removeprefix(OUT_OF_THE_CORE) for one in scenario.faults}
         core = [office for office in offices if office not in away]
-        scenario = with_story(scenario, telling, speaker, core, law_of(draw))
+        scenario = with_story(scenario, telling, speaker, core, law_of(draw), misplaces=draw > 5)
     asked = ("honest-proofs-hold", *[AUDITED] * (model != "hub"), *["due-dates"] * (has_acts or has_story))
     scenario = replace(scenario, expect=(*scenario.expect, *map(_always, asked)))
     if any(one.id == STEADY for one in scenario.expect) and not liars:
@@ -352,7 +358,7 @@ def drawn_story(seed: int, draw: Draw = NEWEST) -> Scenario:
     )
     consensus = replace(scenario.consensus, relay_window_us=0)
     scenario = replace(scenario, offices=tuple(map(_office, offices, _CITIES)), consensus=consensus)
-    return with_story(scenario, chance, chance.choose(offices), offices, law_of(draw))
+    return with_story(scenario, chance, chance.choose(offices), offices, law_of(draw), misplaces=draw > 5)
 
 
 def sometimes_with_non_validators(model: ModelName, seed: int, *, liars: bool, draw: Draw) -> Scenario | None:
@@ -392,6 +398,19 @@ def drawn_history(model: ModelName, seed: int) -> Scenario:
     chance = RandomStream(seed, f"fuzz:{model}:history")
     history = chance.choose(histories_of(model))
     spare = chance.choose((1, 2) if history is with_interrupted_changes else (0, 0, 0, 1))
+    return _with_history(model, seed, chance, history, spare)
+
+
+def sometimes_with_leader_changes(model: ModelName, seed: int) -> Scenario | None:
+    """Since draw 6, one seed in five has `leader_changes`; every second where the protocol has no other history."""
+    chance = RandomStream(seed, f"fuzz:{model}:leader-changes")
+    if model == "hub" or not chance.happens(1, 5 if histories_of(model) else 2):
+        return None
+    spare = chance.choose((0, 0, 0, 0, 1, 2, 2) if MODELS[model].smallest < 4 else (0, 0, 0, 1))
+    return _with_history(model, seed, chance, with_leader_changes, spare)
+
+
+def _with_history(model: ModelName, seed: int, chance: RandomStream, history: History, spare: int) -> Scenario:
     offices = INVENTED_CODES[: max(3, MODELS[model].smallest) + spare]
     quick = own_pace(model, structs.replace(pace(chance), block_interval_us=0, block_size=WHOLE_BLOCKS))
     scenario = generated_scenario(
@@ -409,7 +428,11 @@ def drawn_history(model: ModelName, seed: int) -> Scenario:
         consensus=replace(scenario.consensus, relay_window_us=0),
     )
     targets = FaultTargets(offices, MODELS[model].tolerated(len(offices)), quick)
-    scenario = _healed(history(scenario, chance, targets), model, targets, offices[0], all_recover=True)
+    scenario = history(scenario, chance, targets)
+    if history is with_leader_changes and chance.happens(3, 4):
+        scenario = _healed(scenario, model, targets, chance.choose(offices), recover="fewest")
+    else:
+        scenario = _healed(scenario, model, targets, offices[0], recover="all")
     asked = () if history is with_lost_disk else ("honest-proofs-hold", AUDITED)
     return replace(scenario, expect=(*scenario.expect, *map(_always, asked)))
 
@@ -435,7 +458,7 @@ def _with_occasions(scenario: Scenario, model: ModelName, targets: FaultTargets,
     if roll in {2, 3} and isinstance(settings, RaftSettings) and chance.happens(2, 3):
         # Without these guards, elections follow each other and an old leader stays in office.
         unguarded = replace(settings, pre_vote=chance.happens(1, 3), check_quorum=False)
-        healed = _healed(scenario, model, targets, speaker, all_recover=True)
+        healed = _healed(scenario, model, targets, speaker, recover="all")
         return replace(healed, consensus=replace(healed.consensus, settings=unguarded))
     healed = _healed(scenario, model, targets, speaker)
     faults = tuple(
@@ -478,7 +501,7 @@ def _with_whole_core(scenario: Scenario, quick: Pace, chance: RandomStream) -> S
 
 def _calm(scenario: Scenario, model: ModelName, targets: FaultTargets, speaker: OfficeId) -> Scenario:
     """Every office recovers, and the leader must stay: throughout, or after a storm once the backlog is gone."""
-    healed = _healed(scenario, model, targets, speaker, all_recover=True)
+    healed = _healed(scenario, model, targets, speaker, recover="all")
     has_storm = len(scenario.faults) > 1
     steady = replace(_always(STEADY), after="core-goes-on" if has_storm else None)
     last_us = healed.steps[-1].at_us or 0
@@ -491,9 +514,17 @@ def _always(guarantee: str) -> Expectation:
 
 
 def _healed(
-    scenario: Scenario, model: ModelName, fault_targets: FaultTargets, speaker: OfficeId, *, all_recover: bool = False
+    scenario: Scenario,
+    model: ModelName,
+    fault_targets: FaultTargets,
+    speaker: OfficeId,
+    *,
+    recover: Literal["all", "some", "fewest"] = "some",
 ) -> Scenario:
-    """After the storm the core must make progress while the others stay faulty. Sometimes all heal at the end."""
+    """After the storm the core must make progress while the others stay faulty. Sometimes all heal at the end.
+
+    Where the `fewest` recover, the others are down, so that the core needs every one of its offices.
+    """
     chance = RandomStream(scenario.seed, f"fuzz:{model}:core")
     healed_us, quick, tuned = scenario.duration_us, fault_targets.pace, scenario.consensus.settings
     # The hub alone orders everything: it is the first office, and always of the core.
@@ -504,9 +535,12 @@ def _healed(
         most = len(fault_targets.offices) - 1 - MODELS[model].restart_quorum(len(fault_targets.offices))
     else:
         most = may_be_away(tuned, model, least_members(scenario))
-    away = tuple(sorted(chance.sample(others, 0 if all_recover else chance.between(0, min(most, len(others))))))
+    most = 0 if recover == "all" else min(most, len(others))
+    away = tuple(sorted(chance.sample(others, chance.between(0, most) if recover == "some" else most)))
     core = tuple(office for office in fault_targets.offices if office not in away)
     broken = {office: _permanent_fault(chance, office, quick) for office in away}
+    if recover == "fewest":
+        broken = {office: ("crash", Crash((office,))) for office in away}
     mishaps = [what for _, what in broken.values()]
     # Filed just after the healing, so that the relay message is not lost.
     first_us = healed_us + MILLISECOND

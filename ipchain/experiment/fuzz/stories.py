@@ -61,12 +61,19 @@ _LICENCE_TERMS: Final = (None, None, Term(days=1), Term(months=1), Term(years=4)
 _MOST_STEPS: Final = 70
 _STEPS_ON_DUTIES: Final = 24
 _STEPS_ON_DEPOSITS: Final = 22
+_MISPLACED_STEPS: Final = 24
 _DEPOSIT_TERMS: Final = (None, None, None, Term(days=1), Term(months=6), Term(months=30), Term(months=31))
 _LONGEST_JUMP_DAYS: Final = 9_000
 
 
 def with_story(
-    scenario: Scenario, chance: RandomStream, home: OfficeId, core: Sequence[OfficeId], law: str = clauses.EDITION_2027
+    scenario: Scenario,
+    chance: RandomStream,
+    home: OfficeId,
+    core: Sequence[OfficeId],
+    law: str = clauses.EDITION_2027,
+    *,
+    misplaces: bool = False,
 ) -> Scenario:
     """Put the schedule under this law, and add a story. Only the offices of the `core` act in it."""
     start = chance.choose(_STARTS) if chance.happens(1, 3) else date(2026, 1, 1) + chance.below(730) * _DAY
@@ -95,6 +102,8 @@ def with_story(
         RandomStream(scenario.seed, "fuzz:duties"), abroad=RandomStream(scenario.seed, "fuzz:abroad").happens(1, 3)
     )
     story.with_deposits(RandomStream(scenario.seed, "fuzz:deposits"))
+    if misplaces:
+        story.with_misplaced_acts(RandomStream(scenario.seed, "fuzz:misplaced"))
     return replace(scenario, steps=(*scenario.steps, *story.finished()))
 
 
@@ -130,6 +139,8 @@ class _Story:
         self._restores = clauses.RESTORATION.is_in(self._law)
         self._awaited: list[Step] = []
         """The publications and grants that an office waits for. Each of them becomes a step."""
+        self._non_owners: list[PartyId] = []
+        """While there are any, they act in place of the owners."""
 
     def drawn(self) -> list[Step]:
         """File a right, extend it, and go on with acts and periods."""
@@ -240,6 +251,74 @@ class _Story:
             chance.choose(families if is_held or (has_text and chance.happens(1, 3)) else [self._deposit])()
         return self._steps
 
+    def with_misplaced_acts(self, chance: RandomStream) -> None:
+        """In half of the stories, a last right lives at several offices, and gets series of acts with one misplaced."""
+        kind = chance.choose(_KINDS)
+        offices = [one for one in self._offices if one in self._core and kind in self._laws[one].kinds]
+        if len(offices) < 2 or chance.happens(1, 2):
+            return
+        self._chance, self._name, last = chance, RightId("spread"), len(self._steps) + _MISPLACED_STEPS
+        self._states_days, offices = False, list(chance.sample(offices, min(3, len(offices))))
+        goods, has_fees = _GOODS * (kind is Kind.TRADE_MARK), chance.happens(1, 4 if kind is Kind.TRADE_MARK else 1)
+        filing = steps.Register(self._name, kind, offices[0], _PARTIES[0], "SPREAD", goods)
+        duties = tuple(product(offices, _FEES))
+        self._add("register", with_fields(filing, fees="played", duties=duties) if has_fees else filing)
+        if self._registers.right(self._name) is None:
+            return
+        self._add(
+            "extend", steps.Extend(self._name, offices[0], tuple(sorted(offices[1:])), chance.choose(("", "direct")))
+        )
+        for part in self._right.live_parts(self._today):
+            if part.state is State.EXAMINATION and part.office in offices:
+                self._add("grant", steps.Examine(self._name, part.office))
+        self._jump(self._today + chance.choose((10, 400) if has_fees else (10, 400, 2_500, 2_500)) * _DAY)
+        dealings = (self._assign, self._license, self._pledge, self._surrender)
+        non_use = (self._use, partial(self._challenge, "non-use"), self._uphold)
+        while len(self._steps) < last:
+            dealing = chance.choose(dealings)
+            series: tuple[Sequence[Ask], ...] = (
+                (chance.choose((self._assign, self._sell)), dealing),
+                (self._pledge, self._sell, dealing),
+                (self._license, chance.choose((self._use, self._license)), dealing),
+                (chance.choose((self._pledge, self._seize)), self._discharge, dealing),
+                (self._freeze, dealing, self._freeze),
+                (self._challenge, dealing, self._uphold),
+                *[non_use] * (3 if goods else 0),
+                *[(self._pay_when_due, chance.choose((self._pay, self._renew, self._lapse)))] * (3 * has_fees),
+            )
+            self._misplace_one(chance.choose(series), *chance.sample(offices, 2))
+
+    def _misplace_one(self, series: Sequence[Ask], here: OfficeId, there: OfficeId) -> None:
+        """Each act depends on those before. One comes at the other office, at both, or from a party without title."""
+        chance = self._chance
+        misplaced, how = chance.below(len(series)), chance.choose(("there", "there", "both", "non-owner", "non-owner"))
+        for place, ask in enumerate(series):
+            way = how if place == misplaced else ""
+            self._office = there if way == "there" else here
+            self._non_owners = self._without_title() if way == "non-owner" else []
+            ask()
+            step = self._steps[-1]
+            if way == "both" and isinstance(step.act, steps.RightAct):
+                self._add(step.verb, with_fields(step.act, at_office=there))
+            self._jump(self._today + (place == 0) * _DAY)
+
+    def _without_title(self) -> list[PartyId]:
+        """Former owners, buyers in vain, licensees and creditors; if there are none, strangers."""
+        right = self._right
+        sales = [one.act for one in self._steps if one.right == right.id and isinstance(one.act, steps.Assign)]
+        known = [party for sale in sales for party in (sale.assignor, sale.assignee)]
+        known += [*self._licensees(), *(one.holder for one in right.items.interests)]
+        others = [party for party in _PARTIES if not right.title.share_of(party)]
+        return [party for party in others if party in known] or others
+
+    def _sell(self) -> None:
+        """A sale of the whole right, to which everybody consents."""
+        seller, consent = self._owner(), tuple(sorted(_PARTIES))
+        self._add("assign", steps.Assign(self._name, self._office, seller, self._other(seller), consent=consent))
+
+    def _uphold(self) -> None:
+        self._add("decide", steps.Decide(self._name, self._signer(), True, "", "".join(self._pending[-1:])))
+
     def finished(self) -> tuple[Step, ...]:
         """All steps, with what the loader of a file fills in."""
         while self._awaited:
@@ -332,7 +411,7 @@ class _Story:
         return self._party(*(one for one in _PARTIES if one != party))
 
     def _owner(self) -> PartyId:
-        return self._party(*(token.owner for token in self._right.title.tokens))
+        return self._party(*(self._non_owners or (token.owner for token in self._right.title.tokens)))
 
     def _licensees(self) -> list[PartyId]:
         return [one.licensee for one in self._right.licences]
