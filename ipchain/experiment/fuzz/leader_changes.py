@@ -67,6 +67,7 @@ class _Changes:
     def __init__(self, scenario: Scenario, chance: RandomStream, targets: FaultTargets) -> None:
         self._scenario, self._chance, self._offices = scenario, chance, targets.offices
         self._timeout_us, self._delay_us = targets.pace.timeout_us, targets.pace.delay_us
+        self._victims, self._tolerated = targets.offices, targets.tolerated
         self._has_reads = MODELS[scenario.consensus.model].confirms and chance.happens(1, 2)
         self._has_repeats = chance.happens(3 if self._has_reads else 1, 4)
         self._faults: list[Fault] = []
@@ -90,10 +91,21 @@ class _Changes:
                 self._rival_quorums()
             else:
                 self._change([chance.choose(disturbances) for _ in range(chance.between(1, 2))])
-        # Only the last change shows whether the core can go on from what a disturbance has left.
-        self._now, self._has_reads = self._now + self._timeouts(3, 5), False
-        self._change([chance.choose(harsh)] * chance.between(1, 2))
+        self._last_change()
         return replace(self._scenario, faults=tuple(self._faults), steps=tuple(self._steps), duration_us=self._now)
+
+    def _last_change(self) -> None:
+        """It hits the first offices, which may have to go on alone afterwards. The others may be down already."""
+        chance, size = self._chance, len(self._offices) - self._tolerated
+        self._victims, others = self._offices[:size], self._offices[size:]
+        self._now, self._has_reads = self._now + self._timeouts(3, 5), False
+        if not others or chance.happens(1, 2):
+            self._change([self._crash_points])
+            return
+        self._file(self._victims, self._now)
+        lasts_us = chance.choose((self._restart_unheard, self._restart_unheard, self._restart_between_steps))()
+        self._add("crash", Crash(others), self._now, lasts_us)
+        self._now += lasts_us
 
     def _change(self, disturbances: Sequence[Callable[[], Micros]]) -> None:
         """Cut the leader off at one of the steps of a block. Its last messages may all come again much later."""
@@ -129,7 +141,8 @@ class _Changes:
         first, second, shared = (tuple(sorted(one)) for one in (order[:spare], order[-spare:], order[spare:-spare]))
         self._add("crash", Crash(_LEADER), self._now, self._delay_us)
         self._file(self._offices, self._now + self._delay_us)
-        swap_us = self._now + self._crash_point(shared, self._chance.choose(_POINTS), self._now)
+        swap_us = self._now + self._timeout_us // 2
+        swap_us += self._crash_point(shared, self._chance.choose(_POINTS), swap_us)
         ends_us = swap_us + self._timeouts(3, 4)
         self._add("partition", Partition(isolate=first), self._now, swap_us - self._now)
         self._add("partition", Partition(isolate=second), swap_us, ends_us - swap_us)
@@ -161,15 +174,15 @@ class _Changes:
 
     def _crash_points(self) -> Micros:
         """Elections fail at the same point, so that terms grow while logs do not."""
-        offices, point, lasts_us = self._some(), self._chance.choose(_POINTS), 0
-        for _ in range(self._chance.between(1, 3)):
+        offices, point, lasts_us = self._some(), self._chance.choose(_POINTS), self._timeout_us // 2
+        for _ in range(self._chance.between(2, 4)):
             lasts_us += self._crash_point(offices, point, self._now + lasts_us)
         return lasts_us
 
     def _crash_point(self, offices: tuple[OfficeId, ...], point: Boundary, from_us: Micros) -> Micros:
-        """Once the last block is stored, these offices crash at their next record: a term, a vote or what follows."""
-        quiet_us, lasts_us = self._timeout_us // 2, self._timeouts(2, 3)
-        self._add("crash", Crash(offices, point), from_us + quiet_us, lasts_us - quiet_us)
+        """These offices crash at their next record. Half a timeout after the last block, that is a term or a vote."""
+        lasts_us = self._timeouts(2, 3)
+        self._add("crash", Crash(offices, point), from_us + self._delay_us, lasts_us - self._delay_us)
         return lasts_us
 
     def _restart_between_steps(self) -> Micros:
@@ -184,15 +197,15 @@ class _Changes:
 
     def _restart_unheard(self) -> Micros:
         """An office hears the others and is not heard, so it alone gets ahead. Then it restarts, or all do."""
-        lasts_us, office = self._timeouts(4, 12), (self._chance.choose(self._offices),)
+        lasts_us, office = self._timeouts(4, 12), (self._chance.choose(self._victims),)
         self._add("partition", Partition(unheard=office), self._now, lasts_us)
         self._add("crash", Crash(self._chance.choose((office, _ALL))), self._now + lasts_us, self._delay_us)
         return lasts_us + self._delay_us
 
     def _some(self) -> tuple[OfficeId, ...]:
-        """One office, a minority or all."""
-        count = self._chance.choose((1, len(self._offices) // 2, len(self._offices)))
-        return tuple(sorted(self._chance.sample(self._offices, count)))
+        """One office, half of them or all."""
+        count = self._chance.choose((1, max(1, len(self._victims) // 2), len(self._victims)))
+        return tuple(sorted(self._chance.sample(self._victims, count)))
 
     def _timeouts(self, least: int, most: int) -> Micros:
         return self._chance.between(least * self._timeout_us, most * self._timeout_us)

@@ -429,10 +429,8 @@ def _with_history(model: ModelName, seed: int, chance: RandomStream, history: Hi
     )
     targets = FaultTargets(offices, MODELS[model].tolerated(len(offices)), quick)
     scenario = history(scenario, chance, targets)
-    if history is with_leader_changes and chance.happens(3, 4):
-        scenario = _healed(scenario, model, targets, chance.choose(offices), recover="fewest")
-    else:
-        scenario = _healed(scenario, model, targets, offices[0], recover="all")
+    is_bare = history is with_leader_changes and chance.happens(3, 4)
+    scenario = _healed(scenario, model, targets, offices[0], recover="fewest" if is_bare else "all")
     asked = () if history is with_lost_disk else ("honest-proofs-hold", AUDITED)
     return replace(scenario, expect=(*scenario.expect, *map(_always, asked)))
 
@@ -523,7 +521,7 @@ def _healed(
 ) -> Scenario:
     """After the storm the core must make progress while the others stay faulty. Sometimes all heal at the end.
 
-    Where the `fewest` recover, the others are down, so that the core needs every one of its offices.
+    Where the `fewest` recover, the last offices are down, so that the core needs every one of its offices.
     """
     chance = RandomStream(scenario.seed, f"fuzz:{model}:core")
     healed_us, quick, tuned = scenario.duration_us, fault_targets.pace, scenario.consensus.settings
@@ -535,12 +533,11 @@ def _healed(
         most = len(fault_targets.offices) - 1 - MODELS[model].restart_quorum(len(fault_targets.offices))
     else:
         most = may_be_away(tuned, model, least_members(scenario))
-    most = 0 if recover == "all" else min(most, len(others))
-    away = tuple(sorted(chance.sample(others, chance.between(0, most) if recover == "some" else most)))
-    core = tuple(office for office in fault_targets.offices if office not in away)
+    away = sorted(chance.sample(others, chance.between(0, min(most, len(others))) if recover == "some" else 0))
     broken = {office: _permanent_fault(chance, office, quick) for office in away}
     if recover == "fewest":
-        broken = {office: ("crash", Crash((office,))) for office in away}
+        broken = {office: ("crash", Crash((office,))) for office in others[len(others) - most :]}
+    core = tuple(office for office in fault_targets.offices if office not in broken)
     mishaps = [what for _, what in broken.values()]
     # Filed just after the healing, so that the relay message is not lost.
     first_us = healed_us + MILLISECOND
@@ -557,7 +554,7 @@ def _healed(
         within_us = agrees_us(scenario, quick)
         end_us += within_us
         expect.append(_all_agree(within_us))
-    if not away:
+    if not broken:
         guards = RandomStream(scenario.seed, f"fuzz:{model}:guards")
         tuned = with_other_guards(tuned, guards)
     return replace(
