@@ -16,7 +16,7 @@ from ipchain.consensus.core import (
     Send,
     SetTimer,
 )
-from ipchain.consensus.plugin_core import Value
+from ipchain.consensus.plugin_core import DurableState, Value
 from ipchain.consensus.plugin_model import PURPOSE, PluginSettings
 from ipchain.encoding import encode
 from ipchain.governance.electorate import Chamber, votes
@@ -45,6 +45,7 @@ __all__ = [
     "Commit",
     "CoreContext",
     "CoreStatus",
+    "DurableState",
     "LiarContext",
     "LoadContext",
     "Observe",

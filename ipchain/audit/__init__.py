@@ -8,4 +8,5 @@ records alone, and reports the first rule that is broken. Runs are audited only 
 | `audited_core` | passes inputs and effects to the auditor |
 | `auditor` | what all protocols share |
 | `raft`, `pbft`, `hotstuff`, `tendermint`, `authority` | the rules of one protocol |
+| `plugin` | the rules for what a user's protocol declares |
 """

@@ -5,6 +5,7 @@ from importlib import import_module
 from typing import Final
 
 from ipchain.audit.auditor import Auditor, BrokenRule, Circumstances
+from ipchain.audit.plugin import PluginAuditor
 from ipchain.consensus.catalogue import Settings, model_of
 from ipchain.consensus.core import (
     NOTHING,
@@ -24,6 +25,7 @@ from ipchain.consensus.core import (
     SetTimer,
     with_fast_path,
 )
+from ipchain.consensus.plugin_model import PluginSettings
 from ipchain.names import Micros, OfficeId
 from ipchain.trace.events import AuditBegan, RuleBroken
 
@@ -41,10 +43,13 @@ MakeCore = Callable[[CoreContext], Core]
 
 def audited(make_core: MakeCore, settings: Settings, liars: frozenset[OfficeId], *, clocks_are_right: bool) -> MakeCore:
     """Make the cores of honest offices with an auditor, if the protocol has one."""
-    model = model_of(settings).name
-    if model not in AUDITORS:
+    make_auditor: Callable[..., Auditor]
+    if isinstance(settings, PluginSettings):
+        make_auditor = PluginAuditor
+    elif (model := model_of(settings).name) in AUDITORS:
+        make_auditor = getattr(import_module(f"ipchain.audit.{model}"), AUDITORS[model])
+    else:
         return make_core
-    make_auditor = getattr(import_module(f"ipchain.audit.{model}"), AUDITORS[model])
 
     def make(context: CoreContext) -> Core:
         core = make_core(context)
@@ -61,11 +66,12 @@ def audited(make_core: MakeCore, settings: Settings, liars: frozenset[OfficeId],
 class AuditedCore:
     """Implements `Core`. The audit ends with the first broken rule, because later ones may only follow from it."""
 
-    __slots__ = ("_auditor", "_core", "_is_over", "_was_passed_on")
+    __slots__ = ("_auditor", "_core", "_has_begun", "_is_over", "_was_passed_on")
 
     def __init__(self, core: Core, auditor: Auditor) -> None:
         self._core = core
         self._auditor = auditor
+        self._has_begun = False
         self._is_over = False
         self._was_passed_on = False
 
@@ -74,7 +80,7 @@ class AuditedCore:
         self._auditor.is_start = True
         effects = self._audit(now, self._core.start(now))
         self._auditor.is_start = False
-        return (Observe(AuditBegan(self._auditor.me)), *effects)
+        return effects
 
     def request(self, now: Micros) -> Sequence[Effect]:
         """Audit the handling of new entries."""
@@ -152,5 +158,8 @@ class AuditedCore:
             self._is_over = True
             cause = type(message).__name__ if message is not None else f"timer {timer}" if timer else "request"
             # First, because a crash may lose the rest.
-            return (Observe(RuleBroken(auditor.me, str(broken), "start" if auditor.is_start else cause)), *effects)
+            effects = (Observe(RuleBroken(auditor.me, str(broken), "start" if auditor.is_start else cause)), *effects)
+        if not self._has_begun and auditor.has_rules:
+            self._has_begun = True
+            return (Observe(AuditBegan(auditor.me)), *effects)
         return effects

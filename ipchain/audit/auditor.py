@@ -59,8 +59,8 @@ class Auditor:
     """The domain of the protocol's signatures."""
 
     __slots__ = (
-        "_statements", "clock_went_back", "context", "effects", "height", "is_start", "liars", "me", "message", "now",
-        "outbox", "reference", "sender", "timer", "timer_us", "timers",
+        "_statements", "clock_went_back", "context", "effects", "has_rules", "height", "is_start", "liars", "me",
+        "message", "now", "outbox", "reference", "sender", "timer", "timer_us", "timers",
     )  # fmt: skip
 
     def __init__(self, context: CoreContext, circumstances: Circumstances) -> None:
@@ -77,6 +77,8 @@ class Auditor:
         """For how long the expired timer was set."""
         self.reference = ""
         """The read that the input starts."""
+        self.has_rules = True
+        """False while a user's protocol has declared nothing. Its audit has not begun then."""
         self.is_start = False
         self.effects: Sequence[Effect] = ()
         self.outbox: list[tuple[OfficeId | None, Message]] = []

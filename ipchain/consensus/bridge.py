@@ -24,7 +24,7 @@ from ipchain.consensus.core import (
     Send,
     SetTimer,
 )
-from ipchain.consensus.plugin_core import Value
+from ipchain.consensus.plugin_core import DurableState, Value
 from ipchain.consensus.plugin_model import PluginSettings
 from ipchain.encoding import encode
 from ipchain.ledger.block import Batch
@@ -44,12 +44,21 @@ class Packet(Value, frozen=True):
 
     says: str
     data: bytes
+    durable_state: DurableState | None = None
 
 
 class Stored(Value, frozen=True):
     """A record of the child."""
 
     data: bytes
+    durable_state: DurableState | None = None
+
+
+class _State(DurableState, frozen=True, array_like=False, forbid_unknown_fields=True):
+    """In a line its fields have names."""
+
+    def as_value(self) -> DurableState:
+        return DurableState(*msgspec.structs.astuple(self))
 
 
 class _Effect(Struct, tag_field="do", forbid_unknown_fields=True):
@@ -58,12 +67,14 @@ class _Effect(Struct, tag_field="do", forbid_unknown_fields=True):
 
 class _Store(_Effect, tag="store"):
     data: bytes
+    durable_state: _State | None = None
 
 
 class _Send(_Effect, tag="send"):
     to: OfficeId
     data: bytes
     says: str = ""
+    durable_state: _State | None = None
 
 
 class _Timer(_Effect, tag="timer"):
@@ -202,12 +213,12 @@ class Bridge:
             raise ChildFailed(f"names the leader {answer.leader[:60]!r}, which is no member")
         for effect in answer.effects:
             match effect:
-                case _Send(to, data, says):
+                case _Send(to, data, says, state):
                     if to == me or to not in members:
                         raise ChildFailed(f"sends to {to[:60]!r}, which is not another member")
-                    yield Send(to, Packet(says, data))
-                case _Store(data):
-                    yield Persist(Stored(data))
+                    yield Send(to, Packet(says, data, state.as_value() if state else None))
+                case _Store(data, state):
+                    yield Persist(Stored(data, state.as_value() if state else None))
                 case _Timer(name, after):
                     yield CancelTimer(name) if after is None else SetTimer(name, after)
                 case _Decide(height, data):

@@ -33,7 +33,7 @@ from ipchain.ledger.block import Batch
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.plugins.mistakes import PluginError, called, misbehaved, raised
 from ipchain.plugins.plugin import Plugin
-from ipchain.trace import LeaderChosen, RoundEntered, SteppedDown
+from ipchain.trace import LeaderChosen, RoundEntered, SteppedDown, VoteCast
 from ipchain.trace.events import KINDS, ROUNDS_RESTART
 
 _FIRST_CODE: Final = 123
@@ -48,6 +48,34 @@ _EVENTS: Final = frozenset(KINDS)
 
 class Value(Struct, frozen=True, array_like=True):
     """The base of a plugin's messages and records."""
+
+
+class DurableState(Value, frozen=True):
+    """What a record stores, or what a message relies on. Either declares it as its attribute `durable_state`.
+
+    `term` is the `round` of the status. An office has one `vote` for each term, `phase` and `height`; the height is 0
+    unless each has its own votes. `log_index` is the end of the stored log, or how far a message acknowledges it.
+    """
+
+    term: int = 0
+    vote: str = ""
+    log_index: int | None = None
+    phase: str = "election"
+    height: int = 0
+
+    def __post_init__(self) -> None:
+        if not all(type(one) is int and 0 <= one < 2**63 for one in (self.term, self.log_index or 0, self.height)):
+            raise ValueError("'term', 'log_index' and 'height' are whole numbers from 0")
+        if not all(type(one) is str and one.isprintable() for one in (self.vote, self.phase)):
+            raise ValueError("'vote' and 'phase' are printable texts; write a digest with .hex()")
+
+
+def declared_state(plugin: str, value: object) -> DurableState | None:
+    """What a message or record of this plugin declares. Raises PluginError."""
+    state = called(plugin, getattr, value, "durable_state") if hasattr(type(value), "durable_state") else None
+    if state is not None and not isinstance(state, DurableState):
+        raise misbehaved(plugin, "'durable_state' is a property that gives a DurableState or None", type(value))
+    return state
 
 
 class PluginRecord(Struct, frozen=True, array_like=True, tag=290):
@@ -186,6 +214,8 @@ class PluginCore:
             given = handler(now, *arguments) or ()
             for effect in self._each(given):
                 effects.append(self._checked(effect, len(effects)))
+                if isinstance(effect, Send | Broadcast):
+                    effects += self._vote_in(effect.message, effects)
         except _WrongEffect as wrong:
             raise misbehaved(self._name, str(wrong), given if hasattr(given, "gi_frame") else handler) from None
         except (MemoryError, PluginError):
@@ -193,6 +223,14 @@ class PluginCore:
         except (Exception, SystemExit) as error:
             raise raised(self._name, error) from error
         return effects if self._package else self._with_leadership(effects)
+
+    def _vote_in(self, message: object, effects: Sequence[Effect]) -> Sequence[Effect]:
+        """Record the vote that a message declares, once for all its receivers."""
+        state = declared_state(self._name, message)
+        if state is None or not state.vote:
+            return ()
+        cast = Observe(VoteCast(self._context.me, state.phase, state.term, state.height, state.vote))
+        return () if cast in effects else (cast,)
 
     def _each(self, given: object) -> Iterable[object]:
         if not isinstance(given, Iterable):

@@ -30,7 +30,7 @@ from ipchain.experiment.fuzz.campaign import play
 from ipchain.experiment.fuzz.schedule import drawn, drawn_history
 from ipchain.experiment.runner import run
 from ipchain.scenario.sections.faults import DiskFault, Fault
-from ipchain.trace.events import AuditBegan
+from ipchain.trace.events import AuditBegan, RuleBroken
 
 MOST_SEEDS = 40
 
@@ -72,8 +72,7 @@ def unbroken_rules(model, patches):
                 setattr(fork._auditor, name, value)
             with suppress(AssertionError, IndexError, ValueError):  # not even of the right form
                 told = honest(fork, now, effects, *cause)
-                if told is not effects:
-                    broken.add(told[0].event.rule)
+                broken.update(one.event.rule for one in told if type(getattr(one, "event", None)) is RuleBroken)
 
         status, before = self.status, statuses.get(self, self.status)
         statuses[self] = status
