@@ -35,7 +35,9 @@ from ipchain.scenario.sections.steps import Query, Step
 _LEADER: Final = TargetRole("leader")
 _ALL: Final = TargetRole("all")
 
-_CUTS: Final[tuple[tuple[FaultKind, FaultDetails], ...]] = (
+_Cuts = tuple[tuple[FaultKind, FaultDetails], ...]
+
+_CUTS: Final[_Cuts] = (
     ("partition", Partition(isolate=_LEADER)),
     ("crash", Crash(_LEADER)),
     ("clog", Clog(_LEADER)),
@@ -100,21 +102,22 @@ class _Changes:
         self._victims, others = self._offices[:size], self._offices[size:]
         self._now, self._has_reads = self._now + self._timeouts(3, 5), False
         if not others or chance.happens(1, 2):
-            self._change([self._crash_points])
+            # The old leader keeps a log that nobody has, and the others store terms that nobody hears of.
+            self._change([lambda: self._failed_elections(self._victims, "after-persist")], _CUTS[:1])
             return
         self._file(self._victims, self._now)
         lasts_us = chance.choose((self._restart_unheard, self._restart_unheard, self._restart_between_steps))()
         self._add("crash", Crash(others), self._now, lasts_us)
         self._now += lasts_us
 
-    def _change(self, disturbances: Sequence[Callable[[], Micros]]) -> None:
+    def _change(self, disturbances: Sequence[Callable[[], Micros]], cuts: _Cuts = _CUTS) -> None:
         """Cut the leader off at one of the steps of a block. Its last messages may all come again much later."""
         chance, begins_us = self._chance, self._now
         if self._has_reads:
             self._read(self._offices * 2, self._delay_us)
             self._now += 4 * self._delay_us
         self._file(self._offices, self._now)
-        kind, what = chance.choose(_CUTS)
+        kind, what = chance.choose(cuts)
         # Often it gets the first replies, and nobody hears what it makes of them. A partition takes a step more.
         self._now += chance.choose((self._delays(1, 1), self._delays(0, 3))) + self._delay_us * (kind == "partition")
         cut_us = self._now
@@ -173,8 +176,11 @@ class _Changes:
         return lasts_us
 
     def _crash_points(self) -> Micros:
+        return self._failed_elections(self._some(), self._chance.choose(_POINTS))
+
+    def _failed_elections(self, offices: tuple[OfficeId, ...], point: Boundary) -> Micros:
         """Elections fail at the same point, so that terms grow while logs do not."""
-        offices, point, lasts_us = self._some(), self._chance.choose(_POINTS), self._timeout_us // 2
+        lasts_us = self._timeout_us // 2
         for _ in range(self._chance.between(2, 4)):
             lasts_us += self._crash_point(offices, point, self._now + lasts_us)
         return lasts_us
