@@ -34,6 +34,7 @@ from ipchain.plugins.mistakes import BrokenProgram, PluginError
 from ipchain.trace.events import CopyConfirmed
 
 _VERSION: Final = 1
+_MOST_INPUTS_AT_ONCE: Final = 50_000
 _BATCH_TIMER: Final = "bridge:batch"
 
 _Whole = Annotated[int, Meta(ge=0, le=2**62)]
@@ -118,6 +119,7 @@ class Bridge:
         self._child: Child | None = None
         self._node, self._last = 0, _Answer(0)
         self._proposed_at: Micros | None = None
+        self._now, self._inputs = -1, 0
         self._is_pacing = False
         self._height = context.history.height
         self._decided: dict[Height, Batch] = {}
@@ -184,6 +186,9 @@ class Bridge:
 
     def _step(self, now: Micros, do: str, **fields: object) -> Iterator[Effect]:
         before, seed = self._last, self.context.dice.one32()
+        self._now, self._inputs = now, self._inputs + 1 if now == self._now else 1
+        if self._inputs > _MOST_INPUTS_AT_ONCE:
+            raise self._failed(now, do, ChildFailed(f"lets no time pass between {_MOST_INPUTS_AT_ONCE:,} inputs"))
         try:
             self._last = last = self._ask({"do": do, **fields, "node": self._node, "now": now, "seed": seed})
             yield from self._effects(last)

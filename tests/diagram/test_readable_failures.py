@@ -6,7 +6,8 @@ import pytest
 from house import PACKAGE
 
 import ipchain
-from ipchain.consensus.raft import election
+from ipchain.checkers.accusations import _INVALID
+from ipchain.consensus.raft import election, following
 from ipchain.consensus.tendermint.algorithm import Algorithm
 from ipchain.experiment.explanation import explanation
 from ipchain.experiment.fuzz.campaign import schedule_of
@@ -132,6 +133,17 @@ def test_shrinking_keeps_the_double_vote_and_not_the_fork_that_follows(pre_vote_
     assert [row.text.en[:15] for row in rows if row.tone == "violation"] == ["QM votes for QO", "QM votes for QN"]
 
 
+def test_shrinking_keeps_a_rule_that_broke_before_an_exception(pre_vote_clears_the_vote, monkeypatch):
+    follow = following._follow_leader
+    monkeypatch.setattr(
+        following, "_follow_leader", lambda r, now, *rest: follow(r, now, *rest) if now < 3_600_000 else 1 / 0
+    )
+    scenario, turns = scenario_of(TWO_VOTES), iter([10**9] * 20)
+
+    assert failure(scenario, "", "ideal").check == CRASH
+    assert shrink(scenario, left=lambda: next(turns, 0), where=WorkerPool(1)).check == "votes-once"
+
+
 def test_a_smaller_scenario_that_breaks_another_rule_is_not_the_same_failure(skip_counts_votes):
     small = scenario_of(TWO_LIARS)
     first, other = (failure(one, "", "ideal") for one in (schedule_of("tendermint", 11, draw=3), small))
@@ -169,5 +181,5 @@ def test_every_rule_of_the_audit_and_every_check_of_a_search_is_explained():
     checks = {one.id for schedule in drawn for one in schedule.expect}
 
     assert len(rules) > 100
-    for name in {*rules, *checks, CRASH, PLUGIN_CRASH, "same-trace"}:
+    for name in {*rules, *checks, *_INVALID, CRASH, PLUGIN_CRASH, "same-trace"}:
         assert explain(name).startswith(name)

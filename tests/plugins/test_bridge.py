@@ -137,8 +137,18 @@ def test_a_search_keeps_a_death_as_a_finding_and_ends_at_a_hang(tmp_path, misdee
     story(tmp_path, plugin(misdeed, 1 if misdeed == HANG else 60))
     ended, said = command("fuzz small.ipchain.yaml --allow-code --seeds 1-4 --jobs 2", tmp_path)
 
-    assert (ended, "seed 1: " in said, "seed 4: " in said) == (code, True, code == 1)
+    assert (ended, len(re.findall(r"seed \d: ", said))) == (code, 4 if code == 1 else 1)
     assert_children_end(tmp_path)
+
+
+def test_a_timer_that_lets_no_time_pass_ends_the_run(tmp_path, monkeypatch):
+    monkeypatch.setattr("ipchain.consensus.bridge._MOST_INPUTS_AT_ONCE", 100)
+    spins = "node.handle = lambda _: [{'do': 'timer', 'name': 'a', 'after': 0}]; answer(effects=node.handle(line))"
+    story(tmp_path, plugin(spins))
+    code, said = command(RUN, tmp_path)
+
+    assert code == 2
+    assert re.search("of JP at .* lets no time pass .*last words", said)
 
 
 def test_a_hanging_child_and_its_own_end_when_the_run_is_killed(tmp_path):

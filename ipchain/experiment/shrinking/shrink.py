@@ -18,10 +18,21 @@ from typing import Final
 from ipchain.errors import InvariantViolation
 from ipchain.experiment.runner import Signatures
 from ipchain.experiment.shrinking.plain_data import File, Plain, file_of, text_of
-from ipchain.experiment.shrinking.reproduction import Goal, breaks, failure, is_fair, is_timed, read
+from ipchain.experiment.shrinking.reductions import ended
+from ipchain.experiment.shrinking.reproduction import (
+    CRASH,
+    PLUGIN_CRASH,
+    Broken,
+    Goal,
+    breaks,
+    failure,
+    is_fair,
+    is_timed,
+    read,
+)
 from ipchain.experiment.shrinking.search import Search, TimeLeft, endless
 from ipchain.experiment.workers import WorkerPool
-from ipchain.names import SECOND
+from ipchain.names import MILLISECOND, SECOND
 from ipchain.problems import InvalidValue
 from ipchain.scenario.completing.captions import fault_caption, step_caption
 from ipchain.scenario.completing.display_names import Names
@@ -117,12 +128,17 @@ def shrink(
     first = failure(scenario, check, signatures)
     if first is None:
         return None
-    check = first.check
+    is_free, check = not check, first.check
     text = replace(source_of(scenario, allow_large=True), overrides=())
     goal = Goal(check, first.kind, text, signatures, is_fair(scenario, check), is_timed(scenario, check))
     file = file_of(resolved(_without_made_captions(scenario)))
     for key in ("ask", "answers"):  # they belong to the title
         file.pop(key, None)
+    if is_free and check in {CRASH, PLUGIN_CRASH} and (earlier := _before_crash(goal, file, scenario, left)):
+        file, first = earlier
+        check = first.check
+        goal = Goal(check, first.kind, text, signatures, is_fair(scenario, check), is_timed=False)
+        original = replace(original, source=b"")  # its text ends with the exception
     file["title"] = json.dumps(f"Breaks {check}")
     search = Search(goal, file, first, left, where)
     source = _self_contained_source(original, goal)
@@ -146,6 +162,23 @@ def shrink(
         most_bytes=most_bytes,
         inputs=files_beside(small) if small.plugins else small.beside,
     )
+
+
+def _before_crash(goal: Goal, file: File, scenario: Scenario, left: TimeLeft) -> tuple[File, Broken] | None:
+    """A shorter run in which a guarantee breaks before the exception, which hides all verdicts. Found by bisection."""
+    holds_us, raises_us = 0, scenario.duration_us
+    while raises_us - holds_us > MILLISECOND and left() != 0:
+        end_us = (holds_us + raises_us) // 2
+        short = ended(file, end_us)
+        candidate = read(goal, text_of(short))
+        found = None if candidate is None else failure(candidate, "", goal.signatures)
+        if found is not None and found.check == goal.check:
+            raises_us = end_us
+        elif found is not None and (found.at_us or end_us) < end_us and not is_timed(scenario, found.check):
+            return short, found
+        else:
+            holds_us = end_us
+    return None
 
 
 def _self_contained_source(scenario: Scenario, goal: Goal) -> str:

@@ -174,13 +174,14 @@ def _together(places: list[str]) -> str:
 
 @cache
 def alarms() -> Mapping[str, Entry]:
-    """The checks of a search and the rules of the audit, by the names that alarms give them."""
+    """The checks of a search, the rules of the audit and the refusals of invalid messages, as alarms name them."""
     source = files(__package__).joinpath("alarms.toml").read_bytes()
     tables = toml.decode(source, type=dict[str, dict[str, str]])
-    checks, shared = tables.pop("checks"), tables.pop("rules")
+    checks, refusals, shared = map(tables.pop, ("checks", "refusals", "rules"))
     rules = shared | {f"{model}.{name}": said for model, own in tables.items() for name, said in (shared | own).items()}
     return {
         **{name: Entry("check of a search", said) for name, said in checks.items()},
+        **{name: Entry("refusal of a message", said) for name, said in refusals.items()},
         **{name: Entry("rule of messages-keep-rules", said) for name, said in rules.items()},
     }
 
