@@ -35,7 +35,7 @@ from ipchain.experiment.shrinking.reductions import (
     without_behaviours,
     without_keys,
 )
-from ipchain.experiment.shrinking.reproduction import CRASH, Broken, Goal, breaks, read
+from ipchain.experiment.shrinking.reproduction import CRASH, PLUGIN_CRASH, Broken, Goal, breaks, read
 from ipchain.experiment.workers import WorkerPool
 from ipchain.names import MILLISECOND, SECOND, Micros
 from ipchain.scenario.describing.writer import resolved
@@ -183,7 +183,7 @@ class Search:
     def _end_early(self) -> None:
         """End the run soon after the break."""
         # A crash has no time, so halve the run while it still crashes.
-        while self._goal.check == CRASH and (half_s := length(self.file["duration"]) // SECOND // 2):
+        while self._goal.check in {CRASH, PLUGIN_CRASH} and (half_s := length(self.file["duration"]) // SECOND // 2):
             if not self._take([ended(self.file, half_s * SECOND)]):
                 break
         if self._goal.is_timed or self.broken.at_us is None:
@@ -193,7 +193,7 @@ class Search:
 
     def _load_as_steps(self) -> None:
         scenario = read(self._goal, text_of(self.file))
-        if scenario is None or not scenario.load or self._goal.check == CRASH:
+        if scenario is None or not scenario.load or self._goal.check in {CRASH, PLUGIN_CRASH}:
             return
         self._left_us()
         before = self.file

@@ -17,8 +17,8 @@ from typing import Final
 
 from ipchain.errors import InvariantViolation
 from ipchain.experiment.runner import Signatures
-from ipchain.experiment.shrinking.plain_data import File, Plain, file_of, text_of
-from ipchain.experiment.shrinking.reductions import ended
+from ipchain.experiment.shrinking.plain_data import File, Plain, file_of, items, named, text_of
+from ipchain.experiment.shrinking.reductions import ended, without
 from ipchain.experiment.shrinking.reproduction import (
     CRASH,
     PLUGIN_CRASH,
@@ -166,10 +166,13 @@ def shrink(
 
 def _before_crash(goal: Goal, file: File, scenario: Scenario, left: TimeLeft) -> tuple[File, Broken] | None:
     """A shorter run in which a guarantee breaks before the exception, which hides all verdicts. Found by bisection."""
+    file = {**file, "expect": [one for one in items(file, "expect") if "always" in one and "within" not in one]}
     holds_us, raises_us = 0, scenario.duration_us
     while raises_us - holds_us > MILLISECOND and left() != 0:
         end_us = (holds_us + raises_us) // 2
         short = ended(file, end_us)
+        for section in sorted(file.keys() & {"steps", "faults"}):  # and whatever names one that is gone
+            short = without(short, section, {*named(file, section)} - {*named(short, section)})
         candidate = read(goal, text_of(short))
         found = None if candidate is None else failure(candidate, "", goal.signatures)
         if found is not None and found.check == goal.check:
