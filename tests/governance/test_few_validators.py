@@ -319,7 +319,7 @@ def test_more_than_thirty_validators_get_a_warning(count, codes):
 
 @pytest.mark.parametrize("model", SIX[:-1])
 def test_only_the_fifth_draw_has_members_that_do_not_order_and_they_raise_no_alarm(model):
-    pairs = ((schedule_of(model, seed, draw=4), schedule_of(model, seed)) for seed in range(30))
+    pairs = ((schedule_of(model, seed, draw=4), schedule_of(model, seed, draw=5)) for seed in range(30))
     old, new = next(pair for pair in pairs if pair[0] != pair[1])
 
     assert not old.governance.constitution.non_validators
