@@ -4,6 +4,7 @@ import re
 
 import pytest
 from house import PACKAGE
+from wording import pattern, wording
 
 import ipchain
 from ipchain.checkers.accusations import _INVALID
@@ -164,14 +165,14 @@ def test_a_diagram_has_each_counted_vote_and_none_of_an_idle_round(skip_counts_v
 
 
 @pytest.mark.parametrize(
-    ("lasts", "said"), [("", "US restarted and has taken no part"), ("for: 16 s, ", "US restarted and waited until 19")]
+    ("lasts", "said"), [("", "observed.no-vote.waits"), ("for: 16 s, ", "observed.no-vote.waited")]
 )
 def test_an_office_that_waits_for_its_peers_is_named(lasts, said):
     result = ipchain.run(ipchain.load_text(CUT_OFF.replace("partition", f"{lasts}partition")))
 
     assert [event for _, event in result.trace if type(event) is PeersAwaited] == [PeersAwaited("US", ("EM", "JP"), 1)]
-    assert "US has restarted, and waits for 1 of the peers EM JP" in str(ipchain.explain(result))
-    assert said in result.report().html
+    assert wording("messages.awaits-peers", office="US", needed=1, peers="EM JP") in str(ipchain.explain(result))
+    assert pattern(said, office="US", needed=1).search(result.report().html)
 
 
 def test_every_rule_of_the_audit_and_every_check_of_a_search_is_explained():

@@ -128,7 +128,7 @@ def test_a_bad_child_ends_the_run_with_office_time_and_log(tmp_path, misdeed, ca
 
     assert code == 2
     assert cause in said
-    assert re.search(r"at 'receive' of JP at \d\.\d+ s.*its log ends with .*last words", said, re.DOTALL)
+    assert re.search(r"'receive'.*JP.*\d\.\d+ s.*last words", said, re.DOTALL)
     assert_children_end(tmp_path)
 
 
@@ -148,7 +148,7 @@ def test_a_timer_that_lets_no_time_pass_ends_the_run(tmp_path, monkeypatch):
     code, said = command(RUN, tmp_path)
 
     assert code == 2
-    assert re.search("of JP at .* lets no time pass .*last words", said)
+    assert re.search("JP.*100 inputs.*last words", said)
 
 
 def test_a_hanging_child_and_its_own_end_when_the_run_is_killed(tmp_path):
