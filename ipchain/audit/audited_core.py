@@ -5,7 +5,6 @@ from importlib import import_module
 from typing import Final
 
 from ipchain.audit.auditor import Auditor, BrokenRule, Circumstances
-from ipchain.audit.plugin import PluginAuditor
 from ipchain.consensus.catalogue import Settings, model_of
 from ipchain.consensus.core import (
     NOTHING,
@@ -43,13 +42,11 @@ MakeCore = Callable[[CoreContext], Core]
 
 def audited(make_core: MakeCore, settings: Settings, liars: frozenset[OfficeId], *, clocks_are_right: bool) -> MakeCore:
     """Make the cores of honest offices with an auditor, if the protocol has one."""
-    make_auditor: Callable[..., Auditor]
-    if isinstance(settings, PluginSettings):
-        make_auditor = PluginAuditor
-    elif (model := model_of(settings).name) in AUDITORS:
-        make_auditor = getattr(import_module(f"ipchain.audit.{model}"), AUDITORS[model])
-    else:
+    model = model_of(settings).name
+    module, name = ("plugin", "PluginAuditor") if isinstance(settings, PluginSettings) else (model, AUDITORS.get(model))
+    if name is None:
         return make_core
+    make_auditor = getattr(import_module(f"ipchain.audit.{module}"), name)
 
     def make(context: CoreContext) -> Core:
         core = make_core(context)

@@ -33,7 +33,6 @@ from ipchain.scenario.sections.faults import (
 from ipchain.scenario.sections.steps import Query, Step
 
 _LEADER: Final = TargetRole("leader")
-_ALL: Final = TargetRole("all")
 
 _Cuts = tuple[tuple[FaultKind, FaultDetails], ...]
 
@@ -205,7 +204,7 @@ class _Changes:
         """An office hears the others and is not heard, so it alone gets ahead. Then it restarts, or all do."""
         lasts_us, office = self._timeouts(4, 12), (self._chance.choose(self._victims),)
         self._add("partition", Partition(unheard=office), self._now, lasts_us)
-        self._add("crash", Crash(self._chance.choose((office, _ALL))), self._now + lasts_us, self._delay_us)
+        self._add("crash", Crash(self._chance.choose((office, self._offices))), self._now + lasts_us, self._delay_us)
         return lasts_us + self._delay_us
 
     def _some(self) -> tuple[OfficeId, ...]:
