@@ -117,9 +117,10 @@ def _earliest(scenario: Scenario, broken: list[Verdict]) -> Verdict:
         asked = expectation(scenario, one.id)
         return asked.check.guarantee if asked and isinstance(asked.check, Always) else one.id
 
-    def order(one: Verdict) -> tuple[Micros, bool, bool]:
+    def order(one: Verdict) -> tuple[bool, Micros, bool]:
         at_us = scenario.duration_us if one.first_bad_at is None else one.first_bad_at
-        return at_us, is_timed(scenario, one.id), guarantee(one) not in ON_MESSAGES
+        # An `eventually` with evidence missed no deadline: it repeats a fork or a refusal.
+        return one.kind == "eventually" and bool(one.evidence), at_us, guarantee(one) not in ON_MESSAGES
 
     first, *later = sorted(broken, key=order)
     # The audit may object one message before the same office votes twice. The two votes show that mistake whole.
