@@ -4,6 +4,7 @@ from ipchain.extend import Broadcast, Commit, Value, events
 """
 
 from ipchain.adversary.plugin_liar import LiarContext
+from ipchain.consensus.bridge import Bridge, ReadingBridge
 from ipchain.consensus.core import (
     Broadcast,
     CancelTimer,
@@ -15,7 +16,7 @@ from ipchain.consensus.core import (
     Send,
     SetTimer,
 )
-from ipchain.consensus.plugin_core import Value
+from ipchain.consensus.plugin_core import DurableState, Value
 from ipchain.consensus.plugin_model import PURPOSE, PluginSettings
 from ipchain.encoding import encode
 from ipchain.governance.electorate import Chamber, votes
@@ -37,12 +38,14 @@ __all__ = [
     "SECOND",
     "Arrival",
     "Batch",
+    "Bridge",
     "Broadcast",
     "CancelTimer",
     "Chamber",
     "Commit",
     "CoreContext",
     "CoreStatus",
+    "DurableState",
     "LiarContext",
     "LoadContext",
     "Observe",
@@ -50,6 +53,7 @@ __all__ = [
     "PluginError",
     "PluginSettings",
     "RandomStream",
+    "ReadingBridge",
     "Send",
     "SetTimer",
     "Transmission",
