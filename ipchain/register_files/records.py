@@ -115,6 +115,8 @@ class Hints:
     owner: str = ""
     status: str = ""
     kind: str = ""
+    old_reading: bool = False
+    """Read as version 0.2 did, with its misreadings, so that its runs repeat."""
 
 
 class Row(Struct, gc=False):
