@@ -21,7 +21,8 @@ NOT_CARRIED: Final[Mapping[str, str]] = {
     "frozen": "orders that stop dealings",
     "unrecorded": "that this register lacks a sale: the ledger's owner is written",
     "title-elsewhere": "that the title is on another ledger: the owners that this one was shown last are written",
-    "challenge": "who challenges a right, and on what ground",
+    "challenge": "who challenges a right, and on what ground; a registered mark has one ground as its status",
+    "unknown-ground": "that the ground of a challenge to a mark is not on record: invalidity is written",
     "partial-priority": "the classes of a partial priority",
     "transformation": "the rank of a transformed designation",
     "licensor": "which co-owner, earlier owner or licensee gave a licence",
@@ -40,11 +41,17 @@ _INVENTED: Final = re.compile("Q[M-Y]|X[A-MO-TWYZ]|AA|ZZ")
 
 _MARK_STATUS: Final = {
     "filed": "Application Filed", "published": "Application published", "opposed": "Opposition pending",
-    "registered": "Registration published", "in-grace": "Registration published", "challenged": "Opposition pending",
+    "registered": "Registration published", "in-grace": "Registration published",
     "refused": "Application refused", "withdrawn": "Application withdrawn", "cancelled": "Registration cancelled",
-    "surrendered": "Registration surrendered", "expired": "Expired",
+    "surrendered": "Registration surrendered", "expired": "Expired", "challenged": "Invalidity proceeding pending",
 }  # fmt: skip
-"""The schema lists no word for an expired mark, but allows any."""
+"""The schema lists no word for an expired mark, but allows any. It has none for a challenge on an unknown ground."""
+_CHALLENGED_MARK_STATUS: Final = {
+    "invalidity": "Invalidity proceeding pending",
+    "non-use": "Revocation proceeding pending",
+    "opposition": "Opposition pending",
+}
+"""By ground. Of several challenges, the first in this table counts."""
 _DESIGN_STATUS: Final = {
     "filed": "Filed", "registered": "Registered", "in-grace": "Registered", "rejected": "Rejected",
     "withdrawn": "Withdrawn", "invalidated": "Cancelled", "expired": "Expired",
@@ -99,6 +106,7 @@ def not_carried(one: Extract, names: Mapping[str, str]) -> set[str]:
         "shares": len({owner[1:] for owner in one.owners}) > 1,
         "licensor": any(licence.licensor != sole_owner for licence, _ in one.licences),
         "design-state": one.kind == "design" and one.state in _NEAREST_DESIGN_STATUS,
+        "unknown-ground": (one.kind, one.state) == ("trade-mark", "challenged") and not _challenged_status(one),
         "invented-office": any(map(_INVENTED.fullmatch, offices)),
         "characters": any(map(_NOT_XML.search, (one.words, *(names.get(party, party) for party in parties)))),
         "kind": one.kind not in _DOCUMENTS,
@@ -195,6 +203,7 @@ class _Writer:
             _in("tmk:GoodsServicesClassification", _NICE, _leaf("tmk:ClassNumber", nice)) for nice in one.classes
         )
         published = _leaf("com:PublicationDate", one.published_on)
+        status, since = _challenged_status(one) or (_MARK_STATUS[one.state], one.since)
         return _in(
             "tmk:Trademark",
             _office("com:RegistrationOfficeCode", one.office),
@@ -204,11 +213,15 @@ class _Writer:
             _leaf("com:ApplicantFileReference", one.right if one.number else number),
             _leaf("com:ExpiryDate", one.last_day),
             _leaf("tmk:TerminationDate", one.since if one.phase is Phase.ENDED else None),
-            _leaf("tmk:MarkCurrentStatusCode", _MARK_STATUS[one.state]),
-            _leaf("tmk:MarkCurrentStatusDate", one.since),
+            _leaf("tmk:MarkCurrentStatusCode", status),
+            _leaf("tmk:MarkCurrentStatusDate", since),
             _basic_mark(one.basic_mark) if one.basic_mark else "",
             _in("tmk:MarkRepresentation/tmk:MarkReproduction/tmk:WordMarkSpecification", *words),
-            _in("tmk:GoodsServicesBag/tmk:GoodsServices/tmk:GoodsServicesClassificationBag", *classes),
+            _in(
+                "tmk:GoodsServicesBag/tmk:GoodsServices",
+                _in("tmk:GoodsServicesClassificationBag", *classes),
+                _in("tmk:ClassDescriptionBag", *map(_class_description, one.classes)),
+            ),
             _priority("tmk", one),
             published and _in("tmk:PublicationBag/tmk:Publication", _GAZETTE, published),
             self._owners("tmk:Applicant", one),
@@ -341,15 +354,25 @@ def _yes(value: object) -> str:
     return "true" if value else "false"
 
 
+def _challenged_status(one: Extract) -> tuple[str, date] | None:
+    """The status of a registered mark with a pending challenge, and since when it has it."""
+    for ground, status in _CHALLENGED_MARK_STATUS.items():
+        days = [day for asked, day in one.challenges if asked == ground]
+        if days and one.phase is Phase.PROTECTED:
+            return status, min(days)
+    return None
+
+
+def _class_description(nice: int) -> str:
+    """The schema demands a text, and the ledger has no goods and services."""
+    return _in("tmk:ClassDescription", _leaf("tmk:ClassNumber", nice), "<tmk:GoodsServicesDescriptionText/>")
+
+
 def _goods(space: str, classes: Sequence[int]) -> str:
     """The limits of a licence. Only marks have classes."""
     if space != "tmk":
         return _leaf("dgn:LimitationIndicator", "false") if space == "dgn" else ""
-    kept = (
-        _in("tmk:ClassDescription", _leaf("tmk:ClassNumber", nice), "<tmk:GoodsServicesDescriptionText/>")
-        for nice in classes
-    )
-    limited = _in("tmk:LimitationClassDescriptionBag", *kept)
+    limited = _in("tmk:LimitationClassDescriptionBag", *map(_class_description, classes))
     return _leaf("tmk:GoodsServicesLimitationIndicator", _yes(classes)) + (
         limited
         and _in("tmk:GoodsServicesLimitation", _leaf("tmk:GoodsServicesLimitationCategory", "List limited to"), limited)

@@ -18,7 +18,7 @@ from ipchain.rights.items import Interest
 from ipchain.rights.law import OfficeLaw
 from ipchain.rights.legal_profile import Kind
 from ipchain.rights.licences import Licence, with_ends
-from ipchain.rights.lifecycle import PHASE, Phase, State
+from ipchain.rights.lifecycle import OPPOSED, PHASE, Phase, State
 from ipchain.rights.parts import Part
 from ipchain.rights.right import Right
 from ipchain.rights.view import Owners
@@ -40,6 +40,7 @@ class Extract(Struct, frozen=True, array_like=True, gc=False):
 
     `licences` stand in this register or cover it, each with the day on which it ended here, if it has. `interests`
     stand in it. `remarks` are codes for what the other fields do not show (`register_files.st96.NOT_CARRIED`).
+    `challenges` are pending, each as its ground and the day of its request; an imported one has neither.
     """
 
     office: OfficeId
@@ -64,6 +65,7 @@ class Extract(Struct, frozen=True, array_like=True, gc=False):
     interests: tuple[Interest, ...]
     remarks: tuple[str, ...]
     accounts: tuple[Account, ...] = ()
+    challenges: tuple[tuple[str, date], ...] = ()
 
     @property
     def phase(self) -> Phase:
@@ -95,12 +97,15 @@ def _extract(right: Right, part: Part, rights: Mapping[RightId, Right], on: date
         priority = Earlier(earlier.office, earlier.number, basis.ranks_from)
     if international is not None and part.route == "madrid":
         basic_mark = _earlier(international.basis_in or right.id, international.basis, rights)
-    challenges = (one for one in right.items.challenges if one.office == office and one.result == "pending")
+    challenges = [one for one in right.items.challenges if one.office == office and one.result == "pending"]
+    grounds = tuple((one.ground, one.asked_on) for one in challenges if one.by)
+    if not grounds and part.state in OPPOSED and part.stays[1:]:  # an earlier law keeps no record of an opposition
+        grounds = (("opposition", part.stays[-1].since),)
     remarks = {
         "frozen": part.frozen_by,
         "unrecorded": office in right.unrecorded_at,
         "title-elsewhere": right.title_place != "here",
-        "challenge": part.is_live and next(challenges, None),
+        "challenge": part.is_live and challenges,
         "partial-priority": right.kind is Kind.TRADE_MARK and priority and basis and basis.classes != right.scope,
         "transformation": basis and basis.route == "transformation" and office == right.origin,
     }
@@ -127,6 +132,7 @@ def _extract(right: Right, part: Part, rights: Mapping[RightId, Right], on: date
         licences=tuple(_licences(right, office, on)) if right.licences else (),
         interests=tuple(one for one in right.standing_interests(on) if one.office == office),
         remarks=tuple(code for code, applies in remarks.items() if applies),
+        challenges=grounds,
     )
 
 

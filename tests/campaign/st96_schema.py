@@ -3,7 +3,8 @@
     python tests/campaign/st96_schema.py SCHEMAS [--stories 200] [--cases] [--no-scenarios]
 
 SCHEMAS is the folder ST96XMLSchema_V6_0_Flattened of WIPO. The script needs lxml.
-Exit code 1: a file is not valid, or a right comes back otherwise than the export's list says.
+Exit code 1: a file is not valid or has a status that the schema does not list, or a right comes back otherwise than
+the export's list says.
 """
 
 import argparse
@@ -56,6 +57,9 @@ def main():
         root: etree.XMLSchema(file=str(asked.schemas / f"{root}_V6_0.xsd"))
         for root in ("TrademarkTransaction", "DesignTransaction", "PatentLegalStatusData")
     }
+    # The schema allows any status of a mark, and lists none for one that has expired.
+    path = "//*[@name='MarkCurrentStatusCategoryType']//@value"
+    statuses = {"Expired", *etree.parse(asked.schemas / "TrademarkTransaction_V6_0.xsd").xpath(path)}
     groups = {
         "scenarios": played(name for name, _ in shipped_scenarios() if not asked.no_scenarios),
         "cases": played(name for name, _ in shipped_cases() if asked.cases),
@@ -71,6 +75,9 @@ def main():
             for file in files:
                 document = etree.fromstring(file.content)
                 schema = schemas[etree.QName(document).localname]
+                written = [one.text for one in document.iter("{*}MarkCurrentStatusCode")]
+                wrong += [f"{file.name}: the schema does not list '{one}'" for one in set(written) - statuses]
+                met.update(written)
                 if not schema.validate(document):
                     total["invalid"] += 1
                     wrong.append(f"{file.name}: {schema.error_log[0].message}")

@@ -80,9 +80,10 @@ _RARE = ("licences", "pledges", "priority", "basic mark")
 def _as_written(one, names):
     has_run_out = one.state == "expired" and one.last_day
     pledges = (interest for interest in one.interests if interest.sort == "pledge")
+    is_attacked = one.kind == "trade-mark" and any(ground in {"invalidity", "non-use"} for ground, _ in one.challenges)
     return {
         "kind": one.kind,
-        "state": one.state,
+        "state": "challenged" if is_attacked and one.phase is Phase.PROTECTED else one.state,
         "words": one.words,
         "classes": one.classes if one.kind == "trade-mark" else (),
         "owners": [names.get(party, party) for party, _, _ in one.owners],

@@ -1,20 +1,21 @@
 """Registers leave as ST.96 and come back. `tests/campaign/st96_schema.py` holds the same files against the schema."""
 
 import json
+import re
 from collections import Counter
 from datetime import date
 
 import pytest
 from msgspec.structs import replace
 from periods_harness import consortium
-from rights_harness import filing, licence
+from rights_harness import POST, RightsHarness, filing, licence, profile
 from st96_round_trip import drawn_story, round_trip
 
 import ipchain
 from ipchain.api.export import export, table
 from ipchain.cli.app import main
 from ipchain.register_files import st96
-from ipchain.rights.actions import Holding, Import, Particulars, Pledge, encode_action
+from ipchain.rights.actions import Challenge, Decide, Holding, Import, Particulars, Pledge, encode_action
 from ipchain.rights.law import laws_of
 
 
@@ -76,6 +77,48 @@ def test_extracts_show_the_registers_as_they_were_when_they_were_asked_for(licen
     licensed.must("DE", filing("later"))
     (one,) = extracts
     assert (one.right, one.state, one.classes, one.last_day) == ("a-b", "registered", (29, 30), date(2036, 1, 13))
+
+
+def status_in(content):
+    return tuple(re.findall(r"<tmk:MarkCurrentStatus(?:Code|Date)>([^<]*)", content.decode()))
+
+
+@pytest.mark.parametrize(
+    ("grounds", "status"),
+    [(("invalidity",), "Invalidity proceeding pending"), (("non-use",), "Revocation proceeding pending"),
+     (("opposition",), "Opposition pending"), (("opposition", "non-use"), "Revocation proceeding pending")],
+)  # fmt: skip
+def test_a_registered_mark_has_the_status_of_its_challenge_until_that_is_decided(licensed, grounds, status):
+    licensed.today = date(2026, 2, 3)
+    for ground in grounds:
+        licensed.must("DE", Challenge("a-b", "rival", ground))
+    (file,), wrong, seen = trip(licensed)
+    assert (status_in(file.content), wrong, seen["unknown-ground"]) == ((status, "2026-02-03"), [], 0)
+    for _ in grounds:
+        licensed.must("DE", Decide("a-b", False, ""))
+    assert status_in(trip(licensed)[0][0].content)[0] == "Registration published"
+
+
+def test_an_opposition_under_an_earlier_law_is_still_called_one():
+    harness = RightsHarness(profile("DE", POST))
+    harness.file("DE")
+    harness.must("DE", Challenge("mark", "rival", "opposition"))
+    assert not harness.registers.right("mark").items.challenges
+    assert status_in(trip(harness)[0][0].content)[0] == "Opposition pending"
+
+
+def test_an_imported_mark_under_attack_is_not_called_opposed_and_has_its_classes_in_both_places(tmp_path):
+    (tmp_path / "a.csv").write_text(
+        "Number,Status,Filed,Registration date,Expires,Owner,Classes\n"
+        "99001/2019,Cancellation pending,2019-01-02,2019-06-01,2029-01-02,Drumil Tools,7;9\n"
+    )
+    story = "ipchain: 1\ntitle: A\ncalendar: 2026-03-23\nduration: 20 s\noffices: [CH, EE, LT]\nholdings: {CH: a.csv}"
+    (tmp_path / "a.ipchain.yaml").write_text(story)
+    (path,), notes = export(ipchain.run(tmp_path / "a.ipchain.yaml"), tmp_path / "out", to="st96")
+    assert status_in(path.read_bytes())[0] == "Invalidity proceeding pending"
+    assert st96.NOT_CARRIED["unknown-ground"] in notes[0]
+    for bag in ("GoodsServicesClassificationBag", "ClassDescriptionBag"):
+        assert re.findall(r"<tmk:ClassNumber>(\d+)", path.read_text().split(bag)[1]) == ["7", "9"]
 
 
 HOLDING = Holding("a", "trade-mark", "1", "registered", ("ann",), "", (), 735_000, 0, 0, 0, (), ())
