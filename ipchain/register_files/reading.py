@@ -146,7 +146,7 @@ def _sheets(files: Sequence[File], hints: Hints, office: str, notes: list[str]) 
     others: list[NoHeader] = []
     xml, rows, cells_left = XmlReader(hints, office), 0, MOST_CELLS
     for name, content in Unpacker().files(files):
-        book = Workbook(name, content) if isinstance(content, dict) else content
+        book = Workbook(name, content, old_reading=hints.old_reading) if isinstance(content, dict) else content
         tables = book.sheets(partial(has_records, hints)) if isinstance(book, Workbook) else ((name, book),)
         for title, table in tables:
             try:

@@ -17,6 +17,7 @@ from ipchain.register_files.cells import UNSAVED_FORMULA, is_blank, number_in, u
 from ipchain.register_files.columns import BY_CONTEXT, DATES, LISTS, Meaning, folded, meaning_of
 from ipchain.register_files.dates import from_1904
 from ipchain.register_files.delimited import MOST_TITLE_ROWS, Table, TableRow, read_table
+from ipchain.register_files.number_formats import as_shown
 from ipchain.register_files.parties import PartyColumn, may_list_names
 from ipchain.register_files.records import (
     AND,
@@ -99,6 +100,9 @@ def sheet_of_rows(name: str, rows: Sequence[TableRow], hints: Hints, *, counts_f
     if body and _continues_header(header, body[0]):
         header, body = _joined_header(header, body[0]), body[1:]
     sheet = _sheet(name, header, body, hints, {})
+    shown, notes = (body, []) if hints.old_reading else as_shown(name, header, body, sheet.columns)
+    sheet = sheet if shown == body else _sheet(name, header, shown, hints, {})
+    sheet.notes[:0] = notes
     for row in sheet.rows if counts_from_1904 else ():
         row.fields |= {field: from_1904(row.fields[field]) for field in DATES if field in row.fields}
     return sheet

@@ -2,6 +2,7 @@
 
 The library gets a package of our own making, which holds only parts that were counted and checked here. A cell has the
 value that Excel shows: a number has 15 digits, a formula its saved value, and a merged cell fills each of its rows.
+A number with a format, a date and a time are `Formatted`.
 """
 
 import io
@@ -10,13 +11,14 @@ import re
 import zipfile
 from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from datetime import time
+from datetime import date, time
 from functools import lru_cache
 from typing import TYPE_CHECKING, Final
 
 from ipchain.problems import shortened
 from ipchain.register_files.cells import UNSAVED_FORMULA
 from ipchain.register_files.delimited import MOST_TITLE_ROWS, TableRow
+from ipchain.register_files.number_formats import BUILT_IN, DATE, Formatted, is_for_numbers
 from ipchain.register_files.records import MOST_BYTES, MOST_CELLS, MOST_ROWS, UnreadableRegister
 from ipchain.register_files.safe_xml import parse_xml
 
@@ -46,12 +48,20 @@ _STYLE_OF_NEGATIVE: Final = re.compile(
 _FORMULA: Final = re.compile(
     rb"<((?:\w++:)?)c\b([^<>]*+)>\s*+<\1f\b[^<>]*+>(?:[^<]*+</\1f>)?\s*+(<\1v\s*+/>|<\1v>0?</\1v>)?\s*+</\1c>"
 )
+_NUMBER_WITH_STYLE: Final = re.compile(
+    rb"""<((?:\w++:)?)c(?![^<>]*\st=["'][^n])(?=[^<>]*\ss=["'](\d{1,9})["'])(\s[^<>/]*+)>\s*+"""
+    rb"(?:<\1f\b[^<>]*+>(?:[^<]*+</\1f>)?\s*+)?<\1v>(-?\d++(?:\.\d*+)?(?:[eE][+-]?\d++)?)(?=<)"
+)
+_PLACE: Final = re.compile(rb"""\sr=["']\w++["']""")
+_BEFORE_STYLE: Final = "\ufdd0"
+"""Between a value and its style, in a text for the library. Unicode keeps this code for a program's own use."""
+_LONGEST_FORMAT: Final = 255
 
 
 class Workbook:
-    """A workbook, from its parts by name. Raises UnreadableRegister."""
+    """A workbook, from its parts by name; in the `old_reading`, numbers have no format. Raises UnreadableRegister."""
 
-    def __init__(self, name: str, parts: Mapping[str, bytes]) -> None:
+    def __init__(self, name: str, parts: Mapping[str, bytes], *, old_reading: bool = False) -> None:
         self._name = name
         self._parts = {path.casefold(): raw for path, raw in parts.items()}
         book = self._elements("xl/workbook.xml")
@@ -73,6 +83,7 @@ class Workbook:
         texts = self._shared.get("sharedStrings", b"")
         tag = re.search(rb"<(?:\w++:)?si\b", texts[:100_000])
         self._text_sizes = list(map(len, texts.split(tag[0] if tag else b"<si")))[1:]
+        self._formats = {} if old_reading else self._number_formats()
 
     def sheets(self, has_records: Callable[[Sequence[TableRow]], bool]) -> Iterator[tuple[str, list[TableRow]]]:
         """Each visible sheet with its rows that are not empty; only its top, unless that `has_records`."""
@@ -105,6 +116,24 @@ class Workbook:
         found: list[tuple[str, dict[str, str]]] = []
         parse_xml(self._name, raw, lambda tag, said: found.append((tag.rpartition(":")[2], said)), _skip, _skip)
         return found
+
+    def _number_formats(self) -> dict[str, str]:
+        """The format of each style that has one for numbers; empty if it is not known."""
+        codes, styles, path = dict(BUILT_IN), [], [""]
+
+        def start(tag: str, said: dict[str, str]) -> None:
+            path.append(tag.rpartition(":")[2])
+            if path[-2:] == ["numFmts", "numFmt"]:
+                codes[said.get("numFmtId", "")] = said.get("formatCode", "")[:_LONGEST_FORMAT]
+            elif path[-2:] == ["cellXfs", "xf"]:
+                styles.append(said.get("numFmtId", "0"))
+
+        def end(_tag: str) -> None:
+            path.pop()
+
+        parse_xml(self._name, self._shared.get("styles", b"<none/>"), start, end, _skip)
+        kept = {key: code for key in set(styles) if is_for_numbers(code := codes.get(key, ""))}
+        return {str(at): kept[key] for at, key in enumerate(styles) if key in kept}
 
     def _read(self, sheets: Sequence[bytes]) -> list[list[TableRow]]:
         if not sheets:
@@ -149,7 +178,7 @@ class Workbook:
             for kind, raw in self._shared.items():
                 package.writestr(f"xl/{kind}.xml", raw, zipfile.ZIP_STORED)
             for path, raw in zip(paths, sheets, strict=True):
-                package.writestr(f"xl/{path}", self._with_faults_as_text(raw))
+                package.writestr(f"xl/{path}", self._with_styles_as_text(self._with_faults_as_text(raw)))
         packed.seek(0)
         return packed
 
@@ -160,14 +189,30 @@ class Workbook:
             tag, attributes, value = cell.groups(b"")
             # Programs that cannot calculate write 0, and ask Excel to calculate when it opens the file.
             is_saved = not self._awaits_calculation if b">0<" in value else value and b"str" in attributes
-            place = b"".join(re.findall(rb"""\sr=["']\w++["']""", attributes))
+            place = b"".join(_PLACE.findall(attributes))
             marked = b'<%bc%b t="str"><%bv>%b</%bv></%bc>' % (tag, place, tag, UNSAVED_FORMULA.encode(), tag, tag)
             return cell[0] if is_saved else marked
 
         sheet = _ERROR.sub(b't="str"', sheet)
-        if b"v>-" in sheet:  # no date is negative, and the library panics at one that is far below zero
-            sheet = _STYLE_OF_NEGATIVE.sub(b"", sheet)
         return _FORMULA.sub(unsaved, sheet) if b"<f" in sheet or b":f>" in sheet else sheet
+
+    def _with_styles_as_text(self, sheet: bytes) -> bytes:
+        """The library would give a number without its format."""
+
+        def marked(cell: re.Match[bytes]) -> bytes:
+            tag, style, attributes, number = cell.groups()
+            if style.decode() not in self._formats:
+                return cell[0]
+            text = f"{float(number):.15g}{_BEFORE_STYLE}".encode() + style
+            return b'<%bc%b t="str"><%bv>%b' % (tag, b"".join(_PLACE.findall(attributes)), tag, text)
+
+        sheet = _NUMBER_WITH_STYLE.sub(marked, sheet) if self._formats else sheet
+        # No date is negative, and the library panics at one that is far below zero.
+        return _STYLE_OF_NEGATIVE.sub(b"", sheet) if b"v>-" in sheet else sheet
+
+    def _formatted(self, text: str) -> str:
+        value, _, style = text.partition(_BEFORE_STYLE)
+        return Formatted(value, self._formats[style]) if style in self._formats else text
 
     def _rows(self, sheet: "CalamineSheet") -> list[TableRow]:
         if sheet.start is None or sheet.end is None:
@@ -175,6 +220,8 @@ class Workbook:
         left, bottom = sheet.start[1], sheet.end[0]
         self._check_size(bottom >= MOST_ROWS or (bottom + 1) * sheet.width > MOST_CELLS)
         grid = [list(map(_text, row)) for row in sheet.iter_rows()]
+        for row in grid if self._formats else ():
+            row[:] = [self._formatted(text) if _BEFORE_STYLE in text else text for text in row]
         merged = [
             (top, min(last, bottom), column - left)
             for (top, column), (last, _) in sheet.merged_cell_ranges or ()
@@ -206,7 +253,9 @@ def _text(value: object) -> str:
         return value.replace("\r\n", "\n").strip()
     if isinstance(value, bool):
         return str(value).upper()
-    return f"{value:.15g}" if isinstance(value, float) else "0" if value == time() else str(value)
+    if isinstance(value, int | float):
+        return f"{value:.15g}" if isinstance(value, float) else str(value)
+    return Formatted("0" if value == time() else str(value), DATE if isinstance(value, date) else "")
 
 
 def _top(sheet: bytes, size_bytes: int) -> bytes:

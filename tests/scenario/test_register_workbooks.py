@@ -4,6 +4,7 @@ import random
 import subprocess
 import sys
 from datetime import date
+from xml.sax.saxutils import quoteattr
 
 import pytest
 from register_files import read, zipped
@@ -13,6 +14,7 @@ from ipchain.register_files.records import UnreadableRegister
 
 HEADER = ("Number", "Owner", "Status", "Filed", "Expires")
 STRINGS = "<sst><si><t>Number</t></si><si><r><t>Own</t></r><r><t>er</t></r><rPh><t>x</t></rPh></si></sst>"
+STYLES = '<styleSheet><cellXfs><xf numFmtId="0"/><xf numFmtId="14"/></cellXfs></styleSheet>'
 DATE = ' s="1"><v>{}</v>'
 
 
@@ -30,7 +32,16 @@ def rows(*lines):
     return "".join(f'<row r="{at}">{cells(at, line)}</row>' for at, line in enumerate(lines, 1))
 
 
-def workbook(sheet, *, book="", merged=(), target="worksheets/a.xml", strings=STRINGS, strings_at="sharedStrings.xml"):
+def workbook(
+    sheet,
+    *,
+    book="",
+    merged=(),
+    target="worksheets/a.xml",
+    strings=STRINGS,
+    strings_at="sharedStrings.xml",
+    styles=STYLES,
+):
     sheets = '<sheet name="A" r:id="a"/><sheet name="Old" state="hidden" r:id="b"/>'
     links = f'<Relationship Id="a" Target="{target}"/><Relationship Type="x/sharedStrings" Target="{strings_at}"/>'
     merges = "<mergeCells>" + "".join(f'<mergeCell ref="{one}"/>' for one in merged) + "</mergeCells>"
@@ -38,7 +49,7 @@ def workbook(sheet, *, book="", merged=(), target="worksheets/a.xml", strings=ST
         "xl/workbook.xml": f"<workbook>{book}<sheets>{sheets}</sheets></workbook>",
         "xl/_rels/workbook.xml.rels": f"<Relationships>{links}</Relationships>",
         f"xl/{strings_at}": strings,
-        "xl/styles.xml": '<styleSheet><cellXfs><xf numFmtId="0"/><xf numFmtId="14"/></cellXfs></styleSheet>',
+        "xl/styles.xml": styles,
         "xl/worksheets/a.xml": f"<worksheet><sheetData>{sheet}</sheetData>{merges}</worksheet>",
     })  # fmt: skip
 
@@ -77,6 +88,57 @@ def test_a_number_has_the_15_digits_that_excel_shows_and_a_longer_one_is_lost():
 def test_dates_may_count_from_1904(filed):
     raw = workbook(rows(HEADER, (1, "Ann", "Registered", filed, DATE.format(0))), book='<workbookPr date1904="1"/>')
     assert [(one.filed, one.expires) for one in read(raw).taken] == [(date(2019, 3, 4), None)]
+
+
+def formatted(formats, *lines, merged=()):
+    """A cell may be (number, style). Styles count from 1; each is a code, or the number of a built-in one."""
+    ids = {code: code if isinstance(code, int) else at for at, code in enumerate(formats, 164)}
+    codes = "".join(f'<numFmt numFmtId="{at}" formatCode={quoteattr(code)}/>' for code, at in ids.items() if at != code)
+    used = "".join(f'<xf numFmtId="{at}"/>' for at in (0, *ids.values()))
+    styles = f"<numFmts>{codes}</numFmts><cellStyleXfs><xf/></cellStyleXfs><cellXfs>{used}</cellXfs>"
+    lines = [[f' s="{one[1]}"><v>{one[0]}</v>' if isinstance(one, tuple) else one for one in line] for line in lines]
+    sheet = rows(("Number", "Mark", "Owner", "Status", "Filed"), *lines)
+    return workbook(sheet, styles=f"<styleSheet>{styles}</styleSheet>", merged=merged)
+
+
+def test_numbers_and_marks_are_read_as_shown_but_not_in_the_old_reading():
+    cells = (((990004, 1), "KELVOR"), (2, (7, 2)), (3, (1, 3)), (4, (45484, 4)))
+    raw = formatted(('"D"0', "000", 9, 16), *((*line, "Ann", "Filed") for line in cells))
+    now, old = read(raw), read(raw, old_reading=True)
+    assert [(one.number, one.words) for one in now.taken] == [("D990004", "KELVOR"), ("2", "007"), ("3", "100%")]
+    assert [(one.row, one.value, one.why) for one in now.refused] == [(5, "11-Jul", "the text is lost")]
+    assert (old.taken[0].number, [one.words for one in old.taken]) == ("990004", ["KELVOR", "7", "1", "2024-07-11"])
+
+
+@pytest.mark.parametrize(
+    ("number", "code", "words"),
+    [(2, 2, "2.00"), ("7.0000000000000007E-2", 9, "7%"), (1234567, 3, "1,234,567"), (12345, "000", "12345"),
+     (20190042, r"0000\/0000", "2019/0042"), (711, "0-00", "7-11"), (5, '"No; "General', "No; 5"), (0.5, "#.0#", ".5"),
+     (-8, "00", "-08"), (-8, "0_);[Red](0)", "(8)"), (5, '0"%"', "5%"), (9, "[$€-407] 0", "€ 9"), (7, 49, "7"),
+     (1, '"R&D <"0', "R&D <1"), (12, '_(* #,##0_);_(* (#,##0);_(* "-"_);_(@_)', "12")],
+)  # fmt: skip
+def test_a_format_adds_to_a_number(number, code, words):
+    reading = read(formatted((code,), (1, (number, 1), "Ann", "Filed")))
+    assert ([one.words for one in reading.taken], reading.notes) == ([words], ())
+
+
+@pytest.mark.parametrize("code", [1, 11, 12, 44, "# ?/?", "0.0,", ";;;", "[>9]0.0;00.0", "[DBNum1]General", '0.0"'])
+def test_a_format_that_rounds_or_is_not_known_is_named(code):
+    reading = read(formatted((code,), *(((number, 1), "A", "Ann", "Filed") for number in (201610123456.7, 99001.5))))
+    assert [one.number for one in reading.taken] == ["201610123456.7", "99001.5"]
+    assert "row 2 and 1 more: 'Number' is read without its format, as '201610123456.7'" in reading.notes[0]
+
+
+@pytest.mark.parametrize(("day", "code"), [(45484, 16), (45484, "yyyy"), (45484, 3), (45484, 31), (20240711, 3)])
+def test_a_date_keeps_its_day_in_any_format(day, code):
+    (one,) = read(formatted((code,), (1, "A", "Ann", "Filed", (day, 1)))).taken
+    assert one.filed == date(2024, 7, 11)
+
+
+def test_a_format_counts_for_a_formula_and_a_merged_cell_but_not_for_a_text():
+    marks = (' t="n" s="1"><f>3+4</f><v>7</v>', None, ' s="1" t="s"><v>1</v>')
+    raw = formatted(("000",), *((at, one, "Ann", "Filed") for at, one in enumerate(marks, 5)), merged=("B2:B3",))
+    assert [one.words for one in read(raw).taken] == ["007", "007", "Owner"]
 
 
 def test_a_merged_cell_counts_in_each_of_its_rows():
