@@ -1,4 +1,4 @@
-"""`ipchain import`: show what a scenario would take from the files of a register. Nothing is run or written."""
+"""`ipchain import`: show what a scenario would take from the files of a register. Nothing is run."""
 
 from collections import Counter
 from collections.abc import Collection, Iterator, Sequence
@@ -16,7 +16,7 @@ from ipchain.cli.options import PLAIN, Output, flag
 from ipchain.errors import ComputerError, UsageError
 from ipchain.names import OfficeId, PartyId, RightId
 from ipchain.problems import InvalidValue, shortened
-from ipchain.register_files.reading import Reading, read_register
+from ipchain.register_files.reading import Reading, read_register, survey_of
 from ipchain.register_files.records import ENCODINGS, FIELDS, MOST_BYTES, STATES, File, Hints, Taken, UnreadableRegister
 from ipchain.report.visible_text import visible_text
 from ipchain.rights.importing import part_of
@@ -24,6 +24,7 @@ from ipchain.rights.law import OfficeLaw, office_law
 from ipchain.rights.legal_profile import Kind
 from ipchain.rights.parts import as_of
 from ipchain.scenario.completing.imported_names import holding_of, right_name
+from ipchain.scenario.data.mapping_file import MAPPING, mapping_lines, with_mapping
 from ipchain.scenario.data.offices import (
     INVENTED_CODES,
     invented_profile,
@@ -33,8 +34,9 @@ from ipchain.scenario.data.offices import (
     real_codes,
 )
 from ipchain.scenario.files import data_files_in
+from ipchain.scenario.reading.binding import write_fields
 from ipchain.scenario.yaml.values import calendar_date
-from ipchain.scenario.yaml.writing import flow, in_braces, quoted
+from ipchain.scenario.yaml.writing import flow, quoted
 from ipchain.suggestions import did_you_mean, listed
 
 _MOST_REFUSED: Final = 20
@@ -42,10 +44,10 @@ _EXAMPLES: Final = 3
 
 
 def preview(
-    *files: Annotated[str, Parameter(help="The tables, XML files, archives or folders of one register.")],
+    *files: Annotated[str, Parameter(help="The tables, XML or JSON files, archives or folders of one register.")],
     office: Annotated[str, flag("--office", help="Whose register it is; its law gives the states.")] = "",
     calendar: Annotated[str, flag("--calendar", help="The legal date of the import (default: today).")] = "",
-    column: Annotated[tuple[str, ...], flag("--column", help="FIELD=NAME: a column's meaning; repeatable.")] = (),
+    column: Annotated[tuple[str, ...], flag("--column", help="FIELD=NAME: its column or path; repeatable.")] = (),
     ignore: Annotated[tuple[str, ...], flag("--ignore", help="A column that is not read; repeatable.")] = (),
     meaning: Annotated[tuple[str, ...], flag("--statuses", help="WORD=STATE: a status's meaning; repeatable.")] = (),
     dates: Annotated[Literal["day-first", "month-first"] | None, flag("--dates", help="The order in 01/02.")] = None,
@@ -53,12 +55,16 @@ def preview(
     owner: Annotated[str, flag("--owner", help="The owner of records that name none.")] = "",
     status: Annotated[str, flag("--status", help="The state of records that have no status.")] = "",
     kind: Annotated[str, flag("--kind", help="The kind of records that name none (default: trade-mark).")] = "",
+    kinds: Annotated[tuple[str, ...], flag("--kinds", help="WORD=KIND: a kind's meaning; repeatable.")] = (),
+    records: Annotated[str, flag("--records", help="The path of the records in XML or JSON.")] = "",
+    mapping: Annotated[str, flag("--mapping", help="A mapping file, or a shipped one such as euipo-trademarks.")] = "",
+    write_mapping: Annotated[str, flag("--write-mapping", help="Write the guess into this new file, and stop.")] = "",
     output: Output = PLAIN,
 ) -> Exit:
     """Show which rights a scenario would take from the files of a register, and which not."""
     if not files:
         raise UsageError("name the files of a register: ipchain import marks.csv")
-    hints = Hints(
+    own = Hints(
         columns=tuple(
             (_one_of("field", field, FIELDS), name) for field, name in _pairs("--column", column, first=True)
         ),
@@ -69,11 +75,21 @@ def preview(
         owner=owner.strip(),
         status=status and _one_of("state", status, STATES),
         kind=kind and _one_of("kind", kind, [one.value for one in Kind]),
+        kinds=tuple((word, _one_of("kind", one, [k.value for k in Kind])) for word, one in _pairs("--kinds", kinds)),
+        records=records,
     )
+    hints = with_mapping(own, mapping, lambda name: next(_read([name]))[1]) if mapping else own
     today = calendar_date(calendar) if calendar else date.today()  # noqa: DTZ011 - the user's own day
     if isinstance(today, InvalidValue):
         raise UsageError(f"--calendar: {today.message}; {today.note}")
     code, law = _law(office)
+    if write_mapping:
+        _write(Path(write_mapping), mapping_lines(survey_of(tuple(_read(files)), hints, code, []), hints))
+        if output.json:
+            print_json(msgspec.json.encode({"mapping": write_mapping}))
+        elif not output.quiet:
+            print(visible_text(f"Wrote a guess. Correct it, then import with --mapping {write_mapping}"))
+        return Exit.HELD
     reading = read_register(tuple(_read(files)), hints, law, today, office=code)
     states = [_state(taken, law, today) for taken in reading.taken]
     if output.json:
@@ -81,9 +97,18 @@ def preview(
     elif not output.quiet or reading.refused:
         every = output.verbose > 0
         lines = _refused(reading, every=every) if output.quiet else _lines(reading, states, code, today, every=every)
-        for line in (*lines, *(() if output.quiet else _next_steps(reading, files, hints, code, today))):
+        for line in (*lines, *(() if output.quiet else _next_steps(reading, files, own, mapping, code, today))):
             print(visible_text(line))
     return Exit.NOT_HELD if reading.refused else Exit.HELD
+
+
+def _write(path: Path, lines: Iterator[str]) -> None:
+    if not path.suffix or path.exists():
+        raise UsageError(f"--write-mapping needs a new file such as marks.mapping.yaml, not '{shortened(str(path))}'")
+    try:
+        path.write_text("".join(f"{visible_text(line)}\n" for line in lines), encoding="utf-8")
+    except OSError as error:
+        raise ComputerError(f"{path}: {error.strerror or 'cannot be written'}") from error
 
 
 def _pairs(name: str, texts: Sequence[str], *, first: bool = False) -> Iterator[tuple[str, str]]:
@@ -154,8 +179,8 @@ def _lines(reading: Reading, states: Sequence[str], office: str, today: date, *,
     )
     for file in reading.files[: None if every else 10]:
         yield from ("", f"Columns of {file.name}")
-        width = max((len(shortened(name)) for name in file.columns), default=0)
-        yield from (f"  {shortened(name):<{width}}  {field}" for name, field in file.columns.items())
+        width = max((len(shortened(name, 100)) for name in file.columns), default=0)
+        yield from (f"  {shortened(name, 100):<{width}}  {field}" for name, field in file.columns.items())
         if file.unused:
             yield f"  not used: {listed(map(shortened, file.unused), 30)}"
     if taken:
@@ -212,17 +237,13 @@ def _beside(path: Path) -> str:
     return path.resolve().name if path.is_absolute() or ".." in path.parts else path.as_posix()
 
 
-def _next_steps(reading: Reading, files: Sequence[str], hints: Hints, office: str, today: date) -> Iterator[str]:
+def _next_steps(
+    reading: Reading, files: Sequence[str], hints: Hints, mapping: str, office: str, today: date
+) -> Iterator[str]:
     said = {
         "files": flow([_beside(Path(name)) for name in files]),
-        "columns": hints.columns and in_braces({field: quoted(name, in_flow=True) for field, name in hints.columns}),
-        "ignore": hints.ignore and flow(hints.ignore),
-        "statuses": hints.statuses and in_braces({quoted(word, in_flow=True): state for word, state in hints.statuses}),
-        "dates": hints.dates,
-        "encoding": hints.encoding,
-        "owner": hints.owner and quoted(hints.owner),
-        "status": hints.status,
-        "kind": hints.kind,
+        "mapping": mapping and quoted(_beside(Path(mapping))),
+        **write_fields(MAPPING.fields, hints),
         "unreadable": "skip" if reading.refused else "",
     }
     yield from ("", "In a scenario beside the files")

@@ -1,5 +1,6 @@
 """`ipchain run FOLDER`: plan a stored run or comparison again, and compare the result with the stored one."""
 
+import sys
 from collections.abc import Iterator
 from fractions import Fraction
 from itertools import zip_longest
@@ -12,6 +13,7 @@ from ipchain.cli.play import Batch, RunSettings
 from ipchain.experiment.advice.advice import Advice
 from ipchain.experiment.advice.replays import is_replay
 from ipchain.experiment.plan import PlannedComparison, PlannedRun, Selection
+from ipchain.register_files.records import OLD_READING
 from ipchain.report.advice.sheet import ADVICE, advice_page
 from ipchain.report.comparison.folder import SHOWN, is_comparison
 from ipchain.report.comparison.summary import ComparisonSummary
@@ -43,6 +45,8 @@ class StoredRun:
     def batch(self, settings: RunSettings) -> Batch:
         """The work that repeats it. `settings` supplies what the folder does not decide."""
         summary, scenario, files = self._summary, self._scenario(), self._provenance.files_sha256
+        if any(one.old_reading for one in scenario.whole.holdings):
+            print(f"warning: {OLD_READING}", file=sys.stderr)
         origin = summary.made_from
         settings = replace(settings, signatures=origin.signatures, transport=origin.transport, strict=summary.strict)
         for page_data in {FILE, SHOWN, ledgers.FILE} & files.keys():

@@ -26,6 +26,7 @@ from ipchain.report.comparison.folder import SHOWN
 from ipchain.report.data import ledgers
 from ipchain.report.data.run import FILE
 from ipchain.report.result_folder import DamagedRun
+from ipchain.report.run_folder import old_readings
 from ipchain.report.summary import Summary
 from ipchain.scenario.files import ScenarioText
 from ipchain.scenario.loader import load_text
@@ -92,7 +93,10 @@ class ArchivedRun(StoredRun):
         runs = 1 if isinstance(summary, Summary) else len(summary.made_from.cells) * len(summary.made_from.seeds)
         if runs > MOST_RUNS:
             raise UsageError(f"{self._folder} has {runs:,} runs; more than {MOST_RUNS:,} need --allow-large")
-        for file, overrides in (("scenario.yaml", summary.made_from.overrides), ("scenario.resolved.yaml", ())):
+        for file, overrides in (
+            ("scenario.yaml", summary.made_from.overrides),
+            ("scenario.resolved.yaml", old_readings(self._files)),
+        ):
             try:
                 load_text(ScenarioText("archived", file, self._files.read(file, bytes), inputs, overrides))
             except ScenarioError as error:

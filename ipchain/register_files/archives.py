@@ -11,7 +11,7 @@ from collections.abc import Iterable, Iterator
 from typing import IO, Final
 
 from ipchain.problems import shortened
-from ipchain.register_files.records import MOST_BYTES, MOST_FILES, File, UnreadableRegister, is_data_file
+from ipchain.register_files.records import MOST_BYTES, MOST_FILES, File, UnreadableRegister, data_files
 
 _DEEPEST: Final = 2
 _DAMAGED: Final = (zipfile.BadZipFile, zlib.error, NotImplementedError, EOFError, OSError, ValueError, OverflowError)
@@ -57,11 +57,11 @@ class Unpacker:
             names = archive.namelist()
             if "content.xml" in names and "mimetype" in names:
                 raise UnreadableRegister(f"{name} is an OpenDocument file", "save the table as 'CSV UTF-8' or .xlsx")
-            is_workbook = _WORKBOOK in names
+            is_workbook, wanted = _WORKBOOK in names, set(data_files(names))
             members = [
                 (one.filename, self._member(name, archive, one))
                 for one in sorted(archive.infolist(), key=lambda one: one.filename)
-                if (one.filename.endswith((".xml", ".rels")) if is_workbook else is_data_file(one.filename))
+                if (one.filename.endswith((".xml", ".rels")) if is_workbook else one.filename in wanted)
             ]
         if not members:
             raise UnreadableRegister(f"{name} holds no table and no XML file", "name the files of the register")

@@ -8,18 +8,18 @@ Not here: the meaning of the values (`reading`).
 """
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
+from datetime import date
 from functools import lru_cache
 from typing import Final
 
 from msgspec import Struct
 
-from ipchain.problems import shortened
 from ipchain.register_files.cells import country_in, is_blank, is_lost, number_groups, number_in, number_key
+from ipchain.register_files.publications import code_of
 from ipchain.register_files.records import Fields, InvalidField, Repeat, Row, Sheet, UnreadableRegister
 from ipchain.register_files.statuses import kind_of
 from ipchain.rights.legal_profile import Kind
-from ipchain.suggestions import listed
 
 _NUMBERS: Final = ("number", "registration_number")
 _OF_THE_RIGHT: Final = ("status", "filed", "registered", "expires", "published", "ended")
@@ -40,14 +40,10 @@ class Gathered(Struct, gc=False):
 
 
 class Joiner:
-    """Joins the sheets of one register. Raises UnreadableRegister if none has numbers."""
+    """Joins the sheets of one register. One of them must have numbers."""
 
     def __init__(self, sheets: Sequence[Sheet], office: str = "", kind: str = "") -> None:
         numbered = [sheet for sheet in sheets if not _fields(sheet).isdisjoint(_NUMBERS)]
-        if not numbered:
-            names = listed(map(shortened, (*sheets[0].columns, *sheets[0].unused)))
-            said = f"{sheets[0].name}: no column holds the number; the columns are {names}"
-            raise UnreadableRegister(said, "name it with 'columns: {number: NAME}'")
         best = max(
             numbered, key=lambda sheet: (len(_fields(sheet).intersection(_OF_THE_RIGHT)), "owner" in _fields(sheet))
         )
@@ -69,8 +65,8 @@ class Joiner:
         self._office, self._usual_kind = office, kind
         self._spellings: dict[str, tuple[str, ...]] = {}
 
-    def records(self) -> Iterator[Gathered]:
-        """Each record in the order of the main table, but for the repeated ones."""
+    def records(self, published: Callable[[Row], date | None] | None = None) -> Iterator[Gathered]:
+        """Each record in the order of the main table, but for repeated ones and those `published` again later."""
         records: list[Gathered] = []
         by_key: dict[Key, list[Gathered]] = {}
         for sheet in self.main:
@@ -93,10 +89,31 @@ class Joiner:
             self._join(sheet, by_key)
         xml = {id(row) for sheet in self.main if sheet.is_xml for row in sheet.rows}
         for same in by_key.values():
+            if len(same) > 1 and published:
+                self._keep_newest(same, published)
             if len(same) > 1:
                 self._merge(same, adds_up=id(same[0].first) not in xml)
         self.repeated.sort(key=lambda one: (one.file, one.row))
         return (record for record in records if record.rows)
+
+    def _keep_newest(self, same: list[Gathered], published: Callable[[Row], date | None]) -> None:
+        """Rows are publications of one right if they have kind codes, or one filing date."""
+        codes, days = [code_of(one.first.fields) for one in same], [published(one.first) for one in same]
+        filed = {one.first.fields.get("filed") for one in same} - {None}
+        if len(filed) > 1 or not (all(codes) or (filed and all(days))) or any(one.fault for one in same):
+            return
+        is_dated = all(days)
+        order = [(str(day) * is_dated, code) for day, code in zip(days, codes, strict=True)]
+        last = max(order)
+        newest = [one for one, place in zip(same, order, strict=True) if place == last]
+        first = newest[0].first
+        for one in (one for one, place in zip(same, order, strict=True) if place != last):
+            self.notes.append("of several publications of one right, the newest counts")
+            self.repeated.append(Repeat(one.first.file, one.first.row, first.row))
+            one.rows = []
+        if max(codes) != last[1]:  # a search report can appear after the grant
+            first.fields["publication"] = max(codes)
+        same[:] = newest
 
     def _of_several_designs(self, sheet: Sheet) -> set[str]:
         """The numbers of applications with several designs. Each design is a right, and goes by its own number."""

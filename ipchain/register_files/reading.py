@@ -9,16 +9,18 @@ stands in `notes`.
 import gc
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
-from datetime import date
+from datetime import date, timedelta
 from functools import lru_cache, partial
 from typing import Final
 
 from ipchain.problems import shortened
-from ipchain.register_files import cells
+from ipchain.register_files import cells, publications
 from ipchain.register_files.archives import Unpacker
 from ipchain.register_files.columns import DATES, folded
 from ipchain.register_files.dates import DateReader, order_shown
 from ipchain.register_files.joining import Gathered, Joiner, registration_number
+from ipchain.register_files.nested import is_json, outline_of, sheet_of_nested
+from ipchain.register_files.open_points import OpenPoints, Point, Survey
 from ipchain.register_files.particulars import particulars_in
 from ipchain.register_files.records import (
     AND,
@@ -26,6 +28,7 @@ from ipchain.register_files.records import (
     MOST_RECORDS,
     MOST_ROWS,
     MOST_TABLES,
+    OLD_READING,
     Fields,
     File,
     Hints,
@@ -33,6 +36,7 @@ from ipchain.register_files.records import (
     Licence,
     Refusal,
     Repeat,
+    Row,
     Sheet,
     Taken,
     UnreadableRegister,
@@ -50,11 +54,12 @@ from ipchain.register_files.statuses import (
 )
 from ipchain.register_files.tables import NoHeader, as_value, has_records, sheet_of_rows, sheet_of_text
 from ipchain.register_files.workbook import Workbook
-from ipchain.register_files.xml_records import XmlReader
+from ipchain.register_files.xml_codes import KINDS
+from ipchain.register_files.xml_records import sheets_of_xml
 from ipchain.rights.law import OfficeLaw
-from ipchain.rights.legal_profile import Kind
+from ipchain.rights.legal_profile import Kind, TermStart
 from ipchain.rights.lifecycle import PHASE, Phase, State
-from ipchain.suggestions import did_you_mean, listed
+from ipchain.suggestions import listed
 
 MOST_PARTIES: Final = 50
 LONGEST_RECORD: Final = 4_000
@@ -110,12 +115,14 @@ def read_register(
     gc.disable()
     try:
         notes: list[str] = []
-        joiner = Joiner(_sheets(files, hints, office, notes), office, hints.kind)
+        survey = survey_of(files, hints, office, notes)
+        if survey.points:
+            raise OpenPoints(survey.sheets[0].name, survey.points)
+        joiner = Joiner(survey.sheets, office, hints.kind)
         sheets = (*joiner.main, *joiner.joined)
-        _check_fields(sheets, hints)
         reader = _RecordReader(sheets, hints, law, today, office)
         taken, refused = [], []
-        for record in joiner.records():
+        for record in joiner.records(None if hints.old_reading else reader.published):
             if shared_with and cells.country_in(record.first.fields.get("office", "")) in shared_with:
                 continue
             try:
@@ -133,6 +140,7 @@ def read_register(
         raise UnreadableRegister(f"{sheets[0].name} has no record", "export the register with its rows")
     notes += [
         *(note for sheet in sheets for note in sheet.notes[: None if sheet.is_xml else 5]),
+        *survey.notes,
         *joiner.notes,
         *reader.notes(),
     ]
@@ -140,18 +148,52 @@ def read_register(
     return Reading(read, tuple(dict.fromkeys(notes)), tuple(refused), tuple(joiner.repeated), tuple(taken))
 
 
-def _sheets(files: Sequence[File], hints: Hints, office: str, notes: list[str]) -> list[Sheet]:
-    """The tables and XML records of all files. A file that is no register is noted, unless all are none."""
+def survey_of(files: Sequence[File], hints: Hints, office: str, notes: list[str]) -> Survey:
+    """The sheets of the files, and what they leave open. A file that is no register is noted, unless all are none."""
+    sheets, others = _sheets(files, hints, office)
+    if not sheets and not (others and others[0].sheet):
+        raise others[0] if others else UnreadableRegister("there is no table and no XML file", "name the files")
+    notes += [f"not read: {error.message}" for error in others[:5]]
+    numbered = [sheet for sheet in sheets if not {"number", "registration_number"}.isdisjoint(sheet.columns.values())]
+    notes += [f"{sheet.name} is not read: it has no number" for sheet in sheets if sheet not in numbered]
+    if hints.old_reading:
+        notes.append(OLD_READING)
+    else:
+        notes += dict.fromkeys(_settle_kinds(numbered, hints))
+    survey = Survey(numbered or sheets or [one.sheet for one in others[:1] if one.sheet], hints, office)
+    if not sheets:
+        survey.points.insert(0, Point(others[0].message.removeprefix(f"{survey.sheets[0].name}: "), others[0].remedy))
+    return survey
+
+
+def _settle_kinds(sheets: Sequence[Sheet], hints: Hints) -> Iterator[str]:
+    """Give each row the kind that its file shows, and yield a note where that is not the expected one."""
+    words = KINDS | {folded(word): kind for word, kind in hints.kinds}
+    for sheet in sheets:
+        has_kinds = "kind" in sheet.columns.values()
+        for fields in (row.fields for row in sheet.rows):
+            if "kind" in fields:
+                fields["kind"] = words.get(_folded(fields["kind"]), fields["kind"])
+            kind = _kind_of(fields.get("kind", hints.kind))
+            if kind is Kind.PATENT and not has_kinds and (shown := publications.kind_shown(fields)):
+                fields["kind"] = words.get(shown, shown)
+                yield f"a right whose number or kind code is that of a {shown} is read as a {fields['kind']}"
+            elif kind and hints.kind not in {"", kind.value}:
+                yield f"where the file says {kind.value}, that counts and not 'kind: {hints.kind}'"
+
+
+def _sheets(files: Sequence[File], hints: Hints, office: str) -> tuple[list[Sheet], list[NoHeader]]:
+    """The records of all files, and the files that are no register."""
     sheets: list[Sheet] = []
     others: list[NoHeader] = []
-    xml, rows, cells_left = XmlReader(hints, office), 0, MOST_CELLS
+    xml, json, rows, cells_left = list[File](), list[File](), 0, MOST_CELLS
     for name, content in Unpacker().files(files):
         book = Workbook(name, content, old_reading=hints.old_reading) if isinstance(content, dict) else content
         tables = book.sheets(partial(has_records, hints)) if isinstance(book, Workbook) else ((name, book),)
         for title, table in tables:
             try:
-                if isinstance(table, bytes) and is_xml(table):
-                    xml.read(title, table)
+                if isinstance(table, bytes) and (is_xml(table) or (is_json(table) and not hints.old_reading)):
+                    (xml if is_xml(table) else json).append((title, table))
                     continue
                 if len(sheets) + len(others) >= MOST_TABLES:
                     raise UnreadableRegister(f"the register has more than {MOST_TABLES} tables", "name fewer files")
@@ -173,33 +215,9 @@ def _sheets(files: Sequence[File], hints: Hints, office: str, notes: list[str]) 
                     )
             except NoHeader as error:
                 others.append(error)
-    sheets += xml.sheets()
-    if not sheets:
-        raise others[0] if others else UnreadableRegister("there is no table and no XML file", "name the files")
-    notes += [f"not read: {error.message}" for error in others[:5]]
-    return sheets
-
-
-def _check_fields(sheets: Sequence[Sheet], hints: Hints) -> None:
-    """Raises UnreadableRegister if a named column is missing, or the files lack what every right needs."""
-    names = [name for sheet in sheets for name in (*sheet.columns, *sheet.unused)]
-    fields = {field for sheet in sheets for field in sheet.columns.values()}
-    known = {folded(name).replace(" ", "") for name in names}
-    for _, column in hints.columns:
-        if folded(column).replace(" ", "") not in known:
-            remedy = did_you_mean(column, names) or f"the columns are {listed(map(shortened, names))}"
-            raise UnreadableRegister(f"{sheets[0].name} has no column '{shortened(column)}'", remedy)
-    unused = [shortened(name) for sheet in sheets for name in sheet.unused]
-    left = f" (not used: {listed(unused)})" if unused else ""
-    for field, is_there, example in (
-        ("owner", hints.owner or "owner" in fields, "owner: NAME"),
-        ("status", hints.status or fields & {"status", "expires"}, "status: registered"),
-    ):
-        if not is_there:
-            raise UnreadableRegister(
-                f"{sheets[0].name}: no column holds the {field}{left}",
-                f"add the table that has it, name the column with 'columns: {{{field}: NAME}}', or say '{example}'",
-            )
+    sheets += sheets_of_xml(xml, hints, office, others) if xml else ()
+    sheets += [sheet_of_nested(json, hints, outline_of(json, hints))] if json else ()
+    return sheets, others
 
 
 class _RecordReader:
@@ -220,6 +238,7 @@ class _RecordReader:
         shown = (_SHOWS_OFFICE.get(folded(name)) for sheet in sheets for name in sheet.columns)
         words = {row.fields.get("status", "").casefold() for row in sheets[0].rows}
         self._words_of = next(filter(None, shown), "AU" if words >= {"protected", "accepted", "published"} else office)
+        self._tells_grants = any("registered" in row.fields for sheet in sheets for row in sheet.rows)
         self._tells_pending = "pending" in words
         self._dates: dict[str, DateReader] = {}
         for sheet in sheets:
@@ -234,12 +253,19 @@ class _RecordReader:
     def notes(self) -> Iterator[str]:
         """What was assumed."""
         if "status" not in self._fields and not self._hints.status:
-            yield "no column holds the status: a right is registered until its expiry date, and filed if it has none"
+            yield "no column holds the status: a right with a grant or an expiry date is registered, and others are not"
         if "filed" not in self._fields:
             yield "no column holds the filing date: the date of registration counts, or else the day of the import"
         yield from self._notes
         for reader in self._dates.values():
             yield from reader.notes
+
+    def published(self, row: Row) -> date | None:
+        """The day of a row's publication, if it can be read."""
+        try:
+            return self._dates[row.file].read("published", row.fields.get("published", ""))
+        except InvalidField:
+            return None
 
     def read(self, record: Gathered) -> Taken:
         """Raises InvalidField."""
@@ -256,6 +282,10 @@ class _RecordReader:
         if cells.is_lost(registration):
             self._notes["a spreadsheet has destroyed registration numbers: export this column as text"] = None
         state = state_for(kind, self._state(own, kind, registered, expires, registration))
+        if not own.get("status") and "state" not in own and not self._hints.old_reading:
+            state = self._stage(state, record.first.fields, kind, registered, is_granted=bool(expires or registration))
+        if not expires and PHASE[State(state)] is Phase.PROTECTED and own.get("extension", "").strip("0.,"):
+            expires = self._extended(own["extension"], kind, filed, registered)
         has_ended = is_ended(state)
         if days.get("ended") and not own.get("status") and not has_ended:
             remedy = "write its status, or say 'status: expired' if every right without one has ended"
@@ -283,6 +313,43 @@ class _RecordReader:
             priorities, basic_marks, pledges, fee_due,
         )  # fmt: skip
 
+    def _stage(self, state: str, fields: Fields, kind: Kind, registered: date | None, *, is_granted: bool) -> str:
+        """The state of a record without a status. Its date of grant and its kind code count before `status`."""
+        code = publications.code_of(fields) if kind is not Kind.TRADE_MARK else ""
+        if code and _folded(code) in self._mapped:
+            return state_for(kind, self._mapped[_folded(code)])
+        shown = publications.state_shown(code, cells.office_before(fields.get("publication", "")) or self._office)
+        sign = f"the kind code {code}"
+        if registered:
+            shown, sign = publications.GRANT, "a date of grant"
+        elif not shown and not is_granted and self._tells_grants:
+            shown, sign = "filed", "no date of grant"
+        elif not shown and not self._hints.status and self._fields.isdisjoint(("expires", "registered")):
+            remedy = f"say 'statuses: {{{code}: STATE}}'" if code else "say 'status: STATE'"
+            raise InvalidField("status", code, "no kind code says whether the right is granted", remedy)
+        if not shown or is_ended(state) or PHASE[State(shown)] is PHASE[State(state)]:
+            return state
+        if self._hints.status:
+            self._notes[f"a right with {sign} is {state_for(kind, shown)}, despite 'status: {self._hints.status}'"] = (
+                None
+            )
+        return state_for(kind, shown)
+
+    def _extended(self, text: str, kind: Kind, filed: date | None, registered: date | None) -> date | None:
+        """The last day of the longest term with its extension."""
+        if cells.is_blank(text):
+            return None
+        law, days = self._law.kinds[kind], text.removesuffix(".0")
+        if not days.isdecimal() or len(days) > 4:
+            raise InvalidField("extension", text, "this is no number of days", "name a last day as 'expires'")
+        start = registered if law.term_from is TermStart.REGISTRATION else filed
+        if not start or not law.is_known:
+            self._notes["an extension is left out, because the term or its start is unknown"] = None
+            return None
+        self._notes["a right with an extension expires so many days after its longest term"] = None
+        law = law.for_right(filed or start, registered or start)
+        return law.term_over(start, law.most or law.term) + timedelta(int(days) - law.counts_last_day)
+
     def _parts(self, record: Gathered) -> list[tuple[str, Fields]]:
         """The rows and elements of a record that still count, each with its file."""
         parts = []
@@ -291,18 +358,13 @@ class _RecordReader:
                 fault = row.fault
                 raise InvalidField(fault.name, fault.value, f"{row.file}, row {row.row}: {fault.why}", fault.remedy)
             fields = row.fields
-            if "current" in fields:
-                is_current = cells.yes_or_no(fields["current"])
-                if is_current is None:
-                    raise InvalidField("current", fields["current"], "a row either counts or not", "write yes or no")
-            else:
-                is_current = cells.is_blank(fields.get("until", ""))
+            is_current = _is_current(fields)
             if not is_current and row is record.first:
                 fields = {name: text for name, text in fields.items() if name not in {"owner", "classes", "licensee"}}
             if is_current or row is record.first:
                 parts.append((row.file, fields))
             if row.more:
-                parts += [(row.file, more) for more in row.more]
+                parts += [(row.file, more) for more in row.more if _is_current(more)]
         return parts
 
     def _kind(self, own: Fields) -> Kind:
@@ -314,7 +376,8 @@ class _RecordReader:
         word = own.get("kind") or self._hints.kind or Kind.TRADE_MARK.value
         kind = _kind_of(word)
         if kind is None:
-            raise InvalidField("kind", word, "kind unknown", f"write {listed(kind.value for kind in Kind)}")
+            remedy = f"say 'kinds: {{{as_value(word)}: KIND}}' with {listed(kind.value for kind in Kind)}"
+            raise InvalidField("kind", word, "kind unknown", remedy)
         if self._law.refusal_of(kind):
             why = f"{self._office or 'the office'} keeps no such rights, or its file does not state their law"
             raise InvalidField("kind", word, why, "take the row away")
@@ -427,7 +490,16 @@ class _RecordReader:
 
 _folded: Final = lru_cache(maxsize=256)(folded)
 _kind_of: Final = lru_cache(maxsize=256)(kind_of)
-_OWN: Final = frozenset(("kind", "office", "status", "state", "words", *DATES[:5]))
+_OWN: Final = frozenset(("kind", "office", "status", "state", "words", "extension", *DATES[:5]))
+
+
+def _is_current(fields: Fields) -> bool:
+    if "current" not in fields:
+        return "until" not in fields or cells.is_blank(fields["until"])
+    is_current = cells.yes_or_no(fields["current"])
+    if is_current is None:
+        raise InvalidField("current", fields["current"], "a row either counts or not", "write yes or no")
+    return is_current
 
 
 def _own_fields(parts: Sequence[tuple[str, Fields]]) -> tuple[Fields, dict[str, str]]:

@@ -1,7 +1,7 @@
 """The values that pass between the readers of a register, and their limits."""
 
 import re
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from datetime import date
 from typing import Final
@@ -20,7 +20,10 @@ MOST_RECORDS: Final = 200_000
 MOST_ROWS: Final = 1_000_000
 MOST_CELLS: Final = 16_000_000
 """Rows and cells of all tables together."""
+MOST_VALUES: Final = 100
+"""So many different values of a column are kept, to show them and to see what it holds."""
 
+_JSON: Final = (".json", ".jsonl", ".ndjson")
 DATA_SUFFIXES: Final = (
     ".csv",
     ".tsv",
@@ -34,6 +37,7 @@ DATA_SUFFIXES: Final = (
     ".ods",
     ".zip",
     ".gz",
+    *_JSON,
 )
 
 FIELDS: Final[Mapping[str, str]] = {
@@ -64,6 +68,8 @@ FIELDS: Final[Mapping[str, str]] = {
     "licence_end": "the end of the licence",
     "licence_territory": "the offices that the licence covers",
     "licence_status": "whether the licence is in force",
+    "publication": "the number or kind code of a patent document, such as B1",
+    "extension": "the days by which the term is extended",
 }
 """The fields that a column can be, with their meanings."""
 
@@ -77,6 +83,11 @@ ENCODINGS: Final = (
 )  # fmt: skip
 """The encodings that a user can name."""
 
+OLD_READING: Final = (
+    "the register is read as ipchain 0.2 read it, which can lose owners and mistake kinds and states; "
+    "'ipchain import' shows today's reading"
+)
+
 AND: Final = "\x1f"
 """Stands between the values of a field that has several."""
 
@@ -88,9 +99,9 @@ Fields = dict[str, str]
 class UnreadableRegister(UsageError):
     """No record can be read. The message names the file and the cause, `remedy` what to do."""
 
-    def __init__(self, message: str, remedy: str) -> None:
-        super().__init__(f"{message}; {remedy}")
-        self.message, self.remedy = message, remedy
+    def __init__(self, message: str, remedy: str, further: tuple[str, ...] = ()) -> None:
+        super().__init__("\n  ".join((f"{message}; {remedy}", *further)))
+        self.message, self.remedy, self.further = message, remedy, further
 
 
 class InvalidField(Exception):
@@ -106,7 +117,7 @@ class Hints:
     """What the user says about the files. `owner`, `status` and `kind` count for records that have none."""
 
     columns: tuple[tuple[str, str], ...] = ()
-    """(field, name of its column)."""
+    """(field, its column or path)."""
     ignore: tuple[str, ...] = ()
     statuses: tuple[tuple[str, str], ...] = ()
     """(the office's word, state)."""
@@ -117,6 +128,8 @@ class Hints:
     kind: str = ""
     old_reading: bool = False
     """Read as version 0.2 did, with its misreadings, so that its runs repeat."""
+    records: str = ""
+    kinds: tuple[tuple[str, str], ...] = ()
 
 
 class Row(Struct, gc=False):
@@ -143,6 +156,12 @@ class Sheet(Struct):
     date_order: str = ""
     """The order of day and month that the header states."""
     notes: list[str] = []
+    values: dict[str, list[str]] = {}
+    """The first different values of each column."""
+    records: str = ""
+    guessed: tuple[tuple[str, str], ...] = ()
+    met: dict[str, list[str]] = {}
+    """Of a nested file: the path of its records, the paths that were guessed, and the places that each path fits."""
 
 
 class Licence(Struct, frozen=True, gc=False):
@@ -224,3 +243,10 @@ class Repeat(Struct, frozen=True):
 def is_data_file(name: str) -> bool:
     """True for the path of a table, an XML file or an archive that is neither hidden nor a program's lock file."""
     return name.lower().endswith(DATA_SUFFIXES) and not re.search(r"(?:^|/)(?:\.[^./]|~\$|__MACOSX)", name)
+
+
+def data_files(names: Iterable[str]) -> tuple[str, ...]:
+    """The files of a folder or archive that are read, in order. JSON beside tables or XML usually describes them."""
+    found = sorted(filter(is_data_file, names))
+    others = [name for name in found if not name.lower().endswith(_JSON)]
+    return tuple(found if all(re.search("(?i)readme|licen[cs]e.txt|json", name) for name in others) else others)

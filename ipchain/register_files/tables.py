@@ -8,7 +8,7 @@ import re
 from collections import Counter
 from collections.abc import Callable, Sequence
 from contextlib import suppress
-from itertools import compress, zip_longest
+from itertools import compress, islice, zip_longest
 from operator import itemgetter
 from typing import Final
 
@@ -19,11 +19,14 @@ from ipchain.register_files.dates import from_1904
 from ipchain.register_files.delimited import MOST_TITLE_ROWS, Table, TableRow, read_table
 from ipchain.register_files.number_formats import as_shown
 from ipchain.register_files.parties import PartyColumn, may_list_names
+from ipchain.register_files.paths import alternatives
+from ipchain.register_files.publications import holds_codes
 from ipchain.register_files.records import (
     AND,
     DAY_FIRST,
     MONTH_FIRST,
     MOST_CELLS,
+    MOST_VALUES,
     Fields,
     Hints,
     InvalidField,
@@ -59,7 +62,9 @@ _TOP_BYTES: Final = 64 << 10
 
 
 class NoHeader(UnreadableRegister):
-    """No row of the file names the columns of a register."""
+    """No row of the file names the columns of a register. `sheet` takes its first widest row for the header."""
+
+    sheet: Sheet | None = None
 
 
 def sheet_of_text(name: str, raw: bytes, hints: Hints) -> Sheet:
@@ -82,7 +87,11 @@ def sheet_of_text(name: str, raw: bytes, hints: Hints) -> Sheet:
     except ScenarioError as error:
         problem = error.problems[0]
         if problem.code == "E203":
-            raise _no_header(name, next(filter(str.strip, problem.spot.source.lines), "")) from None
+            top: Sequence[TableRow] = ()
+            with suppress(ScenarioError):
+                table = read_table(raw, name, lambda cells: len(cells) > 2, encoding=encoding, allow_stray_quotes=True)
+                top = (table.header, *table.rows) if table.separator != " " else ()
+            raise _no_header(name, next(filter(str.strip, problem.spot.source.lines), ""), top, hints) from None
         remedy = problem.note or "save the table as 'CSV UTF-8' or .xlsx"
         raise UnreadableRegister(f"{name}, line {problem.line}: {problem.message}", remedy) from None
     sheet = _sheet(name, table.header, table.rows, hints, _misaligned(table))
@@ -95,7 +104,7 @@ def sheet_of_rows(name: str, rows: Sequence[TableRow], hints: Hints, *, counts_f
     """Read a sheet of a workbook. Raises UnreadableRegister."""
     at = _header_at(rows, hints)
     if at is None:
-        raise _no_header(name, ", ".join(rows[0].cells) if rows else "")
+        raise _no_header(name, ", ".join(rows[0].cells) if rows else "", rows, hints)
     header, body = rows[at], [row for row in rows[at:] if row.cells != rows[at].cells]
     if body and _continues_header(header, body[0]):
         header, body = _joined_header(header, body[0]), body[1:]
@@ -135,11 +144,25 @@ def _joined_header(upper: TableRow, lower: TableRow) -> TableRow:
     return lower._replace(cells=tuple(names))
 
 
-def _no_header(name: str, first_line: str) -> NoHeader:
+def _no_header(name: str, first_line: str, rows: Sequence[TableRow], hints: Hints) -> NoHeader:
     if not first_line:
         return NoHeader(f"{name} is empty", "export the register again")
     said = f"{name}: no row names the columns of a register; it begins with '{shortened(first_line, 100)}'"
-    return NoHeader(said, _mapping("number"))
+    error = NoHeader(said, _mapping("number"))
+    if rows[1:]:
+        at = rows.index(max(rows[:MOST_TITLE_ROWS], key=lambda row: len(row.cells)))
+        with suppress(UnreadableRegister):
+            error.sheet = _sheet(name, rows[at], rows[at + 1 : _SAMPLE], hints, {})
+    return error
+
+
+def _mapped(hints: Hints) -> dict[str, Meaning]:
+    """The columns that the user has named. They rank before all others."""
+    return {
+        folded(name): Meaning(field, min(rank - 100, -1))
+        for field, column in hints.columns
+        for rank, name in ((0, column), *enumerate(alternatives(column)))
+    }
 
 
 def as_value(text: str) -> str:
@@ -153,7 +176,7 @@ def _mapping(field: str, column: str = "") -> str:
 
 def _header_tests(hints: Hints) -> tuple[Callable[[Sequence[str]], bool], ...]:
     """A number and another known column; else two known columns; else a number and any column."""
-    mapped = {folded(column): Meaning(field, -1) for field, column in hints.columns}
+    mapped = _mapped(hints)
 
     def known(cells: Sequence[str]) -> set[str]:
         if any(re.match(r"\D{0,4}\d{6}", cell) for cell in cells[:5]):
@@ -229,6 +252,11 @@ def _sheet(
     columns = _Columns(name, header.cells, rows, hints)
     sheet = Sheet(name, columns.used(), columns.unused(), [], date_order=_stated_order(header.cells))
     sheet.notes += columns.notes
+    for at, heading in enumerate(header.cells):
+        field = sheet.columns.get(heading)
+        looked_at = rows if field in {"status", "kind"} or heading in sheet.unused else rows[:_SAMPLE]
+        texts = dict.fromkeys(row.cells[at] for row in looked_at if at < len(row.cells))
+        sheet.values[heading] = [text[:200] for text in islice(filter(None, texts), MOST_VALUES)]
     for row in rows:
         if _is_no_record(row):
             text = shortened(" ".join(row.cells)[:200].strip())
@@ -293,6 +321,10 @@ class _Columns:
         """The column that tells the designs of one application apart."""
         self._without_counters()
         self._by_context(hints)
+        if not hints.old_reading and not self._has("publication"):
+            free = (at for at, one in enumerate(header) if folded(one) not in map(folded, hints.ignore))
+            coded = [at for at in free if at not in self._meanings and holds_codes(header[at], self._values(at))]
+            self._meanings |= {at: Meaning("publication", at) for at in coded}
         self._note_doubts(hints)
         self._note_owners()
         by_field: dict[str, list[tuple[int, int]]] = {}
@@ -373,14 +405,14 @@ class _Columns:
         return AND.join(compress(self._flag_classes, values))
 
     def _by_name(self, hints: Hints) -> None:
-        mapped = {folded(column): field for field, column in hints.columns}
+        mapped = _mapped(hints)
         ignored = set(map(folded, hints.ignore))
         # A field that the user gave to a column of this table is in no other.
-        given = {mapped[folded(name)] for name in self._header if folded(name) in mapped}
+        given = {mapped[folded(name)].field for name in self._header if folded(name) in mapped}
         numbered = {}
         for column, name in enumerate(self._header):
             if folded(name) in mapped:
-                self._meanings[column] = Meaning(mapped[folded(name)], -1)
+                self._meanings[column] = mapped[folded(name)]
                 continue
             meaning = meaning_of(name)
             if meaning is None and (found := _NUMBERED.fullmatch(name[:200])):

@@ -43,7 +43,7 @@ STATES: Final = {
 }
 """The state that a status stands for, before registration and after it. Other words are those of `statuses`."""
 
-NO_STATUS: Final = "PRODUCTION"
+NO_STATUS: Final = ("PRODUCTION", "PARALLEL-RUN")
 """What the USPTO's publications have where the EPO's register has the status."""
 
 OPPOSITION_UNDECIDED: Final = "the patent has been granted"

@@ -8,16 +8,20 @@ Not here: what the elements of a record say together (`xml_rows`).
 """
 
 import re
+from collections.abc import Sequence
 from typing import Final
 
 from ipchain.problems import shortened
 from ipchain.register_files.columns import BY_CONTEXT, meaning_of
+from ipchain.register_files.nested import INLINE, Tree, outline_of, records_in, sheet_of_nested
+from ipchain.register_files.paths import MOST_PLACES, PathReader, Steps, fits
 from ipchain.register_files.records import (
     AND,
     FIELDS,
     MOST_RECORDS,
     MOST_ROWS,
     Fields,
+    File,
     Hints,
     InvalidField,
     Row,
@@ -49,7 +53,6 @@ _PLAIN_SCOPES: Final = {"owner": "owner", "proprietor": "owner", "classification
 
 _STANDARD_PARENTS: Final = frozenset(("trademarkbag", "trademarkdetails", "designbag", "designdetails"))
 _STANDARD_NAMESPACE: Final = re.compile(r"wipo\.int/standards|(?:oami|euipo)\.europa\.eu|tm-xml|tmview")
-_INLINE: Final = frozenset(("b", "i", "u", "o", "sub", "sup", "smallcapital", "smallcaps", "ins", "br", "span", "em"))
 _ADDS_UP: Final = frozenset({"classes", "territory", "licence_territory", "licence_classes", "of"})
 _ONCE: Final = frozenset({"number", "status", "filed", "registered", "expires"})
 """A record that gives one of these twice is refused."""
@@ -59,14 +62,38 @@ _SHOWN_AS: Final = {
     **dict.fromkeys(("name", "last_name", "legal_name", "key"), "owner"),
 }  # fmt: skip
 _KEPT: Final = frozenset((*FIELDS, "state", "fee_due", "is_name"))
+_RIGHTS: Final = frozenset(scope for scope, _ in RECORDS.values())
 
 _GUESSED_RANK: Final = 20
-_MOST_PLACES: Final = 20_000
 _LONGEST_LIST: Final = 10_000
 _MOST_SCOPES: Final = 2_000
 _FREE_WORK: Final = 1_000_000
 _WORK_PER_RECORD: Final = 20_000
 """In tags, attributes and runs of 32 bytes: how much may be parsed before any record, and then for each."""
+
+
+def sheets_of_xml(files: Sequence[File], hints: Hints, office: str, others: list[NoHeader]) -> list[Sheet]:
+    """The records of all XML files. They are read as JSON is, unless their element or that of their number is known."""
+    if hints.records or not (hints.old_reading or any(_is_standard(raw) for _, raw in files)):
+        outline = outline_of(files, hints)
+        records = records_in(outline, hints)
+        words = {word_of(one.steps[-1]) for one in outline.below()[1:] if len(one.children) > 1}
+        own = [one for name, one in records.children.items() if not name.startswith("@") and one.values]
+        number = dict(hints.columns).get("number", "")
+        is_flat = any(fits(number, one.steps[-1:]) or _guessed(one.steps[-1], "")[0] == "number" for one in own)
+        if hints.records or (len(records.below()) > 2 and not is_flat and words.isdisjoint(RECORDS | _PLAIN_RECORDS)):
+            return [sheet_of_nested(files, hints, outline)]
+    reader = XmlReader(hints, office)
+    for name, raw in files:
+        try:
+            reader.read(name, raw)
+        except NoHeader as error:
+            others.append(error)
+    return reader.sheets()
+
+
+def _is_standard(raw: bytes) -> bool:
+    return _STANDARD_NAMESPACE.search(raw[:8_000].replace(b"\0", b"").decode("latin-1")) is not None
 
 
 class _RecordsFound(Exception):
@@ -80,13 +107,26 @@ class _Place:
     """
 
     __slots__ = (
-        "attributes", "children", "doubt", "field", "is_guessed", "is_inline", "opens", "path", "rank", "scope", "word",
+        "attributes",
+        "children",
+        "doubt",
+        "field",
+        "is_guessed",
+        "is_inline",
+        "opens",
+        "path",
+        "rank",
+        "scope",
+        "steps",
+        "word",
     )  # fmt: skip
 
     def __init__(self, scope: str, word: str, path: tuple[str, ...] = (), *, is_guessed: bool = False) -> None:
         self.scope, self.word, self.path, self.is_guessed = scope, word, path, is_guessed
         self.field, self.rank, self.doubt = "", 0.0, ""
         self.opens = self.is_inline = False
+        self.steps: Steps = ()
+        """All names from the right down, as a user's path has them."""
         self.children: dict[str, _Place] = {}
         self.attributes: dict[str, str] = {}
 
@@ -96,10 +136,16 @@ class XmlReader:
 
     def __init__(self, hints: Hints, office: str = "") -> None:
         self._mapped = {word_of(name): field for field, name in hints.columns}
-        self._ignored = set(map(word_of, hints.ignore))
+        self._hints, self._is_old = hints, hints.old_reading
+        self._known: set[Steps] = set()
+        self._in_parts: set[Steps] = set()
+        self._paths = PathReader(() if self._is_old else hints.columns, self._in_parts)
+        self._tree, self._wants_tree = Tree(""), not self._is_old
+        """A record is also built as a tree, unless its standard leaves nothing open."""
+        self._named = {word_of(step) for _, path in hints.columns for step in re.findall(r"([\w-]+)[/.\[]", path)}
         self._sheet = Sheet("", {}, [], [], is_xml=True)
         self._notes = Notes()
-        self._maker = RowMaker(office, self._notes)
+        self._maker = RowMaker(office, self._notes, old_reading=self._is_old)
         self._roots = {is_standard: _Place("", "", is_guessed=not is_standard) for is_standard in (False, True)}
         self._plain_records = dict(_PLAIN_RECORDS)
         self._with_number = ""
@@ -122,10 +168,9 @@ class XmlReader:
     def read(self, name: str, raw: bytes) -> None:
         """Add the records of a file. Raises UnreadableRegister."""
         self._file, self._count, self._notes.place = name, 0, (name, 1)
-        is_standard = _STANDARD_NAMESPACE.search(raw[:8_000].replace(b"\0", b"").decode("latin-1")) is not None
         known = len(self._parties) + len(self._recordals)
         try:
-            self._parse(raw, self._roots[is_standard])
+            self._parse(raw, self._roots[_is_standard(raw)])
         except _RecordsFound:
             self._plain_records[self._with_number] = ("right", "")
             self._roots[False].children.clear()
@@ -145,7 +190,7 @@ class XmlReader:
                 said = f"with {self._file}, the XML has over a million elements and hardly a right among them"
                 raise UnreadableRegister(said, "name only the files of the register, those with the rights first")
 
-        self._with_number, self._beside = "", []
+        self._with_number, self._beside, self._tree = "", [], Tree(self._file)
         for document in documents_in(raw):
             self._path[:] = [root]
             parse_xml(self._file, document, self._start, self._end, self._text.append, before)
@@ -172,6 +217,11 @@ class XmlReader:
             self._notes.doubt(f"entries on '{shortened(number)}', which is not in the files")
         if self._has_states and "status" not in sheet.columns.values():
             sheet.columns["its dates and attributes"] = "status"
+        if any("publication" in row.fields for row in sheet.rows):
+            sheet.columns["publication-reference"] = "publication"
+        self._paths.describe(sheet)
+        sheet.unused += [path for path in sheet.values if tuple(path.split("/")) not in self._known]
+        sheet.unused = [path for path in sheet.unused if path not in sheet.columns]
         sheet.notes = self._notes.lines()
         return [sheet] if self._numbered or sheet.rows else []
 
@@ -184,6 +234,9 @@ class XmlReader:
         if place.is_inline:
             self._text.append(" " * (place.word == "br"))
             return
+        if self._wants_tree and self._is_in_tree(place):
+            self._tree.text("".join(self._text))
+            self._tree.start(tag, attributes)
         self._text.clear()
         if place.opens:
             self._open.append(Node(place.scope, place.word, {}, {}, []))
@@ -191,18 +244,30 @@ class XmlReader:
         if attributes and place.scope not in {"", "-"}:
             self._read_attributes(place, attributes)
 
+    def _is_in_tree(self, place: _Place) -> bool:
+        """What a standard skips is left out, unless a path of the user leads through it."""
+        if place.scope == "-":
+            return bool(self._tree.steps) and next(one.word for one in self._path if one.scope == "-") in self._named
+        return bool(self._tree.steps) or place.scope in _RIGHTS
+
     def _read_attributes(self, place: _Place, attributes: dict[str, str]) -> None:
         for name, value in attributes.items():
             if name not in place.attributes:
                 word = word_of(name)
                 field = target_of(place.scope, (*place.path, f"@{word}"))[0]
                 place.attributes[name] = field or ("language" if word in {"lang", "languagecode"} else "")
+                if field or place.scope not in _RIGHTS:
+                    self._known.add((*place.steps, f"@{name.rpartition(':')[2]}"))
             if place.attributes[name] == "language":
                 self._language = 0.0 if value.lower() == "en" else 0.5  # of several titles, the English one
             elif place.attributes[name] and value.strip():
                 self._store(place, place.attributes[name], 99, value.strip())
 
     def _end(self, _tag: str) -> None:
+        record = None
+        if self._wants_tree and not (last := self._path[-1]).is_inline and self._is_in_tree(last):
+            self._tree.text("".join(self._text))
+            record = self._tree.end(is_record=last.opens and last.scope in _RIGHTS)
         place = self._path.pop()
         if place.is_inline:
             return
@@ -214,9 +279,27 @@ class XmlReader:
                     self._doubts[place.doubt] = None
             self._text.clear()
         if place.opens:
-            self._close(self._open.pop())
+            node = self._open.pop()
+            if record is not None and place.scope in _RIGHTS:
+                self._read_paths(node, record)
+            self._close(node)
+            if not self._open and not self._is_old and place.scope in _RIGHTS:
+                hints, is_open = self._hints, place.is_guessed or "status" not in node.fields
+                self._wants_tree = bool(is_open or hints.columns or hints.status or hints.owner)
         elif place.word == "transactiondata" and not place.scope:
             self._end_transaction()
+
+    def _read_paths(self, right: Node, record: object) -> None:
+        """What the user's paths find takes the place of what the standard finds."""
+        row = self._paths.read(self._file, self._count + 1, record)
+        found = {field for part in (row.fields, *row.more) for field in part}
+        found |= {"applicant"} if "owner" in found else set()
+        for node in (right, *right.of("version")):
+            node.children = [one for one in node.children if one.scope not in found - {"publication"}]
+        right.children += (Node("mapped", "", part) for part in row.more)
+        right.fields = {field: text for field, text in right.fields.items() if field not in found} | row.fields
+        faults = (node.fault for node in (right, *right.of("owner", "applicant")))
+        right.fault = row.fault or next((fault for fault in faults if fault and fault.name not in found), None)
 
     def _store(self, place: _Place, field: str, rank: float, text: str) -> None:
         node = self._open[-1]
@@ -230,6 +313,11 @@ class XmlReader:
                 fields[field] += f"{AND if field in _ADDS_UP else ' '}{text}"
         elif rank > ranks[field] or text == fields[field]:
             return
+        elif field == "owner" and not self._is_old and len(fields[field]) < _LONGEST_LIST:
+            fields[field] += AND + text
+        elif field == "name" and place.is_guessed:
+            remedy = f"name the place of the owners, such as 'columns: {{owner: {'/'.join(place.steps)}}}'"
+            node.fault = InvalidField("owner", f"{fields[field]} / {text}", "one party has two names", remedy)
         elif field == "published":
             fields[field] = min(fields[field], text)
         elif node.scope != "ST.36 patent" and (field in _ONCE or (rank >= _GUESSED_RANK and node.scope == "right")):
@@ -266,7 +354,9 @@ class XmlReader:
             fields["number"] = design if len(design) > 4 or number in {None, design} else f"{number}-{design}"
         if "reference" in fields and fields["reference"] == fields.get("number"):
             fields["is_name"] = "yes"
-        more = self._maker.parts(right)
+        more = [*(one.fields for one in right.of("mapped")), *self._maker.parts(right)]
+        for name in ("publication", "extension") if self._is_old else ():
+            fields.pop(name, None)
         if "state" in fields:
             self._has_states = True
         self._note_doubts()
@@ -327,10 +417,16 @@ class XmlReader:
         self._places += 1
         if len(self._path) > DEEPEST:
             raise too_deep(self._file)
-        if self._places > _MOST_PLACES:
+        if self._places > MOST_PLACES:
             raise UnreadableRegister(f"{self._file} has too many kinds of element", "export the register again")
         name, word = tag.rpartition(":")[2], word_of(tag)
         place = parent.children[tag] = (self._inside if parent.scope else self._outside)(parent, name, word)
+        if parent.scope not in {"", "-"} and not (place.opens and place.scope in _RIGHTS):
+            place.steps = (*parent.steps, name)
+        if place.field or (place.scope not in _RIGHTS and not place.is_guessed):
+            self._known.add(place.steps)
+        if place.steps and place.scope in {*TABLE_OF, "priority", "basic", "recordal"}:
+            self._in_parts.add(place.steps)
         shown = _SHOWN_AS.get(place.field, place.field)
         is_own = place.scope not in {*TABLE_OF, "recordal", "classes"}
         if place.scope in TABLE_OF and place.scope not in {"owner", "applicant"}:
@@ -346,14 +442,19 @@ class XmlReader:
         is_listing = is_container(word) or (parent.is_guessed and word in _PLAIN_LISTS)
         path = (*parent.path, word)
         place = _Place(parent.scope, word, parent.path if is_listing else path, is_guessed=parent.is_guessed)
-        if parent.scope == "-" or word in self._ignored:
+        steps = (*parent.steps, name)
+        if parent.scope == "-" or any(word == word_of(one) or fits(one, steps) for one in self._hints.ignore):
             return self._skipped(parent, path)
         is_text = parent.field == "words" and parent.word != "indicationproduct"
-        if parent.is_inline or parent.rank < 0 or is_text or (parent.field and word in _INLINE):
+        is_text &= parent.word not in self._named or self._is_old
+        if parent.is_inline or parent.rank < 0 or is_text or (parent.field and word in INLINE):
             place.is_inline = True
             return place
         target, place.rank = target_of(parent.scope, path)
-        if word in self._mapped and parent.scope not in {*TABLE_OF, "priority", "basic", "recordal"}:
+        is_own = parent.scope not in {*TABLE_OF, "priority", "basic", "recordal"}
+        if is_own and any(fits(one, steps) for _, _, one in self._paths.paths):
+            return place
+        if is_own and self._is_old and word in self._mapped:
             target, place.rank = self._mapped[word], -1
         elif not target and parent.is_guessed and parent.scope == "right" and not parent.path:
             target, place.rank = _guessed(name, word)

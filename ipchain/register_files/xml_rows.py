@@ -75,8 +75,8 @@ class Notes:
 class RowMaker:
     """Turns nodes into the fields of rows. `office` counts for records that name none."""
 
-    def __init__(self, office: str, notes: Notes) -> None:
-        self._office, self._notes = office, notes
+    def __init__(self, office: str, notes: Notes, *, old_reading: bool = False) -> None:
+        self._office, self._notes, self._is_old = office, notes, old_reading
 
     def habits(self, fields: Fields) -> codes.Habits:
         """Those of the record's office."""
@@ -86,6 +86,8 @@ class RowMaker:
         """Complete the fields of a right, and return its parties, classes, licences and claims."""
         fields, habits = right.fields, self.habits(right.fields)
         if right.scope == "ST.36 patent":
+            if fields.get("status") in codes.NO_STATUS[: 1 if self._is_old else None]:
+                del fields["status"]
             _flatten(right)
         recordals = right.of("recordal")
         if recordals and "state_code" in recordals[0].fields:
@@ -327,8 +329,6 @@ def _each_once(parties: Sequence[Node], habits: codes.Habits) -> list[Node]:
 
 def _flatten(right: Node) -> None:
     """Take the newest version of each list, and the dates of the publications."""
-    if right.fields.get("status") == codes.NO_STATUS:
-        del right.fields["status"]
     newest: dict[str, Node] = {}
     for version in right.of("version"):
         known = newest.setdefault(version.word, version)
@@ -336,6 +336,8 @@ def _flatten(right: Node) -> None:
             newest[version.word] = version
     right.children += (child for version in newest.values() for child in version.children)
     for one in sorted((one.fields for one in right.of("publication")), key=lambda said: said.get("day", "")):
+        if "code" in one:
+            right.fields["publication"] = max(one["code"], right.fields.get("publication", ""))
         if "day" in one and (right.word == "uspatentgrant" or one.get("code", "").startswith("B")):
             right.fields.setdefault("registered", one["day"])
             right.fields.setdefault("registration_number", one.get("document", ""))

@@ -21,7 +21,11 @@ from ipchain.scenario.files import NO_CODE, ScenarioText
 from ipchain.scenario.loader import cell_of, load_as_played, load_text, text_of
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import ledgers_of
+from ipchain.scenario.reading.repair import repaired_tree
 from ipchain.scenario.sections.comparison import Choice
+from ipchain.scenario.settings import data_of
+from ipchain.scenario.yaml.tree import MapNode
+from ipchain.scenario.yaml.writing import one_line
 from ipchain.scenario_driver.random_faults import with_chaos
 from ipchain.trace import Event
 from ipchain.trace.copies import with_entries
@@ -62,7 +66,13 @@ def read_scenario(folder: Path, name: str, *, reads_holdings: bool = True) -> Sc
     """The stored scenario, with the defaults of the version that ran it. Raises DamagedRun."""
     file, stored = "scenario.resolved.yaml", ResultFolder(folder)
     text = ScenarioText(
-        name, file, stored.read(file, bytes), stored.inputs(), allow_large=True, reads_holdings=reads_holdings
+        name,
+        file,
+        stored.read(file, bytes),
+        stored.inputs(),
+        old_readings(stored),
+        allow_large=True,
+        reads_holdings=reads_holdings,
     )
     try:
         return load_as_played(text)
@@ -70,6 +80,20 @@ def read_scenario(folder: Path, name: str, *, reads_holdings: bool = True) -> Sc
         message = error.problems[0].message
         hint = f"; copy that file into {folder / INPUTS}" if "carried" in message else ""
         raise DamagedRun(f"{folder / file} cannot be loaded: {message}{hint}") from error
+
+
+def old_readings(stored: ResultFolder) -> tuple[str, ...]:
+    """The overrides with which the registers of a folder of version 0.1 or 0.2 are read as they were then."""
+    text = stored.read("scenario.resolved.yaml", bytes)
+    if b"\nholdings:" not in text or not stored.provenance(Provenance).ipchain.startswith(("0.1.", "0.2.")):
+        return ()
+    tree = repaired_tree(text, "stored", allow_large=True).tree
+    holdings = tree.get("holdings") if isinstance(tree, MapNode) else None
+    if not isinstance(holdings, MapNode):
+        return ()
+    # The author's own file may have the short form, which takes no further key.
+    whole = f"holdings={one_line(data_of(holdings))}"
+    return (whole, *(f"holdings.{entry.key.text}.old_reading=yes" for entry in holdings.entries))
 
 
 def scenario_to_repeat(folder: Path, name: str, overrides: tuple[str, ...], cell: Choice) -> Scenario:

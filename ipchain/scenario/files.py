@@ -22,7 +22,7 @@ from msgspec.structs import replace
 
 from ipchain.errors import ComputerError, UsageError
 from ipchain.problems import shortened
-from ipchain.register_files.records import MOST_BYTES, is_data_file
+from ipchain.register_files.records import MOST_BYTES, data_files, is_data_file
 from ipchain.scenario.yaml.guard import LARGE_SCENARIO
 from ipchain.structs import replaceable
 from ipchain.suggestions import listed, nearest
@@ -144,7 +144,7 @@ class Found(Struct, frozen=True):
 def data_files_in(folder: Path) -> tuple[str, ...]:
     """The data files in a folder and below, as sorted relative paths. Links to folders are not followed."""
     found = (Path(place, name) for place, _, names in os.walk(folder) for name in names)
-    return tuple(sorted(filter(is_data_file, (path.relative_to(folder).as_posix() for path in found))))
+    return data_files(path.relative_to(folder).as_posix() for path in found)
 
 
 def find(name_or_path: str | Path) -> Found:
@@ -240,7 +240,7 @@ def from_text(text: ScenarioText) -> Found:
         return files[wanted]
 
     def folder(wanted: str) -> tuple[str, ...]:
-        return tuple(name for name in sorted(files) if name.startswith(f"{wanted}/") and is_data_file(name))
+        return data_files(name for name in files if name.startswith(f"{wanted}/"))
 
     return with_code(Found(text.name, text.path, text.source, read, folder, NO_CODE, text.reads_holdings), text.code)
 

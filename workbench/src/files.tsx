@@ -11,6 +11,7 @@ import { give, type Role } from "./verification";
 import { say } from "./words";
 
 const SCENARIO = /(\.ipchain|\.needs)?\.ya?ml$/i;
+const MAPPING = /\.mapping\.ya?ml$/i;
 const CERTIFICATE = /\.certificate\.txt$/i;
 
 /** The file cannot be used; the message says why. */
@@ -32,7 +33,7 @@ export function FileButton({ label, role }: { label: string; role?: Role }) {
 
 /** Scenarios and certificates come first, because the other files may belong to them. */
 export async function take(files: File[], role?: Role): Promise<void> {
-  const rank = ({ name }: File) => (CERTIFICATE.test(name) ? 0 : SCENARIO.test(name) ? 1 : 2);
+  const rank = ({ name }: File) => (CERTIFICATE.test(name) ? 0 : MAPPING.test(name) ? 3 : SCENARIO.test(name) ? 1 : 2);
   for (const file of files.sort((one, other) => rank(one) - rank(other))) {
     try {
       await takeOne(file, role);

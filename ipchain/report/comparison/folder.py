@@ -42,6 +42,7 @@ from ipchain.report.page.sheet import sheet_figures, sheet_page
 from ipchain.report.provenance import Invocation, with_provenance
 from ipchain.report.result_folder import ResultFolder, peek, pieces
 from ipchain.report.run_files import scenario_files
+from ipchain.report.run_folder import old_readings
 from ipchain.report.tables import as_csv
 from ipchain.report.visible_text import as_json
 from ipchain.scenario.describing.writer import resolved
@@ -130,7 +131,8 @@ def read_comparison(folder: Path) -> Comparison:
     except DamagedRecord as error:
         raise UsageError(f"{error.place} is damaged ({error.why}); run the comparison again") from error
     origin = summary.made_from
-    text = ScenarioText(origin.scenario, origin.scenario, source, stored.inputs(), origin.overrides, allow_large=True)
+    overrides = (*origin.overrides, *old_readings(stored))
+    text = ScenarioText(origin.scenario, origin.scenario, source, stored.inputs(), overrides, allow_large=True)
     return again(
         load_stored(text, resolved_yaml),
         runs,

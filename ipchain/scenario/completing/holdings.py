@@ -12,7 +12,7 @@ from functools import lru_cache
 from typing import Final
 
 from ipchain.names import OfficeId, RightId
-from ipchain.problems import InvalidValue, Position, shortened
+from ipchain.problems import InvalidValue, Position, ScenarioError, shortened
 from ipchain.register_files.cells import number_key
 from ipchain.register_files.reading import Reading, read_register
 from ipchain.register_files.records import MOST_BYTES, MOST_FILES, File, Hints, Taken, UnreadableRegister
@@ -21,6 +21,7 @@ from ipchain.rights.earlier_marks import comparable
 from ipchain.rights.law import OfficeLaw, office_law
 from ipchain.rights.legal_profile import Kind
 from ipchain.scenario.completing.imported_names import holding_of, particulars_of, party_names, right_name
+from ipchain.scenario.data.mapping_file import with_mapping
 from ipchain.scenario.files import Found, NotReadable
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.binding import Context, read_fields
@@ -48,7 +49,7 @@ def with_holdings(
     """The scenario with its holdings. Reports every reference to a right that is neither held nor filed."""
     written = top.block("holdings") or ParsedMapping(top.spot)
     laws = {office.code: office_law(office.legal) for office in scenario.offices}
-    sources = [_source(OfficeId(code), written, report) for code in written.fields if code in laws]
+    sources = [_source(OfficeId(code), written, found, report) for code in written.fields if code in laws]
     sources = [replace(one, ledger=_ledger_of(one, top, seats, report)) for one in sources]
     readings = {
         one.office: _reading(one, sources, written, laws[one.office], scenario, found, report) for one in sources
@@ -116,15 +117,29 @@ def _ledger_of(source: Holdings, top: ParsedMapping, seats: Seats, report: Probl
     return named.text
 
 
-def _source(office: OfficeId, written: ParsedMapping, report: ProblemReport) -> Holdings:
+def _source(office: OfficeId, written: ParsedMapping, found: Found, report: ProblemReport) -> Holdings:
     block = written.block(office)
     if block is None:
         return Holdings(office=office, files=tuple(dict.fromkeys(written.values(office, str))))
     if not {"files", "named"} & block.key_positions.keys():
         report.add("E203", block.spot, f"the holdings of {office} name no file", "write 'files: marks.csv'")
     source = Holdings(office=office, **read_fields(SOURCE.fields, block, Context(report)))
+    is_whole = block.is_whole() and not source.mapping
+    if source.mapping:
+        spot = block.fields["mapping"].spot
+        try:
+            source, is_whole = (
+                replace(with_mapping(source, source.mapping, found.neighbour), mapping=""),
+                block.is_whole(),
+            )
+        except NotReadable as refused:
+            report.add("E103", spot, str(refused), "name a file in this folder or below")
+        except UnreadableRegister as error:
+            report.add("E320", spot, error.message, error.remedy)
+        except ScenarioError as error:
+            report.problems.extend(error.problems)
     # With a wrong key, the files would be read in a way that the author did not mean.
-    return source if block.is_whole() else replace(source, files=())
+    return source if is_whole else replace(source, files=())
 
 
 def _reading(
@@ -151,7 +166,7 @@ def _reading(
         report.add("E103", spot, str(refused), "name a file in this folder or below")
         return None
     except UnreadableRegister as error:
-        report.add("E320", spot, error.message, error.remedy)
+        report.add("E320", spot, error.message, error.remedy, *(f"{line}." for line in error.further))
         return None
     _report_refusals(source, reading, scenario.calendar, spot, report)
     return reading

@@ -11,8 +11,20 @@ from ipchain.names import Micros, OfficeId, RightId
 from ipchain.register_files.records import DAY_FIRST, ENCODINGS, FIELDS, MONTH_FIRST, STATES, Hints, Refusal
 from ipchain.rights.actions import Holding, Particulars
 from ipchain.rights.legal_profile import Kind
-from ipchain.scenario.reading.binding import Above, ByForm, Group, Items, Key, Keyed, OneOf, Scalar, write_fields
-from ipchain.scenario.yaml.writing import Line, in_braces, quoted
+from ipchain.scenario.reading.binding import (
+    Above,
+    ByForm,
+    Context,
+    Group,
+    Items,
+    Key,
+    Keyed,
+    OneOf,
+    Scalar,
+    write_fields,
+)
+from ipchain.scenario.reading.parsed import ParsedMapping, Value, leaves
+from ipchain.scenario.yaml.writing import Line, flow, in_braces, quoted
 
 SKIP: Final = "skip"
 
@@ -37,6 +49,8 @@ class Holdings(Hints):
     notes: tuple[str, ...] = ()
     ledger: str = ""
     particulars: tuple[Particulars, ...] = field(default=(), repr=False)
+    mapping: str = ""
+    """Empty once it is read: its keys then stand here."""
 
     @property
     def is_at_start(self) -> bool:
@@ -44,13 +58,30 @@ class Holdings(Hints):
         return not self.at_us and self.after is None
 
 
+def columns_by_field(pairs: Sequence[tuple[str, str]]) -> dict[str, str]:
+    """The column of each field as YAML, or the list of its columns."""
+    names = {name: [column for one, column in pairs if one == name] for name, _ in pairs}
+    return {name: flow(columns) if columns[1:] else quoted(columns[0], in_flow=True) for name, columns in names.items()}
+
+
+def _read_columns(parsed: Value, _: Context) -> tuple[tuple[str, str], ...]:
+    assert isinstance(parsed, ParsedMapping), parsed
+    return tuple((name, str(leaf.value)) for name, columns in parsed.fields.items() for leaf in leaves(columns))
+
+
+def _write_words(pairs: Sequence[tuple[str, str]]) -> str:
+    return in_braces({quoted(word, in_flow=True): meaning for word, meaning in pairs})
+
+
+_TEXTS: Final = ByForm(single=Scalar("text"), items=Items(Scalar("text")))
+_KIND: Final = OneOf("kind of existing right", {kind.value: kind.value.replace("-", " ") for kind in Kind})
 _STATE: Final = OneOf("state of an existing right", dict.fromkeys(STATES, "as in the life cycle of its kind"))
 _FILES: Final = ByForm(single=Scalar("path"), items=Items(Scalar("path"), unique=True))
 
 SOURCE: Final = Group(
     "register of an office",
     (
-        Key("files", _FILES, "tables, XML files, archives or folders beside this file"),
+        Key("files", _FILES, "tables, XML or JSON files, archives or folders beside this file"),
         Key(
             "unreadable",
             OneOf("answer", {"stop": "nothing is run", SKIP: "the other records are taken"}),
@@ -59,20 +90,23 @@ SOURCE: Final = Group(
         ),
         Key("at", Scalar("duration"), "when the office begins to enter the rights", default="the start"),
         Key("after", Scalar("step"), "or the step after which it begins"),
+        Key("mapping", Scalar("path"), "a file with the keys that say how to read, or a shipped mapping"),
+        Key("records", Scalar("text"), "the path of the records in XML or JSON", default="as the file shows"),
         Key(
             "columns",
-            Keyed(OneOf("field of a register", FIELDS), Scalar("text")),
-            "the column of each field",
+            Keyed(OneOf("field of a register", FIELDS), _TEXTS),
+            "the column or path of each field",
             default="by their usual names",
-            write=lambda pairs: in_braces({name: quoted(column, in_flow=True) for name, column in pairs}),
+            read=_read_columns,
+            write=lambda pairs: in_braces(columns_by_field(pairs)),
         ),
-        Key("ignore", ByForm(single=Scalar("text"), items=Items(Scalar("text"))), "columns that are not read"),
+        Key("ignore", _TEXTS, "columns that are not read"),
         Key(
             "statuses",
             Keyed(Scalar("text"), _STATE),
             "the state for each status word",
             default="by their usual meanings",
-            write=lambda pairs: in_braces({quoted(word, in_flow=True): state for word, state in pairs}),
+            write=_write_words,
         ),
         Key(
             "dates",
@@ -88,12 +122,9 @@ SOURCE: Final = Group(
         ),
         Key("owner", Scalar("text"), "the owner of records that name none"),
         Key("status", _STATE, "the state of records that have no status"),
-        Key(
-            "kind",
-            OneOf("kind of existing right", {kind.value: kind.value.replace("-", " ") for kind in Kind}),
-            "the kind of records that name none",
-            default="trade-mark",
-        ),
+        Key("kind", _KIND, "the kind of records that name none", default="trade-mark"),
+        Key("kinds", Keyed(Scalar("text"), _KIND), "the kind for each of the office's words", write=_write_words),
+        Key("old_reading", Scalar("yes-no"), "read as version 0.2 did, to repeat its runs", default="no"),
         Key(
             "per_entry",
             Scalar("whole"),

@@ -1,0 +1,83 @@
+"""What a place in a nested record probably holds, by the usual names of columns."""
+
+import re
+from functools import lru_cache
+from typing import Final
+
+from ipchain.register_files.columns import BY_CONTEXT, Meaning, folded, meaning_of
+from ipchain.register_files.delimited import header_words
+from ipchain.register_files.paths import Place, Steps, alternatives, fits
+from ipchain.register_files.records import Hints, Sheet
+
+OF_ANOTHER: Final = re.compile(
+    r"priorit|priorid|senior|inventor|erfinder|designer|represent|agent|attorney|procurador|corresponden|examiner|"
+    r"event|histor|former|previous|parent|child|related|cit(?:ed|ation)|famil|opp?osi|opponent|assignment|assignor|"
+    r"licen[cs]|basic|foreign|\bpct|entity status|image"
+)
+"""In the name of what describes another right, party or time."""
+_FILLERS: Final = re.compile(r"\b(?:bag|list[ae]?|text|details|info|specification|value|item|full|completo)\b")
+_SURE: Final = frozenset(
+    ("number", "registration_number", "kind", "words", "status", "filed", "published", "registered", "expires", "ended")
+)
+
+
+def words_of(name: str) -> str:
+    """`applicantBag/@Name` as `applicant bag name`."""
+    return folded(" ".join(header_words(name[:400])))
+
+
+@lru_cache(maxsize=4096)
+def meaning_at(steps: Steps) -> Meaning | None:
+    """The field that the last steps name. Of a party, only the name counts."""
+    names = [name for step in steps if (name := _FILLERS.sub("", words_of(step)).strip())]
+    if not names or OF_ANOTHER.search(" ".join(names[:-1])):
+        return None
+    *outer, last = map(meaning_of, names)
+    if any(one and one.field == "owner" for one in outer):
+        party = next((one for one in (last, *reversed(outer)) if not one or one.field != "owner or words"), None)
+        return party if party and party.field == "owner" else None
+    meaning = meaning_of(" ".join(names[-2:])) or last
+    return meaning if meaning and meaning.field not in BY_CONTEXT else None
+
+
+def is_ignored(name: str, hints: Hints) -> bool:
+    """True for a column or place that the user has left out, also with an element around it."""
+    steps = tuple(name.split("/"))
+    return any(
+        folded(path) == folded(name) or any(fits(path, steps[: at + 1]) for at in range(len(steps)))
+        for path in hints.ignore
+    )
+
+
+def guessed_columns(root: Place, hints: Hints) -> tuple[tuple[str, str], ...]:
+    """The fields that the user has not named, and for which one place fits best."""
+    found: dict[str, list[tuple[tuple[int, int], str]]] = {}
+    named = [path for _, column in hints.columns for path in alternatives(column)]
+    listed = {one.path for place in root.below()[1:] if place.is_list for one in place.below()}
+    for place in root.below():
+        meaning = meaning_at(place.steps) if place.values else None
+        if not meaning or is_ignored(place.path, hints) or any(fits(path, place.steps) for path in named):
+            continue
+        # Deep in a record, `status` and `number` may be those of anything.
+        is_vague = place.steps[1:] and words_of(place.steps[-1]) in {"status", "number", "title"}
+        if is_vague and not meaning_of(" ".join(place.steps[-2:])):
+            continue
+        if meaning.field in {"owner", "classes"} or (meaning.field in _SURE and place.path not in listed):
+            rank = 99 if "first" in words_of(place.path) else meaning.rank
+            found.setdefault(meaning.field, []).append(
+                ((rank, len(place.steps) * (meaning.field in _SURE)), place.path)
+            )
+    best = {field: sorted(places) for field, places in found.items() if field not in dict(hints.columns)}
+    return tuple(
+        (field, " | ".join(f"./{path}" for _, path in places[: None if field == "owner" else 1]))
+        for field, places in best.items()
+        if len(places) == 1 or places[0][0] < places[1][0]
+    )
+
+
+def kind_shown(sheet: Sheet) -> str:
+    """The kind of right that the names show, if it is not a mark."""
+    names = words_of(sheet.records) + " ".join(map(words_of, sheet.values))
+    if re.search(r"\b(?:trade ?)?marks?\b|nice", names):
+        return ""
+    return "design" if re.search("locarno|design number", names) else "patent" * bool(re.search("patent|invent", names))

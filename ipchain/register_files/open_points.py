@@ -1,0 +1,226 @@
+"""Everything that the user must settle before a register is read, in one refusal.
+
+A field that every right needs is missing, a name fits no place or several, or an unused place may change the reading.
+"""
+
+import re
+from collections.abc import Iterable, Iterator, Sequence
+from typing import Final, NamedTuple
+
+from ipchain.problems import shortened
+from ipchain.register_files.cells import is_blank, yes_or_no
+from ipchain.register_files.columns import folded
+from ipchain.register_files.guessing import OF_ANOTHER, is_ignored, meaning_at, words_of
+from ipchain.register_files.paths import alternatives
+from ipchain.register_files.records import Hints, Sheet, UnreadableRegister
+from ipchain.register_files.statuses import is_dead, is_live, kind_of, state_for, state_of
+from ipchain.register_files.tables import as_value
+from ipchain.register_files.xml_codes import KINDS
+from ipchain.rights.legal_profile import Kind
+from ipchain.suggestions import did_you_mean, listed
+
+_OWNER: Final = "owner|holder|proprietor|titul|inhaber|patentee|assignee|applicant|anmelder|deposant|权利人|申请人"
+_NAMES: Final = {
+    "number": r"\b(?:n[or]|num\w*|id|serial)$|nummer|号",
+    "owner": _OWNER,
+    "status": r"statu[st]|\bstato|estado|situa[ct]|\betat|stand\b|stage|phase|disposition|despacho cod|статус|状态",
+    "kind": r"(?:^|(?:right|ip|patent|application|document) )(?:kind|typ|tipo|categor|natur|art$)|类型|種別",
+    "registered": r"grant|regist|issue|conce[sd]|erteil|eintrag|delivr|授权|登録",
+    "ended": r"withdr|abandon|cancel|laps|revo[ck]|surrender|terminat|ceas",
+    "expires": r"expir",
+    "extension": r"term (?:ext|adj)|(?:extension|adjustment) (?:days|total|of term)|^extension$|\b(?:pt[ae]|spc)\b",
+    "licensee": r"licensees?(?: name)?$",
+}
+_NOUNS: Final = {"registered": "date of grant", "ended": "date of an end", "expires": "expiry date"}
+_FURTHER: Final = re.compile(rf"\b(?:co|joint|second|2nd|other|additional|further|mit|weitere) ?(?:{_OWNER})|共有|共同")
+_NO_NAME: Final = re.compile(
+    r"add?r|ender|street|city|state|countr|pais|post|zip|nation|mail|phone|type|code|ref|kind|categor|role|office|"
+    r"\b(?:id\w*|uf|key|ur[il]|lang\w*)\b"
+)
+_DATE: Final = re.compile(r"\d{1,4}[-/.年 ]\w{1,9}[-/.月 ]\d|(?:19|20)\d\d[01]\d[0-3]\d$|\w{3,9} \d\d?, \d{4}")
+_NEEDED: Final = {
+    "number": ({"number", "registration_number"}, ""),
+    "owner": ({"owner"}, ", add the table that has it, or say 'owner: NAME'"),
+    "status": (
+        {"status", "expires", "registered", "publication"},
+        ", add the table that has it, or say 'status: registered' if all are",
+    ),
+}
+
+
+class Point(NamedTuple):
+    """One thing to settle. `guess` is the field with its place, if only one is likely."""
+
+    said: str
+    remedy: str
+    guess: tuple[tuple[str, str], ...] = ()
+
+
+class OpenPoints(UnreadableRegister):
+    """A refusal with a line for each point."""
+
+    def __init__(self, name: str, points: Sequence[Point]) -> None:
+        further = tuple(f"{one.said}; {one.remedy}" for one in points[1:])
+        offer = "'ipchain import ... --write-mapping FILE' writes all columns and a guess into a file to correct"
+        super().__init__(f"{name}: {points[0].said}", points[0].remedy, (*further, offer))
+
+
+class Survey:
+    """The open points of a register, and notes on unused places that change no owner and no state."""
+
+    def __init__(self, sheets: Sequence[Sheet], hints: Hints, office: str) -> None:
+        self.sheets, self._hints, self._office = sheets, hints, office
+        self.values = {name: values for sheet in sheets for name, values in sheet.values.items()}
+        self.used = {name: field for sheet in sheets for name, field in sheet.columns.items()}
+        self._fields = set(self.used.values())
+        self._kinds = {row.fields.get("kind") or hints.kind or "mark" for sheet in sheets for row in sheet.rows}
+        self._unused = {
+            name: values
+            for sheet in sheets
+            for name in sheet.unused
+            if not is_ignored(name, hints) and (values := [v for v in sheet.values.get(name, ()) if not is_blank(v)])
+        }
+        self.notes: list[str] = []
+        self.points = [*self._misnamed(), *self._missing(), *(() if hints.old_reading else self._doubts())]
+        self.guess = tuple(dict.fromkeys(pair for point in self.points for pair in point.guess))
+        if self.points and (words := self.unknown("status")):
+            said = f"the statuses {listed(map(as_value, words), 30)} are unknown"
+            self.points.append(Point(said, f"say what each means: 'statuses: {{{as_value(words[0])}: STATE}}'"))
+
+    def unknown(self, field: str) -> list[str]:
+        """The words for the status or the kind that have no meaning yet."""
+        names = [name for name, one in self.used.items() if one == field]
+        names += [name.removeprefix("./") for one, name in self.guess if one == field]
+        words = self.values.get(names[0], ()) if names else ()
+        if field == "kind":
+            return [word for word in words if not self._kind(word)]
+        return [word for word in words if not (self._state(word) or is_dead(word) or is_live(word))]
+
+    def samples(self, names: Iterable[str], most: int = 12) -> str:
+        """Places with their first values."""
+        firsts = {name: [f"'{shortened(text, 30)}'" for text in self.values.get(name, ())[:3]] for name in names}
+        return listed((f"{shortened(name, 200)} ({', '.join(texts)})" for name, texts in firsts.items()), most)
+
+    def _point(self, said: str, field: str, likely: Sequence[str], otherwise: str = "") -> Point:
+        name = likely[0] if len(likely) == 1 else ""
+        name = f"./{name}" if name and any(one.endswith(f"/{name}") for one in self.values) else name
+        remedy = f"name it with 'columns: {{{field}: {as_value(name) if name else 'NAME'}}}'{otherwise}"
+        return Point(said, remedy, ((field, name),) if name else ())
+
+    def _misnamed(self) -> Iterator[Point]:
+        met = {path: list(dict.fromkeys(places)) for sheet in self.sheets for path, places in sheet.met.items()}
+        names = [name for sheet in self.sheets for name in (*sheet.columns, *sheet.unused)]
+        known = {folded(name).replace(" ", "") for name in (*(names if self._hints.old_reading else self.used), *met)}
+        for field, column in self._hints.columns:
+            paths = alternatives(column)
+            if not column.endswith("?") and known.isdisjoint(folded(one).replace(" ", "") for one in (column, *paths)):
+                remedy = did_you_mean(column, names) or f"the columns are {self.samples(names, 30)}"
+                yield Point(f"it has no column '{shortened(column, 200)}'", remedy)
+            for path in (path for path in paths if met.get(path, [])[1:] and "*" not in path):
+                said = f"'{shortened(path)}' fits several places: {self.samples(met[path])}"
+                likely = [name for name in met[path] if name == path or _field_at(name) == field]
+                yield self._point(said, field, likely, "; './' stands for the record")
+
+    def _missing(self) -> Iterator[Point]:
+        rest = f"; not used: {self.samples(self._unused, 30)}" if self._unused else ""
+        for field, (enough, otherwise) in _NEEDED.items():
+            if enough.isdisjoint((*self._fields, *dict(self._hints.columns))) and not getattr(self._hints, field, ""):
+                likely = self._likely(field)
+                where, rest = (f"; likely: {self.samples(likely)}", rest) if likely else (rest, "")
+                self._fields.add(field)
+                yield self._point(f"no column holds the {field}{where}", field, likely, "" if likely else otherwise)
+
+    def _doubts(self) -> Iterator[Point]:
+        rows = (row.fields for sheet in self.sheets if "status" in sheet.columns.values() for row in sheet.rows)
+        has_gaps = self._hints.status and any("status" not in row and "state" not in row for row in rows)
+        fields = (self._fields - ({"status"} if has_gaps else set())) | dict(self._hints.columns).keys()
+        for field in (field for field in _NAMES if field not in {*fields, "number"}):
+            if likely := [name for name in self._likely(field) if not self._agrees(field, self._unused[name])]:
+                said = f"not read, but perhaps the {_NOUNS.get(field, field)}: {self.samples(likely)}"
+                point = self._point(said, field, likely, _or_ignore(likely))
+                settled_by = "expires" if field == "extension" else "status" if field in _NOUNS else ""
+                if settled_by in fields or field == "licensee":
+                    self.notes.append(f"{point.said}; {point.remedy}")
+                else:
+                    yield point
+        yield from self._further_owners()
+
+    def _further_owners(self) -> Iterator[Point]:
+        owners = [name for name, field in self.used.items() if field == "owner"]
+        stems = {_stem(name) for name in owners}
+        named = {text for name in owners for text in self.values.get(name, ())}
+        others = [name for name, values in self._unused.items() if owners and _has_names(name, set(values) - named)]
+        if further := [name for name in others if _FURTHER.search(words_of(name)) or _stem(name) in stems]:
+            every = [*([name for field, name in self._hints.columns if field == "owner"] or owners), *further]
+            remedy = f"say 'columns: {{owner: [{', '.join(map(as_value, every))}]}}'{_or_ignore(further)}"
+            said = f"not read, but perhaps a further owner: {self.samples(further)}"
+            yield Point(said, remedy, tuple(("owner", name) for name in every))
+        later = [name for name in others if re.search("assignee|owner|holder", words_of(name))]
+        if later and any(sheet.records for sheet in self.sheets):
+            self.notes.append(f"not read, but perhaps an owner: {self.samples(later)}")
+        # A list of parties with roles has more than owners.
+        lists = {name.rpartition("/")[0] for name in owners} if "role" not in self._fields else set()
+        roles = [
+            name
+            for name, values in self._unused.items()
+            if name.rpartition("/")[0] in lists - {""} and not any("=" in path for _, path in self._hints.columns)
+            if any(OF_ANOTHER.match(folded(text)) for text in values) or words_of(name).endswith("role")
+        ]
+        if roles:
+            said = f"not read, but perhaps the role of a party: {self.samples(roles)}"
+            yield self._point(said, "role", roles, _or_ignore(roles))
+
+    def _likely(self, field: str) -> list[str]:
+        """The unused places with a usual name of the field; else those whose name or values look like it."""
+        names = [name for name in self._unused if not OF_ANOTHER.search(words_of(name)) or field == "licensee"]
+        usual = [name for name in names if _field_at(name) == field]
+        return usual or [name for name in names if self._looks_like(field, name, self._unused[name])]
+
+    def _looks_like(self, field: str, name: str, values: Sequence[str]) -> bool:
+        words, are_dates = words_of(name), sum(bool(_DATE.match(text)) for text in values) * 2 > len(values)
+        is_named = re.search(_NAMES[field], words) is not None
+        if field == "status":
+            says_end = re.search(f"{_NAMES['ended']}|granted|active|valid", words) and yes_or_no(values[0]) is not None
+            known = sum(not text.isdecimal() and bool(self._state(text) or is_dead(text)) for text in values)
+            return not are_dates and bool(is_named or says_end or known * 3 >= len(values))
+        if field == "kind":
+            kinds = [kind for text in values if (kind := self._kind(text))]
+            if set(map(self._kind, self._kinds)) == {Kind.TRADE_MARK}:  # `Design` is a mark with a picture
+                return len(kinds) * 2 >= len(values) and not set(kinds) <= {Kind.DESIGN, Kind.TRADE_MARK}
+            return len(kinds) * 3 >= len(values) or (is_named and len(values) > 1 and "publication" not in self._fields)
+        if field == "owner":
+            return is_named and _has_names(name, values)
+        return is_named and (field not in _NOUNS or are_dates)
+
+    def _agrees(self, field: str, values: Sequence[str]) -> bool:
+        """True if the place says what is read anyway."""
+        if field == "status":
+            said = state_for(Kind.TRADE_MARK, self._hints.status or "registered")
+            return all(self._state(text) == said or (is_live(text) and said == "registered") for text in values)
+        if field == "kind":
+            return len(set(map(self._kind, (*values, *self._kinds)))) == 1
+        return set(map(folded, values)) <= {folded(self._hints.owner), "0", "no", "false"}
+
+    def _state(self, word: str) -> str:
+        said = (state for one, state in self._hints.statuses if folded(one) == folded(word))
+        return next(said, "") or state_of(word, self._office)
+
+    def _kind(self, word: str) -> Kind | None:
+        return kind_of(dict(self._hints.kinds).get(word) or KINDS.get(folded(word), word))
+
+
+def _field_at(name: str) -> str:
+    return meaning.field if (meaning := meaning_at(tuple(name.split("/")))) else ""
+
+
+def _stem(name: str) -> str:
+    return re.sub(r"\d+|\b(?:first|second|[abc]|i+)\b| ", "", words_of(name)) or name
+
+
+def _has_names(name: str, values: Iterable[str]) -> bool:
+    is_name = (re.search(r"[^\W\d]", text) and yes_or_no(text) is None for text in values)
+    return not _NO_NAME.search(words_of(name)) and any(is_name)
+
+
+def _or_ignore(names: Sequence[str]) -> str:
+    return f", or say 'ignore: [{', '.join(map(as_value, names[:30]))}]' if it is not"

@@ -1,0 +1,199 @@
+"""The fields of a nested record, by paths such as `parties/party[@role=holder]/name`.
+
+A record is a tree as JSON has it. A path is matched by its end, unless it begins with `./`.
+"""
+
+import re
+from collections.abc import Collection, Iterator, Sequence
+from functools import lru_cache
+from typing import Any, Final
+
+from ipchain.register_files.columns import LISTS, folded
+from ipchain.register_files.parties import PartyColumn
+from ipchain.register_files.records import AND, MOST_VALUES, Fields, InvalidField, Row, Sheet, UnreadableRegister
+from ipchain.register_files.safe_xml import DEEPEST, too_deep
+from ipchain.register_files.xml_paths import word_of
+
+Steps = tuple[str, ...]
+Chain = tuple[tuple[Any, int], ...]
+"""The elements from a record down to a value, each with the length of its list."""
+
+MOST_PLACES: Final = 20_000
+_MOST_REPEATS: Final = 200
+_OWN_TEXT: Final = ("", "$", "#text")
+_STEP: Final = re.compile(r"([^/.\[\]]+)(?:\[\*?\]|\[([^\]=]*)=?([^\]]*)\])?")
+_DETAILS: Final = {
+    "owner": ("role", "owner_rank", "country", "current", "until"),
+    "licensee": ("exclusive", "licence_start", "licence_end", "licence_territory", "licence_status"),
+    "classes": ("class_system",),
+}
+"""The fields that a record has many times, and those that describe each of them."""
+_PARTIES: Final = PartyColumn("", ())
+
+
+def alternatives(column: str) -> list[str]:
+    """Of `name | identifier?`, the first that has a value counts. After `?`, the files may lack all."""
+    return column.removesuffix("?").split(" | ")
+
+
+@lru_cache(maxsize=4096)
+def _steps(path: str) -> tuple[tuple[str, str, str], ...]:
+    """Each name, with the key and the value of its condition."""
+    return tuple((_word(name), _word(key), folded(value)) for name, key, value in _STEP.findall(path.lstrip("$")))
+
+
+@lru_cache(maxsize=4096)
+def _word(name: str) -> str:
+    return name if name == "*" else "@" * name.startswith("@") + word_of(name)
+
+
+def fits(path: str, steps: Steps) -> bool:
+    """True if the path names this place."""
+    wanted = [word for word, _, _ in _steps(path)]
+    found = [_word(part) for name in steps for part in name.split(".")]
+    found = found if path.startswith("./") else found[-len(wanted) :]
+    return len(wanted) == len(found) > 0 and all(one in {"*", word} for one, word in zip(wanted, found, strict=True))
+
+
+def children(item: dict[str, Any]) -> Iterator[tuple[str, list[Any], bool]]:
+    """Each name with its values, and whether they are a list. Objects that are keyed by number have the name `*`."""
+    for name, value in item.items():
+        if isinstance(value, list):
+            yield name, value, True
+        elif isinstance(value, dict) and re.search(r"\d{5}|^\d+$", name):
+            yield "*", [{"@key": name, **value}], True
+        else:
+            yield name, [value], False
+
+
+def _text(value: object) -> str:
+    if not isinstance(value, str):
+        return "" if value is None else str(value).lower()
+    return value.strip() if value.isprintable() else re.sub(rf"[\ud800-\udfff{AND}]", "\ufffd", value.strip())
+
+
+class Place:
+    """All elements at one path, with their first different values."""
+
+    def __init__(self, steps: Steps) -> None:
+        self.steps, self.path = steps, "/".join(steps)
+        self.children: dict[str, Place] = {}
+        self.values: dict[str, None] = {}
+        self.is_list = False
+        self.wanted: list[tuple[str, int, str, int]] = []
+        """The field, the rank of the alternative, its path, and the depth at which that ends."""
+
+    def below(self) -> list["Place"]:
+        """This place and all in it."""
+        return [self, *(one for child in self.children.values() for one in child.below())]
+
+
+Hit = tuple[int, str, Steps, Chain]
+
+
+class PathReader:
+    """Reads records by `columns`, and keeps what else they hold. A bare name does not count inside `parts`."""
+
+    def __init__(self, columns: Sequence[tuple[str, str]] = (), parts: Collection[Steps] = ()) -> None:
+        self.root, self._parts = Place(()), parts
+        self.paths = [(field, *one) for field, column in columns for one in enumerate(alternatives(column))]
+        self._selects = {field for field, _, path in self.paths if "=" in path}
+        self._file, self._places = "", 0
+        self._hits: dict[str, list[Hit]] = {}
+
+    def read(self, file: str, number: int, record: object) -> Row:
+        """Raises UnreadableRegister past the limits."""
+        self._file, self._hits = file, {}
+        self._walk(self.root, record, ())
+        hits, row = self._hits, Row(file, number, {})
+        for field, found in hits.items():
+            if len(found) > _MOST_REPEATS:
+                row.fault = InvalidField(field, found[0][1], "the list is too long", "shorten it")
+                del found[1:]
+            found[:] = [one for one in found if not (one[0] and any(o[0] < one[0] and _meet(o, one) for o in found))]
+        for field in (field for field in _DETAILS if field in hits):
+            found, details = hits.pop(field), {name: hits.pop(name) for name in _DETAILS[field] if name in hits}
+            row.more += tuple(_part(field, one, details, is_alone=len(found) == 1) for one in found)
+            if field == "owner" and field not in self._selects and _lacks_a_name(found):
+                remedy = "write it, or name both places: 'columns: {owner: NAME | OTHER}'"
+                row.fault = InvalidField(field, found[0][1], "another party of this list has no name there", remedy)
+        for field, found in hits.items():
+            texts = list(dict.fromkeys(one[1] for one in found))
+            row.fields[field] = AND.join(texts) if field in {*LISTS, "publication"} else texts[0]
+            if texts[1:] and field not in {*LISTS, "publication", "published", "words"}:
+                remedy = "choose one with a path such as 'list[type=current]/value'"
+                row.fault = InvalidField(field, " / ".join(texts), "the record gives this field twice", remedy)
+        return row
+
+    def describe(self, sheet: Sheet) -> None:
+        """Give the sheet its places: their values, their fields, and those that each path has met."""
+        for place in self.root.below()[1:]:
+            if place.values:
+                sheet.values[place.path] = list(place.values)
+            for field, _, path, _ in place.wanted:
+                if place.values or not place.children:
+                    sheet.columns.setdefault(place.path, field)
+                    sheet.met.setdefault(path, []).extend([place.path] if place.values else [])
+
+    def _walk(self, place: Place, item: object, chain: Chain) -> None:
+        if len(chain) > DEEPEST:
+            raise too_deep(self._file)
+        if isinstance(item, list | dict):
+            for name, values, is_list in children(item if isinstance(item, dict) else {"item": item}):
+                if name in _OWN_TEXT and values and isinstance(values[0], str):
+                    self._walk(place, values[0], chain)
+                    continue
+                child = place.children.get(name) or self._new_place(place, name)
+                child.is_list |= is_list
+                for value in values:
+                    self._walk(child, value, (*chain, (value, len(values))))
+        elif text := _text(item):
+            if len(place.values) < MOST_VALUES:
+                place.values[text[:200]] = None
+            for field, rank, path, depth in place.wanted:
+                if "[" not in path or _holds(path, chain[:depth]):
+                    self._hits.setdefault(field, []).append((rank, text, place.steps, chain))
+
+    def _new_place(self, parent: Place, name: str) -> Place:
+        self._places += 1
+        if self._places > MOST_PLACES:
+            raise UnreadableRegister(f"{self._file} has too many kinds of element", "export the register again")
+        step = re.sub(r"[/|\[\]]", " ", _text(name[:200])).strip(".$") or "_"
+        place = parent.children[name] = Place((*parent.steps, step))
+        # The path of an element that holds others meets them all, so it is right only if there is one.
+        place.wanted = [one for one in parent.wanted if not name.startswith("@") and not one[2].startswith("./")]
+        place.wanted += [
+            (field, rank, path, len(place.steps))
+            for field, rank, path in self.paths
+            if fits(path, place.steps) and ("/" in path or parent.steps not in self._parts)
+        ]
+        return place
+
+
+def _holds(path: str, chain: Chain) -> bool:
+    """True if the elements meet the conditions of the path."""
+    return all(
+        isinstance(item, dict) and any(_word(name) == key and folded(_text(item[name])) == value for name in item)
+        for (_, key, value), (item, _) in zip(reversed(_steps(path)), reversed(chain), strict=False)
+        if key
+    )
+
+
+def _meet(one: Hit, other: Hit) -> bool:
+    """False for values in different items of one list."""
+    for step, other_step, (item, _), (other_item, _) in zip(one[2], other[2], one[3], other[3], strict=False):
+        if step != other_step or item is not other_item:
+            return step != other_step
+    return True
+
+
+def _part(field: str, hit: Hit, details: dict[str, list[Hit]], *, is_alone: bool) -> Fields:
+    part = {field: AND.join(_PARTIES.read(hit[1])[0]) if is_alone and field != "classes" else hit[1]}
+    for name, found in details.items():
+        if texts := [one[1] for one in found if _meet(hit, one)]:
+            part[name] = texts[0] if name == "country" else AND.join(dict.fromkeys(texts))
+    return part
+
+
+def _lacks_a_name(found: Sequence[Hit]) -> bool:
+    return any(count > len(found) and isinstance(item, dict) for hit in found for item, count in hit[3])

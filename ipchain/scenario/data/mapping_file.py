@@ -1,0 +1,63 @@
+"""A mapping file says how to read a register. It has the keys of `holdings` that do so."""
+
+from collections.abc import Callable, Iterator
+from dataclasses import fields, replace
+from importlib.resources import files
+from typing import Final, TypeVar
+
+from ipchain.problems import ScenarioError, has_errors, shortened
+from ipchain.register_files.open_points import Survey
+from ipchain.register_files.records import STATES, Hints, UnreadableRegister
+from ipchain.rights.legal_profile import Kind
+from ipchain.scenario.reading.binding import Context, Group, read_fields, write_fields
+from ipchain.scenario.reading.parsed import ProblemReport
+from ipchain.scenario.reading.reader import read
+from ipchain.scenario.reading.repair import repaired_tree
+from ipchain.scenario.sections.holdings import SOURCE, columns_by_field
+from ipchain.scenario.yaml.writing import quoted
+from ipchain.suggestions import listed
+
+SUFFIX: Final = ".mapping.yaml"
+MAPPING: Final = Group("mapping", tuple(key for key in SOURCE.fields if key.key in {one.name for one in fields(Hints)}))
+Own = TypeVar("Own", bound=Hints)
+
+
+def with_mapping(own: Own, name: str, read_file: Callable[[str], bytes]) -> Own:
+    """What `own` leaves open, from a file or a shipped mapping. Raises ScenarioError and UnreadableRegister."""
+    shipped = {one.name.removesuffix(SUFFIX): one for one in (files("ipchain.register_files") / "mappings").iterdir()}
+    if "." not in name and name not in shipped:
+        remedy = f"name a file such as marks{SUFFIX}, or one of {listed(sorted(shipped))}"
+        raise UnreadableRegister(f"there is no mapping '{shortened(name)}'", remedy)
+    parsed = repaired_tree(shipped[name].read_bytes() if name in shipped else read_file(name), name, allow_large=False)
+    report = ProblemReport([*parsed.problems])
+    block = parsed.tree and read(parsed.tree, MAPPING, report)
+    if block is None or has_errors(report.problems):
+        raise ScenarioError(report.problems)
+    said = read_fields(MAPPING.fields, block, Context(report))
+    for key, value in said.items():
+        first = getattr(own, key)
+        if isinstance(value, tuple):
+            said[key] = (*(one for one in value if key == "ignore" or one[0] not in dict(first)), *first)
+        elif first:
+            said[key] = first
+    return replace(own, **said)
+
+
+def mapping_lines(survey: Survey, hints: Hints) -> Iterator[str]:
+    """The guess as a file. What is open, and every place with its first values, stand in comments."""
+    sure = (*hints.columns, *(pair for sheet in survey.sheets for pair in sheet.guessed))
+    columns = [*(pair for pair in sure if pair[0] not in dict(survey.guess)), *survey.guess]
+    records = hints.records or next((sheet.records for sheet in survey.sheets if sheet.records), "")
+    yield "# A guess. Correct it, and name this file with --mapping, or with 'mapping' in a scenario's holdings."
+    yield from (f"# To check: {text}" for text in (*(f"{p.said}; {p.remedy}" for p in survey.points), *survey.notes))
+    rest = replace(hints, records=records, columns=(), statuses=(), kinds=())
+    yield from (f"{key}: {text}" for key, text in write_fields(MAPPING.fields, rest).items())
+    yield "columns:" if columns else "columns: {}"
+    yield from (f"  {field}: {text}" for field, text in columns_by_field(columns).items())
+    for key, field, choices in (("statuses", "status", STATES), ("kinds", "kind", [kind.value for kind in Kind])):
+        if pairs := [*getattr(hints, key), *((word, "") for word in survey.unknown(field))]:
+            yield f"{key}:  # each is one of {', '.join(choices)}"
+            yield from (f"  {quoted(word, in_flow=True)}: {meaning}".rstrip() for word, meaning in pairs)
+    yield "# The columns, their first values, and what they are read as without this file:"
+    for name in dict.fromkeys((*survey.used, *survey.values)):
+        yield f"#   {survey.samples([name])}  {survey.used.get(name, '')}".rstrip()

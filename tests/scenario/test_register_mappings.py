@@ -1,0 +1,291 @@
+"""Paths, JSON, mapping files, and flags that the file contradicts. All records are invented."""
+
+import json
+import re
+import tarfile
+from contextlib import suppress
+from datetime import date
+from pathlib import Path
+
+import pytest
+import yaml
+from hypothesis import event, given, settings
+from hypothesis import strategies as st
+from register_files import read, table, zipped
+
+from ipchain.cli.app import main
+from ipchain.register_files.records import UnreadableRegister
+from ipchain.scenario.loader import examine, load
+
+
+def xml(name, item):
+    if isinstance(item, list):
+        return "".join(xml(name, one) for one in item)
+    if not isinstance(item, dict):
+        return f"<{name}>{item}</{name}>"
+    attributes = "".join(f' {key[1:]}="{value}"' for key, value in item.items() if key[0] == "@")
+    return f"<{name}{attributes}>{''.join(xml(*one) for one in item.items() if one[0][0] != '@')}</{name}>"
+
+
+def process(number, *owners):
+    return {
+        "processo-patente": {
+            "numero": number,
+            "data-deposito": "30/11/2019",
+            "inventor-lista": {"inventor": {"nome-completo": "ANA KELVOR"}},
+            "titular-lista": {"titular": [{"nome-completo": one, "endereco": {"uf": "SP"}} for one in owners]},
+        }
+    }
+
+
+PROCESSES = [process("BR 10 2019 999001-0", "AURORA", "DRUMIL"), process("BR 20 2019 999002-0", "LUNJOR")]
+GAZETTE = xml("revista", {"@numero": "9001", "despacho": PROCESSES})
+MARK = {
+    "applicationNumber": "099990001", "applicationDate": "2019-06-19", "expiryDate": "2029-06-19",
+    "status": "REGISTERED", "niceClasses": [25, 34], "wordMarkSpecification": {"verbalElement": "KELVOR"},
+    "applicants": [{"identifier": "1", "name": "Aurora Foods"}], "representatives": [{"name": "Fenbre"}],
+}  # fmt: skip
+GRANT = """<us-patent-grant status="{}"><us-bibliographic-data-grant><publication-reference><document-id>
+<doc-number>09990001</doc-number><kind>B2</kind><date>20110104</date></document-id></publication-reference>
+<application-reference><document-id><doc-number>11999001</doc-number><date>20060605</date></document-id>
+</application-reference><us-term-of-grant><us-term-extension>700</us-term-extension></us-term-of-grant><assignees>
+<assignee><orgname>Aurora</orgname></assignee></assignees></us-bibliographic-data-grant></us-patent-grant>"""
+PUBLICATIONS = [
+    "Document Number,Publication Date,Title,Assignee,Application Number,Filing Date",
+    "EP9908098A2,2013-12-11,Pump,AURORA AG,EP20129990001,2012-06-05",
+    "EP9908098B1,2016-03-02,Pump for wells,DRUMIL AG,EP20129990001,2012-06-05",
+]
+SCENARIO = "ipchain: 1\ntitle: T\nduration: 3 s\ncalendar: 2026-12-01\noffices: [DE, FR, IT]\nholdings:\n  DE: "
+
+
+def refusal(text, **hints):
+    with pytest.raises(UnreadableRegister) as caught:
+        read(text, **hints)
+    return str(caught.value)
+
+
+@pytest.mark.parametrize("name", ["nome-completo", "titular-lista"])
+def test_a_name_of_several_places_is_refused_with_their_paths_and_values(name):
+    said = refusal(GAZETTE, status="filed", columns=(("owner", name),))
+    assert "titular-lista/titular/nome-completo ('AURORA', 'DRUMIL', 'LUNJOR')" in said
+
+
+def test_a_path_gives_all_owners_and_a_number_shows_a_utility_model():
+    taken = read(GAZETTE, status="filed", kind="patent", columns=(("owner", "titular/nome-completo"),)).taken
+    assert [(one.kind, *one.owners) for one in taken] == [("patent", "AURORA", "DRUMIL"), ("utility-model", "LUNJOR")]
+
+
+@pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16"])
+@pytest.mark.parametrize(
+    "document",
+    [MARK, [MARK], {"trademarks": [MARK], "status": "ok"}, {"hits": {"total": 1, "hits": [{"_source": MARK}]}},
+     {"099990001": MARK}],
+)  # fmt: skip
+def test_json_with_usual_names_needs_no_mapping(document, encoding):
+    (one,) = read(json.dumps(document).encode(encoding), "EM").taken
+    assert (one.words, one.state, one.owners, one.classes) == ("KELVOR", "registered", ("Aurora Foods",), (25, 34))
+
+
+def test_an_owner_without_a_name_is_not_lost():
+    text = json.dumps(MARK | {"applicants": [{"identifier": "1", "name": "Aurora"}, {"identifier": "2"}]})
+    assert read(text).refused[0].field == "owner"
+    assert read(text, columns=(("owner", "applicants/name | identifier"),)).taken[0].owners == ("Aurora", "2")
+
+
+def test_parties_with_roles_are_told_apart():
+    parties = [{"@role": "agent", "name": "Fenbre"}, {"@role": "holder", "name": "Aurora"}]
+    text = xml("all", {"one": [{"@number": number, "status": "filed", "party": parties} for number in "78"]})
+    assert "role of a party" in refusal(text, columns=(("owner", "party/name"),))
+    for columns in ({"owner": "party[@role=holder]/name"}, {"owner": "party/name", "role": "@role"}):
+        assert [one.owners for one in read(text, columns=tuple(columns.items())).taken] == [("Aurora",)] * 2
+
+
+def test_a_second_list_of_records_is_not_dropped():
+    text = json.dumps({"live": [MARK], "other": [MARK | {"applicationNumber": "7"}]})
+    assert len(read(text, records=re.search("'records: (.*)'", refusal(text))[1]).taken) == 2
+
+
+def test_json_beside_the_tables_of_an_archive_is_left_alone():
+    assert len(read(zipped({"a.csv": table({}), "about.json": '{"'})).taken) == 1
+    assert len(read(zipped({"a.json": json.dumps(MARK)})).taken) == 1
+
+
+@pytest.mark.parametrize("hints", [{}, {"status": "registered"}])
+@pytest.mark.parametrize("order", [(0, 1, 2), (0, 2, 1)])
+def test_the_newest_publication_counts(order, hints):
+    reading = read("\n".join(PUBLICATIONS[at] for at in order), kind="patent", **hints)
+    assert ([(one.state, one.owners) for one in reading.taken], reading.refused) == ([("in-force", ("DRUMIL AG",))], ())
+
+
+def test_a_flag_grants_no_application():
+    reading = read("\n".join(PUBLICATIONS[:2]), kind="patent", status="registered")
+    assert reading.taken[0].state == "examination"
+    assert any("despite" in note for note in reading.notes)
+    taken = read("Number,Owner,Grant date\n7,A,2020-01-01\n8,B,\n", status="registered").taken
+    assert [one.state for one in taken] == ["registered", "filed"]
+
+
+@pytest.mark.parametrize("attribute", ["PRODUCTION", "PARALLEL-RUN"])
+def test_a_grant_needs_no_flag_and_has_its_extension(attribute):
+    (one,) = read(GRANT.format(attribute), "US").taken
+    assert (one.state, one.expires) == ("in-force", date(2028, 5, 5))
+
+
+@pytest.mark.parametrize("form", ["table", "xml", "json"])
+@pytest.mark.parametrize(
+    ("name", "value"),
+    [("Lage", "Withdrawn"), ("OfficeStatus", "W7"), ("Sorte", "Utility model"), ("SealedAndGranted", "2020-01-01"),
+     ("CoOwner", "Drumil"), ("TermExtension", "700")],
+)  # fmt: skip
+def test_an_unused_place_that_may_contradict_the_flags_stops_the_import(form, name, value):
+    text, flags = written(form, [{"Number": "7", "Owner": "A", name: value}]), {"status": "filed", "kind": "patent"}
+    assert f"{name} ('{value}')" in refusal(text, **flags)
+    assert read(text, ignore=(name,), **flags).taken
+    assert form == "json" or read(text, old_reading=True, **flags).taken
+
+
+def test_an_own_status_element_in_a_standard_is_asked_for():
+    mark = {"ApplicationNumber": "7", "ExpiryDate": "", "Applicant": {"Name": "A"}, "Own": {"Lage": "Withdrawn"}}
+    text = xml("TrademarkBag", {"Trademark": mark})
+    assert "Own/Lage" in refusal(text)
+    assert read(text, columns=(("status", "Own/Lage"),)).taken[0].state == "withdrawn"
+
+
+BAD = {
+    "64 deep": "[" * 100_000, "more than 64": '{"a":' * 70 + "1" + "}" * 70, "line 2": '{"a": 1}\n{"a": ',
+    "not Unicode": b'{"a": "\xe9"}', "no column holds": '{"\\ud800": [[], {"": null}, "\\ud800"]}',
+    "kinds of element": json.dumps({f"k{at}": 1 for at in range(21_000)}), "brackets": "[" + "[]," * 6_000_000,
+}  # fmt: skip
+
+
+@pytest.mark.parametrize("cause", BAD)
+def test_bad_json_is_refused_with_its_cause(cause):
+    assert cause.encode() in refusal(BAD[cause]).encode()
+
+
+def test_a_written_mapping_serves_the_preview_a_scenario_and_its_archive(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    (tmp_path / "g.xml").write_text(GAZETTE)
+    writing = ["import", "g.xml", "--status", "filed", "--kind", "patent", "--write-mapping", "g.mapping.yaml"]
+    assert (main(writing), main(writing)) == (0, 2)
+    assert main(["import", "g.xml", "--office", "DE", "--mapping", "g.mapping.yaml"]) == 0
+    (tmp_path / "s.yaml").write_text(SCENARIO + "{files: g.xml, mapping: g.mapping.yaml}")
+    assert [len(one.owners) for one in load("s.yaml").holdings[0].rights] == [2, 1]
+    for command in ("run s.yaml", "archive runs/s-1 --out all.zip", "run all.zip"):
+        assert main(command.split()) == 0
+    (tmp_path / "g.mapping.yaml").write_text("columns: {onwer: x}")
+    assert examine("s.yaml")[1][0].spot.source.name == "g.mapping.yaml"
+
+
+def test_a_folder_of_a_release_repeats_with_its_misreading_and_warns(tmp_path, monkeypatch, capsys):
+    """The hash is that which 02b1c81b gives."""
+    monkeypatch.chdir(tmp_path)
+    with tarfile.open(Path(__file__).parents[1] / "released" / "02b1c81b" / "misread.tar.xz") as packed:
+        packed.extractall(filter="data")
+    assert main(["run", "runs/s-1/scenario.yaml"]) == 2
+    for name, times in (("runs/s-1", 1), ("all.zip", 2)):
+        assert main(["run", name, "--runs", "again", "--jobs", "1"]) == 0
+        out, err = capsys.readouterr()
+        assert (out.count("same trace hash"), err.count("as ipchain 0.2")) == (times, times)
+    assert main(["export", "runs/c", "--out", "tables"]) == 0
+
+
+WRAPPER = {
+    "applicationNumberText": "18999001",
+    "applicationMetaData": {
+        "filingDate": "2024-03-06", "applicationStatusDescriptionText": "Non Final Action Mailed",
+        "applicationTypeLabelName": "Utility", "applicantBag": [{"applicantNameText": "Aurora Foods"}],
+        "inventorBag": [{"inventorNameText": "Ana Kelvor"}],
+    },
+}  # fmt: skip
+
+
+@pytest.mark.parametrize(
+    ("mapping", "answer", "right", "state"),
+    [
+        ("euipo-trademarks", {"trademarks": [MARK]}, "DE-99990001", "registered"),
+        ("euipo-designs", {"designs": [MARK | {"designNumber": "9-0001"}]}, "DE-design-9-0001", "registered"),
+        ("uspto-patents", {"patentFileWrapperDataBag": [WRAPPER]}, "DE-patent-18999001", "examination"),
+    ],
+)
+def test_a_shipped_mapping_reads_its_answer(mapping, answer, right, state, tmp_path):
+    (tmp_path / "a.json").write_text(json.dumps(answer))
+    (tmp_path / "s.yaml").write_text(SCENARIO + f"{{files: a.json, mapping: {mapping}}}")
+    (one,) = load(tmp_path / "s.yaml").holdings[0].rights
+    assert (one.right, one.state, one.owners) == (right, state, ("Aurora Foods",))
+
+
+def written(form, records, wrapping=("all", "entry")):
+    if form == "table":
+        rows = ([";".join(cell) if isinstance(cell, list) else cell for cell in one.values()] for one in records)
+        return "\n".join(map(",".join, [records[0], *rows]))
+    if form == "lines":
+        return "\n".join(map(json.dumps, records))
+    for name in reversed(wrapping):
+        records = {name: records}
+    return xml("export", records) if form == "xml" else json.dumps(records)
+
+
+NAMES = {
+    "number": ["applicationNumber", "numero", "id", "ugyszam"],
+    "status": ["status", "legalState", "situacao", "allapot"],
+    "kind": ["ipType", "type", "fajta"],
+    "owner": ["owners", "applicant", "titular", "client", "gazda"],
+    "other": ["inventors", "agent", "feltalalo"],
+}
+VALUES = {
+    "number": ["9990001", "9990002", "9990003"],
+    "status": ["filed", "withdrawn", "expired"],
+    "kind": ["trade-mark", "utility-model"],
+    "owner": ["Aurora AG", "Drumil Ltd", "Lunjor SA"],
+}
+
+
+@st.composite
+def registers(draw):
+    def one_of(*choices):
+        return draw(st.sampled_from(choices))
+
+    form, paths, rights, records = one_of("table", "xml", "json", "lines"), {}, [], []
+    for field in draw(st.permutations(list(NAMES))):
+        name = draw(st.sampled_from(NAMES[field]) | st.from_regex(f"q{field[1]}[a-z]{{3}}", fullmatch=True))
+        inner = one_of((), ("name",), ("person", "name"), ("@name",)) if field[0] == "o" else one_of((), ("@value",))
+        paths[field] = ((), name, ()) if form == "table" else (one_of((), ("data",), ("bib", "main")), name, inner)
+    for number in VALUES["number"][: one_of(1, 2, 3)]:
+        owners = draw(st.lists(st.sampled_from(VALUES["owner"]), min_size=1, unique=True))
+        right = {"number": [number], "owner": owners, "other": ["Ana Kelvor", "Bo Fenbre"]}
+        right |= {field: [one_of(*VALUES[field])] for field in ("status", "kind")}
+        rights.append((number, right["status"] == ["filed"], right["kind"][0], tuple(owners)))
+        records.append({})
+        for field, (outer, name, inner) in paths.items():
+            values, place = right[field], records[-1]
+            for step in reversed(inner):
+                values = [{step: one} for one in values]
+            for step in outer:
+                place = place.setdefault(step, {})
+            place[name] = values if field[0] == "o" else values[0]
+    return written(form, records, one_of(("entry",), ("record",), ("result", "items"), ("a", "case"))), rights
+
+
+def advised(said):
+    """Each printed setting; for NAME, the printed place whose first value is one of that field."""
+    places = re.findall(r"([\w/@]+) \('([^';]+)", said)
+    for setting in re.findall(r"'columns: (\{.*?\})'", said):
+        ((field, name),) = yaml.safe_load(setting).items()
+        names = [f"./{path}" for path, value in places if value in VALUES[field]][:1] if name == "NAME" else name
+        yield from ((field, one) for one in ([names] if isinstance(names, str) else names))
+
+
+@settings(max_examples=300, deadline=None)
+@given(registers(), st.sampled_from([{}, {"status": "filed"}, {"kind": "trade-mark"}]))
+def test_the_printed_remedy_gives_the_register_or_a_refusal(register, flags):
+    (text, rights), reading = register, None
+    try:
+        reading, outcome = read(text, **flags), "read at once"
+    except UnreadableRegister as error:
+        with suppress(UnreadableRegister):
+            reading, outcome = read(text, columns=tuple(advised(str(error))), **flags), "read after one round"
+    event(outcome if reading and not reading.refused else "refused")
+    if reading:
+        taken = [(one.number, one.state == "filed", one.kind, one.owners) for one in reading.taken]
+        assert set(taken) <= set(rights) if reading.refused else taken == rights
