@@ -371,9 +371,10 @@ def _report_error(error: Exception, asked: tuple[str, ...]) -> Exit:
 
 
 def _explained(error: Exception, code: Exit) -> Exit:
-    # Only the hint gets its own line; line breaks in the user's text are escaped.
+    # Only notes and the hint get their own lines; line breaks in the user's text are escaped.
     said, hint, more = str(error).partition(MORE)
-    _print_error(f"ipchain: {visible_text(said)}{hint}{more}\n(exit {code.value})")
+    lines = "\n  ".join(map(visible_text, (said, *getattr(error, "__notes__", ()))))
+    _print_error(f"ipchain: {lines}{hint}{more}\n(exit {code.value})")
     return code
 
 

@@ -63,7 +63,8 @@ def guessed_columns(root: Place, hints: Hints) -> tuple[tuple[str, str], ...]:
         if is_vague and not meaning_of(" ".join(place.steps[-2:])):
             continue
         if meaning.field in {"owner", "classes"} or (meaning.field in _SURE and place.path not in listed):
-            rank = 99 if "first" in words_of(place.path) else meaning.rank
+            words = words_of(place.path)  # one application can have several designs
+            rank = 99 if "first" in words else -1 if words == "design number" else meaning.rank
             found.setdefault(meaning.field, []).append(
                 ((rank, len(place.steps) * (meaning.field in _SURE)), place.path)
             )
@@ -77,7 +78,11 @@ def guessed_columns(root: Place, hints: Hints) -> tuple[tuple[str, str], ...]:
 
 def kind_shown(sheet: Sheet) -> str:
     """The kind of right that the names show, if it is not a mark."""
-    names = words_of(sheet.records) + " ".join(map(words_of, sheet.values))
-    if re.search(r"\b(?:trade ?)?marks?\b|nice", names):
+    names = " ".join(map(words_of, (sheet.records, *sheet.values)))
+    if re.search(r"\b(?:trade ?)?marks?\b|nice|marca|marque|marke", names):
         return ""
-    return "design" if re.search("locarno|design number", names) else "patent" * bool(re.search("patent|invent", names))
+    return (
+        "design"
+        if re.search("locarno|design number", names)
+        else "patent" * bool(re.search(r"patent(?! (?:att|ag|off))|inventors?\b|invention", names))
+    )

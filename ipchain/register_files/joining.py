@@ -87,7 +87,9 @@ class Joiner:
                 by_key.setdefault((self._kind(row), self._compared(number, row)), []).append(records[-1])
         for sheet in self.joined:
             self._join(sheet, by_key)
-        xml = {id(row) for sheet in self.main if sheet.is_xml for row in sheet.rows}
+        # Flat JSON is a table.
+        nested = (one for one in self.main if one.is_xml and (not one.records or "/" in "".join(one.columns)))
+        xml = {id(row) for sheet in nested for row in sheet.rows}
         for same in by_key.values():
             if len(same) > 1 and published:
                 self._keep_newest(same, published)
@@ -192,13 +194,15 @@ class Joiner:
         """Leave the first record of a number, with what later rows add; mark the others as repeated or refused."""
         first = same[0]
         seen = {_contents(first): first.first.row}
-        joined = _contents(first)[1:]
+        joined = _contents(first)[1 + len(first.first.more) :]
         for later in same[1:]:
             contents = _contents(later)
             if contents in seen and not later.fault:
                 self.repeated.append(Repeat(later.first.file, later.first.row, seen[contents]))
                 later.rows = []
-            elif later.fault or (adds_up and contents[1:] == joined and _continues(first.first, later.first)):
+            elif later.fault or (
+                adds_up and contents[1 + len(later.first.more) :] == joined and _continues(first.first, later.first)
+            ):
                 # A broken row may name a co-owner, so the right is not taken without it.
                 if later.fault and not first.fault:
                     fault = later.fault

@@ -9,7 +9,7 @@ from itertools import islice
 from typing import Any, Final
 
 from ipchain.problems import shortened
-from ipchain.register_files.guessing import guessed_columns, is_ignored, kind_shown, meaning_at
+from ipchain.register_files.guessing import guessed_columns, is_ignored, meaning_at
 from ipchain.register_files.paths import PathReader, Place, Steps, alternatives, children, fits
 from ipchain.register_files.publications import holds_codes
 from ipchain.register_files.records import MOST_CELLS, MOST_RECORDS, File, Hints, Sheet, UnreadableRegister
@@ -184,10 +184,6 @@ def sheet_of_nested(files: Sequence[File], hints: Hints, outline: Place) -> Shee
         list(_split(name, raw, sheet.records, hints, partial(add, name, len(sheet.rows))))
     reader.describe(sheet)
     sheet.unused = [path for path in sheet.values if path not in sheet.columns]
-    if not hints.kind and "kind" not in sheet.columns.values() and (kind := kind_shown(sheet)):
-        sheet.notes.append(f"{sheet.name}: its names are those of a {kind} register; 'kind' names another")
-        for row in sheet.rows:
-            row.fields["kind"] = kind
     return sheet
 
 

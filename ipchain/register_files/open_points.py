@@ -9,7 +9,8 @@ from typing import Final, NamedTuple
 
 from ipchain.problems import shortened
 from ipchain.register_files.cells import is_blank, yes_or_no
-from ipchain.register_files.columns import folded
+from ipchain.register_files.columns import DATES, folded
+from ipchain.register_files.dates import order_shown
 from ipchain.register_files.guessing import OF_ANOTHER, is_ignored, meaning_at, words_of
 from ipchain.register_files.paths import alternatives
 from ipchain.register_files.records import Hints, Sheet, UnreadableRegister
@@ -35,6 +36,7 @@ _NOUNS: Final = {"registered": "date of grant", "ended": "date of an end", "expi
 _FURTHER: Final = re.compile(rf"\b(?:co|joint|second|2nd|other|additional|further|mit|weitere) ?(?:{_OWNER})|共有|共同")
 _NO_NAME: Final = re.compile(
     r"add?r|ender|street|city|state|countr|pais|post|zip|nation|mail|phone|type|code|ref|kind|categor|role|office|"
+    r"citizen|"
     r"\b(?:id\w*|uf|key|ur[il]|lang\w*)\b"
 )
 _DATE: Final = re.compile(r"\d{1,4}[-/.年 ]\w{1,9}[-/.月 ]\d|(?:19|20)\d\d[01]\d[0-3]\d$|\w{3,9} \d\d?, \d{4}")
@@ -86,6 +88,10 @@ class Survey:
         if self.points and (words := self.unknown("status")):
             said = f"the statuses {listed(map(as_value, words), 30)} are unknown"
             self.points.append(Point(said, f"say what each means: 'statuses: {{{as_value(words[0])}: STATE}}'"))
+        days = [text for name, field in self.used.items() if field in DATES for text in self.values.get(name, ())]
+        is_known = hints.dates or sheets[0].date_order or order_shown(days)
+        if self.points and not is_known and any(re.match(r"\d\d?[-/]\d", text) for text in days):
+            self.points.append(Point("day or month may come first", "say 'dates: day-first' or 'dates: month-first'"))
 
     def unknown(self, field: str) -> list[str]:
         """The words for the status or the kind that have no meaning yet."""
@@ -131,9 +137,13 @@ class Survey:
                 yield self._point(f"no column holds the {field}{where}", field, likely, "" if likely else otherwise)
 
     def _doubts(self) -> Iterator[Point]:
+        filled = {
+            field for sheet in self.sheets for row in sheet.rows for part in (row.fields, *row.more) for field in part
+        }
+        empty = set(self.used.values()) - filled - ({"status"} if "state" in filled else set())
         rows = (row.fields for sheet in self.sheets if "status" in sheet.columns.values() for row in sheet.rows)
         has_gaps = self._hints.status and any("status" not in row and "state" not in row for row in rows)
-        fields = (self._fields - ({"status"} if has_gaps else set())) | dict(self._hints.columns).keys()
+        fields = (self._fields - empty - ({"status"} if has_gaps else set())) | dict(self._hints.columns).keys()
         for field in (field for field in _NAMES if field not in {*fields, "number"}):
             if likely := [name for name in self._likely(field) if not self._agrees(field, self._unused[name])]:
                 said = f"not read, but perhaps the {_NOUNS.get(field, field)}: {self.samples(likely)}"

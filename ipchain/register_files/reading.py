@@ -18,6 +18,7 @@ from ipchain.register_files import cells, publications
 from ipchain.register_files.archives import Unpacker
 from ipchain.register_files.columns import DATES, folded
 from ipchain.register_files.dates import DateReader, order_shown
+from ipchain.register_files.guessing import kind_shown
 from ipchain.register_files.joining import Gathered, Joiner, registration_number
 from ipchain.register_files.nested import is_json, outline_of, sheet_of_nested
 from ipchain.register_files.open_points import OpenPoints, Point, Survey
@@ -171,7 +172,11 @@ def _settle_kinds(sheets: Sequence[Sheet], hints: Hints) -> Iterator[str]:
     words = KINDS | {folded(word): kind for word, kind in hints.kinds}
     for sheet in sheets:
         has_kinds = "kind" in sheet.columns.values()
+        usual = kind_shown(sheet) if sheet.is_xml and not has_kinds and not hints.kind else ""
         for fields in (row.fields for row in sheet.rows):
+            if usual and "kind" not in fields:
+                fields["kind"] = usual
+                yield f"{sheet.name}: its names are those of a {usual} register; 'kind' names another"
             if "kind" in fields:
                 fields["kind"] = words.get(_folded(fields["kind"]), fields["kind"])
             kind = _kind_of(fields.get("kind", hints.kind))

@@ -11,6 +11,7 @@ from msgspec import Struct
 from ipchain.errors import UsageError
 from ipchain.problems import shortened
 from ipchain.rights.lifecycle import State
+from ipchain.structs import reads_old_pickles
 
 MOST_BYTES: Final = 384 << 20
 """All files of one register together, unpacked. A mark takes up to 2 KB in ST.96."""
@@ -100,7 +101,8 @@ class UnreadableRegister(UsageError):
     """No record can be read. The message names the file and the cause, `remedy` what to do."""
 
     def __init__(self, message: str, remedy: str, further: tuple[str, ...] = ()) -> None:
-        super().__init__("\n  ".join((f"{message}; {remedy}", *further)))
+        super().__init__(f"{message}; {remedy}")
+        self.__notes__ = list(further)
         self.message, self.remedy, self.further = message, remedy, further
 
 
@@ -112,6 +114,7 @@ class InvalidField(Exception):
         self.name, self.value, self.why, self.remedy = name, value, why, remedy
 
 
+@reads_old_pickles
 @dataclass(frozen=True, slots=True)
 class Hints:
     """What the user says about the files. `owner`, `status` and `kind` count for records that have none."""

@@ -77,11 +77,15 @@ def sheets_of_xml(files: Sequence[File], hints: Hints, office: str, others: list
     if hints.records or not (hints.old_reading or any(_is_standard(raw) for _, raw in files)):
         outline = outline_of(files, hints)
         records = records_in(outline, hints)
-        words = {word_of(one.steps[-1]) for one in outline.below()[1:] if len(one.children) > 1}
+        known = [one for one in outline.below()[1:] if word_of(one.steps[-1]) in RECORDS | _PLAIN_RECORDS]
         own = [one for name, one in records.children.items() if not name.startswith("@") and one.values]
         number = dict(hints.columns).get("number", "")
         is_flat = any(fits(number, one.steps[-1:]) or _guessed(one.steps[-1], "")[0] == "number" for one in own)
-        if hints.records or (len(records.below()) > 2 and not is_flat and words.isdisjoint(RECORDS | _PLAIN_RECORDS)):
+        if is_flat:  # inside such a record, `mark` is a field
+            is_own = records.is_list and bool(known) and set(known) <= set(records.below()[1:])
+        else:
+            is_own = len(records.below()) > 2 and all(len(one.below()) <= 2 for one in known)
+        if hints.records or is_own:
             return [sheet_of_nested(files, hints, outline)]
     reader = XmlReader(hints, office)
     for name, raw in files:

@@ -1,6 +1,7 @@
 """Read a run folder: its summary, scenario and events."""
 
-from collections.abc import Mapping, Sequence
+import re
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cache, reduce
 from operator import or_
@@ -24,7 +25,7 @@ from ipchain.scenario.parts import ledgers_of
 from ipchain.scenario.reading.repair import repaired_tree
 from ipchain.scenario.sections.comparison import Choice
 from ipchain.scenario.settings import data_of
-from ipchain.scenario.yaml.tree import MapNode
+from ipchain.scenario.yaml.tree import MapNode, Node
 from ipchain.scenario.yaml.writing import one_line
 from ipchain.scenario_driver.random_faults import with_chaos
 from ipchain.trace import Event
@@ -85,15 +86,21 @@ def read_scenario(folder: Path, name: str, *, reads_holdings: bool = True) -> Sc
 def old_readings(stored: ResultFolder) -> tuple[str, ...]:
     """The overrides with which the registers of a folder of version 0.1 or 0.2 are read as they were then."""
     text = stored.read("scenario.resolved.yaml", bytes)
-    if b"\nholdings:" not in text or not stored.provenance(Provenance).ipchain.startswith(("0.1.", "0.2.")):
+    if b"holdings:" not in text or not stored.provenance(Provenance).ipchain.startswith(("0.1.", "0.2.")):
         return ()
-    tree = repaired_tree(text, "stored", allow_large=True).tree
-    holdings = tree.get("holdings") if isinstance(tree, MapNode) else None
-    if not isinstance(holdings, MapNode):
-        return ()
-    # The author's own file may have the short form, which takes no further key.
-    whole = f"holdings={one_line(data_of(holdings))}"
-    return (whole, *(f"holdings.{entry.key.text}.old_reading=yes" for entry in holdings.entries))
+    return tuple(_old_readings(repaired_tree(text, "stored", allow_large=True).tree, ""))
+
+
+def _old_readings(node: Node | None, path: str) -> Iterator[str]:
+    """Holdings stand at the top, or among the variants."""
+    entries = node.entries if isinstance(node, MapNode) else ()
+    if node and re.fullmatch(r"holdings|variants\.(?:holdings\.[^.]+|[^.]+\.[^.]+\.holdings)", path):
+        # The author's own file may have the short form, which takes no further key.
+        yield f"{path}={one_line(data_of(node))}"
+        yield from (f"{path}.{entry.key.text}.old_reading=yes" for entry in entries)
+        return
+    for entry in entries:
+        yield from _old_readings(entry.value, f"{path}.{entry.key.text}".removeprefix("."))
 
 
 def scenario_to_repeat(folder: Path, name: str, overrides: tuple[str, ...], cell: Choice) -> Scenario:

@@ -1,6 +1,7 @@
 """Paths, JSON, mapping files, and flags that the file contradicts. All records are invented."""
 
 import json
+import pickle
 import re
 import tarfile
 from contextlib import suppress
@@ -58,10 +59,14 @@ PUBLICATIONS = [
 SCENARIO = "ipchain: 1\ntitle: T\nduration: 3 s\ncalendar: 2026-12-01\noffices: [DE, FR, IT]\nholdings:\n  DE: "
 
 
+def lines_of(error):
+    return "\n".join((str(error), *error.further))
+
+
 def refusal(text, **hints):
     with pytest.raises(UnreadableRegister) as caught:
         read(text, **hints)
-    return str(caught.value)
+    return lines_of(caught.value)
 
 
 @pytest.mark.parametrize("name", ["nome-completo", "titular-lista"])
@@ -178,16 +183,19 @@ def test_a_written_mapping_serves_the_preview_a_scenario_and_its_archive(tmp_pat
 
 
 def test_a_folder_of_a_release_repeats_with_its_misreading_and_warns(tmp_path, monkeypatch, capsys):
-    """The hash is that which 02b1c81b gives."""
+    """02b1c81b made the run `s`, which loses an owner, the comparison `v`, and their archive."""
     monkeypatch.chdir(tmp_path)
     with tarfile.open(Path(__file__).parents[1] / "released" / "02b1c81b" / "misread.tar.xz") as packed:
-        packed.extractall(filter="data")
-    assert main(["run", "runs/s-1/scenario.yaml"]) == 2
+        packed.extraction_filter = getattr(tarfile, "data_filter", None)
+        packed.extractall()
+    assert main(["run", "s.yaml"]) == 2
+    pickled = pickle.loads(Path("holdings.pickle").read_bytes())
+    assert (pickled.office, pickled.files, pickled.records) == ("DE", ("g.xml",), "")
     for name, times in (("runs/s-1", 1), ("all.zip", 2)):
         assert main(["run", name, "--runs", "again", "--jobs", "1"]) == 0
         out, err = capsys.readouterr()
         assert (out.count("same trace hash"), err.count("as ipchain 0.2")) == (times, times)
-    assert main(["export", "runs/c", "--out", "tables"]) == 0
+    assert main(["export", "runs/v", "--out", "tables"]) == 0
 
 
 WRAPPER = {
@@ -284,7 +292,7 @@ def test_the_printed_remedy_gives_the_register_or_a_refusal(register, flags):
         reading, outcome = read(text, **flags), "read at once"
     except UnreadableRegister as error:
         with suppress(UnreadableRegister):
-            reading, outcome = read(text, columns=tuple(advised(str(error))), **flags), "read after one round"
+            reading, outcome = read(text, columns=tuple(advised(lines_of(error))), **flags), "read after one round"
     event(outcome if reading and not reading.refused else "refused")
     if reading:
         taken = [(one.number, one.state == "filed", one.kind, one.owners) for one in reading.taken]

@@ -383,8 +383,7 @@ def test_a_weekly_file_of_grants_is_many_documents_without_a_status():
         whole = el('us-patent-grant status="PRODUCTION"/us-bibliographic-data-grant', *data, filed)
         return f'<?xml version="1.0"?>\n{whole}\n'
 
-    with pytest.raises(UnreadableRegister, match="no column holds the status"):
-        read(grant("291"))
+    assert read(grant("291")).taken[0].state == "registered"
     taken = read(grant("291") + grant("292"), status="registered").taken
     assert [(one.number, one.kind, one.registered) for one in taken] == [
         (number, "design", date(2019, 11, 27)) for number in ("291", "292")

@@ -6,12 +6,13 @@ import { openStory, plainName } from "./route";
 import { screen, update } from "./screen";
 import { site } from "./site";
 import type { Story } from "./story";
-import { leaves, put } from "./text";
+import { asMapping, get, leaves, put } from "./text";
 import { give, type Role } from "./verification";
 import { say } from "./words";
 
 const SCENARIO = /(\.ipchain|\.needs)?\.ya?ml$/i;
 const MAPPING = /\.mapping\.ya?ml$/i;
+const isScenario = (name: string) => SCENARIO.test(name) && !MAPPING.test(name);
 const CERTIFICATE = /\.certificate\.txt$/i;
 
 /** The file cannot be used; the message says why. */
@@ -33,7 +34,7 @@ export function FileButton({ label, role }: { label: string; role?: Role }) {
 
 /** Scenarios and certificates come first, because the other files may belong to them. */
 export async function take(files: File[], role?: Role): Promise<void> {
-  const rank = ({ name }: File) => (CERTIFICATE.test(name) ? 0 : MAPPING.test(name) ? 3 : SCENARIO.test(name) ? 1 : 2);
+  const rank = ({ name }: File) => (CERTIFICATE.test(name) ? 0 : isScenario(name) ? 1 : 2);
   for (const file of files.sort((one, other) => rank(one) - rank(other))) {
     try {
       await takeOne(file, role);
@@ -55,8 +56,8 @@ async function takeOne(file: File, role?: Role): Promise<void> {
   const { story } = screen;
   const name = plainName(file.name);
   if (story && leaves(story.data).includes(name)) return story.attach(name, await bytesOf(file, MOST_FILE_BYTES));
-  if (SCENARIO.test(name)) return openStory(name.replace(SCENARIO, ""), await textOf(file));
-  if (!site.registerSuffixes.some((suffix) => name.toLowerCase().endsWith(suffix))) {
+  if (isScenario(name)) return openStory(name.replace(SCENARIO, ""), await textOf(file));
+  if (!MAPPING.test(name) && !site.registerSuffixes.some((suffix) => name.toLowerCase().endsWith(suffix))) {
     throw new Refused(say("unknown-file", { file: file.name }));
   }
   if (!story?.data || story.isNeeds) throw new Refused(say("open-first", { file: file.name }));
@@ -66,7 +67,13 @@ async function takeOne(file: File, role?: Role): Promise<void> {
 function askForHolder(story: Story, name: string, bytes: Uint8Array): void {
   const enter = (code: string) => {
     story.attach(name, bytes);
-    story.edit(put(story.text, ["holdings", code], { files: name, unreadable: "skip" }));
+    const held = get(story.data, ["holdings", code]);
+    const keys = typeof held === "string" || Array.isArray(held) ? { files: held } : asMapping(held);
+    // A mapping may come before its register; the keys of an earlier register do not stay.
+    const entered = MAPPING.test(name)
+      ? { ...keys, mapping: name }
+      : { ...(keys.files ? {} : keys), files: name, unreadable: "skip" };
+    story.edit(put(story.text, ["holdings", code], entered));
   };
   ask(say("pick-holder", { file: name }), () => (
     <div class="choices">

@@ -4,7 +4,7 @@ Not here: reading the files (`loading`).
 """
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, fields
 from typing import Final
 
 from ipchain.names import Micros, OfficeId, RightId
@@ -56,6 +56,19 @@ class Holdings(Hints):
     def is_at_start(self) -> bool:
         """True if every step waits for these rights."""
         return not self.at_us and self.after is None
+
+
+def _set_state(holdings: Holdings, state: list[object]) -> None:
+    """The pickles of version 0.2 lack the last fields of `Hints`, which stand in the middle here."""
+    names = [one.name for one in fields(Holdings)]
+    if len(state) < len(names):
+        del names[names.index("old_reading") : names.index("office")]
+    values = dict(zip(names, state, strict=False))
+    for one in fields(Holdings):
+        object.__setattr__(holdings, one.name, values.get(one.name, one.default))
+
+
+type.__setattr__(Holdings, "__setstate__", _set_state)
 
 
 def columns_by_field(pairs: Sequence[tuple[str, str]]) -> dict[str, str]:
