@@ -78,8 +78,11 @@ def guessed_columns(root: Place, hints: Hints) -> tuple[tuple[str, str], ...]:
 
 def kind_shown(sheet: Sheet) -> str:
     """The kind of right that the names show, if it is not a mark."""
+    coded = (sheet.values.get(name, ()) for name, field in sheet.columns.items() if field == "publication")
+    if any(re.search(r"\d{5}\W{0,2}[AB]\d", text) for values in coded for text in values):
+        return "patent"
     names = " ".join(map(words_of, (sheet.records, *sheet.values)))
-    if re.search(r"\b(?:trade ?)?marks?\b|nice|marca|marque|marke", names):
+    if not sheet.is_xml or re.search(r"\b(?:trade ?)?marks?\b|nice|marca|marque|marke", names):
         return ""
     return (
         "design"

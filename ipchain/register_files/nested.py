@@ -24,8 +24,8 @@ _NEXT: Final = re.compile(r"[^\s,\ufeff\x1a]")
 
 
 def is_json(raw: bytes) -> bool:
-    """True if the text begins as JSON does. A table may begin with `[210]`."""
-    start = rb'[\xef\xbb\xbf\xff\xfe\s]*(?:\{\s*["}]|\[\s*[\[\]{])'
+    """True if the text begins as JSON does, also below a comment. A table may begin with `[210]`."""
+    start = rb'[\xef\xbb\xbf\xff\xfe\s]*(?:(?:```|//|#|/\*).*\n\s*)?(?:\{\s*["}]|\[\s*[\[\]{])'
     return re.match(start, raw[:4000].replace(b"\0", b"")) is not None
 
 
@@ -142,7 +142,8 @@ def records_in(place: Place, hints: Hints, *, repeats: bool = False) -> Place:
     else:
         is_right = "number" in outside and (len(outside) > 2 or ("number" not in inside and "owner" in outside))
         is_right |= any(meaning_at(one.steps[depth:]) == ("number", 0) for one in own if one.steps[depth + 1 :] == ())
-        is_wrapping = not is_right and any(one.is_list and one.children for one in inner.below())
+        items = (one for items in inner.below() if items.is_list for one in items.below()[1:])
+        is_wrapping = not is_right and any(re.search(r"\d", text) for one in items for text in one.values)
     return records_in(inner, hints, repeats=repeats) if is_wrapping or not others else place
 
 
@@ -201,7 +202,8 @@ def _split(name: str, raw: bytes, records: str, hints: Hints, take: Callable[[ob
         if len(steps) > DEEPEST:
             raise too_deep(name)
         if is_record(steps):
-            return take(item)
+            take(item)
+            return None
         if not isinstance(item, dict):
             return item
         return {key: [without_records(one, (*steps, key)) for one in values] for key, values, _ in children(item)}

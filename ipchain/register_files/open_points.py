@@ -109,7 +109,7 @@ class Survey:
 
     def _point(self, said: str, field: str, likely: Sequence[str], otherwise: str = "") -> Point:
         name = likely[0] if len(likely) == 1 else ""
-        name = f"./{name}" if name and any(one.endswith(f"/{name}") for one in self.values) else name
+        name = f"./{name}" if name and any(f"/{name}/" in f"{one}/" for one in self.values) else name
         remedy = f"name it with 'columns: {{{field}: {as_value(name) if name else 'NAME'}}}'{otherwise}"
         return Point(said, remedy, ((field, name),) if name else ())
 
@@ -143,14 +143,16 @@ class Survey:
         empty = set(self.used.values()) - filled - ({"status"} if "state" in filled else set())
         rows = (row.fields for sheet in self.sheets if "status" in sheet.columns.values() for row in sheet.rows)
         has_gaps = self._hints.status and any("status" not in row and "state" not in row for row in rows)
+        empty -= {"number"} if "registration_number" in filled else set()
         fields = (self._fields - empty - ({"status"} if has_gaps else set())) | dict(self._hints.columns).keys()
-        for field in (field for field in _NAMES if field not in {*fields, "number"}):
+        for field in (field for field in _NAMES if field not in fields and (field != "number" or field in empty)):
             if likely := [name for name in self._likely(field) if not self._agrees(field, self._unused[name])]:
                 said = f"not read, but perhaps the {_NOUNS.get(field, field)}: {self.samples(likely)}"
                 point = self._point(said, field, likely, _or_ignore(likely))
                 settled_by = "expires" if field == "extension" else "status" if field in _NOUNS else ""
                 if settled_by in fields or field == "licensee":
-                    self.notes.append(f"{point.said}; {point.remedy}")
+                    is_worth_a_note = field not in _NOUNS or "registered" in map(_field_at, likely)
+                    self.notes += [f"{point.said}; {point.remedy}"] * is_worth_a_note
                 else:
                     yield point
         yield from self._further_owners()
@@ -159,8 +161,10 @@ class Survey:
         owners = [name for name, field in self.used.items() if field == "owner"]
         stems = {_stem(name) for name in owners}
         named = {text for name in owners for text in self.values.get(name, ())}
-        others = [name for name, values in self._unused.items() if owners and _has_names(name, set(values) - named)]
-        if further := [name for name in others if _FURTHER.search(words_of(name)) or _stem(name) in stems]:
+        others = [name for name, values in self._unused.items() if owners and _has_names(name, values)]
+        further = [name for name in others if _FURTHER.search(words_of(name)) or _stem(name) in stems]
+        others = [name for name in others if not named.issuperset(self._unused[name])]
+        if further := [name for name in further if name in others or "first" not in words_of(name)]:
             every = [*([name for field, name in self._hints.columns if field == "owner"] or owners), *further]
             remedy = f"say 'columns: {{owner: [{', '.join(map(as_value, every))}]}}'{_or_ignore(further)}"
             said = f"not read, but perhaps a further owner: {self.samples(further)}"

@@ -160,7 +160,7 @@ def survey_of(files: Sequence[File], hints: Hints, office: str, notes: list[str]
     if hints.old_reading:
         notes.append(OLD_READING)
     else:
-        notes += dict.fromkeys(_settle_kinds(numbered, hints))
+        notes += dict.fromkeys(_settle_kinds(numbered or sheets, hints))
     survey = Survey(numbered or sheets or [one.sheet for one in others[:1] if one.sheet], hints, office)
     if not sheets:
         survey.points.insert(0, Point(others[0].message.removeprefix(f"{survey.sheets[0].name}: "), others[0].remedy))
@@ -172,7 +172,7 @@ def _settle_kinds(sheets: Sequence[Sheet], hints: Hints) -> Iterator[str]:
     words = KINDS | {folded(word): kind for word, kind in hints.kinds}
     for sheet in sheets:
         has_kinds = "kind" in sheet.columns.values()
-        usual = kind_shown(sheet) if sheet.is_xml and not has_kinds and not hints.kind else ""
+        usual = kind_shown(sheet) if not has_kinds and not hints.kind else ""
         for fields in (row.fields for row in sheet.rows):
             if usual and "kind" not in fields:
                 fields["kind"] = usual

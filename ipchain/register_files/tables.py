@@ -89,7 +89,7 @@ def sheet_of_text(name: str, raw: bytes, hints: Hints) -> Sheet:
         if problem.code == "E203":
             top: Sequence[TableRow] = ()
             with suppress(ScenarioError):
-                table = read_table(raw, name, lambda cells: len(cells) > 2, encoding=encoding, allow_stray_quotes=True)
+                table = read_table(raw, name, _may_be_header, encoding=encoding, allow_stray_quotes=True)
                 top = (table.header, *table.rows) if table.separator != " " else ()
             raise _no_header(name, next(filter(str.strip, problem.spot.source.lines), ""), top, hints) from None
         remedy = problem.note or "save the table as 'CSV UTF-8' or .xlsx"
@@ -142,6 +142,10 @@ def _joined_header(upper: TableRow, lower: TableRow) -> TableRow:
         both = f"{group} {below}"
         names.append(above if below in {"", above} else both if meaning_of(both) or meaning_of(group) else below)
     return lower._replace(cells=tuple(names))
+
+
+def _may_be_header(cells: Sequence[str]) -> bool:
+    return len(cells) > 2 and not re.search(r"\d{4}", " ".join(cells))
 
 
 def _no_header(name: str, first_line: str, rows: Sequence[TableRow], hints: Hints) -> NoHeader:

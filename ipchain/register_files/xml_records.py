@@ -81,7 +81,8 @@ def sheets_of_xml(files: Sequence[File], hints: Hints, office: str, others: list
         own = [one for name, one in records.children.items() if not name.startswith("@") and one.values]
         number = dict(hints.columns).get("number", "")
         is_flat = any(fits(number, one.steps[-1:]) or _guessed(one.steps[-1], "")[0] == "number" for one in own)
-        if is_flat:  # inside such a record, `mark` is a field
+        if is_flat or (known and records.is_list and any(_guessed(one.steps[-1], "")[0] == "status" for one in own)):
+            # Inside such a record, `mark` is a field.
             is_own = records.is_list and bool(known) and set(known) <= set(records.below()[1:])
         else:
             is_own = len(records.below()) > 2 and all(len(one.below()) <= 2 for one in known)

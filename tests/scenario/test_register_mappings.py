@@ -149,6 +149,17 @@ def test_an_unused_place_that_may_contradict_the_flags_stops_the_import(form, na
     assert form == "json" or read(text, old_reading=True, **flags).taken
 
 
+def test_a_second_owner_who_owns_another_right_alone_is_asked_for_too():
+    text = "Number,Status,Client 1,Client 2\n7,filed,A,B\n8,filed,B,\n"
+    columns = tuple(advised(refusal(text, columns=(("owner", "Client 1"),))))
+    assert [one.owners for one in read(text, columns=columns).taken] == [("A", "B"), ("B",)]
+
+
+def test_a_status_beside_the_element_of_a_right_counts():
+    entries = [{"status": "expired", "mark": {"applicationNumber": number, "owner": "A"}} for number in "78"]
+    assert {one.state for one in read(written("xml", entries), status="registered").taken} == {"expired"}
+
+
 def test_an_own_status_element_in_a_standard_is_asked_for():
     mark = {"ApplicationNumber": "7", "ExpiryDate": "", "Applicant": {"Name": "A"}, "Own": {"Lage": "Withdrawn"}}
     text = xml("TrademarkBag", {"Trademark": mark})
@@ -194,7 +205,7 @@ def test_a_folder_of_a_release_repeats_with_its_misreading_and_warns(tmp_path, m
     for name, times in (("runs/s-1", 1), ("all.zip", 2)):
         assert main(["run", name, "--runs", "again", "--jobs", "1"]) == 0
         out, err = capsys.readouterr()
-        assert (out.count("same trace hash"), err.count("as ipchain 0.2")) == (times, times)
+        assert (out.count(": same trace hash,"), err.count("as ipchain 0.2")) == (times, times)
     assert main(["export", "runs/v", "--out", "tables"]) == 0
 
 
@@ -256,7 +267,7 @@ def registers(draw):
 
     form, paths, rights, records = one_of("table", "xml", "json", "lines"), {}, [], []
     for field in draw(st.permutations(list(NAMES))):
-        name = draw(st.sampled_from(NAMES[field]) | st.from_regex(f"q{field[1]}[a-z]{{3}}", fullmatch=True))
+        name = draw(st.sampled_from(NAMES[field]) | st.from_regex(f"q{field[:2]}[a-z]{{3}}", fullmatch=True))
         inner = one_of((), ("name",), ("person", "name"), ("@name",)) if field[0] == "o" else one_of((), ("@value",))
         paths[field] = ((), name, ()) if form == "table" else (one_of((), ("data",), ("bib", "main")), name, inner)
     for number in VALUES["number"][: one_of(1, 2, 3)]:

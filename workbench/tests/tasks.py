@@ -145,10 +145,6 @@ def drop_a_register(user, folder):
     offered = user.run("() => document.querySelector('#steps-2 [aria-label=right]').length")
     assert "18 of 20" in user.read(".setting .outcome")
     assert offered == 1 + 18, "AURORA, and the marks of the file that can be read"
-    (folder / "own.mapping.yaml").write_text("columns: {owner: Nowhere}\n")
-    user.give("Choose a file", folder / "own.mapping.yaml")
-    user.press("EUIPO")
-    assert "Nowhere" in user.see(".problem")
 
 
 def get_advice(user, folder):

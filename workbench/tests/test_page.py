@@ -343,3 +343,17 @@ def test_a_long_run_can_be_stopped_or_stops_by_itself_and_the_story_outlives_the
 
         page.reload()
         assert text_of(user) == ENDLESS
+
+
+def test_a_mapping_file_says_how_its_register_is_read(page, user, tmp_path):
+    user.press(CABLE_CUT)
+    user.press("All settings")
+    for name, text in (
+        ("own.json", '[{"number": "7", "status": "filed", "client": "Lunjor"}]'),
+        ("own.mapping.yaml", "columns: {owner: client}"),
+    ):
+        (tmp_path / name).write_text(text)
+        page.locator("[type=file]").first.set_input_files(tmp_path / name)
+        user.press("EUIPO")
+
+    assert "1 of 1" in user.see(".setting .outcome")

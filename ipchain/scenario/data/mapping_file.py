@@ -30,7 +30,7 @@ def with_mapping(own: Own, name: str, read_file: Callable[[str], bytes]) -> Own:
         raise UnreadableRegister(f"there is no mapping '{shortened(name)}'", remedy)
     parsed = repaired_tree(shipped[name].read_bytes() if name in shipped else read_file(name), name, allow_large=False)
     report = ProblemReport([*parsed.problems])
-    block = parsed.tree and read(parsed.tree, MAPPING, report)
+    block = read(parsed.tree, MAPPING, report) if parsed.tree else None
     if block is None or has_errors(report.problems):
         raise ScenarioError(report.problems)
     said = read_fields(MAPPING.fields, block, Context(report))
