@@ -7,15 +7,15 @@ from datetime import date
 
 import pytest
 from msgspec.structs import replace
-from periods_harness import consortium
-from rights_harness import POST, RightsHarness, filing, licence, profile
+from periods_harness import POST, consortium
+from rights_harness import RightsHarness, filing, licence, profile
 from st96_round_trip import drawn_story, round_trip
 
 import ipchain
 from ipchain.api.export import export, table
 from ipchain.cli.app import main
 from ipchain.register_files import st96
-from ipchain.rights.actions import Challenge, Decide, Holding, Import, Particulars, Pledge, encode_action
+from ipchain.rights.actions import Challenge, Decide, Holding, Import, Oppose, Particulars, Pledge, encode_action
 from ipchain.rights.law import laws_of
 
 
@@ -102,7 +102,7 @@ def test_a_registered_mark_has_the_status_of_its_challenge_until_that_is_decided
 def test_an_opposition_under_an_earlier_law_is_still_called_one():
     harness = RightsHarness(profile("DE", POST))
     harness.file("DE")
-    harness.must("DE", Challenge("mark", "rival", "opposition"))
+    harness.must("DE", Oppose("mark", "rival", ""))
     assert not harness.registers.right("mark").items.challenges
     assert status_in(trip(harness)[0][0].content)[0] == "Opposition pending"
 
