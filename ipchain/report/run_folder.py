@@ -1,6 +1,7 @@
 """Read a run folder: its summary, scenario and events."""
 
-from collections.abc import Mapping, Sequence
+import re
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cache, reduce
 from operator import or_
@@ -21,7 +22,11 @@ from ipchain.scenario.files import NO_CODE, ScenarioText
 from ipchain.scenario.loader import cell_of, load_as_played, load_text, text_of
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import ledgers_of
+from ipchain.scenario.reading.repair import repaired_tree
 from ipchain.scenario.sections.comparison import Choice
+from ipchain.scenario.settings import data_of
+from ipchain.scenario.yaml.tree import MapNode, Node
+from ipchain.scenario.yaml.writing import one_line
 from ipchain.scenario_driver.random_faults import with_chaos
 from ipchain.trace import Event
 from ipchain.trace.copies import with_entries
@@ -62,7 +67,13 @@ def read_scenario(folder: Path, name: str, *, reads_holdings: bool = True) -> Sc
     """The stored scenario, with the defaults of the version that ran it. Raises DamagedRun."""
     file, stored = "scenario.resolved.yaml", ResultFolder(folder)
     text = ScenarioText(
-        name, file, stored.read(file, bytes), stored.inputs(), allow_large=True, reads_holdings=reads_holdings
+        name,
+        file,
+        stored.read(file, bytes),
+        stored.inputs(),
+        old_readings(stored),
+        allow_large=True,
+        reads_holdings=reads_holdings,
     )
     try:
         return load_as_played(text)
@@ -70,6 +81,26 @@ def read_scenario(folder: Path, name: str, *, reads_holdings: bool = True) -> Sc
         message = error.problems[0].message
         hint = f"; copy that file into {folder / INPUTS}" if "carried" in message else ""
         raise DamagedRun(f"{folder / file} cannot be loaded: {message}{hint}") from error
+
+
+def old_readings(stored: ResultFolder) -> tuple[str, ...]:
+    """The overrides with which the registers of a folder of version 0.1 or 0.2 are read as they were then."""
+    text = stored.read("scenario.resolved.yaml", bytes)
+    if b"holdings:" not in text or not stored.provenance(Provenance).ipchain.startswith(("0.1.", "0.2.")):
+        return ()
+    return tuple(_old_readings(repaired_tree(text, "stored", allow_large=True).tree, ""))
+
+
+def _old_readings(node: Node | None, path: str) -> Iterator[str]:
+    """Holdings stand at the top, or among the variants."""
+    entries = node.entries if isinstance(node, MapNode) else ()
+    if node and re.fullmatch(r"holdings|variants\.(?:holdings\.[^.]+|[^.]+\.[^.]+\.holdings)", path):
+        # The author's own file may have the short form, which takes no further key.
+        yield f"{path}={one_line(data_of(node))}"
+        yield from (f"{path}.{entry.key.text}.old_reading=yes" for entry in entries)
+        return
+    for entry in entries:
+        yield from _old_readings(entry.value, f"{path}.{entry.key.text}".removeprefix("."))
 
 
 def scenario_to_repeat(folder: Path, name: str, overrides: tuple[str, ...], cell: Choice) -> Scenario:
