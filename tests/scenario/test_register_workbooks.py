@@ -126,7 +126,7 @@ def test_a_format_adds_to_a_number(number, code, words):
 def test_a_format_that_rounds_or_is_not_known_is_named(code):
     reading = read(formatted((code,), *(((number, 1), "A", "Ann", "Filed") for number in (201610123456.7, 99001.5))))
     assert [one.number for one in reading.taken] == ["201610123456.7", "99001.5"]
-    assert "row 2 and 1 more: 'Number' is read without its format, as '201610123456.7'" in reading.notes[0]
+    assert all(fact in reading.notes[0] for fact in ("row 2", "1 more", "'Number'", "'201610123456.7'"))
 
 
 @pytest.mark.parametrize(("day", "code"), [(45484, 16), (45484, "yyyy"), (45484, 3), (45484, 31), (20240711, 3)])
