@@ -4,7 +4,7 @@ import re
 from functools import lru_cache
 from typing import Final
 
-from ipchain.register_files.columns import BY_CONTEXT, Meaning, folded, meaning_of
+from ipchain.register_files.columns import BY_CONTEXT, DATES, Meaning, folded, meaning_of
 from ipchain.register_files.delimited import header_words
 from ipchain.register_files.paths import Place, Steps, alternatives, fits
 from ipchain.register_files.records import Hints, Sheet
@@ -12,13 +12,18 @@ from ipchain.register_files.records import Hints, Sheet
 OF_ANOTHER: Final = re.compile(
     r"priorit|priorid|senior|inventor|erfinder|designer|represent|agent|attorney|procurador|corresponden|examiner|"
     r"event|histor|former|previous|parent|child|related|cit(?:ed|ation)|famil|opp?osi|opponent|assignment|assignor|"
-    r"licen[cs]|basic|foreign|\bpct|entity status|image"
+    r"licen[cs]|basic|foreign|\bpct|entity status|image|\b[ci]pcr?\b|(?:renewal|fee|payment) status"
 )
 """In the name of what describes another right, party or time."""
-_FILLERS: Final = re.compile(r"\b(?:bag|list[ae]?|text|details|info|specification|value|item|full|completo)\b")
-_SURE: Final = frozenset(
-    ("number", "registration_number", "kind", "words", "status", "filed", "published", "registered", "expires", "ended")
+_FILLERS: Final = re.compile(
+    r"\b(?:bag|list[ae]?|text|details|info|specification|value|item|full|completo|publishing)\b"
 )
+_SHOWS_KIND: Final = {
+    "trade-mark": r"\b(?:trade ?)?marks?\b|nice|marca|marque|marke|商[标標]",
+    "design": r"locarno|design number|\bdesigns\b",
+    "patent": r"patent(?! (?:att|ag|off))|inventors?\b|invention|発明|发明|专利",
+}
+_SURE: Final = frozenset(("number", "registration_number", "kind", "office", "words", "status", *DATES[:5]))
 
 
 def words_of(name: str) -> str:
@@ -50,7 +55,7 @@ def is_ignored(name: str, hints: Hints) -> bool:
 
 
 def guessed_columns(root: Place, hints: Hints) -> tuple[tuple[str, str], ...]:
-    """The fields that the user has not named, and for which one place fits best."""
+    """The fields that the user has not named, each with the places that fit best. These must agree."""
     found: dict[str, list[tuple[tuple[int, int], str]]] = {}
     named = [path for _, column in hints.columns for path in alternatives(column)]
     listed = {one.path for place in root.below()[1:] if place.is_list for one in place.below()}
@@ -69,23 +74,17 @@ def guessed_columns(root: Place, hints: Hints) -> tuple[tuple[str, str], ...]:
                 ((rank, len(place.steps) * (meaning.field in _SURE)), place.path)
             )
     best = {field: sorted(places) for field, places in found.items() if field not in dict(hints.columns)}
-    return tuple(
-        (field, " | ".join(f"./{path}" for _, path in places[: None if field == "owner" else 1]))
-        for field, places in best.items()
-        if len(places) == 1 or places[0][0] < places[1][0]
-    )
+    owners = best.pop("owner", [])
+    columns = [(field, f"./{path}") for field, places in best.items() for rank, path in places if rank == places[0][0]]
+    if owners and all(rank > owners[0][0] for rank, _ in owners[1:]):
+        columns.append(("owner", " | ".join(f"./{path}" for _, path in owners)))
+    return tuple(columns)
 
 
 def kind_shown(sheet: Sheet) -> str:
-    """The kind of right that the names show, if it is not a mark."""
+    """The kind of right that the names show, if any."""
     coded = (sheet.values.get(name, ()) for name, field in sheet.columns.items() if field == "publication")
     if any(re.search(r"\d{5}\W{0,2}[AB]\d", text) for values in coded for text in values):
         return "patent"
-    names = " ".join(map(words_of, (sheet.records, *sheet.values)))
-    if not sheet.is_xml or re.search(r"\b(?:trade ?)?marks?\b|nice|marca|marque|marke", names):
-        return ""
-    return (
-        "design"
-        if re.search("locarno|design number", names)
-        else "patent" * bool(re.search(r"patent(?! (?:att|ag|off))|inventors?\b|invention", names))
-    )
+    names = " ".join(map(words_of, (sheet.records, *sheet.columns, *(sheet.values if sheet.is_xml else ()))))
+    return next((kind for kind, pattern in _SHOWS_KIND.items() if re.search(pattern, names)), "")

@@ -102,6 +102,9 @@ class Joiner:
         """Rows are publications of one right if they have kind codes, or one filing date."""
         codes, days = [code_of(one.first.fields) for one in same], [published(one.first) for one in same]
         filed = {one.first.fields.get("filed") for one in same} - {None}
+        is_mark = _kind_of(same[0].first.fields.get("kind", self._usual_kind)) in {None, Kind.TRADE_MARK}
+        if is_mark and len({one.first.fields.get("words") for one in same}) > 1:
+            return
         if len(filed) > 1 or not (all(codes) or (filed and all(days))) or any(one.fault for one in same):
             return
         is_dated = all(days)

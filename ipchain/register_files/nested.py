@@ -14,6 +14,7 @@ from ipchain.register_files.paths import PathReader, Place, Steps, alternatives,
 from ipchain.register_files.publications import holds_codes
 from ipchain.register_files.records import MOST_CELLS, MOST_RECORDS, File, Hints, Sheet, UnreadableRegister
 from ipchain.register_files.safe_xml import DEEPEST, documents_in, is_xml, parse_xml, too_deep
+from ipchain.register_files.statuses import kind_of, state_of
 from ipchain.suggestions import listed
 
 INLINE: Final = frozenset(("b", "i", "u", "o", "sub", "sup", "smallcapital", "smallcaps", "ins", "br", "span", "em"))
@@ -144,6 +145,7 @@ def records_in(place: Place, hints: Hints, *, repeats: bool = False) -> Place:
         is_right |= any(meaning_at(one.steps[depth:]) == ("number", 0) for one in own if one.steps[depth + 1 :] == ())
         items = (one for items in inner.below() if items.is_list for one in items.below()[1:])
         is_wrapping = not is_right and any(re.search(r"\d", text) for one in items for text in one.values)
+        is_wrapping |= not outside and inside >= {"number", "owner", "status"}  # a list of one
     return records_in(inner, hints, repeats=repeats) if is_wrapping or not others else place
 
 
@@ -170,7 +172,9 @@ def sheet_of_nested(files: Sequence[File], hints: Hints, outline: Place) -> Shee
     alike = [one.path for one in lists if len(one.children.keys() & names) > max(1, len(names) // 2)]
     if alike and not hints.records:
         said = f"{sheet.name} has records at {sheet.records}, and perhaps at {listed(alike)}"
-        raise UnreadableRegister(said, f"say which count, such as 'records: {sheet.records} | ./{alike[0]}'")
+        raise UnreadableRegister(
+            said, f"name one, or both if they are of one kind: 'records: {sheet.records} | ./{alike[0]}'"
+        )
     sheet.notes += [f"{sheet.name}: the records at {path} are not read" for path in alike[:5]]
     sheet.guessed = guessed_columns(survey.root, hints)
     coded = [one.path for one in survey.root.below() if holds_codes(one.path, list(one.values))]
@@ -184,6 +188,9 @@ def sheet_of_nested(files: Sequence[File], hints: Hints, outline: Place) -> Shee
     for name, raw in files:
         list(_split(name, raw, sheet.records, hints, partial(add, name, len(sheet.rows))))
     reader.describe(sheet)
+    for one in beside.root.below():  # a status or kind may stand above a whole list
+        if any(state_of(text) or kind_of(text) for text in one.values) and not one.path.startswith(tuple(alike)):
+            sheet.values[f"../{one.path}"] = list(one.values)
     sheet.unused = [path for path in sheet.values if path not in sheet.columns]
     return sheet
 

@@ -24,7 +24,7 @@ _OWNER: Final = "owner|holder|proprietor|titul|inhaber|patentee|assignee|applica
 _NAMES: Final = {
     "number": r"\b(?:n[or]|num\w*|id|serial)$|nummer|号",
     "owner": _OWNER,
-    "status": r"statu[st]|\bstato|estado|situa[ct]|\betat|stand\b|stage|phase|disposition|despacho cod|статус|状态",
+    "status": r"statu[st]|\bstato|estado|situa[ct]|\betat|stand\b|stage|phase|disposition|^codigo$|статус|状态",
     "kind": r"(?:^|(?:right|ip|patent|application|document) )(?:kind|typ|tipo|categor|natur|art$)|类型|種別",
     "registered": r"grant|regist|issue|conce[sd]|erteil|eintrag|delivr|授权|登録",
     "ended": r"withdr|abandon|cancel|laps|revo[ck]|surrender|terminat|ceas",
@@ -40,11 +40,15 @@ _NO_NAME: Final = re.compile(
     r"\b(?:id\w*|uf|key|ur[il]|lang\w*)\b"
 )
 _DATE: Final = re.compile(r"\d{1,4}[-/.年 ]\w{1,9}[-/.月 ]\d|(?:19|20)\d\d[01]\d[0-3]\d$|\w{3,9} \d\d?, \d{4}")
+_OF_PARTIES: Final = {
+    "role": "role$", "current": "(?:current|active)$", "until": r"^end\b|\bto\b|until", "language": "^lang",
+}  # fmt: skip
+_DOCUMENTS: Final = frozenset({"granted patent", "patent application"})
 _NEEDED: Final = {
     "number": ({"number", "registration_number"}, ""),
     "owner": ({"owner"}, ", add the table that has it, or say 'owner: NAME'"),
     "status": (
-        {"status", "expires", "registered", "publication"},
+        {"status", "expires", "publication"},
         ", add the table that has it, or say 'status: registered' if all are",
     ),
 }
@@ -102,12 +106,16 @@ class Survey:
             return [word for word in words if not self._kind(word)]
         return [word for word in words if not (self._state(word) or is_dead(word) or is_live(word))]
 
-    def samples(self, names: Iterable[str], most: int = 12) -> str:
+    def samples(self, names: Iterable[str], most: int = 12, values: int = 3) -> str:
         """Places with their first values."""
-        firsts = {name: [f"'{shortened(text, 30)}'" for text in self.values.get(name, ())[:3]] for name in names}
+        firsts = {
+            name: [f"'{shortened(text, 30 + values)}'" for text in self.values.get(name, ())[:values]] for name in names
+        }
         return listed((f"{shortened(name, 200)} ({', '.join(texts)})" for name, texts in firsts.items()), most)
 
     def _point(self, said: str, field: str, likely: Sequence[str], otherwise: str = "") -> Point:
+        if any(name.startswith("../") for name in likely):
+            return Point(said, f"it stands outside the records: say the same with '{field}'{_or_ignore(likely)}")
         name = likely[0] if len(likely) == 1 else ""
         name = f"./{name}" if name and any(f"/{name}/" in f"{one}/" for one in self.values) else name
         remedy = f"name it with 'columns: {{{field}: {as_value(name) if name else 'NAME'}}}'{otherwise}"
@@ -129,7 +137,10 @@ class Survey:
 
     def _missing(self) -> Iterator[Point]:
         rest = f"; not used: {self.samples(self._unused, 30)}" if self._unused else ""
+        are_granted = any(one.rows and all("registered" in row.fields for row in one.rows) for one in self.sheets)
         for field, (enough, otherwise) in _NEEDED.items():
+            if field == "status" and are_granted:
+                continue
             if enough.isdisjoint((*self._fields, *dict(self._hints.columns))) and not getattr(self._hints, field, ""):
                 likely = self._likely(field)
                 where, rest = (f"; likely: {self.samples(likely)}", rest) if likely else (rest, "")
@@ -150,12 +161,15 @@ class Survey:
                 said = f"not read, but perhaps the {_NOUNS.get(field, field)}: {self.samples(likely)}"
                 point = self._point(said, field, likely, _or_ignore(likely))
                 settled_by = "expires" if field == "extension" else "status" if field in _NOUNS else ""
-                if settled_by in fields or field == "licensee":
+                texts = (text for name in likely for text in self._unused[name])
+                is_vague = field == "kind" and not any(len(text) < 4 or self._kind(text) for text in texts)
+                if settled_by in fields or field == "licensee" or is_vague:
                     is_worth_a_note = field not in _NOUNS or "registered" in map(_field_at, likely)
                     self.notes += [f"{point.said}; {point.remedy}"] * is_worth_a_note
                 else:
                     yield point
         yield from self._further_owners()
+        yield from self._parties()
 
     def _further_owners(self) -> Iterator[Point]:
         owners = [name for name, field in self.used.items() if field == "owner"]
@@ -172,21 +186,30 @@ class Survey:
         later = [name for name in others if re.search("assignee|owner|holder", words_of(name))]
         if later and any(sheet.records for sheet in self.sheets):
             self.notes.append(f"not read, but perhaps an owner: {self.samples(later)}")
-        # A list of parties with roles has more than owners.
-        lists = {name.rpartition("/")[0] for name in owners} if "role" not in self._fields else set()
-        roles = [
-            name
-            for name, values in self._unused.items()
-            if name.rpartition("/")[0] in lists - {""} and not any("=" in path for _, path in self._hints.columns)
-            if any(OF_ANOTHER.match(folded(text)) for text in values) or words_of(name).endswith("role")
-        ]
-        if roles:
-            said = f"not read, but perhaps the role of a party: {self.samples(roles)}"
-            yield self._point(said, "role", roles, _or_ignore(roles))
+
+    def _parties(self) -> Iterator[Point]:
+        """A list of parties may have agents, former owners, and one name in two languages."""
+        if any("=" in path for _, path in self._hints.columns):
+            return
+        owners = [name for name, field in self.used.items() if field == "owner"]
+        beside = {*owners, *(name.rpartition("/")[0] for name in owners)} - {""}
+        for name, values in self._unused.items():
+            parent, _, key = name.rpartition("/")
+            named = (field for field, pattern in _OF_PARTIES.items() if re.search(pattern, words_of(key)))
+            field = next(named, "role" if any(OF_ANOTHER.fullmatch(folded(text)) for text in values) else "")
+            if parent not in beside or not field or field in self._fields:
+                continue
+            said = f"not read, but it may say which parties own the right: {self.samples([name])}"
+            if field != "language":
+                yield self._point(said, field, [name], _or_ignore([name]))
+            elif values[1:] and any(sheet.records for sheet in self.sheets):
+                yield Point(said, f"write {parent}[{key}={values[0]}] in the owner's path{_or_ignore([name])}")
 
     def _likely(self, field: str) -> list[str]:
         """The unused places with a usual name of the field; else those whose name or values look like it."""
         names = [name for name in self._unused if not OF_ANOTHER.search(words_of(name)) or field == "licensee"]
+        if field == "status" and not any(self._looks_like(field, name, self._unused[name]) for name in names):
+            names += [name for name in self._unused if re.search("(?:event|histor).*status$", words_of(name))]
         usual = [name for name in names if _field_at(name) == field]
         return usual or [name for name in names if self._looks_like(field, name, self._unused[name])]
 
@@ -196,15 +219,18 @@ class Survey:
         if field == "status":
             says_end = re.search(f"{_NAMES['ended']}|granted|active|valid", words) and yes_or_no(values[0]) is not None
             known = sum(not text.isdecimal() and bool(self._state(text) or is_dead(text)) for text in values)
-            return not are_dates and bool(is_named or says_end or known * 3 >= len(values))
+            return not are_dates and bool(
+                is_named or _DOCUMENTS.issubset(map(folded, values)) or says_end or known * 3 >= len(values)
+            )
+        are_marks = set(map(self._kind, self._kinds)) == {Kind.TRADE_MARK}
         if field == "kind":
             kinds = [kind for text in values if (kind := self._kind(text))]
-            if set(map(self._kind, self._kinds)) == {Kind.TRADE_MARK}:  # `Design` is a mark with a picture
-                return len(kinds) * 2 >= len(values) and not set(kinds) <= {Kind.DESIGN, Kind.TRADE_MARK}
+            if are_marks:  # `Design` is a mark with a picture
+                return len(kinds) * 2 >= len(values) and set(kinds) not in ({Kind.DESIGN}, {Kind.TRADE_MARK})
             return len(kinds) * 3 >= len(values) or (is_named and len(values) > 1 and "publication" not in self._fields)
         if field == "owner":
             return is_named and _has_names(name, values)
-        return is_named and (field not in _NOUNS or are_dates)
+        return is_named and (field not in _NOUNS or are_dates) and not (are_marks and field == "extension")
 
     def _agrees(self, field: str, values: Sequence[str]) -> bool:
         """True if the place says what is read anyway."""
@@ -228,7 +254,7 @@ def _field_at(name: str) -> str:
 
 
 def _stem(name: str) -> str:
-    return re.sub(r"\d+|\b(?:first|second|[abc]|i+)\b| ", "", words_of(name)) or name
+    return re.sub(r"\d+|\b(?:first(?! name)|second(?! name)|[abc]|i+)\b| ", "", words_of(name)) or name
 
 
 def _has_names(name: str, values: Iterable[str]) -> bool:

@@ -121,7 +121,7 @@ class PathReader:
             texts = list(dict.fromkeys(one[1] for one in found))
             row.fields[field] = AND.join(texts) if field in {*LISTS, "publication"} else texts[0]
             if texts[1:] and field not in {*LISTS, "publication", "published", "words"}:
-                remedy = "choose one with a path such as 'list[type=current]/value'"
+                remedy = "name one place in 'columns', such as 'list[type=current]/value', or other 'records'"
                 row.fault = InvalidField(field, " / ".join(texts), "the record gives this field twice", remedy)
         return row
 

@@ -10,8 +10,13 @@ from ipchain.register_files.records import AND, Fields
 _CODE: Final = re.compile(r"(?:([A-Z]{2})?[ -]?[A-Z]{0,2}[\d ,./-]{5,20})?\(?([ABCEPSTUY]\d?)\)?")
 _NAME: Final = re.compile(r"kind|publi|document|display key|veroffentl|公开|文献|^id$|patent n")
 _KINDS: Final = {"U": "utility model", "Y": "utility model", "S": "design"}
-_BY_NUMBER: Final = re.compile(r"BR ?2[012] ?20\d\d|MU ?\d{7}|(?:CN|ZL) ?20\d\d2\d{7}|DE ?20 ?20\d\d ?\d{3} ?\d{3}")
-"""The series in which Brazil, China and Germany number utility models."""
+_SERIES: Final = {
+    "utility model": re.compile(
+        r"BR2[012]20\d\d|(?:BR)?MU\d{7}|(?:CN|ZL)20\d\d2\d{7}|DE2020\d{8}|KR20\d{11}|(?:JP)?実願"
+    ),
+    "design": re.compile(r"BR3[012]20\d\d|(?:BR)?DI\d{7}|(?:CN|ZL)20\d\d3\d{7}|KR30\d{11}|(?:JP)?意願"),
+}
+"""The series in which some offices number what is no patent."""
 GRANT, APPLICATION = "registered", "published"
 
 
@@ -22,19 +27,24 @@ def holds_codes(name: str, values: Sequence[str]) -> bool:
 
 
 def code_of(fields: Fields) -> str:
-    """The kind code of the latest stage; empty if there is none. After an application number, a letter is no code."""
+    """The kind code of the latest stage, if any. After an application number, a letter may be a check letter."""
     texts = fields["publication"].split(AND) if "publication" in fields else [fields.get("number", "")]
     codes = [found[2] for text in texts if (found := _CODE.fullmatch(text))]
-    return max((code for code in codes if "publication" in fields or code != "A"), default="")
+    is_code = "publication" in fields or re.search(r"(?:\d|[ -][B-Y]|^(?:CN|JP|KR|US).*[B-Y])\)?$", texts[0])
+    return max(codes, default="") if is_code else ""
 
 
 def state_shown(code: str, office: str) -> str:
-    """Empty where offices differ: `U` is an application or a grant, and until 2001 `A` was a grant of the USPTO."""
+    """Empty where offices differ: `A` and `U` are applications at some, and grants at others."""
     if code.startswith(("B", "C", "E", "S", "Y")) or (office == "US" and code in {"A", "P", "P2", "P3"}):
         return GRANT
+    if office == "SU" or (code == "A" and office not in {"CN", "JP", "KR"}):
+        return ""
     return APPLICATION if code.startswith("A") or (office, code) == ("US", "P1") else ""
 
 
-def kind_shown(fields: Fields) -> str:
+def kind_shown(fields: Fields, office: str) -> str:
     """The kind of a right among patents, if its code or number shows another."""
-    return "utility model" if _BY_NUMBER.match(fields.get("number", "")) else _KINDS.get(code_of(fields)[:1], "")
+    number = re.sub(r"\W", "", fields.get("number", ""))
+    number = fields.get("office", office) * number[:1].isdecimal() + number
+    return next((kind for kind, series in _SERIES.items() if series.match(number)), _KINDS.get(code_of(fields)[:1], ""))

@@ -7,6 +7,7 @@ stands in `notes`.
 """
 
 import gc
+import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
@@ -75,6 +76,10 @@ _APPLICANTS: Final = frozenset(
 )
 _US_CORRESPONDENT: Final = "70"
 """The USPTO's other party types, 10 to 69, are the owners in the order of time."""
+_COMPANIES: Final = re.compile(
+    r"(?<=[\u3040-\u9fff\uff21-\uff5a]),(?=\w{0,40}(?:会社|公司|法人))|(?<=会社|公司),(?=[^\x00-\xff])"
+)
+"""The JPO's search has only a comma between owners."""
 _WORD_TYPES: Final = ("trade mark word mark phrase", "trade mark image words")
 _NICE: Final = frozenset(("nice", "nizza", "niza", "ncl", "nice classification"))
 _SHOWS_OFFICE: Final = {
@@ -160,27 +165,33 @@ def survey_of(files: Sequence[File], hints: Hints, office: str, notes: list[str]
     if hints.old_reading:
         notes.append(OLD_READING)
     else:
-        notes += dict.fromkeys(_settle_kinds(numbered or sheets, hints))
+        notes += dict.fromkeys(_settle_kinds(numbered or sheets, hints, office))
     survey = Survey(numbered or sheets or [one.sheet for one in others[:1] if one.sheet], hints, office)
     if not sheets:
         survey.points.insert(0, Point(others[0].message.removeprefix(f"{survey.sheets[0].name}: "), others[0].remedy))
     return survey
 
 
-def _settle_kinds(sheets: Sequence[Sheet], hints: Hints) -> Iterator[str]:
+def _settle_kinds(sheets: Sequence[Sheet], hints: Hints, office: str) -> Iterator[str]:
     """Give each row the kind that its file shows, and yield a note where that is not the expected one."""
     words = KINDS | {folded(word): kind for word, kind in hints.kinds}
+    series = [(word[:-1], kind) for word, kind in hints.kinds if word.endswith("*")]
+    is_shown = hints.kind or any(kind_shown(sheet) or "classes" in sheet.columns.values() for sheet in sheets)
     for sheet in sheets:
         has_kinds = "kind" in sheet.columns.values()
         usual = kind_shown(sheet) if not has_kinds and not hints.kind else ""
         for fields in (row.fields for row in sheet.rows):
-            if usual and "kind" not in fields:
+            if usual not in {"", Kind.TRADE_MARK.value} and "kind" not in fields:
                 fields["kind"] = usual
                 yield f"{sheet.name}: its names are those of a {usual} register; 'kind' names another"
             if "kind" in fields:
                 fields["kind"] = words.get(_folded(fields["kind"]), fields["kind"])
             kind = _kind_of(fields.get("kind", hints.kind))
-            if kind is Kind.PATENT and not has_kinds and (shown := publications.kind_shown(fields)):
+            if said := [one for start, one in series if fields.get("number", "").startswith(start)]:
+                fields["kind"] = said[0]
+            elif not is_shown and "kind" not in fields and "words" in fields and (sheet.records or hints.columns):
+                yield "nothing shows the kind, so the rights are trade marks; 'kind' names another"
+            elif kind is Kind.PATENT and not has_kinds and (shown := publications.kind_shown(fields, office)):
                 fields["kind"] = words.get(shown, shown)
                 yield f"a right whose number or kind code is that of a {shown} is read as a {fields['kind']}"
             elif kind and hints.kind not in {"", kind.value}:
@@ -243,7 +254,9 @@ class _RecordReader:
         shown = (_SHOWS_OFFICE.get(folded(name)) for sheet in sheets for name in sheet.columns)
         words = {row.fields.get("status", "").casefold() for row in sheets[0].rows}
         self._words_of = next(filter(None, shown), "AU" if words >= {"protected", "accepted", "published"} else office)
-        self._tells_grants = any("registered" in row.fields for sheet in sheets for row in sheet.rows)
+        self._tells_grants = any(
+            "registered" in row.fields or registration_number(row.fields) for sheet in sheets for row in sheet.rows
+        )
         self._tells_pending = "pending" in words
         self._dates: dict[str, DateReader] = {}
         for sheet in sheets:
@@ -323,21 +336,22 @@ class _RecordReader:
         code = publications.code_of(fields) if kind is not Kind.TRADE_MARK else ""
         if code and _folded(code) in self._mapped:
             return state_for(kind, self._mapped[_folded(code)])
-        shown = publications.state_shown(code, cells.office_before(fields.get("publication", "")) or self._office)
+        office = cells.office_before(fields.get("publication", "")) or fields.get("office", self._office)
+        shown = publications.state_shown(code, office)
         sign = f"the kind code {code}"
-        if registered:
-            shown, sign = publications.GRANT, "a date of grant"
+        is_open = not self._hints.status and self._fields.isdisjoint(("expires", "registered"))
+        if registered or (not shown and self._hints.status and "number" in fields and registration_number(fields)):
+            shown, sign = publications.GRANT, "a date or number of grant"
         elif not shown and not is_granted and self._tells_grants:
-            shown, sign = "filed", "no date of grant"
-        elif not shown and not self._hints.status and self._fields.isdisjoint(("expires", "registered")):
+            shown, sign = "filed", "no date or number of grant"
+        elif not shown and (is_open or (code == "A" and not is_granted and PHASE[State(state)] is Phase.PROTECTED)):
             remedy = f"say 'statuses: {{{code}: STATE}}'" if code else "say 'status: STATE'"
             raise InvalidField("status", code, "no kind code says whether the right is granted", remedy)
         if not shown or is_ended(state) or PHASE[State(shown)] is PHASE[State(state)]:
             return state
         if self._hints.status:
-            self._notes[f"a right with {sign} is {state_for(kind, shown)}, despite 'status: {self._hints.status}'"] = (
-                None
-            )
+            said = f"a right with {sign} is {state_for(kind, shown)}, despite 'status: {self._hints.status}'"
+            self._notes[f"{said}; 'ignore' that column if it misleads"] = None
         return state_for(kind, shown)
 
     def _extended(self, text: str, kind: Kind, filed: date | None, registered: date | None) -> date | None:
@@ -448,6 +462,8 @@ class _RecordReader:
         best = max((rank for rank, _ in found), default=0)
         present = [part for rank, part in found if rank == best > 0]
         names = (name.strip() for part in present for name in part["owner"].split(AND))
+        if not self._hints.old_reading:
+            names = (one for name in names for one in _COMPANIES.split(name))
         owners = tuple(dict.fromkeys(cells.text_in("owner", name) for name in names if not cells.is_blank(name)))
         if not owners and not self._hints.owner:
             roles = "; ".join(part["role"] for _, part in found if "role" in part and part["owner"])

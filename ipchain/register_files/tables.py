@@ -185,6 +185,8 @@ def _header_tests(hints: Hints) -> tuple[Callable[[Sequence[str]], bool], ...]:
     def known(cells: Sequence[str]) -> set[str]:
         if any(re.match(r"\D{0,4}\d{6}", cell) for cell in cells[:5]):
             return set()  # a record, whose words may look like headings
+        if not hints.old_reading and any(re.search(r'\d{6}"?[,;]', cell[:200]) for cell in cells[:_WIDEST]):
+            return set()  # one that is split at the wrong sign
         meanings = (mapped.get(folded(cell)) or meaning_of(cell) for cell in cells[:_WIDEST] if len(cell) < 200)
         return {meaning.field for meaning in meanings if meaning}
 

@@ -100,7 +100,7 @@ def test_an_owner_without_a_name_is_not_lost():
 def test_parties_with_roles_are_told_apart():
     parties = [{"@role": "agent", "name": "Fenbre"}, {"@role": "holder", "name": "Aurora"}]
     text = xml("all", {"one": [{"@number": number, "status": "filed", "party": parties} for number in "78"]})
-    assert "role of a party" in refusal(text, columns=(("owner", "party/name"),))
+    assert "which parties" in refusal(text, columns=(("owner", "party/name"),))
     for columns in ({"owner": "party[@role=holder]/name"}, {"owner": "party/name", "role": "@role"}):
         assert [one.owners for one in read(text, columns=tuple(columns.items())).taken] == [("Aurora",)] * 2
 
@@ -165,6 +165,47 @@ def test_an_own_status_element_in_a_standard_is_asked_for():
     text = xml("TrademarkBag", {"Trademark": mark})
     assert "Own/Lage" in refusal(text)
     assert read(text, columns=(("status", "Own/Lage"),)).taken[0].state == "withdrawn"
+
+
+@pytest.mark.parametrize(
+    ("number", "kind"),
+    [
+        ("10209900493S", "patent"),
+        ("CN209900493U", "utility-model"),
+        ("実願2022-9901", "utility-model"),
+        ("X77", "design"),
+    ],
+)
+def test_a_number_can_show_the_kind_but_its_check_letter_does_not(number, kind):
+    (one,) = read(f"Number,Owner\n{number},A\n", kind="patent", status="filed", kinds=(("X*", "design"),)).taken
+    assert (one.kind, one.state) == (kind, "filed")
+
+
+def test_a_kind_code_with_two_meanings_is_asked_for():
+    text = "Application number,Owner,Kind\n7,Aurora,A\n"
+    assert read(text, kind="patent", status="registered").refused[0].value == "A"
+    assert read(text, kind="patent", statuses=(("A", "registered"),)).taken[0].state == "in-force"
+
+
+def test_two_places_of_one_field_must_agree():
+    assert read(json.dumps(MARK | {"filingDate": "2019-06-19"})).taken[0].filed == date(2019, 6, 19)
+    assert read(json.dumps(MARK | {"filingDate": "2018-06-19"})).refused[0].field == "filed"
+
+
+@pytest.mark.parametrize("sign", [{"current": False}, {"endDate": "2020-01-01"}])
+def test_a_former_owner_is_no_co_owner(sign):
+    text = json.dumps(MARK | {"applicants": [{"name": "Drumil", **sign}, {"name": "Aurora"}]})
+    assert read(text, columns=tuple(advised(refusal(text)))).taken[0].owners == ("Aurora",)
+
+
+def test_a_kind_above_the_records_is_not_overruled():
+    text = json.dumps({"type": "utility model", "items": [MARK]})
+    assert "../type" in refusal(text, kind="patent")
+    assert read(text, kind="utility-model").taken
+
+
+def test_a_comma_separates_japanese_companies():
+    assert read(table({"owner": "甲株式会社,乙株式会社"})).taken[0].owners == ("甲株式会社", "乙株式会社")
 
 
 BAD = {

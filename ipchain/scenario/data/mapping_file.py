@@ -7,7 +7,7 @@ from typing import Final, TypeVar
 
 from ipchain.problems import ScenarioError, has_errors, shortened
 from ipchain.register_files.open_points import Survey
-from ipchain.register_files.records import STATES, Hints, UnreadableRegister
+from ipchain.register_files.records import FIELDS, STATES, Hints, UnreadableRegister
 from ipchain.rights.legal_profile import Kind
 from ipchain.scenario.reading.binding import Context, Group, read_fields, write_fields
 from ipchain.scenario.reading.parsed import ProblemReport
@@ -52,6 +52,9 @@ def mapping_lines(survey: Survey, hints: Hints) -> Iterator[str]:
     yield from (f"# To check: {text}" for text in (*(f"{p.said}; {p.remedy}" for p in survey.points), *survey.notes))
     rest = replace(hints, records=records, columns=(), statuses=(), kinds=())
     yield from (f"{key}: {text}" for key, text in write_fields(MAPPING.fields, rest).items())
+    if not hints.kind:
+        yield f"# kind: one of {', '.join(kind.value for kind in Kind)}, for records that do not show theirs"
+    yield f"# The fields are {', '.join(FIELDS)}."
     yield "columns:" if columns else "columns: {}"
     yield from (f"  {field}: {text}" for field, text in columns_by_field(columns).items())
     for key, field, choices in (("statuses", "status", STATES), ("kinds", "kind", [kind.value for kind in Kind])):
@@ -60,4 +63,5 @@ def mapping_lines(survey: Survey, hints: Hints) -> Iterator[str]:
             yield from (f"  {quoted(word, in_flow=True)}: {meaning}".rstrip() for word, meaning in pairs)
     yield "# The columns, their first values, and what they are read as without this file:"
     for name in dict.fromkeys((*survey.used, *survey.values)):
-        yield f"#   {survey.samples([name])}  {survey.used.get(name, '')}".rstrip()
+        most = 3 if survey.values.get(name, [])[30:] else 30  # all of what may be statuses
+        yield f"#   {survey.samples([name], values=most)}  {survey.used.get(name, '')}".rstrip()
