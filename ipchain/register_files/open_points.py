@@ -42,6 +42,7 @@ _NO_NAME: Final = re.compile(
 _DATE: Final = re.compile(r"\d{1,4}[-/.年 ]\w{1,9}[-/.月 ]\d|(?:19|20)\d\d[01]\d[0-3]\d$|\w{3,9} \d\d?, \d{4}")
 _OF_PARTIES: Final = {
     "role": "role$", "current": "(?:current|active)$", "until": r"^end\b|\bto\b|until", "language": "^lang",
+    "first_name": "^(?:first|given|fore) ?names?$",
 }  # fmt: skip
 _DOCUMENTS: Final = frozenset({"granted patent", "patent application"})
 _NEEDED: Final = {
@@ -170,6 +171,11 @@ class Survey:
                     yield point
         yield from self._further_owners()
         yield from self._parties()
+        lists = {
+            kind_of(words_of(path.rpartition("/")[2]).removesuffix("s")) for path in alternatives(self._hints.records)
+        }
+        if len(lists - {None}) > 1 and "kind" not in fields and not self._hints.kinds:
+            yield Point("the lists of records are of several kinds", "name one list, or the place of the kind")
 
     def _further_owners(self) -> Iterator[Point]:
         owners = [name for name, field in self.used.items() if field == "owner"]

@@ -23,7 +23,7 @@ _MOST_REPEATS: Final = 200
 _OWN_TEXT: Final = ("", "$", "#text")
 _STEP: Final = re.compile(r"([^/.\[\]]+)(?:\[\*?\]|\[([^\]=]*)=?([^\]]*)\])?")
 _DETAILS: Final = {
-    "owner": ("role", "owner_rank", "country", "current", "until"),
+    "owner": ("role", "owner_rank", "country", "current", "until", "first_name"),
     "licensee": ("exclusive", "licence_start", "licence_end", "licence_territory", "licence_status"),
     "classes": ("class_system",),
 }

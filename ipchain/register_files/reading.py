@@ -77,7 +77,7 @@ _APPLICANTS: Final = frozenset(
 _US_CORRESPONDENT: Final = "70"
 """The USPTO's other party types, 10 to 69, are the owners in the order of time."""
 _COMPANIES: Final = re.compile(
-    r"(?<=[\u3040-\u9fff\uff21-\uff5a]),(?=\w{0,40}(?:会社|公司|法人))|(?<=会社|公司),(?=[^\x00-\xff])"
+    r"(?<=[\u3040-\u9fff\uff21-\uff5a]),(?=\w{0,40}(?:会社|公司|法人))|(?:(?<=会社|公司)|(?<=テッド)),(?=[^\x00-\xff])"
 )
 """The JPO's search has only a comma between owners."""
 _WORD_TYPES: Final = ("trade mark word mark phrase", "trade mark image words")
@@ -461,7 +461,11 @@ class _RecordReader:
         found = [(_rank(part), part) for _, part in parts if "owner" in part]
         best = max((rank for rank, _ in found), default=0)
         present = [part for rank, part in found if rank == best > 0]
-        names = (name.strip() for part in present for name in part["owner"].split(AND))
+        names = (
+            name.strip()
+            for part in present
+            for name in f"{part.get('first_name', '').replace(AND, ' ')} {part['owner']}".split(AND)
+        )
         if not self._hints.old_reading:
             names = (one for name in names for one in _COMPANIES.split(name))
         owners = tuple(dict.fromkeys(cells.text_in("owner", name) for name in names if not cells.is_blank(name)))

@@ -208,6 +208,15 @@ def test_a_comma_separates_japanese_companies():
     assert read(table({"owner": "甲株式会社,乙株式会社"})).taken[0].owners == ("甲株式会社", "乙株式会社")
 
 
+def test_owners_of_one_family_keep_their_first_names():
+    text = json.dumps(MARK | {"applicants": [{"name": "Kelvor", "firstName": one} for one in ("Ana", "Bo")]})
+    assert read(text, columns=tuple(advised(refusal(text)))).taken[0].owners == ("Ana Kelvor", "Bo Kelvor")
+
+
+def test_lists_of_several_kinds_are_not_read_as_one():
+    assert "several kinds" in refusal(json.dumps({"marks": [MARK], "designs": [MARK]}), records="marks | designs")
+
+
 BAD = {
     "64 deep": "[" * 100_000, "more than 64": '{"a":' * 70 + "1" + "}" * 70, "line 2": '{"a": 1}\n{"a": ',
     "not Unicode": b'{"a": "\xe9"}', "no column holds": '{"\\ud800": [[], {"": null}, "\\ud800"]}',
