@@ -140,7 +140,10 @@ class Workbook:
             return []
         import python_calamine  # noqa: PLC0415 - only who reads a workbook loads it
 
-        self._check_size(sum(map(self._cells_at_most, sheets)) > MOST_CELLS)
+        cells = sum(map(self._cells_at_most, sheets))
+        self._check_size(cells > MOST_CELLS)
+        # Without memory the library aborts the process. So ask for about as much here, which raises MemoryError.
+        bytes(64 * cells + 5 * sum(map(len, (*sheets, *self._shared.values()))))
         try:
             book = python_calamine.load_workbook(self._package(sheets))
             return [self._rows(book.get_sheet_by_index(at)) for at in range(len(sheets))]

@@ -239,3 +239,30 @@ def test_damaged_sheets_never_give_an_error_of_ours():
 def test_the_library_is_not_loaded_without_a_workbook():
     code = "import sys, ipchain.register_files.reading; sys.exit('python_calamine' in sys.modules)"
     assert subprocess.run([sys.executable, "-c", code], check=False).returncode == 0
+
+
+WITH_LITTLE_MEMORY = """
+import os, resource, sys, zipfile
+import python_calamine
+from ipchain.register_files.workbook import Workbook
+
+with zipfile.ZipFile(sys.argv[1]) as file:
+    book = Workbook("book", {name: file.read(name) for name in file.namelist()})
+for spare_mb in (*range(1, 13), 200):
+    if not os.fork():
+        used = int(open("/proc/self/statm").read().split()[0]) * resource.getpagesize()
+        resource.setrlimit(resource.RLIMIT_AS, (used + (spare_mb << 20),) * 2)
+        try:
+            list(book.sheets(bool))
+        except MemoryError:
+            os._exit(4)
+        os._exit(0)
+    print(os.waitstatus_to_exitcode(os.wait()[1]), flush=True)
+"""
+
+
+def test_a_lack_of_memory_is_noticed_before_the_library_aborts(tmp_path):
+    (tmp_path / "book").write_bytes(workbook(rows(HEADER, *((at, "Aurora", "filed", 1, 2) for at in range(1, 10_000)))))
+    command = [sys.executable, "-c", WITH_LITTLE_MEMORY, tmp_path / "book"]
+    done = subprocess.run(command, capture_output=True, text=True, check=True, timeout=300)
+    assert set(done.stdout.split()) == {"0", "4"}, done.stderr
