@@ -205,6 +205,10 @@ class Survey:
             field = next(named, "role" if any(OF_ANOTHER.fullmatch(folded(text)) for text in values) else "")
             if parent not in beside or not field or field in self._fields:
                 continue
+            if field == "first_name" and any(
+                folded(values[0]) in folded(" ".join(self.values.get(one, ()))) for one in owners
+            ):
+                continue  # the name is whole already
             said = f"not read, but it may say which parties own the right: {self.samples([name])}"
             if field != "language":
                 yield self._point(said, field, [name], _or_ignore([name]))

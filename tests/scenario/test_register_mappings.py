@@ -211,6 +211,7 @@ def test_a_comma_separates_japanese_companies():
 def test_owners_of_one_family_keep_their_first_names():
     text = json.dumps(MARK | {"applicants": [{"name": "Kelvor", "firstName": one} for one in ("Ana", "Bo")]})
     assert read(text, columns=tuple(advised(refusal(text)))).taken[0].owners == ("Ana Kelvor", "Bo Kelvor")
+    assert read(json.dumps(MARK | {"applicants": [{"name": "Bo Kelvor", "firstName": "Bo"}]})).taken
 
 
 def test_lists_of_several_kinds_are_not_read_as_one():
@@ -264,7 +265,7 @@ WRAPPER = {
     "applicationMetaData": {
         "filingDate": "2024-03-06", "applicationStatusDescriptionText": "Non Final Action Mailed",
         "applicationTypeLabelName": "Utility", "applicantBag": [{"applicantNameText": "Aurora Foods"}],
-        "inventorBag": [{"inventorNameText": "Ana Kelvor"}],
+        "inventorBag": [{"inventorNameText": "Ana Kelvor", "firstName": "Ana"}],
     },
 }  # fmt: skip
 

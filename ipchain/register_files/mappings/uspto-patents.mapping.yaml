@@ -13,7 +13,7 @@ columns:
   registered: applicationMetaData/grantDate?
   extension: patentTermAdjustmentData/adjustmentTotalQuantity?
   owner: applicantBag/applicantNameText | inventorBag/inventorNameText
-ignore: [applicationMetaData/class]
+ignore: [applicationMetaData/class, firstName]
 kinds: {Provisional: patent, Re-Issue: patent}
 statuses:
   Application Undergoing Preexam Processing: filed
