@@ -69,7 +69,8 @@ def guessed_columns(root: Place, hints: Hints) -> tuple[tuple[str, str], ...]:
             continue
         if meaning.field in {"owner", "classes"} or (meaning.field in _SURE and place.path not in listed):
             words = words_of(place.path)  # one application can have several designs
-            rank = 99 if "first" in words else -1 if words == "design number" else meaning.rank
+            is_design = words == "design number" and min(map(len, place.values)) > 4  # else it only counts them
+            rank = 99 if "first" in words else -1 if is_design else meaning.rank
             found.setdefault(meaning.field, []).append(
                 ((rank, len(place.steps) * (meaning.field in _SURE)), place.path)
             )
@@ -86,5 +87,8 @@ def kind_shown(sheet: Sheet) -> str:
     coded = (sheet.values.get(name, ()) for name, field in sheet.columns.items() if field == "publication")
     if any(re.search(r"\d{5}\W{0,2}[AB]\d", text) for values in coded for text in values):
         return "patent"
-    names = " ".join(map(words_of, (sheet.records, *sheet.columns, *(sheet.values if sheet.is_xml else ()))))
-    return next((kind for kind, pattern in _SHOWS_KIND.items() if re.search(pattern, names)), "")
+    used = " ".join(map(words_of, (sheet.records, *sheet.columns)))
+    others = " ".join(map(words_of, sheet.values)) if sheet.is_xml else ""
+    # An unused name with `mark` in it shows least.
+    signs = [*((kind, used) for kind in _SHOWS_KIND), *((kind, others) for kind in ("design", "patent"))]
+    return next((kind for kind, names in signs if re.search(_SHOWS_KIND[kind], names)), "")

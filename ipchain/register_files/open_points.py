@@ -35,8 +35,8 @@ _NAMES: Final = {
 _NOUNS: Final = {"registered": "date of grant", "ended": "date of an end", "expires": "expiry date"}
 _FURTHER: Final = re.compile(rf"\b(?:co|joint|second|2nd|other|additional|further|mit|weitere) ?(?:{_OWNER})|共有|共同")
 _NO_NAME: Final = re.compile(
-    r"add?r|ender|street|city|state|countr|pais|post|zip|nation|mail|phone|type|code|ref|kind|categor|role|office|"
-    r"citizen|"
+    r"add?r(?!ess ?book)|ender|street|city|state|countr|pais|post|zip|nation|mail|phone|type|code|ref|kind|categor|role|office|"
+    r"citizen|format|"
     r"\b(?:id\w*|uf|key|ur[il]|lang\w*)\b"
 )
 _DATE: Final = re.compile(r"\d{1,4}[-/.年 ]\w{1,9}[-/.月 ]\d|(?:19|20)\d\d[01]\d[0-3]\d$|\w{3,9} \d\d?, \d{4}")

@@ -77,7 +77,7 @@ _APPLICANTS: Final = frozenset(
 _US_CORRESPONDENT: Final = "70"
 """The USPTO's other party types, 10 to 69, are the owners in the order of time."""
 _COMPANIES: Final = re.compile(
-    r"(?<=[\u3040-\u9fff\uff21-\uff5a]),(?=\w{0,40}(?:会社|公司|法人))|(?:(?<=会社|公司)|(?<=テッド)),(?=[^\x00-\xff])"
+    r"(?<=[\u3040-\u9fff\uff21-\uff5a]),(?=\w{0,40}(?:会社|公司|法人|\u3000))|(?:(?<=会社|公司)|(?<=テッド)),(?=[^\x00-\xff])"
 )
 """The JPO's search has only a comma between owners."""
 _WORD_TYPES: Final = ("trade mark word mark phrase", "trade mark image words")
@@ -189,7 +189,7 @@ def _settle_kinds(sheets: Sequence[Sheet], hints: Hints, office: str) -> Iterato
             kind = _kind_of(fields.get("kind", hints.kind))
             if said := [one for start, one in series if fields.get("number", "").startswith(start)]:
                 fields["kind"] = said[0]
-            elif not is_shown and "kind" not in fields and "words" in fields and (sheet.records or hints.columns):
+            elif not is_shown and "kind" not in fields and (sheet.records or hints.columns or hints.status):
                 yield "nothing shows the kind, so the rights are trade marks; 'kind' names another"
             elif kind is Kind.PATENT and not has_kinds and (shown := publications.kind_shown(fields, office)):
                 fields["kind"] = words.get(shown, shown)

@@ -218,6 +218,16 @@ def test_lists_of_several_kinds_are_not_read_as_one():
     assert "several kinds" in refusal(json.dumps({"marks": [MARK], "designs": [MARK]}), records="marks | designs")
 
 
+def test_the_first_designs_of_two_applications_are_two_designs():
+    common = {"designNumber": 1, "status": "filed", "owner": "A", "locarno": "08", "trademarkHasImage": False}
+    taken = read(json.dumps([{"applicationNumber": number, **common} for number in "78"])).taken
+    assert [(one.number, one.kind) for one in taken] == [("7", "design"), ("8", "design")]
+
+
+def test_a_kind_that_nothing_shows_is_noted():
+    assert "nothing shows the kind" in read("Number,Owner\n7,A\n", status="filed").notes[0]
+
+
 BAD = {
     "64 deep": "[" * 100_000, "more than 64": '{"a":' * 70 + "1" + "}" * 70, "line 2": '{"a": 1}\n{"a": ',
     "not Unicode": b'{"a": "\xe9"}', "no column holds": '{"\\ud800": [[], {"": null}, "\\ud800"]}',
