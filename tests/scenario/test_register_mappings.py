@@ -211,10 +211,21 @@ def test_a_comma_separates_japanese_companies():
 def test_owners_of_one_family_keep_their_first_names():
     text = json.dumps(MARK | {"applicants": [{"name": "Kelvor", "firstName": one} for one in ("Ana", "Bo")]})
     assert read(text, columns=tuple(advised(refusal(text)))).taken[0].owners == ("Ana Kelvor", "Bo Kelvor")
+    assert read(json.dumps(MARK | {"applicants": [{"name": "Bo Kelvor", "firstName": "Bo"}]})).taken
 
 
 def test_lists_of_several_kinds_are_not_read_as_one():
     assert "several kinds" in refusal(json.dumps({"marks": [MARK], "designs": [MARK]}), records="marks | designs")
+
+
+def test_the_first_designs_of_two_applications_are_two_designs():
+    common = {"designNumber": 1, "status": "filed", "owner": "A", "locarno": "08", "trademarkHasImage": False}
+    taken = read(json.dumps([{"applicationNumber": number, **common} for number in "78"])).taken
+    assert [(one.number, one.kind) for one in taken] == [("7", "design"), ("8", "design")]
+
+
+def test_a_kind_that_nothing_shows_is_noted():
+    assert "nothing shows the kind" in read("Number,Owner\n7,A\n", status="filed").notes[0]
 
 
 BAD = {
@@ -264,7 +275,7 @@ WRAPPER = {
     "applicationMetaData": {
         "filingDate": "2024-03-06", "applicationStatusDescriptionText": "Non Final Action Mailed",
         "applicationTypeLabelName": "Utility", "applicantBag": [{"applicantNameText": "Aurora Foods"}],
-        "inventorBag": [{"inventorNameText": "Ana Kelvor"}],
+        "inventorBag": [{"inventorNameText": "Ana Kelvor", "firstName": "Ana"}],
     },
 }  # fmt: skip
 
