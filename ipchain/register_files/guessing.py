@@ -91,4 +91,5 @@ def kind_shown(sheet: Sheet) -> str:
     others = " ".join(map(words_of, sheet.values)) if sheet.is_xml else ""
     # An unused name with `mark` in it shows least.
     signs = [*((kind, used) for kind in _SHOWS_KIND), *((kind, others) for kind in ("design", "patent"))]
-    return next((kind for kind, names in signs if re.search(_SHOWS_KIND[kind], names)), "")
+    otherwise = "trade-mark" if "classes" in sheet.columns.values() else ""
+    return next((kind for kind, names in signs if re.search(_SHOWS_KIND[kind], names)), otherwise)

@@ -11,7 +11,7 @@ from ipchain.problems import shortened
 from ipchain.register_files.cells import is_blank, yes_or_no
 from ipchain.register_files.columns import DATES, folded
 from ipchain.register_files.dates import order_shown
-from ipchain.register_files.guessing import OF_ANOTHER, is_ignored, meaning_at, words_of
+from ipchain.register_files.guessing import OF_ANOTHER, is_ignored, kind_shown, meaning_at, words_of
 from ipchain.register_files.paths import alternatives
 from ipchain.register_files.records import Hints, Sheet, UnreadableRegister
 from ipchain.register_files.statuses import is_dead, is_live, kind_of, state_for, state_of
@@ -35,8 +35,8 @@ _NAMES: Final = {
 _NOUNS: Final = {"registered": "date of grant", "ended": "date of an end", "expires": "expiry date"}
 _FURTHER: Final = re.compile(rf"\b(?:co|joint|second|2nd|other|additional|further|mit|weitere) ?(?:{_OWNER})|共有|共同")
 _NO_NAME: Final = re.compile(
-    r"add?r(?!ess ?book)|ender|street|city|state|countr|pais|post|zip|nation|mail|phone|type|code|ref|kind|categor|role|office|"
-    r"citizen|format|"
+    r"add?r(?!ess ?book)|ender|street|city|state|countr|pais|post|zip|nation|mail|phone|type|code|ref|"
+    r"kind|categor|role|office|citizen|format|"
     r"\b(?:id\w*|uf|key|ur[il]|lang\w*)\b"
 )
 _DATE: Final = re.compile(r"\d{1,4}[-/.年 ]\w{1,9}[-/.月 ]\d|(?:19|20)\d\d[01]\d[0-3]\d$|\w{3,9} \d\d?, \d{4}")
@@ -97,6 +97,14 @@ class Survey:
         is_known = hints.dates or sheets[0].date_order or order_shown(days)
         if self.points and not is_known and any(re.match(r"\d\d?[-/]\d", text) for text in days):
             self.points.append(Point("day or month may come first", "say 'dates: day-first' or 'dates: month-first'"))
+        if (
+            self.points
+            and self._kinds == {"mark"}
+            and "kind" not in dict(self.guess)
+            and not any(map(kind_shown, sheets))
+        ):
+            kinds = listed(kind.value for kind in Kind)
+            self.points.append(Point("nothing shows the kind of right", f"say 'kind: KIND' with {kinds}"))
 
     def unknown(self, field: str) -> list[str]:
         """The words for the status or the kind that have no meaning yet."""

@@ -176,7 +176,7 @@ def _settle_kinds(sheets: Sequence[Sheet], hints: Hints, office: str) -> Iterato
     """Give each row the kind that its file shows, and yield a note where that is not the expected one."""
     words = KINDS | {folded(word): kind for word, kind in hints.kinds}
     series = [(word[:-1], kind) for word, kind in hints.kinds if word.endswith("*")]
-    is_shown = hints.kind or any(kind_shown(sheet) or "classes" in sheet.columns.values() for sheet in sheets)
+    is_shown = hints.kind or any(map(kind_shown, sheets))
     for sheet in sheets:
         has_kinds = "kind" in sheet.columns.values()
         usual = kind_shown(sheet) if not has_kinds and not hints.kind else ""

@@ -224,7 +224,9 @@ def test_the_first_designs_of_two_applications_are_two_designs():
     assert [(one.number, one.kind) for one in taken] == [("7", "design"), ("8", "design")]
 
 
-def test_a_kind_that_nothing_shows_is_noted():
+def test_a_kind_that_nothing_shows_is_asked_for_or_noted():
+    assert "kind: KIND" in refusal("Number,Owner\n7,A\n")
+    assert "kind: KIND" not in refusal("Number,Owner,Classes\n7,A,9\n")
     assert "nothing shows the kind" in read("Number,Owner\n7,A\n", status="filed").notes[0]
 
 
