@@ -59,6 +59,7 @@ def guessed_columns(root: Place, hints: Hints) -> tuple[tuple[str, str], ...]:
     found: dict[str, list[tuple[tuple[int, int], str]]] = {}
     named = [path for _, column in hints.columns for path in alternatives(column)]
     listed = {one.path for place in root.below()[1:] if place.is_list for one in place.below()}
+    has_application_number = any("application number" in words_of(name) for name in root.children)
     for place in root.below():
         meaning = meaning_at(place.steps) if place.values else None
         if not meaning or is_ignored(place.path, hints) or any(fits(path, place.steps) for path in named):
@@ -67,6 +68,8 @@ def guessed_columns(root: Place, hints: Hints) -> tuple[tuple[str, str], ...]:
         is_vague = place.steps[1:] and words_of(place.steps[-1]) in {"status", "number", "title"}
         if is_vague and not meaning_of(" ".join(place.steps[-2:])):
             continue
+        if meaning.field == "number" and "id" in words_of(place.steps[-1]).split() and has_application_number:
+            continue  # perhaps the key of a database
         if meaning.field in {"owner", "classes"} or (meaning.field in _SURE and place.path not in listed):
             words = words_of(place.path)  # one application can have several designs
             is_design = words == "design number" and min(map(len, place.values)) > 4  # else it only counts them

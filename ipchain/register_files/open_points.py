@@ -22,7 +22,7 @@ from ipchain.suggestions import did_you_mean, listed
 
 _OWNER: Final = "owner|holder|proprietor|titul|inhaber|patentee|assignee|applicant|anmelder|deposant|权利人|申请人"
 _NAMES: Final = {
-    "number": r"\b(?:n[or]|num\w*|id|serial)$|nummer|号",
+    "number": r"\b(?:n[or]|num\w*|id|serial)$|application number|nummer|号",
     "owner": _OWNER,
     "status": r"statu[st]|\bstato|estado|situa[ct]|\betat|stand\b|stage|phase|disposition|^codigo$|статус|状态",
     "kind": r"(?:^|(?:right|ip|patent|application|document) )(?:kind|typ|tipo|categor|natur|art$)|类型|種別",
@@ -228,7 +228,7 @@ class Survey:
         names = [name for name in self._unused if not OF_ANOTHER.search(words_of(name)) or field == "licensee"]
         if field == "status" and not any(self._looks_like(field, name, self._unused[name]) for name in names):
             names += [name for name in self._unused if re.search("(?:event|histor).*status$", words_of(name))]
-        usual = [name for name in names if _field_at(name) == field]
+        usual = [name for name in names if _field_at(name) == field and "id" not in words_of(name).split()]
         return usual or [name for name in names if self._looks_like(field, name, self._unused[name])]
 
     def _looks_like(self, field: str, name: str, values: Sequence[str]) -> bool:

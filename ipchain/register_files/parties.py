@@ -75,6 +75,18 @@ class PartyColumn:
         return names
 
 
+def names_in(text: str, *, is_list: bool = True) -> str:
+    """The names in one element of a nested file, as the value of a field."""
+    return AND.join(PartyColumn("", (), is_list=is_list).read(text)[0])
+
+
+def owners_in(name: str) -> list[str]:
+    """Without the day of an assignment. The JPO's search has a narrow comma between owners, and a wide one in names."""
+    name = re.sub(r" \(\d{4}-\d\d-\d\d\)$", "", name)
+    is_list = re.search("会社|公司|法人|\uff0c|\u3000", name)
+    return re.split(r"(?<=[\u3000-\uffef]),(?=[\u3000-\uffef])", name) if is_list else [name]
+
+
 def may_list_names(text: str) -> bool:
     """True if commas stand between two or more parts that could each be a whole name."""
     parts = [] if ";" in text else text.split(", ")

@@ -9,7 +9,7 @@ from functools import lru_cache
 from typing import Any, Final
 
 from ipchain.register_files.columns import LISTS, folded
-from ipchain.register_files.parties import PartyColumn
+from ipchain.register_files.parties import names_in
 from ipchain.register_files.records import AND, MOST_VALUES, Fields, InvalidField, Row, Sheet, UnreadableRegister
 from ipchain.register_files.safe_xml import DEEPEST, too_deep
 from ipchain.register_files.xml_paths import word_of
@@ -28,7 +28,6 @@ _DETAILS: Final = {
     "classes": ("class_system",),
 }
 """The fields that a record has many times, and those that describe each of them."""
-_PARTIES: Final = PartyColumn("", ())
 
 
 def alternatives(column: str) -> list[str]:
@@ -188,7 +187,7 @@ def _meet(one: Hit, other: Hit) -> bool:
 
 
 def _part(field: str, hit: Hit, details: dict[str, list[Hit]], *, is_alone: bool) -> Fields:
-    part = {field: AND.join(_PARTIES.read(hit[1])[0]) if is_alone and field != "classes" else hit[1]}
+    part = {field: hit[1] if field == "classes" else names_in(hit[1], is_list=is_alone)}
     for name, found in details.items():
         if texts := [one[1] for one in found if _meet(hit, one)]:
             part[name] = texts[0] if name == "country" else AND.join(dict.fromkeys(texts))

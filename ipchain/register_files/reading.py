@@ -7,7 +7,6 @@ stands in `notes`.
 """
 
 import gc
-import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
@@ -24,6 +23,7 @@ from ipchain.register_files.joining import Gathered, Joiner, registration_number
 from ipchain.register_files.nested import is_json, outline_of, sheet_of_nested
 from ipchain.register_files.open_points import OpenPoints, Point, Survey
 from ipchain.register_files.particulars import particulars_in
+from ipchain.register_files.parties import owners_in
 from ipchain.register_files.records import (
     AND,
     MOST_CELLS,
@@ -76,10 +76,6 @@ _APPLICANTS: Final = frozenset(
 )
 _US_CORRESPONDENT: Final = "70"
 """The USPTO's other party types, 10 to 69, are the owners in the order of time."""
-_COMPANIES: Final = re.compile(
-    r"(?<=[\u3040-\u9fff\uff21-\uff5a]),(?=\w{0,40}(?:会社|公司|法人|\u3000))|(?:(?<=会社|公司)|(?<=テッド)),(?=[^\x00-\xff])"
-)
-"""The JPO's search has only a comma between owners."""
 _WORD_TYPES: Final = ("trade mark word mark phrase", "trade mark image words")
 _NICE: Final = frozenset(("nice", "nizza", "niza", "ncl", "nice classification"))
 _SHOWS_OFFICE: Final = {
@@ -433,7 +429,8 @@ class _RecordReader:
             self._notes[f"'{word}' is read as registered"] = None
             return "registered"
         if not word:
-            raise InvalidField("status", word, "the record has no status", "write it, or say 'status: registered'")
+            remedy = "write it, or give the state of all such records, as in 'status: registered'"
+            raise InvalidField("status", word, "the record has no status", remedy)
         why = "this status fits several states, or none" if has_no_equal(word) or is_live(word) else "status unknown"
         raise InvalidField("status", word, why, f"say what it means: 'statuses: {{{as_value(word)}: STATE}}'")
 
@@ -467,7 +464,7 @@ class _RecordReader:
             for name in f"{part.get('first_name', '').replace(AND, ' ')} {part['owner']}".split(AND)
         )
         if not self._hints.old_reading:
-            names = (one for name in names for one in _COMPANIES.split(name))
+            names = (one for name in names for one in owners_in(name))
         owners = tuple(dict.fromkeys(cells.text_in("owner", name) for name in names if not cells.is_blank(name)))
         if not owners and not self._hints.owner:
             roles = "; ".join(part["role"] for _, part in found if "role" in part and part["owner"])

@@ -14,6 +14,7 @@ from typing import Final
 from ipchain.problems import shortened
 from ipchain.register_files.columns import BY_CONTEXT, meaning_of
 from ipchain.register_files.nested import INLINE, Tree, outline_of, records_in, sheet_of_nested
+from ipchain.register_files.parties import names_in
 from ipchain.register_files.paths import MOST_PLACES, PathReader, Steps, fits
 from ipchain.register_files.records import (
     AND,
@@ -309,6 +310,8 @@ class XmlReader:
     def _store(self, place: _Place, field: str, rank: float, text: str) -> None:
         node = self._open[-1]
         fields, ranks = node.fields, node.ranks
+        if place.is_guessed and not self._is_old and (field == "owner" or (field == "name" and place.opens)):
+            text = names_in(text)
         if field not in fields or rank < ranks[field]:
             fields[field], ranks[field] = text, rank
         elif field in _ADDS_UP or (place.word == "freeformatnameline" and rank == ranks[field]):

@@ -204,8 +204,25 @@ def test_a_kind_above_the_records_is_not_overruled():
     assert read(text, kind="utility-model").taken
 
 
-def test_a_comma_separates_japanese_companies():
-    assert read(table({"owner": "甲株式会社,乙株式会社"})).taken[0].owners == ("甲株式会社", "乙株式会社")
+@pytest.mark.parametrize("form", ["table", "xml", "json"])
+@pytest.mark.parametrize(
+    ("cell", "owners"),
+    [
+        ("甲株式会社,乙株式会社", ("甲株式会社", "乙株式会社")),
+        ("アルファ\uff0cインク,乙センター", ("アルファ\uff0cインク", "乙センター")),
+        ("Aurora Ltd|Drumil Ltd", ("Aurora Ltd", "Drumil Ltd")),
+        ("Aurora; Inc.", ("Aurora; Inc.",)),
+        ("AURORA KG (2022-09-12)", ("AURORA KG",)),
+    ],
+)
+def test_owners_are_separated_alike_in_every_format(form, cell, owners):
+    record = {"ApplicationNumber": "7", "Status": "filed", "Applicant": f'"{cell}"' if form == "table" else cell}
+    assert read(written(form, [record])).taken[0].owners == owners
+
+
+def test_the_key_of_a_database_is_not_taken_for_the_number():
+    record = {"idPatent": 7001, "applicationNumberFormatted": "SE9900001-1", "owner": "A", "status": "filed"}
+    assert "applicationNumberFormatted" in refusal(json.dumps([record]))
 
 
 def test_owners_of_one_family_keep_their_first_names():
