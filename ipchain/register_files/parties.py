@@ -83,7 +83,7 @@ def names_in(text: str, *, is_list: bool = True) -> str:
 def owners_in(name: str) -> list[str]:
     """Without the day of an assignment. The JPO's search has a narrow comma between owners, and a wide one in names."""
     name = re.sub(r" \(\d{4}-\d\d-\d\d\)$", "", name)
-    is_list = re.search("会社|公司|法人|\uff0c|\u3000", name)
+    is_list = re.search("会社|公司|法人|大学|[\uff0c\u3000\u3001\u30fb]", name)
     return re.split(r"(?<=[\u3000-\uffef]),(?=[\u3000-\uffef])", name) if is_list else [name]
 
 

@@ -210,6 +210,7 @@ def test_a_kind_above_the_records_is_not_overruled():
     [
         ("甲株式会社,乙株式会社", ("甲株式会社", "乙株式会社")),
         ("アルファ\uff0cインク,乙センター", ("アルファ\uff0cインク", "乙センター")),
+        ("アルファ、インク,ベータ、インク", ("アルファ、インク", "ベータ、インク")),
         ("Aurora Ltd|Drumil Ltd", ("Aurora Ltd", "Drumil Ltd")),
         ("Aurora; Inc.", ("Aurora; Inc.",)),
         ("AURORA KG (2022-09-12)", ("AURORA KG",)),
