@@ -65,9 +65,9 @@ export function OfficeSlot({ label, shown, placeholder = "…", options, about, 
   useLayoutEffect(() => {
     const menu = list.current;
     if (!menu) return;
-    menu.style.translate = "";
+    menu.style.left = "";
     const beyond = menu.getBoundingClientRect().right + EDGE_PX - document.documentElement.clientWidth;
-    menu.style.translate = `${-Math.max(0, beyond)}px`;
+    menu.style.left = `${-Math.max(0, beyond)}px`;
     menu.querySelector("[aria-selected=true]")?.scrollIntoView({ block: "nearest" });
   });
   return (
