@@ -45,7 +45,7 @@ def resolved(command: object) -> Command:
         raise ChildFailed("needs Linux or macOS; under Windows, use WSL")
     words = shlex.split(command) if isinstance(command, str) else command
     if not (isinstance(words, tuple | list) and words and all(isinstance(word, str | Path) for word in words)):
-        raise ChildFailed("is not named; give the class a line like: command = ('my-program', '--flag')")
+        raise ChildFailed("is not named; give the class a line like: command = ('my-program', 'argument')")
     name, *arguments = map(str, words)
     if not (program := shutil.which(name) or shutil.which(name, path=sysconfig.get_path("scripts"))):
         raise ChildFailed(f"{name!r} is missing or not executable; build it, and put it on the PATH or give its path")
