@@ -16,7 +16,7 @@ from ipchain.cli.options import PLAIN, Output, flag
 from ipchain.errors import ComputerError, UsageError
 from ipchain.names import OfficeId, PartyId, RightId
 from ipchain.problems import InvalidValue, shortened
-from ipchain.register_files.reading import Reading, read_register, survey_of
+from ipchain.register_files.reading import Reading, open_points, read_register
 from ipchain.register_files.records import ENCODINGS, FIELDS, MOST_BYTES, STATES, File, Hints, Taken, UnreadableRegister
 from ipchain.report.visible_text import visible_text
 from ipchain.rights.importing import part_of
@@ -56,6 +56,8 @@ def preview(
     status: Annotated[str, flag("--status", help="The state of records that have no status.")] = "",
     kind: Annotated[str, flag("--kind", help="The kind of records that name none (default: trade-mark).")] = "",
     kinds: Annotated[tuple[str, ...], flag("--kinds", help="WORD=KIND: a kind's meaning; repeatable.")] = (),
+    separator: Annotated[str, flag("--owner-separator", help="The text between owners in one cell, or none.")] = "",
+    address: Annotated[Literal["yes", "no"] | None, flag("--owner-address", help="Leave it out of each name.")] = None,
     records: Annotated[str, flag("--records", help="The path of the records in XML or JSON.")] = "",
     mapping: Annotated[str, flag("--mapping", help="A mapping file, or a shipped one such as euipo-trademarks.")] = "",
     write_mapping: Annotated[str, flag("--write-mapping", help="Write the guess into this new file, and stop.")] = "",
@@ -77,6 +79,8 @@ def preview(
         kind=kind and _one_of("kind", kind, [one.value for one in Kind]),
         kinds=tuple((word, _one_of("kind", one, [k.value for k in Kind])) for word, one in _pairs("--kinds", kinds)),
         records=records,
+        owner_separator=separator,
+        owner_address=None if address is None else address == "yes",
     )
     hints = with_mapping(own, mapping, lambda name: next(_read([name]))[1]) if mapping else own
     today = calendar_date(calendar) if calendar else date.today()  # noqa: DTZ011 - the user's own day
@@ -84,7 +88,7 @@ def preview(
         raise UsageError(f"--calendar: {today.message}; {today.note}")
     code, law = _law(office)
     if write_mapping:
-        _write(Path(write_mapping), mapping_lines(survey_of(tuple(_read(files)), hints, code, []), hints))
+        _write(Path(write_mapping), mapping_lines(open_points(tuple(_read(files)), hints, law, today, code), hints))
         if output.json:
             print_json(msgspec.json.encode({"mapping": write_mapping}))
         elif not output.quiet:

@@ -28,6 +28,7 @@ _OF_AN_ERA: Final = re.compile(
 _COMPACT: Final = re.compile(r"(\d{4})(\d\d)(\d\d)(?:[.,]0+)?")
 _YEAR_LAST: Final = re.compile(rf"(\d\d?)([-/. ]) ?(\d\d?)\2 ?(\d{{4}}|\d\d){_TIME}")
 _SERIAL: Final = re.compile(r"([1-7]\d{4})(?:[.,]\d+)?")
+_UNIX_TIME: Final = re.compile(r"(?:/Date\()?(-?\d{9,13})(?:\)/)?")
 _NAMED: Final = re.compile(
     r"(?:[a-z]+day )?(?:(\d\d?)(?:st|nd|rd|th|er)? ?(?:de |of )?([^\W\d]+) ?(?:de )?"
     r"|([^\W\d]+) (\d\d?)(?:st|nd|rd|th)? )"
@@ -79,7 +80,8 @@ def order_shown(texts: Iterable[str]) -> str:
 class DateReader:
     """Reads the dates of one file. `is_stated`: the user gave the order, and so vouches for years of two digits."""
 
-    def __init__(self, order: str, today: date, *, is_stated: bool) -> None:
+    def __init__(self, order: str, today: date, *, is_stated: bool, old_reading: bool = False) -> None:
+        self._is_old = old_reading
         self._order, self._today, self._is_stated = order, today, is_stated
         self._known: dict[tuple[str, bool], date | None] = {}
         self.notes: dict[str, None] = {}
@@ -132,6 +134,11 @@ class DateReader:
             return counted.year, counted.month, counted.day
         if len(text) < 50 and (found := _NAMED.fullmatch(folded(text))) and (month := _month(found[2] or found[3])):
             return self._year(found[5], is_end=is_end), month, int(found[1] or found[4])
+        if not self._is_old and (found := _UNIX_TIME.fullmatch(text)) and (unix_day := _unix_day(found[1])):
+            self.notes[
+                "dates that are long numbers are read as Unix time; a full hour counts as the nearest midnight"
+            ] = None
+            return unix_day.year, unix_day.month, unix_day.day
         raise InvalidField(name, text, "this is not a date", _ISO)
 
     def _is_month_first(self, name: str, text: str, first: int, second: int, mark: str) -> bool:
@@ -150,6 +157,15 @@ class DateReader:
         self.notes["a year of two digits is read as the latest one that is possible"] = None
         latest = self._today.year + (25 if is_end else 0)
         return latest - (latest - int(digits)) % 100
+
+
+def _unix_day(digits: str) -> date | None:
+    """From seconds or milliseconds. Offices write the midnight of their own zone. None for a text like `2019061914`."""
+    seconds = int(digits) // (1000 if len(digits.lstrip("-")) > 10 else 1)
+    is_midnight = seconds % 1800 == 0
+    if not is_midnight and (len(digits) == 9 or re.match(r"(?:19|20)\d\d[01]\d[0-3]\d", digits)):
+        return None
+    return date(1970, 1, 1) + timedelta((seconds + 11 * 3600 * is_midnight) // 86_400)
 
 
 def _month(word: str) -> int:

@@ -1,9 +1,11 @@
 """What a place in a nested record probably holds, by the usual names of columns."""
 
 import re
+from collections.abc import Sequence
 from functools import lru_cache
 from typing import Final
 
+from ipchain.register_files.cells import yes_or_no
 from ipchain.register_files.columns import BY_CONTEXT, DATES, Meaning, folded, meaning_of
 from ipchain.register_files.delimited import header_words
 from ipchain.register_files.paths import Place, Steps, alternatives, fits
@@ -20,7 +22,7 @@ _FILLERS: Final = re.compile(
 )
 _SHOWS_KIND: Final = {
     "trade-mark": r"\b(?:trade ?)?marks?\b|nice|marca|marque|marke|商[标標]",
-    "design": r"locarno|design number|\bdesigns\b",
+    "design": r"locarno|design (?:number|id)|\bdesigns\b",
     "patent": r"patent(?! (?:att|ag|off))|inventors?\b|invention|発明|发明|专利",
 }
 _SURE: Final = frozenset(("number", "registration_number", "kind", "office", "words", "status", *DATES[:5]))
@@ -54,15 +56,25 @@ def is_ignored(name: str, hints: Hints) -> bool:
     )
 
 
+def may_hold(field: str, values: Sequence[str]) -> bool:
+    """False for a date that is yes or no, and for a number that counts the records."""
+    if field == "number":
+        return [text.lstrip("0") for text in values[:3]] not in (["1", "2", "3"], ["", "1", "2"])
+    return field not in DATES or any(yes_or_no(text) is None for text in values)
+
+
 def guessed_columns(root: Place, hints: Hints) -> tuple[tuple[str, str], ...]:
     """The fields that the user has not named, each with the places that fit best. These must agree."""
     found: dict[str, list[tuple[tuple[int, int], str]]] = {}
     named = [path for _, column in hints.columns for path in alternatives(column)]
-    listed = {one.path for place in root.below()[1:] if place.is_list for one in place.below()}
+    lists = (place for place in root.below()[1:] if place.is_list and (place.children or place.repeats))
+    listed = {one.path for place in lists for one in place.below()}
     has_application_number = any("application number" in words_of(name) for name in root.children)
     for place in root.below():
         meaning = meaning_at(place.steps) if place.values else None
         if not meaning or is_ignored(place.path, hints) or any(fits(path, place.steps) for path in named):
+            continue
+        if not may_hold(meaning.field, list(place.values)):
             continue
         # Deep in a record, `status` and `number` may be those of anything.
         is_vague = place.steps[1:] and words_of(place.steps[-1]) in {"status", "number", "title"}
@@ -85,13 +97,25 @@ def guessed_columns(root: Place, hints: Hints) -> tuple[tuple[str, str], ...]:
     return tuple(columns)
 
 
+def sign_of_patents(sheets: Sequence[Sheet]) -> str:
+    """A column that no register of marks has, by its name or its IPC symbols; none if any column speaks of marks."""
+    columns = {name: values for sheet in sheets for name, values in sheet.values.items() if values}
+    if any(map(kind_shown, sheets)) or re.search(_SHOWS_KIND["trade-mark"], " ".join(map(words_of, columns))):
+        return ""
+    named = (
+        name for name in columns if re.search(r"inventor|invention|locarno|\bipc\b|発明|发明|발명", words_of(name))
+    )
+    coded = (name for name, values in columns.items() if re.search(r"\b[A-H]\d\d[A-Z] *\d+/\d\d", values[0]))
+    return next(named, "") or next(coded, "")
+
+
 def kind_shown(sheet: Sheet) -> str:
     """The kind of right that the names show, if any."""
     coded = (sheet.values.get(name, ()) for name, field in sheet.columns.items() if field == "publication")
     if any(re.search(r"\d{5}\W{0,2}[AB]\d", text) for values in coded for text in values):
         return "patent"
     used = " ".join(map(words_of, (sheet.records, *sheet.columns)))
-    others = " ".join(map(words_of, sheet.values)) if sheet.is_xml else ""
+    others = " ".join(words_of(name) for name in sheet.values if not name.startswith("../")) if sheet.is_xml else ""
     # An unused name with `mark` in it shows least.
     signs = [*((kind, used) for kind in _SHOWS_KIND), *((kind, others) for kind in ("design", "patent"))]
     otherwise = "trade-mark" if "classes" in sheet.columns.values() else ""

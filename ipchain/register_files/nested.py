@@ -4,12 +4,14 @@ import json
 import re
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
+from dataclasses import replace
 from functools import partial
 from itertools import islice
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
 from ipchain.problems import shortened
 from ipchain.register_files.guessing import guessed_columns, is_ignored, meaning_at
+from ipchain.register_files.parties import NO_SEPARATOR
 from ipchain.register_files.paths import PathReader, Place, Steps, alternatives, children, fits
 from ipchain.register_files.publications import holds_codes
 from ipchain.register_files.records import MOST_CELLS, MOST_RECORDS, File, Hints, Sheet, UnreadableRegister
@@ -40,6 +42,25 @@ def _object(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
     return {name: values[0] if len(values) == 1 else values for name, values in lists.items()}
 
 
+def _with_named_rows(document: object) -> object:
+    """A table as a list of objects: rows below a header, rows beside `columns`, or one object for each column."""
+    header, rows = None, None
+    if isinstance(document, list) and document:
+        header, rows = document[0], document[1:]
+    elif isinstance(document, dict) and len(document) > 1:
+        first = next(iter(document.values()))
+        is_column = isinstance(first, dict) and first and all(map(str.isdecimal, first))
+        if is_column and all(isinstance(one, dict) and one.keys() == first.keys() for one in document.values()):
+            return [{name: column[row] for name, column in document.items()} for row in first]
+        header, rows = document.get("columns"), document.get("data") or document.get("rows")
+    if not isinstance(header, list) or not isinstance(rows, list):
+        return document
+    has_names = all(isinstance(name, str) and not re.search(r"\d{4}", name) for name in header)
+    if has_names and all(isinstance(row, list) and len(row) == len(header) for row in rows):
+        return [_object(list(zip(header, row, strict=True))) for row in rows]
+    return document
+
+
 def _json_documents(name: str, raw: bytes, encoding: str) -> Iterator[Any]:
     """Each line of JSON lines, or item of the outermost list. Numbers stay as they are written."""
     if raw.count(b",") + 2 * (raw.count(b"{") + raw.count(b"[")) > MOST_CELLS:
@@ -52,6 +73,7 @@ def _json_documents(name: str, raw: bytes, encoding: str) -> Iterator[Any]:
         text, at = raw.decode(encoding if encoding and shown == "utf-8" else shown), 0
         while start := _NEXT.search(text, at):
             document, at = decoder.raw_decode(text, start.start())
+            document = _with_named_rows(document)
             yield from document if isinstance(document, list) else [document]
     except UnicodeError:
         remedy = "save it as UTF-8, or name the encoding, such as 'encoding: windows-1252'"
@@ -128,7 +150,8 @@ def records_in(place: Place, hints: Hints, *, repeats: bool = False) -> Place:
 
     def fields(places: Sequence[Place], depth: int) -> set[str]:
         named = {f for f, column in hints.columns for one in places if fits(alternatives(column)[0], one.steps[depth:])}
-        return named | {meaning.field for one in places if (meaning := meaning_at(one.steps[depth:]))}
+        usual = {meaning.field for one in places if (meaning := meaning_at(one.steps[depth:]))}
+        return {field.removeprefix("registration_") for field in named | usual}
 
     depth, repeats = len(place.steps), repeats or place.is_list
     holding = [one for one in place.children.values() if one.children]
@@ -140,6 +163,8 @@ def records_in(place: Place, hints: Hints, *, repeats: bool = False) -> Place:
     inside, outside = fields(inner.below(), depth + 1), fields(own, depth)
     if repeats:
         is_wrapping = inner.is_list and "number" in inside and not outside
+        has_list = inner.is_list or all(one.is_list for one in inner.children.values())
+        is_wrapping |= has_list and inside >= {"number", "status"} and outside <= {"owner", "country"}  # by owner
     else:
         is_right = "number" in outside and (len(outside) > 2 or ("number" not in inside and "owner" in outside))
         is_right |= any(meaning_at(one.steps[depth:]) == ("number", 0) for one in own if one.steps[depth + 1 :] == ())
@@ -153,19 +178,20 @@ def sheet_of_nested(files: Sequence[File], hints: Hints, outline: Place) -> Shee
     """One pass learns the places, and another reads them. Raises UnreadableRegister."""
     sheet = Sheet(files[0][0] + " and others" * (len(files) > 1), {}, [], [], is_xml=True)
     sheet.records = hints.records or f"./{records_in(outline, hints).path}"
-    survey, beside, counts = PathReader(), PathReader(), [0]
+    survey, beside = PathReader(), PathReader()
 
     def learn(name: str, record: object) -> None:
-        counts[0] += 1
-        if counts[0] > MOST_RECORDS:
+        if survey.root.records >= MOST_RECORDS:
             raise UnreadableRegister(f"{name} has more than {MOST_RECORDS:,} records", "take a part of it")
         survey.read(name, 0, record)
 
+    def learn_around(name: str, around: _Around) -> None:
+        beside.read(name, 0, _below(around.steps, around.rest))
+
     for name, raw in files:
-        for rest in _split(name, raw, sheet.records, hints, partial(learn, name)):
-            beside.read(name, 0, rest)
+        _Splitter(name, sheet.records, partial(learn, name), partial(learn_around, name)).split(raw, hints.encoding)
     lists = [one for one in beside.root.below()[1:] if one.children]
-    if hints.records and not counts[0]:
+    if hints.records and not survey.root.records:
         known = listed(["./", *(one.path for one in lists)])
         raise UnreadableRegister(f"{sheet.name} has no records at '{shortened(hints.records)}'", f"it has {known}")
     names = survey.root.children.keys()
@@ -180,50 +206,118 @@ def sheet_of_nested(files: Sequence[File], hints: Hints, outline: Place) -> Shee
     coded = [one.path for one in survey.root.below() if holds_codes(one.path, list(one.values))]
     if "publication" not in dict(hints.columns):
         sheet.guessed += tuple(("publication", f"./{path}") for path in coded[:1] if not is_ignored(path, hints))
-    reader = PathReader((*hints.columns, *sheet.guessed))
+    owners = [path for field, one in (*hints.columns, *sheet.guessed) if field == "owner" for path in alternatives(one)]
+    if any(place.repeats and fits(path, place.steps) for place in survey.root.below() for path in owners):
+        hints = replace(hints, owner_separator=hints.owner_separator or NO_SEPARATOR)  # each owner has its own item
+    _read_rows(sheet, files, hints)
+    return sheet
+
+
+def _read_rows(sheet: Sheet, files: Sequence[File], hints: Hints) -> None:
+    """A field that stands around several records counts for each that lacks it."""
+    reader, outer = (PathReader((*hints.columns, *sheet.guessed), (), hints.owner_separator) for _ in range(2))
 
     def add(name: str, before: int, record: object) -> None:
         sheet.rows.append(reader.read(name, len(sheet.rows) - before + 1, record))
 
+    def add_around(name: str, around: _Around) -> None:
+        if not around.records:
+            return
+        common = outer.read(name, 0, _below(("..",) * around.height, around.rest))
+        for row in sheet.rows[-around.records :] if common.fields or common.more else ():
+            own = {field for part in row.more for field in part}
+            row.fields, row.fault = common.fields | row.fields, row.fault or common.fault
+            row.more += tuple(part for part in common.more if own.isdisjoint(part))
+
     for name, raw in files:
-        list(_split(name, raw, sheet.records, hints, partial(add, name, len(sheet.rows))))
+        _Splitter(name, sheet.records, partial(add, name, len(sheet.rows)), partial(add_around, name)).split(
+            raw, hints.encoding
+        )
     reader.describe(sheet)
-    for one in beside.root.below():  # a status or kind may stand above a whole list
-        if any(state_of(text) or kind_of(text) for text in one.values) and not one.path.startswith(tuple(alike)):
-            sheet.values[f"../{one.path}"] = list(one.values)
-    sheet.unused = [path for path in sheet.values if path not in sheet.columns]
-    return sheet
+    # Around the records, what is the same for all usually describes the export.
+    telling = [
+        one.path
+        for one in outer.root.below()
+        if (one.records > 1 and len(one.values) > 1)
+        or (not one.repeats and any(state_of(text) or kind_of(text) for text in one.values))
+    ]
+    places = [*sheet.values, *telling]
+    outer.describe(sheet)
+    sheet.unused = [path for path in places if path not in sheet.columns]
 
 
-def _split(name: str, raw: bytes, records: str, hints: Hints, take: Callable[[object], None]) -> Iterator[object]:
-    """Hand each record to `take`, and yield what is left of each document."""
-    tree, known = Tree(name), dict[Steps, bool]()
+def _below(steps: Steps, item: object) -> object:
+    return {steps[0]: _below(steps[1:], item)} if steps else item
 
-    def is_record(steps: Steps) -> bool:
-        if steps not in known:
-            is_named = any(fits(path, steps) if path.strip("./") else not steps for path in alternatives(records))
-            known[steps] = is_named and not any(is_record(steps[:at]) for at in range(len(steps)))
-        return known[steps]
 
-    def without_records(item: object, steps: Steps) -> object:
-        if len(steps) > DEEPEST:
-            raise too_deep(name)
-        if is_record(steps):
-            take(item)
-            return None
-        if not isinstance(item, dict):
-            return item
-        return {key: [without_records(one, (*steps, key)) for one in values] for key, values, _ in children(item)}
+class _Around(NamedTuple):
+    """An element that stands `height` steps above the last so many `records`. `rest` is what else it holds."""
 
-    def end(_tag: str) -> None:
-        if is_record(tuple(tree.steps)):
-            take(tree.end(is_record=True))
-        else:
-            _end_inner(tree, _tag)
+    steps: Steps
+    height: int
+    records: int
+    rest: object
 
-    if is_xml(raw):
+
+class _Splitter:
+    """Hands each record of a file to `take`, and then each element around it, and the document, to `take_around`."""
+
+    def __init__(
+        self, name: str, path: str, take: Callable[[object], None], take_around: Callable[[_Around], None]
+    ) -> None:
+        self._name, self._paths, self._take, self._take_around = name, alternatives(path), take, take_around
+        self._known: dict[Steps, bool] = {}
+        self._holding: set[Steps] = set()
+        self._count = self._depth = 0
+
+    def split(self, raw: bytes, encoding: str) -> None:
+        """Raises UnreadableRegister."""
+        if not is_xml(raw):
+            for document in _json_documents(self._name, raw, encoding):
+                self._walk((), document)
+            return
+        tree, counts = Tree(self._name), list[int]()
+
+        def start(tag: str, attributes: dict[str, str]) -> None:
+            tree.start(tag, attributes)
+            counts.append(self._count)
+
+        def end(_tag: str) -> None:
+            steps, before = tuple(tree.steps), counts.pop()
+            if self._is_record(steps) or self._count > before or not counts:
+                self._hand_over(steps, tree.end(is_record=self._is_record(steps) or self._count > before), before)
+            else:
+                tree.end()
+
         for document in documents_in(raw):
-            parse_xml(name, document, tree.start, end, tree.text)
-            yield {tree.steps[0]: tree.end()} if tree.steps else {}
-    else:
-        yield from (without_records(one, ()) for one in _json_documents(name, raw, hints.encoding))
+            parse_xml(self._name, document, start, end, tree.text)
+
+    def _is_record(self, steps: Steps) -> bool:
+        if steps not in self._known:
+            is_named = any(fits(path, steps) if path.strip("./") else not steps for path in self._paths)
+            self._known[steps] = is_named and not any(self._is_record(steps[:at]) for at in range(len(steps)))
+        return self._known[steps]
+
+    def _walk(self, steps: Steps, item: object) -> None:
+        if len(steps) > DEEPEST:
+            raise too_deep(self._name)
+        before, is_record = self._count, self._is_record(steps)
+        if isinstance(item, dict | list) and not is_record:
+            for name, values, _ in children(item):
+                for value in values:
+                    self._walk((*steps, name), value)
+        if is_record or self._count > before or not steps:
+            self._hand_over(steps, item, before)
+
+    def _hand_over(self, steps: Steps, item: object, before: int) -> None:
+        self._holding.add(steps)
+        if self._is_record(steps):
+            self._count, self._depth = self._count + 1, len(steps)
+            self._take(item)
+        elif isinstance(item, dict | list):
+            rest = {
+                name: values if is_list else values[0]
+                for name, values, is_list in children(item)
+                if (*steps, name) not in self._holding
+            }
+            self._take_around(_Around(steps, self._depth - len(steps), self._count - before, rest))

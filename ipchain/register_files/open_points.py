@@ -4,29 +4,44 @@ A field that every right needs is missing, a name fits no place or several, or a
 """
 
 import re
+from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
-from typing import Final, NamedTuple
+from dataclasses import replace
+from typing import Final
 
 from ipchain.problems import shortened
 from ipchain.register_files.cells import is_blank, yes_or_no
-from ipchain.register_files.columns import DATES, folded
+from ipchain.register_files.columns import folded
 from ipchain.register_files.dates import order_shown
-from ipchain.register_files.guessing import OF_ANOTHER, is_ignored, kind_shown, meaning_at, words_of
+from ipchain.register_files.guessing import (
+    OF_ANOTHER,
+    is_ignored,
+    kind_shown,
+    may_hold,
+    meaning_at,
+    sign_of_patents,
+    words_of,
+)
+from ipchain.register_files.owner_points import owner_points, owners_of
+from ipchain.register_files.parties import names_in
 from ipchain.register_files.paths import alternatives
-from ipchain.register_files.records import Hints, Sheet, UnreadableRegister
+from ipchain.register_files.publications import holds_codes
+from ipchain.register_files.records import Hints, Point, Refusal, Sheet, UnreadableRegister
 from ipchain.register_files.statuses import is_dead, is_live, kind_of, state_for, state_of
 from ipchain.register_files.tables import as_value
 from ipchain.register_files.xml_codes import KINDS
 from ipchain.rights.legal_profile import Kind
 from ipchain.suggestions import did_you_mean, listed
 
-_OWNER: Final = "owner|holder|proprietor|titul|inhaber|patentee|assignee|applicant|anmelder|deposant|权利人|申请人"
+_OWNER: Final = (
+    "owner|holder|proprietor|titul|inhaber|patentee|assignee|applicant|anmelder|deposant|权.{0,2}人|申请人|владел"
+)
 _NAMES: Final = {
     "number": r"\b(?:n[or]|num\w*|id|serial)$|application number|nummer|号",
     "owner": _OWNER,
     "status": r"statu[st]|\bstato|estado|situa[ct]|\betat|stand\b|stage|phase|disposition|^codigo$|статус|状态",
     "kind": r"(?:^|(?:right|ip|patent|application|document) )(?:kind|typ|tipo|categor|natur|art$)|类型|種別",
-    "registered": r"grant|regist|issue|conce[sd]|erteil|eintrag|delivr|授权|登録",
+    "registered": r"(?<!without )grant|regist|issue|conce[sd]|erteil|eintrag|delivr|授权|登録",
     "ended": r"withdr|abandon|cancel|laps|revo[ck]|surrender|terminat|ceas",
     "expires": r"expir",
     "extension": r"term (?:ext|adj)|(?:extension|adjustment) (?:days|total|of term)|^extension$|\b(?:pt[ae]|spc)\b",
@@ -36,15 +51,19 @@ _NOUNS: Final = {"registered": "date of grant", "ended": "date of an end", "expi
 _FURTHER: Final = re.compile(rf"\b(?:co|joint|second|2nd|other|additional|further|mit|weitere) ?(?:{_OWNER})|共有|共同")
 _NO_NAME: Final = re.compile(
     r"add?r(?!ess ?book)|ender|street|city|state|countr|pais|post|zip|nation|mail|phone|type|code|ref|"
-    r"kind|categor|role|office|citizen|format|"
+    r"kind|categor|role|residence|source|office|citizen|format|"
     r"\b(?:id\w*|uf|key|ur[il]|lang\w*)\b"
 )
 _DATE: Final = re.compile(r"\d{1,4}[-/.年 ]\w{1,9}[-/.月 ]\d|(?:19|20)\d\d[01]\d[0-3]\d$|\w{3,9} \d\d?, \d{4}")
 _OF_PARTIES: Final = {
-    "role": "role$", "current": "(?:current|active)$", "until": r"^end\b|\bto\b|until", "language": "^lang",
+    "role": "role$", "current": "(?:current|active)$", "until": r"^end\b|\bto\b|until",
     "first_name": "^(?:first|given|fore) ?names?$",
 }  # fmt: skip
 _DOCUMENTS: Final = frozenset({"granted patent", "patent application"})
+_ANY_ID: Final = re.compile(r"\bid\b|(?:figure|claim|page|\bp) (?:num|number|no)$")
+_DISPENSABLE: Final = frozenset({"words", "classes", "territory", "published", "registered"})
+_MOST_CAUSES: Final = 8
+_SAY_KIND: Final = f"say 'kind: KIND' with {listed(kind.value for kind in Kind)}"
 _NEEDED: Final = {
     "number": ({"number", "registration_number"}, ""),
     "owner": ({"owner"}, ", add the table that has it, or say 'owner: NAME'"),
@@ -55,30 +74,23 @@ _NEEDED: Final = {
 }
 
 
-class Point(NamedTuple):
-    """One thing to settle. `guess` is the field with its place, if only one is likely."""
-
-    said: str
-    remedy: str
-    guess: tuple[tuple[str, str], ...] = ()
-
-
 class OpenPoints(UnreadableRegister):
     """A refusal with a line for each point."""
 
     def __init__(self, name: str, points: Sequence[Point]) -> None:
-        further = tuple(f"{one.said}; {one.remedy}" for one in points[1:])
+        further = map(str, points[1:])
         offer = "'ipchain import ... --write-mapping FILE' writes all columns and a guess into a file to correct"
         super().__init__(f"{name}: {points[0].said}", points[0].remedy, (*further, offer))
 
 
 class Survey:
-    """The open points of a register, and notes on unused places that change no owner and no state."""
+    """The `points` that stop the import of a register, and the `lesser` ones."""
 
     def __init__(self, sheets: Sequence[Sheet], hints: Hints, office: str) -> None:
-        self.sheets, self._hints, self._office = sheets, hints, office
+        self.sheets, self.hints, self._office = sheets, hints, office
         self.values = {name: values for sheet in sheets for name, values in sheet.values.items()}
         self.used = {name: field for sheet in sheets for name, field in sheet.columns.items()}
+        self.gaps = {name for sheet in sheets for name in sheet.gaps}
         self._fields = set(self.used.values())
         self._kinds = {row.fields.get("kind") or hints.kind or "mark" for sheet in sheets for row in sheet.rows}
         self._unused = {
@@ -87,54 +99,113 @@ class Survey:
             for name in sheet.unused
             if not is_ignored(name, hints) and (values := [v for v in sheet.values.get(name, ()) if not is_blank(v)])
         }
-        self.notes: list[str] = []
-        self.points = [*self._misnamed(), *self._missing(), *(() if hints.old_reading else self._doubts())]
-        self.guess = tuple(dict.fromkeys(pair for point in self.points for pair in point.guess))
-        if self.points and (words := self.unknown("status")):
+        self.choices: dict[str, Sequence[str]] = {}
+        """The likely places of each field that is asked for."""
+        self._refused_statuses: list[str] = []
+        found = [*self._misnamed(), *self._missing(), *(() if hints.old_reading else self._doubts())]
+        self.points = [point for point in found if point.stops]
+        self.lesser = [point for point in found if not point.stops]
+
+    @property
+    def guess(self) -> tuple[tuple[str, str], ...]:
+        """The fields that have one likely place, with that place."""
+        by_field = {point.guess[0][0]: point.guess for point in self.points if point.guess}
+        return tuple(pair for guess in by_field.values() for pair in guess)
+
+    def agreed(self) -> Hints | None:
+        """The hints with the guess, and with any likely number. None if the records have no number even so."""
+        guess = self.guess
+        if "number" not in dict(guess) and self.choices.get("number"):
+            guess += (("number", self._exact(self.choices["number"][0])),)
+        if {"number", "registration_number"}.isdisjoint((*self.used.values(), *dict(guess))):
+            return None
+        return replace(self.hints, columns=(*(one for one in self.hints.columns if one[0] not in dict(guess)), *guess))
+
+    def add_lesser_points(self) -> None:
+        """What stops no import alone, for each place that the user may choose."""
+        points = self.points
+        points += self.lesser
+        if words := self.unknown("status"):
             said = f"the statuses {listed(map(as_value, words), 30)} are unknown"
-            self.points.append(Point(said, f"say what each means: 'statuses: {{{as_value(words[0])}: STATE}}'"))
-        days = [text for name, field in self.used.items() if field in DATES for text in self.values.get(name, ())]
-        is_known = hints.dates or sheets[0].date_order or order_shown(days)
-        if self.points and not is_known and any(re.match(r"\d\d?[-/]\d", text) for text in days):
-            self.points.append(Point("day or month may come first", "say 'dates: day-first' or 'dates: month-first'"))
-        if (
-            self.points
-            and self._kinds == {"mark"}
-            and "kind" not in dict(self.guess)
-            and not any(map(kind_shown, sheets))
-        ):
-            kinds = listed(kind.value for kind in Kind)
-            self.points.append(Point("nothing shows the kind of right", f"say 'kind: KIND' with {kinds}"))
+            points.append(Point(said, f"say what each means: 'statuses: {{{as_value(words[0])}: STATE}}'"))
+        if not self.hints.status and (gaps := [name for name in self._places("status") if name in self.gaps]):
+            points.append(
+                Point(f"some records have nothing in {listed(gaps)}", "say 'status: STATE' for these", topic="status")
+            )
+        days = [text for values in self.values.values() for text in values if re.match(r"\d\d?[-/]\d\d?[-/]\d\d", text)]
+        if days and not (self.hints.dates or self.sheets[0].date_order or order_shown(days)):
+            points.append(Point("day or month may come first", "say 'dates: day-first' or 'dates: month-first'"))
+        if self._kinds == {"mark"} and "kind" not in self.choices and not any(map(kind_shown, self.sheets)):
+            self.add([Point("nothing shows the kind of right", _SAY_KIND)])
+        for name in self.choices.get("owner") or self._unused if "owner" in self.choices else ():
+            texts = [names_in(text, self.hints.owner_separator) for text in self.values.get(name, ())]
+            found = (one for one in owner_points(texts, self.hints) if one.stops or self.choices["owner"])
+            self.add(one._replace(said=f"in {shortened(name, 200)}, {one.said}") for one in found)
+
+    def add(self, points: Iterable[Point]) -> None:
+        """Add those that are not asked yet."""
+        asked = {point.topic or point.remedy for point in self.points}
+        self.points += [one for one in points if (one.topic or one.remedy) not in asked]
+
+    def add_refusals(self, refused: Sequence[Refusal], trial: "Survey") -> None:
+        """Add the causes for which records would not be taken, but for those that are asked for already."""
+        asked, known = {point.remedy for point in self.points}, {"", *self.unknown("status")}
+        causes: dict[tuple[str, str], list[Refusal]] = {}
+        for one in refused:
+            if not (
+                one.field in trial.choices or one.remedy in asked or (one.field == "status" and one.value in known)
+            ):
+                causes.setdefault((one.field, re.sub(r"\d+", "", one.why)), []).append(one)
+        self._refused_statuses = [one.value for same in causes.values() for one in same if "'statuses:" in one.remedy]
+        for same in sorted(causes.values(), key=len, reverse=True)[:_MOST_CAUSES]:
+            first, values = same[0], listed(dict.fromkeys(f"'{shortened(one.value)}'" for one in same), 5)
+            said = f"{len(same):,} would not be taken, first row {first.row}: {first.field} {values}: {first.why}"
+            names = [name for name, field in trial.used.items() if field == first.field and field in _DISPENSABLE]
+            self.points.append(Point(said, first.remedy + (f", or {_say_ignore(names)}" if names else "")))
 
     def unknown(self, field: str) -> list[str]:
         """The words for the status or the kind that have no meaning yet."""
-        names = [name for name, one in self.used.items() if one == field]
-        names += [name.removeprefix("./") for one, name in self.guess if one == field]
-        words = self.values.get(names[0], ()) if names else ()
+        words = dict.fromkeys(word for name in self._places(field) for word in self.values.get(name, ()))
         if field == "kind":
             return [word for word in words if not self._kind(word)]
-        return [word for word in words if not (self._state(word) or is_dead(word) or is_live(word))]
+        unknown = (word for word in words if not (self._state(word) or is_dead(word) or is_live(word)))
+        return list(dict.fromkeys((*unknown, *self._refused_statuses)))
+
+    def _places(self, field: str) -> Sequence[str]:
+        return self.choices.get(field) or [name for name, one in self.used.items() if one == field][:1]
 
     def samples(self, names: Iterable[str], most: int = 12, values: int = 3) -> str:
-        """Places with their first values."""
-        firsts = {
-            name: [f"'{shortened(text, 30 + values)}'" for text in self.values.get(name, ())[:values]] for name in names
-        }
-        return listed((f"{shortened(name, 200)} ({', '.join(texts)})" for name, texts in firsts.items()), most)
+        """Places with their first values, and how to choose among the items of a list."""
+
+        def sample(name: str) -> str:
+            texts = ", ".join(f"'{shortened(text, 30 + values)}'" for text in self.values.get(name, ())[:values])
+            choice = next((f"; to choose, write {self._conditions(one)}" for one in self._selectors(name)), "")
+            return f"{shortened(name, 200)} ({texts}{choice})"
+
+        return listed(map(sample, names), most)
+
+    def _selectors(self, name: str) -> list[str]:
+        found = (one for sheet in self.sheets for one in sheet.selectors[:100] if one != name)
+        return [one for one in found if f"{name}/".startswith(one.rpartition("/")[0] + "/")]
+
+    def _conditions(self, selector: str) -> str:
+        *_, parent, key = selector.split("/")
+        return parent + " or ".join(f"[{key}={shortened(value)}]" for value in self.values[selector][:8])
+
+    def _exact(self, name: str) -> str:
+        return f"./{name}" if name[0] != "." and any(f"/{name}/" in f"{one}/" for one in self.values) else name
 
     def _point(self, said: str, field: str, likely: Sequence[str], otherwise: str = "") -> Point:
-        if any(name.startswith("../") for name in likely):
-            return Point(said, f"it stands outside the records: say the same with '{field}'{_or_ignore(likely)}")
-        name = likely[0] if len(likely) == 1 else ""
-        name = f"./{name}" if name and any(f"/{name}/" in f"{one}/" for one in self.values) else name
+        self.choices[field] = likely
+        name = self._exact(likely[0]) if len(likely) == 1 else ""
         remedy = f"name it with 'columns: {{{field}: {as_value(name) if name else 'NAME'}}}'{otherwise}"
-        return Point(said, remedy, ((field, name),) if name else ())
+        return Point(said, remedy, ((field, name),) if name else (), field)
 
     def _misnamed(self) -> Iterator[Point]:
         met = {path: list(dict.fromkeys(places)) for sheet in self.sheets for path, places in sheet.met.items()}
         names = [name for sheet in self.sheets for name in (*sheet.columns, *sheet.unused)]
-        known = {folded(name).replace(" ", "") for name in (*(names if self._hints.old_reading else self.used), *met)}
-        for field, column in self._hints.columns:
+        known = {folded(name).replace(" ", "") for name in (*(names if self.hints.old_reading else self.used), *met)}
+        for field, column in self.hints.columns:
             paths = alternatives(column)
             if not column.endswith("?") and known.isdisjoint(folded(one).replace(" ", "") for one in (column, *paths)):
                 remedy = did_you_mean(column, names) or f"the columns are {self.samples(names, 30)}"
@@ -148,9 +219,9 @@ class Survey:
         rest = f"; not used: {self.samples(self._unused, 30)}" if self._unused else ""
         are_granted = any(one.rows and all("registered" in row.fields for row in one.rows) for one in self.sheets)
         for field, (enough, otherwise) in _NEEDED.items():
-            if field == "status" and are_granted:
+            if field == "status" and (are_granted or "registered" in dict(self.hints.columns)):
                 continue
-            if enough.isdisjoint((*self._fields, *dict(self._hints.columns))) and not getattr(self._hints, field, ""):
+            if enough.isdisjoint((*self._fields, *dict(self.hints.columns))) and not getattr(self.hints, field, ""):
                 likely = self._likely(field)
                 where, rest = (f"; likely: {self.samples(likely)}", rest) if likely else (rest, "")
                 self._fields.add(field)
@@ -162,9 +233,9 @@ class Survey:
         }
         empty = set(self.used.values()) - filled - ({"status"} if "state" in filled else set())
         rows = (row.fields for sheet in self.sheets if "status" in sheet.columns.values() for row in sheet.rows)
-        has_gaps = self._hints.status and any("status" not in row and "state" not in row for row in rows)
+        has_gaps = self.hints.status and any("status" not in row and "state" not in row for row in rows)
         empty -= {"number"} if "registration_number" in filled else set()
-        fields = (self._fields - empty - ({"status"} if has_gaps else set())) | dict(self._hints.columns).keys()
+        fields = (self._fields - empty - ({"status"} if has_gaps else set())) | dict(self.hints.columns).keys()
         for field in (field for field in _NAMES if field not in fields and (field != "number" or field in empty)):
             if likely := [name for name in self._likely(field) if not self._agrees(field, self._unused[name])]:
                 said = f"not read, but perhaps the {_NOUNS.get(field, field)}: {self.samples(likely)}"
@@ -173,16 +244,22 @@ class Survey:
                 texts = (text for name in likely for text in self._unused[name])
                 is_vague = field == "kind" and not any(len(text) < 4 or self._kind(text) for text in texts)
                 if settled_by in fields or field == "licensee" or is_vague:
+                    del self.choices[field]
                     is_worth_a_note = field not in _NOUNS or "registered" in map(_field_at, likely)
-                    self.notes += [f"{point.said}; {point.remedy}"] * is_worth_a_note
+                    yield from [point._replace(guess=(), stops=False)] * is_worth_a_note
                 else:
                     yield point
         yield from self._further_owners()
         yield from self._parties()
+        yield from self._repeated_designs()
+        cells = (owners_of(row) for sheet in self.sheets if not sheet.is_standard for row in sheet.rows)
+        yield from owner_points(dict.fromkeys(filter(None, cells)), self.hints)
+        if self._kinds == {"mark"} and "kind" not in self.choices and (sign := sign_of_patents(self.sheets)):
+            yield Point(f"the rights may be no trade marks, since the file has {self.samples([sign])}", _SAY_KIND)
         lists = {
-            kind_of(words_of(path.rpartition("/")[2]).removesuffix("s")) for path in alternatives(self._hints.records)
+            kind_of(words_of(path.rpartition("/")[2]).removesuffix("s")) for path in alternatives(self.hints.records)
         }
-        if len(lists - {None}) > 1 and "kind" not in fields and not self._hints.kinds:
+        if len(lists - {None}) > 1 and "kind" not in fields and not self.hints.kinds:
             yield Point("the lists of records are of several kinds", "name one list, or the place of the kind")
 
     def _further_owners(self) -> Iterator[Point]:
@@ -193,19 +270,52 @@ class Survey:
         further = [name for name in others if _FURTHER.search(words_of(name)) or _stem(name) in stems]
         others = [name for name in others if not named.issuperset(self._unused[name])]
         if further := [name for name in further if name in others or "first" not in words_of(name)]:
-            every = [*([name for field, name in self._hints.columns if field == "owner"] or owners), *further]
+            every = [*([name for field, name in self.hints.columns if field == "owner"] or owners), *further]
             remedy = f"say 'columns: {{owner: [{', '.join(map(as_value, every))}]}}'{_or_ignore(further)}"
             said = f"not read, but perhaps a further owner: {self.samples(further)}"
             yield Point(said, remedy, tuple(("owner", name) for name in every))
-        later = [name for name in others if re.search("assignee|owner|holder", words_of(name))]
+        later = [name for name in others if re.search("assignee|owner|holder", words_of(name)) and name not in further]
         if later and any(sheet.records for sheet in self.sheets):
-            self.notes.append(f"not read, but perhaps an owner: {self.samples(later)}")
+            are_applicants = all("applicant" in words_of(name) for name in owners)
+            is_open = are_applicants and "owner" not in dict(self.hints.columns)
+            present = [name for name in later if not OF_ANOTHER.search(words_of(name))] if is_open else []
+            remedy = f"say 'columns: {{owner: {as_value(' | '.join((*present[:1], *owners)))}}}'"
+            remedy = (remedy if present else "name it in 'columns'") + _or_ignore(later)
+            yield Point(f"not read, but perhaps an owner: {self.samples(later)}", remedy, stops=bool(present))
+        for rivals in (sheet.rivals for sheet in self.sheets if sheet.rivals):
+            remedy = f"say 'columns: {{owner: {as_value(' | '.join(rivals))}}}', or list both if they add up"
+            yield Point(f"two columns give the owner: {self.samples(rivals)}", remedy, (("owner", " | ".join(rivals)),))
+
+    def _repeated_designs(self) -> Iterator[Point]:
+        """Several designs can share the number of their application."""
+        rows = (row.fields for sheet in self.sheets if sheet.is_xml and not sheet.is_standard for row in sheet.rows)
+        numbers = Counter((row.get("number"), row.get("registration_number")) for row in rows)
+        shared = tuple(number for both, count in numbers.most_common(100) if count > 1 for number in both if number)
+        longer = [
+            name
+            for name, values in self._unused.items()
+            if sum(text.startswith(shared) and text not in shared for text in values) > 1
+        ]
+        if longer and Kind.DESIGN in map(self._kind, self._kinds):
+            said = f"not read, but perhaps the number of each design: {self.samples(longer)}"
+            yield self._point(said, "number", longer, _or_ignore(longer))
 
     def _parties(self) -> Iterator[Point]:
         """A list of parties may have agents, former owners, and one name in two languages."""
-        if any("=" in path for _, path in self._hints.columns):
+        if any("=" in path for field, path in self.hints.columns if field == "owner"):
             return
         owners = [name for name, field in self.used.items() if field == "owner"]
+        plain = (
+            name
+            for sheet in self.sheets
+            if sheet.is_xml and not (sheet.is_standard or sheet.records)
+            for name in sheet.values
+        )
+        owners += [name for name in plain if name not in self._unused and _field_at(name) == "owner"]
+        for name in dict.fromkeys(one for owner in owners for one in self._selectors(owner) if one in self._unused):
+            if re.search("lang|format|script|source", words_of(name.rpartition("/")[2])):
+                said = f"not read, but it may be one owner in several spellings: {self.samples([name])}"
+                yield Point(said, f"write {self._conditions(name)} in the owner's path{_or_ignore([name])}")
         beside = {*owners, *(name.rpartition("/")[0] for name in owners)} - {""}
         for name, values in self._unused.items():
             parent, _, key = name.rpartition("/")
@@ -218,17 +328,15 @@ class Survey:
             ):
                 continue  # the name is whole already
             said = f"not read, but it may say which parties own the right: {self.samples([name])}"
-            if field != "language":
-                yield self._point(said, field, [name], _or_ignore([name]))
-            elif values[1:] and any(sheet.records for sheet in self.sheets):
-                yield Point(said, f"write {parent}[{key}={values[0]}] in the owner's path{_or_ignore([name])}")
+            yield self._point(said, field, [name], _or_ignore([name]))
 
     def _likely(self, field: str) -> list[str]:
         """The unused places with a usual name of the field; else those whose name or values look like it."""
         names = [name for name in self._unused if not OF_ANOTHER.search(words_of(name)) or field == "licensee"]
         if field == "status" and not any(self._looks_like(field, name, self._unused[name]) for name in names):
             names += [name for name in self._unused if re.search("(?:event|histor).*status$", words_of(name))]
-        usual = [name for name in names if _field_at(name) == field and "id" not in words_of(name).split()]
+        names = [name for name in names if may_hold(field, self._unused[name])]
+        usual = [name for name in names if _field_at(name) == field and not _ANY_ID.search(words_of(name))]
         return usual or [name for name in names if self._looks_like(field, name, self._unused[name])]
 
     def _looks_like(self, field: str, name: str, values: Sequence[str]) -> bool:
@@ -237,7 +345,7 @@ class Survey:
         if field == "status":
             says_end = re.search(f"{_NAMES['ended']}|granted|active|valid", words) and yes_or_no(values[0]) is not None
             known = sum(not text.isdecimal() and bool(self._state(text) or is_dead(text)) for text in values)
-            return not are_dates and bool(
+            return not (are_dates or (holds_codes(name, values) and "publication" in self._fields)) and bool(
                 is_named or _DOCUMENTS.issubset(map(folded, values)) or says_end or known * 3 >= len(values)
             )
         are_marks = set(map(self._kind, self._kinds)) == {Kind.TRADE_MARK}
@@ -253,18 +361,18 @@ class Survey:
     def _agrees(self, field: str, values: Sequence[str]) -> bool:
         """True if the place says what is read anyway."""
         if field == "status":
-            said = state_for(Kind.TRADE_MARK, self._hints.status or "registered")
+            said = state_for(Kind.TRADE_MARK, self.hints.status or "registered")
             return all(self._state(text) == said or (is_live(text) and said == "registered") for text in values)
         if field == "kind":
             return len(set(map(self._kind, (*values, *self._kinds)))) == 1
-        return set(map(folded, values)) <= {folded(self._hints.owner), "0", "no", "false"}
+        return set(map(folded, values)) <= {folded(self.hints.owner), "0", "no", "false"}
 
     def _state(self, word: str) -> str:
-        said = (state for one, state in self._hints.statuses if folded(one) == folded(word))
+        said = (state for one, state in self.hints.statuses if folded(one) == folded(word))
         return next(said, "") or state_of(word, self._office)
 
     def _kind(self, word: str) -> Kind | None:
-        return kind_of(dict(self._hints.kinds).get(word) or KINDS.get(folded(word), word))
+        return kind_of(dict(self.hints.kinds).get(word) or KINDS.get(folded(word), word))
 
 
 def _field_at(name: str) -> str:
@@ -272,7 +380,12 @@ def _field_at(name: str) -> str:
 
 
 def _stem(name: str) -> str:
-    return re.sub(r"\d+|\b(?:first(?! name)|second(?! name)|[abc]|i+)\b| ", "", words_of(name)) or name
+    return (
+        re.sub(
+            r"(?<!\d)\d\d?(?!\d)(?:st|nd|rd|th)?|\b(?:first(?! name)|second(?! name)|[abc]|i+)\b| ", "", words_of(name)
+        )
+        or name
+    )
 
 
 def _has_names(name: str, values: Iterable[str]) -> bool:
@@ -281,4 +394,8 @@ def _has_names(name: str, values: Iterable[str]) -> bool:
 
 
 def _or_ignore(names: Sequence[str]) -> str:
-    return f", or say 'ignore: [{', '.join(map(as_value, names[:30]))}]' if it is not"
+    return f", or {_say_ignore(names)} if it is not"
+
+
+def _say_ignore(names: Sequence[str]) -> str:
+    return f"say 'ignore: [{', '.join(map(as_value, names[:30]))}]'"

@@ -5,8 +5,10 @@ given names (`KELVOR; ANN M.`).
 """
 
 import re
-from collections.abc import Sequence
-from typing import Final
+from ast import literal_eval
+from collections.abc import Collection, Sequence
+from contextlib import suppress
+from typing import Final, NamedTuple
 
 from ipchain.register_files.cells import is_blank, unescaped
 from ipchain.register_files.records import AND
@@ -25,12 +27,33 @@ _LEGAL_FORM: Final = re.compile(_LEGAL_FORMS, re.IGNORECASE)
 _ENDS_A_NAME: Final = re.compile(rf"(?:\b{_LEGAL_FORMS}|公司|会社)$", re.IGNORECASE)
 _GIVEN_NAMES: Final = re.compile(r"[^\W\d]+(?: [A-Z]\.)+")
 _PLURAL: Final = re.compile(r"(?:ers|ants|ees|ors|aires|ares)\b|\(s\)", re.IGNORECASE)
+_ALL_FORMS: Final = (
+    rf"(?:{_LEGAL_FORMS}|(?:l\.?p|n\.?a|p\.?l?\.?l?\.?c|lt?da|s\.?[al]\.?u|s/a|se|kgaa|oyj|aps|s\.?r\.?o|d\.?o\.?o"
+    r"|(?:pte|pvt|sdn)\.? (?:ltd|bhd)|sp\. z o\.? ?o|e\.? ?v|s[\w. ]{1,12} de c\.? ?v|s\.? de r\.? ?l"
+    r"|the|iii?|et al)\.?)"
+)
+_CONTINUES: Final = re.compile(
+    rf"(?:{_ALL_FORMS}[ ,]*){{1,3}}(?:[(\[].*)?|(?:co\.|an?|d/?b/?a|t/a|c/o|trading as) .*", re.IGNORECASE
+)
+"""What follows a comma inside a name."""
+_WHOLE_NAME: Final = re.compile(
+    rf"(?i:\S,? {_ALL_FORMS})$|[(\[][A-Z]{{2}}(?:/[A-Z]{{2}})?[)\]]$"
+    r"|..(?:公司|会社|大学|研究[所院])$|^株式会社.|주식회사.|.주식회사"
+)
+_SEPARATORS: Final = (";", "|", ",", "\uff0c", "\u3001", " / ", "/", "\n", "<br>")
+_RARE_SEPARATORS: Final = ("  ", "#", " + ", " and ", " & ")
+_ADDRESS: Final = re.compile(r"[,\n].{0,200}(?:\b\d{4,6}\b|, [A-Z]{2}$)", re.DOTALL)
+SHARE: Final = re.compile(r" (?:- )?\(?(?:\d{1,3}(?:[.,]\d+)? ?)?%\)?$")
+_QUOTED: Final = r"""(?:"(?:[^"\\]|\\.)*"|u?'(?:[^'\\]|\\.)*')"""
+_LITERAL: Final = re.compile(rf"\[\s*(?:{_QUOTED}[,\s]*)*\]")
+NO_SEPARATOR: Final = "none"
 
 
 class PartyColumn:
-    """Splits the cells of the column `heading`. Without `is_list`, a cell has one name."""
+    """Splits the cells of the column `heading`. Without `is_list` or the user's `separator`, a cell has one name."""
 
-    def __init__(self, heading: str, cells: Sequence[str], *, is_list: bool = True) -> None:
+    def __init__(self, heading: str, cells: Sequence[str], separator: str = "", *, is_list: bool = True) -> None:
+        self._separator = separator
         # Who writes `;;` between names does so because a name can hold a semicolon.
         doubled = [";;" in text for text in cells if ";" in text]
         between = r"\||;;|;(?! )" if 0 < len(doubled) <= 2 * sum(doubled) else r"[|;\uff1b]"
@@ -43,7 +66,7 @@ class PartyColumn:
         """The names, and the country that stands after the first, as in `Aurora AG [CH]`."""
         text = unescaped(text)
         lines = [text]
-        if "\n" in text:
+        if "\n" in text and not self._separator:
             lines = [line.strip() for line in text.split("\n") if line.strip()]
             if not (self._has_a_name_a_line or all(_ENDS_A_NAME.search(line[-20:]) for line in lines)):
                 lines = [text]
@@ -60,6 +83,15 @@ class PartyColumn:
         return names, countries[0] if countries else ""
 
     def _names(self, line: str) -> list[str]:
+        """Beside the user's separator, the usual ones count between names of several words."""
+        if self._separator == NO_SEPARATOR:
+            return [line]
+        if not self._separator:
+            return self._usual_names(line)
+        parts = {part: self._usual_names(part) for part in split_at(self._separator, line)}
+        return [name for part, names in parts.items() for name in ([part] if any(map(is_one_word, names)) else names)]
+
+    def _usual_names(self, line: str) -> list[str]:
         if self._between is None or not any(mark in line for mark in ";|\uff1b") or len(line) > 10_000:
             return [line]
         marked = self._between.sub(lambda found: AND if found[1] else found[0], line)
@@ -75,22 +107,94 @@ class PartyColumn:
         return names
 
 
-def names_in(text: str, *, is_list: bool = True) -> str:
+def split_at(separator: str, text: str) -> list[str]:
+    """The names that `separator` stands between. Where each has its country after it, only that ends a name."""
+    if len(text) > 10_000:
+        return [text]
+    between = rf"\b{re.escape(separator)}\b" if separator.isascii() and separator.isalpha() else re.escape(separator)
+    if separator == "," and re.search(r",[^\s.]{5}", text):
+        between = ",(?! )"  # `KELVOR, ANN,DRUMIL, BO`
+    if separator == "," and _COUNTRY.search(text[-4:]):
+        between = r"(?<=[)\]]) ?,"
+    marked = re.sub(
+        rf"{_ENCLOSED}|\b\w/\w\b|({between})", lambda found: AND if found[1] else found[0], text, flags=re.IGNORECASE
+    )
+    names: list[str] = []
+    for part in filter(str.strip, marked.split(AND)):
+        if names and (
+            _CONTINUES.fullmatch(part.strip())
+            or (" " not in names[-1].strip() and _GIVEN_NAMES.fullmatch(part.strip()))
+        ):
+            names[-1] += separator + part
+        else:
+            names.append(part)
+    return [name.strip() for name in names]
+
+
+def names_in(text: str, separator: str = "", *, is_list: bool = True) -> str:
     """The names in one element of a nested file, as the value of a field."""
-    return AND.join(PartyColumn("", (), is_list=is_list).read(text)[0])
+    return AND.join(PartyColumn("", (), separator, is_list=is_list).read(text)[0])
 
 
 def owners_in(name: str) -> list[str]:
-    """Without the day of an assignment. The JPO's search has a narrow comma between owners, and a wide one in names."""
+    """Without the day of an assignment.
+
+    The JPO's search has a narrow comma between owners, and a wide one in names.
+    """
+    if _LITERAL.fullmatch(name):  # a list as Python or JSON writes it
+        with suppress(SyntaxError, ValueError):
+            items = (literal_eval(re.sub(r"\\(?![\\'\"ntux])", "", one)) for one in re.findall(_QUOTED, name))
+            return [
+                names_in(item.encode("utf-16", "surrogatepass").decode("utf-16").strip(), NO_SEPARATOR)
+                for item in items
+            ]
     name = re.sub(r" \(\d{4}-\d\d-\d\d\)$", "", name)
     is_list = re.search("会社|公司|法人|大学|[\uff0c\u3000\u3001\u30fb]", name)
     return re.split(r"(?<=[\u3000-\uffef]),(?=[\u3000-\uffef])", name) if is_list else [name]
 
 
-def may_list_names(text: str) -> bool:
-    """True if commas stand between two or more parts that could each be a whole name."""
-    parts = [] if ";" in text else text.split(", ")
-    return sum(" " in part and not _LEGAL_FORM.fullmatch(part) for part in parts) > 1
+def has_address(text: str) -> bool:
+    """True if a postcode or a country seems to follow the name."""
+    return _ADDRESS.search(text[:400]) is not None
+
+
+def without_address(text: str) -> str:
+    """The name before the address. The whole text if a further name seems to follow."""
+    first, _, lines = re.sub(r"^[A-Z]{2}, ", "", text).partition("\n")
+    name, *rest = split_at(", ", first) or [text]
+    if rest and is_one_word(name) and not re.search(r"\d", rest[0]):
+        name = f"{name}, {rest.pop(0)}"
+    return text if any(_ENDS_A_NAME.search(part[-20:]) and part[3:] for part in (*rest, *lines.split("\n"))) else name
+
+
+class Listing(NamedTuple):
+    """The names that may be lists with one separator. In the `sure` ones, two parts are whole names."""
+
+    separator: str
+    sure: list[str]
+    possible: list[str]
+
+
+def listing_in(names: Collection[str]) -> Listing:
+    """The most likely separator. A part is whole if it has a legal form or a country, or is one of the names."""
+    listings = [Listing(separator, [], []) for separator in (*_SEPARATORS, *_RARE_SEPARATORS)]
+    for separator, sure, possible in listings:
+        for name in (name for name in names if separator in name.lower()):
+            parts = split_at(separator, name)
+            whole = sum(
+                _WHOLE_NAME.search(part) is not None or (part in names and not is_one_word(part)) for part in parts
+            )
+            if whole > 1:
+                sure.append(name)
+            elif separator in _SEPARATORS and len(parts) - sum(map(is_one_word, parts)) > 1:
+                possible.append(name)
+    # A comma is the most likely to stand inside a name.
+    return max(listings, key=lambda one: (len(one.sure), bool(one.sure) and one.separator != ",", len(one.possible)))
+
+
+def is_one_word(name: str) -> bool:
+    """True for what may be only a surname. Scripts without capitals need no space in a name."""
+    return " " not in name and (name.isascii() or name.lower() != name.upper())
 
 
 def _present(names: list[str]) -> list[str]:

@@ -1,6 +1,6 @@
 """The fields of a nested record, by paths such as `parties/party[@role=holder]/name`.
 
-A record is a tree as JSON has it. A path is matched by its end, unless it begins with `./`.
+A record is a tree as JSON has it. A path is matched by its end, unless it begins with `./` or `../`.
 """
 
 import re
@@ -13,6 +13,7 @@ from ipchain.register_files.parties import names_in
 from ipchain.register_files.records import AND, MOST_VALUES, Fields, InvalidField, Row, Sheet, UnreadableRegister
 from ipchain.register_files.safe_xml import DEEPEST, too_deep
 from ipchain.register_files.xml_paths import word_of
+from ipchain.suggestions import listed
 
 Steps = tuple[str, ...]
 Chain = tuple[tuple[Any, int], ...]
@@ -22,6 +23,9 @@ MOST_PLACES: Final = 20_000
 _MOST_REPEATS: Final = 200
 _OWN_TEXT: Final = ("", "$", "#text")
 _STEP: Final = re.compile(r"([^/.\[\]]+)(?:\[\*?\]|\[([^\]=]*)=?([^\]]*)\])?")
+_SELECTOR: Final = re.compile(
+    r"(?:type|format|lang|language|script|role|kind|category|source|current|inid)(?:code)?$|^@name$|^key$"
+)
 _DETAILS: Final = {
     "owner": ("role", "owner_rank", "country", "current", "until", "first_name"),
     "licensee": ("exclusive", "licence_start", "licence_end", "licence_territory", "licence_status"),
@@ -49,13 +53,21 @@ def _word(name: str) -> str:
 def fits(path: str, steps: Steps) -> bool:
     """True if the path names this place."""
     wanted = [word for word, _, _ in _steps(path)]
-    found = [_word(part) for name in steps for part in name.split(".")]
-    found = found if path.startswith("./") else found[-len(wanted) :]
+    if path.count("../") != steps.count(".."):
+        return False
+    found = [_word(part) for name in steps for part in name.split(".") if part]
+    found = found if path.startswith(("./", "../")) else found[-len(wanted) :]
     return len(wanted) == len(found) > 0 and all(one in {"*", word} for one, word in zip(wanted, found, strict=True))
 
 
-def children(item: dict[str, Any]) -> Iterator[tuple[str, list[Any], bool]]:
-    """Each name with its values, and whether they are a list. Objects that are keyed by number have the name `*`."""
+def children(item: dict[str, Any] | list[Any]) -> Iterator[tuple[str, list[Any], bool]]:
+    """Each name with its values, and whether they are a list.
+
+    Objects that are keyed by number have the name `*`. A list in a list is a row, whose cells count from 1.
+    """
+    if isinstance(item, list):
+        is_row = len(item) <= _MOST_REPEATS and not all(isinstance(one, dict) for one in item)
+        item = {str(at): one for at, one in enumerate(item, 1)} if is_row else {"item": item}
     for name, value in item.items():
         if isinstance(value, list):
             yield name, value, True
@@ -78,7 +90,11 @@ class Place:
         self.steps, self.path = steps, "/".join(steps)
         self.children: dict[str, Place] = {}
         self.values: dict[str, None] = {}
-        self.is_list = False
+        self.is_list = self.repeats = False
+        """`repeats`: one record has different values here."""
+        self.records = self.last_record = 0
+        self.first_text = ""
+        """How many records have a value here, the last of them, and its first value."""
         self.wanted: list[tuple[str, int, str, int]] = []
         """The field, the rank of the alternative, its path, and the depth at which that ends."""
 
@@ -93,8 +109,10 @@ Hit = tuple[int, str, Steps, Chain]
 class PathReader:
     """Reads records by `columns`, and keeps what else they hold. A bare name does not count inside `parts`."""
 
-    def __init__(self, columns: Sequence[tuple[str, str]] = (), parts: Collection[Steps] = ()) -> None:
-        self.root, self._parts = Place(()), parts
+    def __init__(
+        self, columns: Sequence[tuple[str, str]] = (), parts: Collection[Steps] = (), separator: str = ""
+    ) -> None:
+        self.root, self._parts, self._separator = Place(()), parts, separator
         self.paths = [(field, *one) for field, column in columns for one in enumerate(alternatives(column))]
         self._selects = {field for field, _, path in self.paths if "=" in path}
         self._file, self._places = "", 0
@@ -103,6 +121,7 @@ class PathReader:
     def read(self, file: str, number: int, record: object) -> Row:
         """Raises UnreadableRegister past the limits."""
         self._file, self._hits = file, {}
+        self.root.records += 1
         self._walk(self.root, record, ())
         hits, row = self._hits, Row(file, number, {})
         for field, found in hits.items():
@@ -112,7 +131,7 @@ class PathReader:
             found[:] = [one for one in found if not (one[0] and any(o[0] < one[0] and _meet(o, one) for o in found))]
         for field in (field for field in _DETAILS if field in hits):
             found, details = hits.pop(field), {name: hits.pop(name) for name in _DETAILS[field] if name in hits}
-            row.more += tuple(_part(field, one, details, is_alone=len(found) == 1) for one in found)
+            row.more += tuple(_part(field, one, details, self._separator, is_alone=len(found) == 1) for one in found)
             if field == "owner" and field not in self._selects and _lacks_a_name(found):
                 remedy = "write it, or name both places: 'columns: {owner: NAME | OTHER}'"
                 row.fault = InvalidField(field, found[0][1], "another party of this list has no name there", remedy)
@@ -120,7 +139,7 @@ class PathReader:
             texts = list(dict.fromkeys(one[1] for one in found))
             row.fields[field] = AND.join(texts) if field in {*LISTS, "publication"} else texts[0]
             if texts[1:] and field not in {*LISTS, "publication", "published", "words"}:
-                remedy = "name one place in 'columns', such as 'list[type=current]/value', or other 'records'"
+                remedy = f"name one place in 'columns'{_choices(found)}, or other 'records'"
                 row.fault = InvalidField(field, " / ".join(texts), "the record gives this field twice", remedy)
         return row
 
@@ -129,6 +148,10 @@ class PathReader:
         for place in self.root.below()[1:]:
             if place.values:
                 sheet.values[place.path] = list(place.values)
+                sheet.gaps |= {place.path} if place.records < self.root.records and ".." not in place.steps else set()
+                sheet.selectors += (
+                    [place.path] if place.repeats and place.steps[1:] and _selects(place.steps[-1]) else []
+                )
             for field, _, path, _ in place.wanted:
                 if place.values or not place.children:
                     sheet.columns.setdefault(place.path, field)
@@ -138,7 +161,7 @@ class PathReader:
         if len(chain) > DEEPEST:
             raise too_deep(self._file)
         if isinstance(item, list | dict):
-            for name, values, is_list in children(item if isinstance(item, dict) else {"item": item}):
+            for name, values, is_list in children(item):
                 if name in _OWN_TEXT and values and isinstance(values[0], str):
                     self._walk(place, values[0], chain)
                     continue
@@ -147,6 +170,10 @@ class PathReader:
                 for value in values:
                     self._walk(child, value, (*chain, (value, len(values))))
         elif text := _text(item):
+            if place.last_record != self.root.records:
+                place.records, place.last_record, place.first_text = place.records + 1, self.root.records, text
+            elif text != place.first_text:
+                place.repeats = True
             if len(place.values) < MOST_VALUES:
                 place.values[text[:200]] = None
             for field, rank, path, depth in place.wanted:
@@ -157,16 +184,31 @@ class PathReader:
         self._places += 1
         if self._places > MOST_PLACES:
             raise UnreadableRegister(f"{self._file} has too many kinds of element", "export the register again")
-        step = re.sub(r"[/|\[\]]", " ", _text(name[:200])).strip(".$") or "_"
+        step = name if name == ".." else re.sub(r"[/|\[\]]", " ", _text(name[:200])).strip(".$") or "_"
         place = parent.children[name] = Place((*parent.steps, step))
         # The path of an element that holds others meets them all, so it is right only if there is one.
-        place.wanted = [one for one in parent.wanted if not name.startswith("@") and not one[2].startswith("./")]
+        place.wanted = [one for one in parent.wanted if not name.startswith("@") and not one[2].startswith(".")]
         place.wanted += [
             (field, rank, path, len(place.steps))
             for field, rank, path in self.paths
             if fits(path, place.steps) and ("/" in path or parent.steps not in self._parts)
         ]
         return place
+
+
+def _selects(name: str) -> bool:
+    return _SELECTOR.search(_word(name)) is not None
+
+
+def _choices(found: Sequence[Hit]) -> str:
+    """The paths that would each give one of these values, as part of a remedy."""
+
+    def step(name: str, item: object, count: int) -> str:
+        pairs = item.items() if count > 1 and isinstance(item, dict) else ()
+        return name + next((f"[{key[:50]}={_text(value)[:50]}]" for key, value in pairs if _selects(key)), "")
+
+    paths = {"/".join(step(name, *one) for name, one in zip(hit[2], hit[3], strict=True)) for hit in found}
+    return f", such as {listed(sorted(paths), 4)}" if len(paths) > 1 else ""
 
 
 def _holds(path: str, chain: Chain) -> bool:
@@ -186,8 +228,8 @@ def _meet(one: Hit, other: Hit) -> bool:
     return True
 
 
-def _part(field: str, hit: Hit, details: dict[str, list[Hit]], *, is_alone: bool) -> Fields:
-    part = {field: hit[1] if field == "classes" else names_in(hit[1], is_list=is_alone)}
+def _part(field: str, hit: Hit, details: dict[str, list[Hit]], separator: str, *, is_alone: bool) -> Fields:
+    part = {field: hit[1] if field == "classes" else names_in(hit[1], separator * (field == "owner"), is_list=is_alone)}
     for name, found in details.items():
         if texts := [one[1] for one in found if _meet(hit, one)]:
             part[name] = texts[0] if name == "country" else AND.join(dict.fromkeys(texts))

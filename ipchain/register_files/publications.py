@@ -1,22 +1,28 @@
-"""What the kind code of a patent document (WIPO ST.16) says about its right: `EP9908098B1` is a grant."""
+"""What the kind code of a patent document (WIPO ST.16) says about its right: `EP9908098B1` is a grant.
+
+Sources for the offices' own uses: the tables of kind codes of CAS, PatSeer and the EPO.
+"""
 
 import re
 from collections.abc import Sequence
 from typing import Final
 
+from ipchain.register_files.cells import country_in
 from ipchain.register_files.guessing import OF_ANOTHER, words_of
 from ipchain.register_files.records import AND, Fields
 
-_CODE: Final = re.compile(r"(?:([A-Z]{2})?[ -]?[A-Z]{0,2}[\d ,./-]{5,20})?\(?([ABCEPSTUY]\d?)\)?")
+_CODE: Final = re.compile(r"(?:([A-Z]{2})?[ -]?[A-Z]{0,2}[\d ,./-]{4,20})?\(?([ABCEPSTUY]\d?)\)?")
 _NAME: Final = re.compile(r"kind|publi|document|display key|veroffentl|公开|文献|^id$|patent n")
 _KINDS: Final = {"U": "utility model", "Y": "utility model", "S": "design"}
 _SERIES: Final = {
     "utility model": re.compile(
-        r"BR2[012]20\d\d|(?:BR)?MU\d{7}|(?:CN|ZL)20\d\d2\d{7}|DE2020\d{8}|KR20\d{11}|(?:JP)?実願"
+        r"BR2[012]20\d\d|(?:BR)?MU\d{7}|(?:CN|ZL)20\d\d2\d{7}|DE2020\d{8}|KR20\d{11}|(?:JP)?実願|ID\d*S"
     ),
     "design": re.compile(r"BR3[012]20\d\d|(?:BR)?DI\d{7}|(?:CN|ZL)20\d\d3\d{7}|KR30\d{11}|(?:JP)?意願"),
 }
 """The series in which some offices number what is no patent."""
+_GRANTS: Final = frozenset({"US A", "US P", "US P2", "US P3", "RU U1"})
+_GRANT_AS_A: Final = frozenset({"AM", "BE", "IN", "SU"})
 GRANT, APPLICATION = "registered", "published"
 
 
@@ -34,11 +40,20 @@ def code_of(fields: Fields) -> str:
     return max(codes, default="") if is_code else ""
 
 
+def office_of(fields: Fields) -> str:
+    """The office that the document's number or its record names, if any."""
+    texts = (fields.get("publication", "").partition(AND)[0], fields.get("number", ""))
+    before = (found[1] for text in texts if (found := _CODE.fullmatch(text)) and found[1] not in {None, "PP", "RE"})
+    return next(before, country_in(fields.get("office", "")))
+
+
 def state_shown(code: str, office: str) -> str:
     """Empty where offices differ: `A` and `U` are applications at some, and grants at others."""
-    if code.startswith(("B", "C", "E", "S", "Y")) or (office == "US" and code in {"A", "P", "P2", "P3"}):
+    if code.startswith(("B", "C", "E", "S", "Y")) or f"{office} {code}" in _GRANTS:
         return GRANT
-    if office == "SU" or (code == "A" and office not in {"CN", "JP", "KR"}):
+    if office in _GRANT_AS_A or (code == "A" and office not in {"CN", "JP", "KR"}):
+        return ""
+    if code in {"A4", "A5", "A6", "A7"} and office not in {"EP", "WO"}:
         return ""
     return APPLICATION if code.startswith("A") or (office, code) == ("US", "P1") else ""
 
@@ -47,4 +62,5 @@ def kind_shown(fields: Fields, office: str) -> str:
     """The kind of a right among patents, if its code or number shows another."""
     number = re.sub(r"\W", "", fields.get("number", ""))
     number = fields.get("office", office) * number[:1].isdecimal() + number
-    return next((kind for kind, series in _SERIES.items() if series.match(number)), _KINDS.get(code_of(fields)[:1], ""))
+    code = code_of(fields) or code_of({"number": fields.get("number", "")})
+    return next((kind for kind, series in _SERIES.items() if series.match(number)), _KINDS.get(code[:1], ""))

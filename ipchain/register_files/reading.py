@@ -7,7 +7,9 @@ stands in `notes`.
 """
 
 import gc
+import re
 from collections.abc import Iterator, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from datetime import date, timedelta
 from functools import lru_cache, partial
@@ -21,9 +23,9 @@ from ipchain.register_files.dates import DateReader, order_shown
 from ipchain.register_files.guessing import kind_shown
 from ipchain.register_files.joining import Gathered, Joiner, registration_number
 from ipchain.register_files.nested import is_json, outline_of, sheet_of_nested
-from ipchain.register_files.open_points import OpenPoints, Point, Survey
+from ipchain.register_files.open_points import OpenPoints, Survey
 from ipchain.register_files.particulars import particulars_in
-from ipchain.register_files.parties import owners_in
+from ipchain.register_files.parties import SHARE, owners_in, without_address
 from ipchain.register_files.records import (
     AND,
     MOST_CELLS,
@@ -36,6 +38,7 @@ from ipchain.register_files.records import (
     Hints,
     InvalidField,
     Licence,
+    Point,
     Refusal,
     Repeat,
     Row,
@@ -76,6 +79,7 @@ _APPLICANTS: Final = frozenset(
 )
 _US_CORRESPONDENT: Final = "70"
 """The USPTO's other party types, 10 to 69, are the owners in the order of time."""
+_STRUCTURE: Final = re.compile(r"""(?:\[?\{|\[)\s*u?["']""")
 _WORD_TYPES: Final = ("trade mark word mark phrase", "trade mark image words")
 _NICE: Final = frozenset(("nice", "nizza", "niza", "ncl", "nice classification"))
 _SHOWS_OFFICE: Final = {
@@ -117,32 +121,59 @@ def read_register(
     gc.disable()
     try:
         notes: list[str] = []
-        survey = survey_of(files, hints, office, notes)
+        survey = _survey(files, hints, office, notes)
         if survey.points:
+            _look_ahead(survey, files, law, today, office)
             raise OpenPoints(survey.sheets[0].name, survey.points)
-        joiner = Joiner(survey.sheets, office, hints.kind)
-        sheets = (*joiner.main, *joiner.joined)
-        reader = _RecordReader(sheets, hints, law, today, office)
-        taken, refused = [], []
-        for record in joiner.records(None if hints.old_reading else reader.published):
-            if shared_with and cells.country_in(record.first.fields.get("office", "")) in shared_with:
-                continue
-            try:
-                taken.append(reader.read(record))
-            except InvalidField as fault:
-                value = fault.value.replace(AND, "; ")[:200]
-                place = (record.first.file, record.first.row, record.number)
-                refused.append(Refusal(*place, fault.name, value, fault.why, fault.remedy))
-            if len(taken) + len(refused) > MOST_RECORDS:
-                raise UnreadableRegister(f"the register has more than {MOST_RECORDS:,} records", "take a part of it")
+        return _read(survey, law, today, office, shared_with, notes)
     finally:
         if was_collecting:
             gc.enable()
+
+
+def open_points(files: Sequence[File], hints: Hints, law: OfficeLaw, today: date, office: str) -> Survey:
+    """All that a mapping of these files should settle. Raises UnreadableRegister."""
+    survey = _survey(files, hints, office, [])
+    _look_ahead(survey, files, law, today, office)
+    return survey
+
+
+def _look_ahead(survey: Survey, files: Sequence[File], law: OfficeLaw, today: date, office: str) -> None:
+    """Read the files as if the user had agreed to the guess, and add what the next round would ask."""
+    survey.add_lesser_points()
+    if (hints := survey.agreed()) is None:
+        return
+    with suppress(UnreadableRegister):
+        trial = survey if hints == survey.hints else _survey(files, hints, office, [])
+        survey.add((*trial.points, *trial.lesser))
+        if not {"number", "registration_number"}.isdisjoint(trial.used.values()):
+            survey.add_refusals(_read(trial, law, today, office, (), []).refused, trial)
+
+
+def _read(
+    survey: Survey, law: OfficeLaw, today: date, office: str, shared_with: Sequence[str], notes: list[str]
+) -> Reading:
+    hints = survey.hints
+    joiner = Joiner(survey.sheets, office, hints.kind)
+    sheets = (*joiner.main, *joiner.joined)
+    reader = _RecordReader(sheets, hints, law, today, office)
+    taken, refused = [], []
+    for record in joiner.records(None if hints.old_reading else reader.published):
+        if shared_with and cells.country_in(record.first.fields.get("office", "")) in shared_with:
+            continue
+        try:
+            taken.append(reader.read(record))
+        except InvalidField as fault:
+            value = fault.value.replace(AND, "; ")[:200]
+            place = (record.first.file, record.first.row, record.number)
+            refused.append(Refusal(*place, fault.name, value, fault.why, fault.remedy))
+        if len(taken) + len(refused) > MOST_RECORDS:
+            raise UnreadableRegister(f"the register has more than {MOST_RECORDS:,} records", "take a part of it")
     if not taken and not refused:
         raise UnreadableRegister(f"{sheets[0].name} has no record", "export the register with its rows")
     notes += [
         *(note for sheet in sheets for note in sheet.notes[: None if sheet.is_xml else 5]),
-        *survey.notes,
+        *map(str, survey.lesser),
         *joiner.notes,
         *reader.notes(),
     ]
@@ -150,7 +181,7 @@ def read_register(
     return Reading(read, tuple(dict.fromkeys(notes)), tuple(refused), tuple(joiner.repeated), tuple(taken))
 
 
-def survey_of(files: Sequence[File], hints: Hints, office: str, notes: list[str]) -> Survey:
+def _survey(files: Sequence[File], hints: Hints, office: str, notes: list[str]) -> Survey:
     """The sheets of the files, and what they leave open. A file that is no register is noted, unless all are none."""
     sheets, others = _sheets(files, hints, office)
     if not sheets and not (others and others[0].sheet):
@@ -244,6 +275,8 @@ class _RecordReader:
         self._pads_classes = any(
             cells.PADDED_CLASSES.search(row.fields.get("classes", "")) for sheet in sheets for row in sheet.rows[:2000]
         )
+        owners = [text for sheet in sheets for text in sheet.values.get(named.get("owner", ""), ())]
+        self._has_shares = sum(SHARE.search(text) is not None for text in owners) > max(1, len(owners) // 2)
         self._mapped = {folded(word) or word: state for word, state in hints.statuses}
         self._states: dict[tuple[str, str, Kind], str] = {}
         self._notes: dict[str, None] = {}
@@ -261,7 +294,9 @@ class _RecordReader:
                 for part in (row.fields, *row.more) if name in part
             }  # fmt: skip
             stated = hints.dates or sheet.date_order
-            reader = DateReader(stated or order_shown(texts), today, is_stated=bool(stated))
+            reader = DateReader(
+                stated or order_shown(texts), today, is_stated=bool(stated), old_reading=hints.old_reading
+            )
             self._dates |= dict.fromkeys({row.file for row in sheet.rows}, reader)
 
     def notes(self) -> Iterator[str]:
@@ -330,9 +365,9 @@ class _RecordReader:
     def _stage(self, state: str, fields: Fields, kind: Kind, registered: date | None, *, is_granted: bool) -> str:
         """The state of a record without a status. Its date of grant and its kind code count before `status`."""
         code = publications.code_of(fields) if kind is not Kind.TRADE_MARK else ""
-        if code and _folded(code) in self._mapped:
-            return state_for(kind, self._mapped[_folded(code)])
-        office = cells.office_before(fields.get("publication", "")) or fields.get("office", self._office)
+        office = publications.office_of(fields) or self._office
+        if code and (mapped := self._mapped.get(_folded(f"{office} {code}")) or self._mapped.get(_folded(code))):
+            return state_for(kind, mapped)
         shown = publications.state_shown(code, office)
         sign = f"the kind code {code}"
         is_open = not self._hints.status and self._fields.isdisjoint(("expires", "registered"))
@@ -340,9 +375,12 @@ class _RecordReader:
             shown, sign = publications.GRANT, "a date or number of grant"
         elif not shown and not is_granted and self._tells_grants:
             shown, sign = "filed", "no date or number of grant"
-        elif not shown and (is_open or (code == "A" and not is_granted and PHASE[State(state)] is Phase.PROTECTED)):
-            remedy = f"say 'statuses: {{{code}: STATE}}'" if code else "say 'status: STATE'"
-            raise InvalidField("status", code, "no kind code says whether the right is granted", remedy)
+        elif not shown and (is_open or (code[:1] == "A" and not is_granted and PHASE[State(state)] is Phase.PROTECTED)):
+            if not code:
+                raise InvalidField("status", "", "nothing says whether the right is granted", "say 'status: STATE'")
+            code = code if office == self._office else f"{office} {code}"
+            why = "this kind code may be that of an application or of a grant"
+            raise InvalidField("status", code, why, f"say 'statuses: {{{code}: STATE}}'")
         if not shown or is_ended(state) or PHASE[State(shown)] is PHASE[State(state)]:
             return state
         if self._hints.status:
@@ -464,16 +502,24 @@ class _RecordReader:
             for name in f"{part.get('first_name', '').replace(AND, ' ')} {part['owner']}".split(AND)
         )
         if not self._hints.old_reading:
-            names = (one for name in names for one in owners_in(name))
+            names = (self._name(one) for name in names for one in owners_in(name))
         owners = tuple(dict.fromkeys(cells.text_in("owner", name) for name in names if not cells.is_blank(name)))
         if not owners and not self._hints.owner:
             roles = "; ".join(part["role"] for _, part in found if "role" in part and part["owner"])
             why = "no party has the role of an owner" if roles else "the record has no owner"
             raise InvalidField("role" if roles else "owner", roles, why, "write it, or say 'owner: NAME'")
+        if owners and _STRUCTURE.match(owners[0]) and not self._hints.old_reading:
+            raise InvalidField("owner", owners[0], "this is a program's data, not a name", "export the names, or JSON")
         if len(owners) > 1:
             self._notes["co-owners get equal shares"] = None
         country = next((part["country"] for part in (*present, parts[0][1]) if "country" in part), "")
         return owners or (self._hints.owner,), cells.country_in(country.partition(";")[0])
+
+    def _name(self, text: str) -> str:
+        if self._has_shares:
+            self._notes["the share after an owner's name is left out"] = None
+            text = SHARE.sub("", text).strip()
+        return without_address(text) if self._hints.owner_address else text
 
     def _classes(self, parts: Sequence[tuple[str, Fields]]) -> tuple[int, ...]:
         found = [

@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from datetime import date
-from typing import Final
+from typing import Final, NamedTuple
 
 from msgspec import Struct
 
@@ -81,7 +81,7 @@ DAY_FIRST: Final = "day-first"
 MONTH_FIRST: Final = "month-first"
 ENCODINGS: Final = (
     "utf-8", "utf-16", "windows-1250", "windows-1251", "windows-1252", "windows-1256", "windows-1257", "gb18030",
-    "big5", "cp932", "cp949", "koi8-r", "cp850", "mac-roman",
+    "big5", "cp932", "cp949", "koi8-r", "cp850", "mac-roman", "latin-1",
 )  # fmt: skip
 """The encodings that a user can name."""
 
@@ -134,6 +134,10 @@ class Hints:
     """Read as version 0.2 did, with its misreadings, so that its runs repeat."""
     records: str = ""
     kinds: tuple[tuple[str, str], ...] = ()
+    owner_separator: str = ""
+    """The text between the owners in one cell, or `none`."""
+    owner_address: bool | None = None
+    """Whether an address follows each owner's name."""
 
 
 class Row(Struct, gc=False):
@@ -166,6 +170,29 @@ class Sheet(Struct):
     guessed: tuple[tuple[str, str], ...] = ()
     met: dict[str, list[str]] = {}
     """Of a nested file: the path of its records, the paths that were guessed, and the places that each path fits."""
+    gaps: set[str] = set()
+    """The columns that some records leave empty."""
+    selectors: list[str] = []
+    """The places that tell the items of one list apart, such as `names/name/@lang`."""
+    is_standard: bool = False
+    rivals: list[str] = []
+    """Columns with different owners, whose names do not say whether they add up."""
+
+
+class Point(NamedTuple):
+    """One thing for the user to settle. `guess` is the field with its place, if only one is likely.
+
+    A `topic` is asked once. A point that `stops` nothing is a note, or stands below those that do.
+    """
+
+    said: str
+    remedy: str
+    guess: tuple[tuple[str, str], ...] = ()
+    topic: str = ""
+    stops: bool = True
+
+    def __str__(self) -> str:
+        return f"{self.said}; {self.remedy}"
 
 
 class Licence(Struct, frozen=True, gc=False):

@@ -8,7 +8,7 @@ import re
 from collections import Counter
 from collections.abc import Callable, Sequence
 from contextlib import suppress
-from itertools import compress, islice, zip_longest
+from itertools import combinations, compress, islice, zip_longest
 from operator import itemgetter
 from typing import Final
 
@@ -18,7 +18,7 @@ from ipchain.register_files.columns import BY_CONTEXT, DATES, LISTS, Meaning, fo
 from ipchain.register_files.dates import from_1904
 from ipchain.register_files.delimited import MOST_TITLE_ROWS, Table, TableRow, read_table
 from ipchain.register_files.number_formats import as_shown
-from ipchain.register_files.parties import PartyColumn, may_list_names
+from ipchain.register_files.parties import PartyColumn
 from ipchain.register_files.paths import alternatives
 from ipchain.register_files.publications import holds_codes
 from ipchain.register_files.records import (
@@ -82,18 +82,25 @@ def sheet_of_text(name: str, raw: bytes, hints: Hints) -> Sheet:
             raise NoHeader(f"{name} has no record in its first {_TOP_BYTES >> 10} KiB", "delete the empty rows")
     tests = _header_tests(hints)
     encoding = hints.encoding or _legacy_encoding(name, raw, tests[0])
+
+    def no_header(lines: Sequence[str]) -> NoHeader:
+        top: Sequence[TableRow] = ()
+        with suppress(ScenarioError):
+            table = read_table(raw, name, _may_be_header, encoding=encoding, allow_stray_quotes=True)
+            top = (table.header, *table.rows) if table.separator != " " else ()
+        return _no_header(name, next(filter(str.strip, lines), ""), top, hints)
+
     try:
         table = read_table(raw, name, *tests, encoding=encoding, allow_stray_quotes=True)
     except ScenarioError as error:
         problem = error.problems[0]
         if problem.code == "E203":
-            top: Sequence[TableRow] = ()
-            with suppress(ScenarioError):
-                table = read_table(raw, name, _may_be_header, encoding=encoding, allow_stray_quotes=True)
-                top = (table.header, *table.rows) if table.separator != " " else ()
-            raise _no_header(name, next(filter(str.strip, problem.spot.source.lines), ""), top, hints) from None
+            raise no_header(problem.spot.source.lines) from None
         remedy = problem.note or "save the table as 'CSV UTF-8' or .xlsx"
-        raise UnreadableRegister(f"{name}, line {problem.line}: {problem.message}", remedy) from None
+        where = f"{name}, line {problem.line}" if problem.spot.source.lines else name
+        raise UnreadableRegister(f"{where}: {problem.message}", remedy) from None
+    if table.separator == " " and not hints.old_reading and re.findall(r"[,;|]", "".join(table.header.cells))[1:]:
+        raise no_header(table.source.lines)  # a row that is split at the wrong sign
     sheet = _sheet(name, table.header, table.rows, hints, _misaligned(table))
     if encoding and not hints.encoding:
         sheet.notes.append(f"{name} is not Unicode, and is read as {encoding}; 'encoding' names another")
@@ -257,11 +264,12 @@ def _sheet(
         raise UnreadableRegister(said, "export the columns that you need")
     columns = _Columns(name, header.cells, rows, hints)
     sheet = Sheet(name, columns.used(), columns.unused(), [], date_order=_stated_order(header.cells))
-    sheet.notes += columns.notes
+    sheet.notes, sheet.rivals = columns.notes, columns.rivals()
     for at, heading in enumerate(header.cells):
         field = sheet.columns.get(heading)
         looked_at = rows if field in {"status", "kind"} or heading in sheet.unused else rows[:_SAMPLE]
-        texts = dict.fromkeys(row.cells[at] for row in looked_at if at < len(row.cells))
+        texts = dict.fromkeys(row.cells[at] if at < len(row.cells) else "" for row in looked_at)
+        sheet.gaps |= {heading} if "" in texts else set()
         sheet.values[heading] = [text[:200] for text in islice(filter(None, texts), MOST_VALUES)]
     for row in rows:
         if _is_no_record(row):
@@ -312,7 +320,8 @@ class _Columns:
     """The meaning of each column of one table."""
 
     def __init__(self, name: str, header: Sequence[str], rows: Sequence[TableRow], hints: Hints) -> None:
-        self._name, self._header, self._sample = name, header, rows[:: len(rows) // _SAMPLE + 1]
+        full = rows if hints.old_reading else [row for row in rows if len(row.cells) > 1]
+        self._name, self._header, self._sample = name, header, full[:: len(full) // _SAMPLE + 1]
         self._first = rows[:3]
         self.notes: list[str] = []
         self._kind = ""
@@ -336,6 +345,11 @@ class _Columns:
         by_field: dict[str, list[tuple[int, int]]] = {}
         for column, meaning in self._meanings.items():
             by_field.setdefault(meaning.field, []).append((meaning.rank, column))
+        for rank, column in by_field.get("number", ()) if not hints.old_reading else ():
+            if meaning_of(header[column]) == meaning_of("publication number") and holds_codes(
+                header[column], self._values(column)
+            ):
+                by_field.setdefault("publication", [(rank, column)])
         self._single = [(field, found[0][1]) for field, found in by_field.items() if len(found) == 1]
         self._several = [(field, sorted(found)) for field, found in by_field.items() if len(found) > 1]
         self._flag_cells = itemgetter(*self._flags) if self._flags else None
@@ -345,6 +359,7 @@ class _Columns:
             field: PartyColumn(
                 " ".join(header[at] for _, at in by_field[field]),
                 [text for row in rows for _, at in by_field[field] if (text := row.cell(at))],
+                hints.owner_separator if field == "owner" else "",
                 is_list=not self._has("role", "owner_rank"),
             )
             for field in ("owner", "licensee")
@@ -361,6 +376,18 @@ class _Columns:
     def unused(self) -> list[str]:
         """The names of the other columns."""
         return [name for at, name in enumerate(self._header) if name and at not in self._meanings | self._flags]
+
+    def rivals(self) -> list[str]:
+        """The first two columns of owners that differ and have one rank, unless they are numbered or named alike."""
+        owners = [
+            at for at, one in self._meanings.items() if one.field == "owner" and one == meaning_of(self._header[at])
+        ]
+        for one, other in combinations(owners[:_FEW], 2):
+            names = [self._header[one], self._header[other]]
+            is_equal = self._meanings[one] == self._meanings[other] == min(map(self._meanings.__getitem__, owners))
+            if is_equal and folded(names[0]) != folded(names[1]) and any(a != b for a, b in self._pairs(one, other)):
+                return names
+        return []
 
     def fields(self, cells: tuple[str, ...], *, is_strict: bool = True) -> Fields:
         """The texts of one row. Raises InvalidField if two columns contradict each other, unless not `is_strict`."""
@@ -421,7 +448,8 @@ class _Columns:
                 self._meanings[column] = mapped[folded(name)]
                 continue
             meaning = meaning_of(name)
-            if meaning is None and (found := _NUMBERED.fullmatch(name[:200])):
+            counted = name[:200] if hints.old_reading else re.sub(r"^(\d\d?)(?:st|nd|rd|th) (.*)", r"\2 \1", name[:200])
+            if meaning is None and (found := _NUMBERED.fullmatch(counted)):
                 meaning = meaning_of(found[1])
                 meaning = meaning if meaning and meaning.field in LISTS else None
                 numbered[column] = int(found[2])
@@ -489,8 +517,6 @@ class _Columns:
                 if rank < worst and len(both := self._pairs(at, last)) > _FEW
                 if not any(a.startswith(b) or b.startswith(a) for a, b in both)
             ]
-        if listing := next((text for _, at in owners for text in self._values(at) if may_list_names(text)), ""):
-            self.notes.append(f"{self._name}: '{shortened(listing)}' is one owner; write ';' between several")
         for at in (at for at, one in self._meanings.items() if one == _ANY_COUNTRY and owners):
             both = self._pairs(owners[0][1], at)
             if len(both) >= 2 * len(dict(both)) > 0 and not self._has("office"):

@@ -38,8 +38,8 @@ _NO_CELLS: Final = b"<sheetData></sheetData>"
 _VALUE: Final = re.compile(rb"</(?:\w++:)?(?:v|is)>")
 _ROW_END: Final = re.compile(rb"</(?:\w++:)?row>")
 _NOT_EMPTY: Final = rb"""["'](?!(?: s="\d++")?/>)"""
-_COLUMN: Final = re.compile(rb"""r=["']([A-Za-z]++)\d*+""" + _NOT_EMPTY)
-_ROW: Final = re.compile(rb"""r=["'][A-Za-z]++(\d{1,9}+)""" + _NOT_EMPTY)
+_COLUMN: Final = re.compile(rb"""r=(?<!\wr=)["']([A-Za-z]++)\d*+""" + _NOT_EMPTY)
+_ROW: Final = re.compile(rb"""r=(?<!\wr=)["'][A-Za-z]++(\d{1,9}+)""" + _NOT_EMPTY)
 _SHARED: Final = re.compile(rb"""t=["']s["'][^<>]*+>\s*+<(?:\w++:)?v>(\d{1,9})<""")
 _ERROR: Final = re.compile(rb"""t=["']e["'](?=[^<>]*+>)""")
 _STYLE_OF_NEGATIVE: Final = re.compile(

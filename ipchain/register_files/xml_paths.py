@@ -116,6 +116,7 @@ _SCOPES: Final[Mapping[str, Mapping[str, str]]] = {
         "ended": "date-of-revocation/date date-application-refused/date date-application-withdrawn-by-applicant/date "
         "date-application-deemed-withdrawn/date",
         "fee_due": "office-specific-bib-data/due-date",
+        "not_granted": "dates-of-public-availability/examined-printed-without-grant/document-id/date",
         "extension": "us-term-of-grant/us-term-extension",
         "opposed": "opposition-data/opponent/date-opposition-filed/date",
         ">publication": "publication-reference publication-references/publication-reference",

@@ -79,6 +79,7 @@ def sheets_of_xml(files: Sequence[File], hints: Hints, office: str, others: list
         outline = outline_of(files, hints)
         records = records_in(outline, hints)
         known = [one for one in outline.below()[1:] if word_of(one.steps[-1]) in RECORDS | _PLAIN_RECORDS]
+        known = [one for one in known if "tgroup" not in one.steps]  # the rows of a table in running text
         own = [one for name, one in records.children.items() if not name.startswith("@") and one.values]
         number = dict(hints.columns).get("number", "")
         is_flat = any(fits(number, one.steps[-1:]) or _guessed(one.steps[-1], "")[0] == "number" for one in own)
@@ -87,7 +88,14 @@ def sheets_of_xml(files: Sequence[File], hints: Hints, office: str, others: list
             is_own = records.is_list and bool(known) and set(known) <= set(records.below()[1:])
         else:
             is_own = len(records.below()) > 2 and all(len(one.below()) <= 2 for one in known)
-        if hints.records or is_own:
+        groups = (one for one in outline.below() if one.is_list and records in one.below()[1:])
+        has_owner = hints.owner or any(
+            word_of(name) in _PLAIN_LISTS or "owner" in _guessed(name, "")[0] for name in records.children
+        )
+        is_around = any("../" in path for _, path in hints.columns) or (
+            is_flat and any(groups) and not (has_owner or hints.columns)
+        )
+        if hints.records or is_own or is_around:
             return [sheet_of_nested(files, hints, outline)]
     reader = XmlReader(hints, office)
     for name, raw in files:
@@ -145,7 +153,7 @@ class XmlReader:
         self._hints, self._is_old = hints, hints.old_reading
         self._known: set[Steps] = set()
         self._in_parts: set[Steps] = set()
-        self._paths = PathReader(() if self._is_old else hints.columns, self._in_parts)
+        self._paths = PathReader(() if self._is_old else hints.columns, self._in_parts, hints.owner_separator)
         self._tree, self._wants_tree = Tree(""), not self._is_old
         """A record is also built as a tree, unless its standard leaves nothing open."""
         self._named = {word_of(step) for _, path in hints.columns for step in re.findall(r"([\w-]+)[/.\[]", path)}
@@ -262,7 +270,7 @@ class XmlReader:
                 word = word_of(name)
                 field = target_of(place.scope, (*place.path, f"@{word}"))[0]
                 place.attributes[name] = field or ("language" if word in {"lang", "languagecode"} else "")
-                if field or place.scope not in _RIGHTS:
+                if field or (place.scope not in _RIGHTS and not place.is_guessed):
                     self._known.add((*place.steps, f"@{name.rpartition(':')[2]}"))
             if place.attributes[name] == "language":
                 self._language = 0.0 if value.lower() == "en" else 0.5  # of several titles, the English one
@@ -310,8 +318,10 @@ class XmlReader:
     def _store(self, place: _Place, field: str, rank: float, text: str) -> None:
         node = self._open[-1]
         fields, ranks = node.fields, node.ranks
-        if place.is_guessed and not self._is_old and (field == "owner" or (field == "name" and place.opens)):
-            text = names_in(text)
+        if field in {"owner", "name"} and not self._is_old:
+            separator = self._hints.owner_separator
+            if separator or (place.is_guessed and (field == "owner" or place.opens)):
+                text = names_in(text, separator)
         if field not in fields or rank < ranks[field]:
             fields[field], ranks[field] = text, rank
         elif field in _ADDS_UP or (place.word == "freeformatnameline" and rank == ranks[field]):
@@ -429,6 +439,7 @@ class XmlReader:
             raise UnreadableRegister(f"{self._file} has too many kinds of element", "export the register again")
         name, word = tag.rpartition(":")[2], word_of(tag)
         place = parent.children[tag] = (self._inside if parent.scope else self._outside)(parent, name, word)
+        self._sheet.is_standard |= place.scope in _RIGHTS and not place.is_guessed
         if parent.scope not in {"", "-"} and not (place.opens and place.scope in _RIGHTS):
             place.steps = (*parent.steps, name)
         if place.field or (place.scope not in _RIGHTS and not place.is_guessed):
@@ -485,7 +496,8 @@ class XmlReader:
             scope = RECORDS[word][0]
             is_standard = scope != "right" or parent.word in _STANDARD_PARENTS or not parent.is_guessed
             return _opening(scope, word, is_guessed=not is_standard)
-        if word in self._plain_records and (parent.is_guessed or word == "patent"):
+        is_text = parent.word in {"tbody", "thead"} and not self._is_old  # a table in a description
+        if word in self._plain_records and not is_text and (parent.is_guessed or word == "patent"):
             return _opening("right", word, is_guessed=True)
         if word in BESIDE:
             return _opening(BESIDE[word], word, is_guessed=False)

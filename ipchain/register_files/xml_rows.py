@@ -21,6 +21,7 @@ from ipchain.register_files.statuses import state_of
 from ipchain.suggestions import listed
 
 _folded: Final = lru_cache(maxsize=1024)(folded)
+_SPELLINGS: Final = ("original", "docdba", "docdb")
 _PERSON: Final = ("first_name", "middle_name", "last_name", "second_last_name")
 _NO_HABITS: Final = codes.Habits()
 _OFFICES: Final = re.compile(rf"[A-Z]{{2}}(?:[ ,;{AND}]+[A-Z]{{2}})*")
@@ -89,6 +90,9 @@ class RowMaker:
             if fields.get("status") in codes.NO_STATUS[: 1 if self._is_old else None]:
                 del fields["status"]
             _flatten(right)
+            if "not_granted" in fields and not self._is_old:  # some offices gave the code B to an application
+                fields.pop("registration_number", None)
+                fields |= {"state": "examination", "published": fields.pop("registered", fields["not_granted"])}
         recordals = right.of("recordal")
         if recordals and "state_code" in recordals[0].fields:
             recordals = self._fold_events(right, recordals)
@@ -168,7 +172,7 @@ class RowMaker:
         """One part for each party. One that has only a key has it as `key` too."""
         parts = []
         if len(parties) > 1:
-            parties = _each_once(parties, habits)
+            parties = _each_once(parties, habits, _SPELLINGS[: 1 if self._is_old else None])
         for party in parties:
             said = party.fields
             name, rank = name_of(party, habits), said.get("party_type", "")
@@ -315,15 +319,15 @@ def name_of(party: Node, habits: codes.Habits) -> str:
     return name or ("" if habits.legal_forms else said.get("legal_name", ""))
 
 
-def _each_once(parties: Sequence[Node], habits: codes.Habits) -> list[Node]:
+def _each_once(parties: Sequence[Node], habits: codes.Habits, spellings: Sequence[str]) -> list[Node]:
     """Without the keys of parties that are named too, and without the EPO's own spellings of their names."""
     named = {one.fields.get("key") for one in parties if name_of(one, habits)} - {None}
-    has_original = any(one.fields.get("spelling") == "original" for one in parties)
+    best = next((spelling for spelling in spellings for one in parties if one.fields.get("spelling") == spelling), "")
     return [
         one
         for one in parties
         if (name_of(one, habits) or one.fields.get("key") not in named)
-        and (not has_original or one.fields.get("spelling", "original") == "original")
+        and (not best or one.fields.get("spelling", best) == best)
     ]
 
 

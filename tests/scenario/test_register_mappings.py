@@ -248,6 +248,144 @@ def test_a_kind_that_nothing_shows_is_asked_for_or_noted():
     assert "nothing shows the kind" in read("Number,Owner\n7,A\n", status="filed").notes[0]
 
 
+def owned_by(form, *cells):
+    quoted = [f'"{cell}"' if form == "table" else cell for cell in cells]
+    records = [{"ApplicationNumber": f"70{at}", "Status": "filed", "Applicant": one} for at, one in enumerate(quoted)]
+    return written(form, records)
+
+
+@pytest.mark.parametrize("form", ["table", "xml", "json"])
+@pytest.mark.parametrize("separator", [", ", ",", " / ", " and ", "\u3001"])
+def test_another_separator_of_owners_is_asked_for(form, separator):
+    owners = [("Aurora Co., Ltd.", "Drumil A/S"), ("Ana Kelvor", "Bo Sandell")]
+    text = owned_by(form, *map(separator.join, owners))
+    assert [one.owners for one in read(text, **answers(refusal(text))).taken] == owners
+    assert [len(one.owners) for one in read(text, owner_separator="none").taken] == [1, 1]
+
+
+@pytest.mark.parametrize(
+    "name",
+    ["Kelvor, Drumil and Co.", "Aurora Co., Ltd.", "Aurora GmbH & Co. Betriebs KG", "Aurora Inc., a Utah Corporation",
+     "Aurora Ltd t/a Drumil Ltd", "Kelvor, Ann", "Juice 100%", "Aurora (UK) Ltd", "Kelvor & Company, Inc."],
+)  # fmt: skip
+def test_one_name_stops_nothing(name):
+    assert read(table({"owner": name})).taken[0].owners == (name,)
+
+
+def test_a_named_separator_leaves_the_usual_one_between_whole_names():
+    text = owned_by("table", "Aurora AG; Drumil Ltd", "KELVOR; ANN,FENBRE; BO")
+    owners = [one.owners for one in read(text, owner_separator=",").taken]
+    assert owners == [("Aurora AG", "Drumil Ltd"), ("KELVOR; ANN", "FENBRE; BO")]
+
+
+def test_surnames_and_spellings_are_not_taken_for_co_owners():
+    text = owned_by("table", "Aurora AG", "Kelvor; Ann", "Fenbre; Bo", "Lunjor; Cy")
+    assert read(text, **answers(refusal(text))).taken[1].owners == ("Kelvor; Ann",)
+    assert "spellings of one name" in refusal(owned_by("json", *(f"{one} INC [US]; {one} Inc." for one in "ABC")))
+    taken = read(owned_by("json", ["Kelvor; Ann"], ["Aurora", "Drumil"])).taken
+    assert [one.owners for one in taken] == [("Kelvor; Ann",), ("Aurora", "Drumil")]
+
+
+@pytest.mark.parametrize("form", ["xml", "json"])
+def test_the_formats_of_one_name_are_offered_as_conditions(form):
+    text = owned_by(form, *[[{"@format": "short", "name": "AURORA"}, {"@format": "own", "name": "Aurora AG"}]] * 2)
+    assert "Applicant[@format=short] or [@format=own]" in refusal(text)
+    assert read(text, columns=(("owner", "Applicant[@format=own]/name"),)).taken[0].owners == ("Aurora AG",)
+
+
+def test_addresses_that_would_make_several_parties_of_one_are_asked_for():
+    text = owned_by(
+        "table", "Aurora, Inc., 1 Pier Road, 99001 Tula", "RU, Aurora, Inc., 99002", "Kelvor, Ann, Bonn, DE"
+    )
+    assert [one.owners[0] for one in read(text, **answers(refusal(text))).taken] == ["Aurora, Inc."] * 2 + [
+        "Kelvor, Ann"
+    ]
+    assert read(text, owner_address=False).taken[2].owners == ("Kelvor, Ann, Bonn, DE",)
+
+
+@pytest.mark.parametrize("cells", [("['A, B']", "['C [US]', 'D']"), ("A, B 100 %", "C 70% | D 30%")])
+def test_brackets_and_shares_are_no_part_of_a_name(cells):
+    text = owned_by("table", *cells)
+    assert [one.owners for one in read(text).taken] == [("A, B",), ("C", "D")]
+    assert read(text, old_reading=True).taken[0].owners == cells[:1]
+
+
+def test_two_columns_of_one_owner_do_not_add_up():
+    text = "Number,Status,Assignee - DWPI,Optimized Assignee\n7,filed,AURORA PLC,AURORA\n"
+    assert read(text, **answers(refusal(text))).taken[0].owners == ("AURORA PLC",)
+
+
+@pytest.mark.parametrize("form", ["xml", "json"])
+def test_rights_may_be_listed_below_their_owner(form):
+    def marks(*numbers):
+        return [{"number": one, "status": "filed"} for one in numbers]
+
+    groups = [{"case": marks("71", "72"), "owner": "Aurora"}, {"owner": "Fenbre"}, {"case": marks("73")}]
+    text = written(form, [*groups, {"owner": ["Drumil", "Lunjor"], "case": marks("74")}])
+    reading = read(text, **answers(refusal(text)))
+    assert [one.owners for one in reading.taken] == [("Aurora",), ("Aurora",), ("Drumil", "Lunjor")]
+    assert [one.number for one in reading.refused] == ["73"]
+
+
+HEADINGS, CELLS = ["number", "owner", "status", "filed"], ["9901", "Aurora", "filed", 1560870000000]
+
+
+@pytest.mark.parametrize(
+    ("document", "columns"),
+    [
+        ([HEADINGS, CELLS], ()),
+        ({"columns": HEADINGS, "index": [0], "data": [CELLS]}, ()),
+        ({name: {"0": cell} for name, cell in zip(HEADINGS, CELLS, strict=True)}, ()),
+        ({"total": 1, "rows": [CELLS]}, tuple(zip(HEADINGS, "1234", strict=True))),
+    ],
+)
+def test_json_may_be_a_table_with_the_midnight_of_tokyo_in_unix_time(document, columns):
+    (one,) = read(json.dumps(document), columns=columns).taken
+    assert (one.number, one.owners, one.filed) == ("9901", ("Aurora",), date(2019, 6, 19))
+
+
+def test_the_first_refusal_names_what_the_second_would():
+    rows = ['71,"Aurora AG,Drumil Ltd",Dormant,Vilande,DE,A01B 1/00', "72,Lunjor,,,JENA,A01B 1/02"]
+    said = refusal("\n".join(["Number,Patentee Name,StatusEn,StatusSv,Office,Symbol", *rows]), office="DE")
+    for point in ('"Dormant", "Vilande"', "nothing in StatusEn", "owner_separator", "office 'JENA'", "no trade marks"):
+        assert point in said
+
+
+def test_designs_with_one_registration_number_stay_apart():
+    designs = [{"Muster": f"M91-{at}", "RegistrationNumber": "M91", "Owner": "A", "Status": "filed"} for at in "12"]
+    text = written("xml", designs)
+    taken = read(text, kind="design", **answers(refusal(text, kind="design"))).taken
+    assert [one.number for one in taken] == ["M91-1", "M91-2"]
+
+
+def test_a_kind_code_is_answered_for_one_office():
+    text = "Publication number,Owner\nUS5990005A,Aurora\nGB990003A,Aurora\nCH990003A5,Aurora\n"
+    assert [one.value for one in read(text, kind="patent", status="registered").refused] == ["GB A", "CH A5"]
+    taken = read(text, kind="patent", status="filed", statuses=(("GB A", "filed"), ("CH A5", "registered"))).taken
+    assert [one.state for one in taken] == ["in-force", "filed", "in-force"]
+
+
+def test_an_examined_application_of_the_epo_exchange_has_one_applicant_and_no_grant():
+    day = {"document-id": {"doc-number": "1999001", "kind": "B", "date": "19680104"}}
+    names = [{"@data-format": one, "applicant-name": {"name": f"A {one}"}} for one in ("docdb", "docdba")]
+    data = {
+        "publication-reference": day, "application-reference": day, "parties": {"applicants": {"applicant": names}},
+        "dates-of-public-availability": {"examined-printed-without-grant": day},
+    }  # fmt: skip
+    (one,) = read(xml("exchange-document", {"bibliographic-data": data})).taken
+    assert (one.owners, one.state, one.registered) == (("A docdba",), "examination", None)
+
+
+def test_a_counter_is_no_number_and_a_flag_no_date():
+    common = {"owner": "A", "status": "granted", "granted": True, "grantDate": "2020-01-01"}
+    taken = read(json.dumps([{"no": at, "certificateNumber": f"I990{at}", **common} for at in (1, 2, 3)])).taken
+    assert (taken[0].number, taken[0].registered) == ("I9901", date(2020, 1, 1))
+
+
+def test_a_record_that_is_split_at_spaces_is_no_header():
+    assert "dono ('Aurora')" in refusal("titulo,dono,chave\nProcesso de tipo novo,Aurora,PI 99-1\n")
+
+
 BAD = {
     "64 deep": "[" * 100_000, "more than 64": '{"a":' * 70 + "1" + "}" * 70, "line 2": '{"a": 1}\n{"a": ',
     "not Unicode": b'{"a": "\xe9"}', "no column holds": '{"\\ud800": [[], {"": null}, "\\ud800"]}',
@@ -351,6 +489,7 @@ def registers(draw):
         name = draw(st.sampled_from(NAMES[field]) | st.from_regex(f"q{field[:2]}[a-z]{{3}}", fullmatch=True))
         inner = one_of((), ("name",), ("person", "name"), ("@name",)) if field[0] == "o" else one_of((), ("@value",))
         paths[field] = ((), name, ()) if form == "table" else (one_of((), ("data",), ("bib", "main")), name, inner)
+    separator = one_of("", "", " / ", " and ")
     for number in VALUES["number"][: one_of(1, 2, 3)]:
         owners = draw(st.lists(st.sampled_from(VALUES["owner"]), min_size=1, unique=True))
         right = {"number": [number], "owner": owners, "other": ["Ana Kelvor", "Bo Fenbre"]}
@@ -359,6 +498,7 @@ def registers(draw):
         records.append({})
         for field, (outer, name, inner) in paths.items():
             values, place = right[field], records[-1]
+            values = [separator.join(values)] if separator else values
             for step in reversed(inner):
                 values = [{step: one} for one in values]
             for step in outer:
@@ -372,8 +512,18 @@ def advised(said):
     places = re.findall(r"([\w/@]+) \('([^';]+)", said)
     for setting in re.findall(r"'columns: (\{.*?\})'", said):
         ((field, name),) = yaml.safe_load(setting).items()
-        names = [f"./{path}" for path, value in places if value in VALUES[field]][:1] if name == "NAME" else name
+        names = (
+            [f"./{path}" for path, value in places if value.startswith(tuple(VALUES[field]))][:1]
+            if name == "NAME"
+            else name
+        )
         yield from ((field, one) for one in ([names] if isinstance(names, str) else names))
+
+
+def answers(said):
+    """The columns, and the first setting that is offered for the owners' names."""
+    offered = map(yaml.safe_load, reversed(re.findall(r"'(owner_\w+: .*?)'", said)))
+    return {key: value for one in offered for key, value in one.items()} | {"columns": tuple(advised(said))}
 
 
 @settings(max_examples=300, deadline=None)
@@ -384,7 +534,7 @@ def test_the_printed_remedy_gives_the_register_or_a_refusal(register, flags):
         reading, outcome = read(text, **flags), "read at once"
     except UnreadableRegister as error:
         with suppress(UnreadableRegister):
-            reading, outcome = read(text, columns=tuple(advised(lines_of(error))), **flags), "read after one round"
+            reading, outcome = read(text, **answers(lines_of(error)), **flags), "read after one round"
     event(outcome if reading and not reading.refused else "refused")
     if reading:
         taken = [(one.number, one.state == "filed", one.kind, one.owners) for one in reading.taken]

@@ -41,6 +41,7 @@ def workbook(
     strings=STRINGS,
     strings_at="sharedStrings.xml",
     styles=STYLES,
+    settings="",
 ):
     sheets = '<sheet name="A" r:id="a"/><sheet name="Old" state="hidden" r:id="b"/>'
     links = f'<Relationship Id="a" Target="{target}"/><Relationship Type="x/sharedStrings" Target="{strings_at}"/>'
@@ -50,7 +51,7 @@ def workbook(
         "xl/_rels/workbook.xml.rels": f"<Relationships>{links}</Relationships>",
         f"xl/{strings_at}": strings,
         "xl/styles.xml": styles,
-        "xl/worksheets/a.xml": f"<worksheet><sheetData>{sheet}</sheetData>{merges}</worksheet>",
+        "xl/worksheets/a.xml": f"<worksheet><sheetData>{sheet}</sheetData>{merges}{settings}</worksheet>",
     })  # fmt: skip
 
 
@@ -173,6 +174,11 @@ def test_a_formula_without_a_value_is_not_taken_for_an_empty_cell(cell, why):
 
 def test_empty_cells_with_a_format_take_no_room():
     assert len(read(workbook(SHEET + '<row r="1048576"><c r="XFD1048576" s="1"/></row>')).taken) == 1
+
+
+def test_a_print_setting_is_not_the_place_of_a_cell():
+    sheet = rows(HEADER, *((number, "Ann", "Registered") for number in range(1, 100)))
+    assert len(read(workbook(sheet, settings='<pageSetup pageOrder="overThenDown"/>')).taken) == 99
 
 
 def test_a_long_sheet_is_read_whole_only_if_its_top_has_records(monkeypatch):

@@ -19,6 +19,13 @@ from ipchain.suggestions import listed
 
 SUFFIX: Final = ".mapping.yaml"
 MAPPING: Final = Group("mapping", tuple(key for key in SOURCE.fields if key.key in {one.name for one in fields(Hints)}))
+_USUAL: Final = ("number", "owner", "status", "words", "filed", "registered", "expires", "classes")
+_OFFERED: Final = {
+    "kind": f"one of {listed(kind.value for kind in Kind)}, for records that do not show theirs",
+    "status": "the state of records that have none",
+    "owner_separator": 'what stands between the owners in one cell, such as ",", or none',
+    "owner_address": "yes, if an address follows each name",
+}
 Own = TypeVar("Own", bound=Hints)
 
 
@@ -38,7 +45,7 @@ def with_mapping(own: Own, name: str, read_file: Callable[[str], bytes]) -> Own:
         first = getattr(own, key)
         if isinstance(value, tuple):
             said[key] = (*(one for one in value if key == "ignore" or one[0] not in dict(first)), *first)
-        elif first:
+        elif first != getattr(Hints(), key):
             said[key] = first
     return replace(own, **said)
 
@@ -49,19 +56,24 @@ def mapping_lines(survey: Survey, hints: Hints) -> Iterator[str]:
     columns = [*(pair for pair in sure if pair[0] not in dict(survey.guess)), *survey.guess]
     records = hints.records or next((sheet.records for sheet in survey.sheets if sheet.records), "")
     yield "# A guess. Correct it, and name this file with --mapping, or with 'mapping' in a scenario's holdings."
-    yield from (f"# To check: {text}" for text in (*(f"{p.said}; {p.remedy}" for p in survey.points), *survey.notes))
-    rest = replace(hints, records=records, columns=(), statuses=(), kinds=())
-    yield from (f"{key}: {text}" for key, text in write_fields(MAPPING.fields, rest).items())
-    if not hints.kind:
-        yield f"# kind: one of {', '.join(kind.value for kind in Kind)}, for records that do not show theirs"
+    yield from (f"# To check: {point}" for point in survey.points)
+    given = write_fields(MAPPING.fields, replace(hints, records=records, columns=(), statuses=(), kinds=()))
+    yield from (f"{key}: {text}" for key, text in given.items())
+    yield from (f"# {key}: {text}" for key, text in _OFFERED.items() if key not in given)
     yield f"# The fields are {', '.join(FIELDS)}."
     yield "columns:" if columns else "columns: {}"
     yield from (f"  {field}: {text}" for field, text in columns_by_field(columns).items())
+    unread = (field for field in _USUAL if field not in {*dict(columns), *survey.used.values()})
+    if names := listed(unread):
+        yield f"# Add to the columns, if the files have them: {names}."
     for key, field, choices in (("statuses", "status", STATES), ("kinds", "kind", [kind.value for kind in Kind])):
         if pairs := [*getattr(hints, key), *((word, "") for word in survey.unknown(field))]:
             yield f"{key}:  # each is one of {', '.join(choices)}"
             yield from (f"  {quoted(word, in_flow=True)}: {meaning}".rstrip() for word, meaning in pairs)
+        else:
+            yield f"# {key}: {{WORD: MEANING}}, for the words of a column that you add; {listed(choices, 30)}"
     yield "# The columns, their first values, and what they are read as without this file:"
     for name in dict.fromkeys((*survey.used, *survey.values)):
         most = 3 if survey.values.get(name, [])[30:] else 30  # all of what may be statuses
-        yield f"#   {survey.samples([name], values=most)}  {survey.used.get(name, '')}".rstrip()
+        gaps = ", sometimes empty" * (name in survey.gaps)
+        yield f"#   {survey.samples([name], values=most)}{gaps}  {survey.used.get(name, '')}".rstrip()

@@ -134,6 +134,13 @@ SOURCE: Final = Group(
             default="as the header shows",
         ),
         Key("owner", Scalar("text"), "the owner of records that name none"),
+        Key(
+            "owner_separator",
+            Scalar("text"),
+            "the text between the owners in one cell, or none",
+            default="a semicolon or a vertical bar",
+        ),
+        Key("owner_address", Scalar("yes-no"), "leave out the address after each owner's name", default="no"),
         Key("status", _STATE, "the state of records that have no status"),
         Key("kind", _KIND, "the kind of records that name none", default="trade-mark"),
         Key("kinds", Keyed(Scalar("text"), _KIND), "the kind for each of the office's words", write=_write_words),

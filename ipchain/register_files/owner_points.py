@@ -1,0 +1,74 @@
+"""What the texts of a register's owners leave open: where one name ends, and whether it is a name."""
+
+import re
+from collections.abc import Collection, Iterator, Sequence
+from typing import Final
+
+from ipchain.problems import shortened
+from ipchain.register_files.columns import folded
+from ipchain.register_files.parties import (
+    NO_SEPARATOR,
+    has_address,
+    is_one_word,
+    listing_in,
+    owners_in,
+    without_address,
+)
+from ipchain.register_files.records import AND, Hints, Point, Row
+from ipchain.register_files.tables import as_value
+
+_NO_NAME: Final = re.compile(r"\bet al\.?$|^(?:unknown|unassigned|individual|not (?:available|given))$", re.IGNORECASE)
+
+
+def owners_of(row: Row) -> str:
+    """The owners of a row, with `AND` between them."""
+    return AND.join(
+        part["owner"]
+        for part in (row.fields, *row.more)
+        if "owner" in part and part.get("role", "owner") in {"owner", "applicant"}
+    )
+
+
+def owner_points(cells: Collection[str], hints: Hints) -> Iterator[Point]:
+    """A point stops the import only if it is sure, and the habit of the file."""
+    every = [[name for one in cell.split(AND) for name in owners_in(one)] for cell in cells]
+    lists = [one for one in every if one[1:]]
+    names = dict.fromkeys(name for one in every for name in one)
+    with_address = [name for name in names if has_address(name)]
+    has_addresses = len(with_address) * 2 > len(names)
+    if has_addresses and hints.owner_address is None:
+        said = f"the name '{shortened(with_address[0], 100)}' seems to have an address"
+        remedy = "say 'owner_address: yes' to leave it out, or else 'owner_address: no'"
+        yield Point(said, remedy, stops=len(set(map(without_address, with_address))) < len(with_address))
+    if hints.owner_address or has_addresses:
+        names = dict.fromkeys(map(without_address, names))
+    if not hints.owner_separator:
+        yield from _unsplit(names, max(len(lists), len(cells) // 200))
+    elif hints.owner_separator != NO_SEPARATOR and (left := listing_in(names).sure):
+        yield Point(f"'{shortened(left[0], 100)}' is one owner", "write ';' between several", stops=False)
+    yield from _split(lists, {one[0] for one in every if len(one) == 1}, may_stop=not hints.owner_separator)
+    if vague := next(filter(_NO_NAME.search, names), ""):
+        yield Point(f"'{shortened(vague)}' counts as a name", "write the owners in its place", stops=False)
+
+
+def _unsplit(names: Collection[str], rare: int) -> Iterator[Point]:
+    separator, sure, possible = listing_in(names)
+    if found := [*sure, *possible]:
+        said = f"'{shortened(found[0], 100)}' is one owner so far, but may be several"
+        said += f", and so may {len(found) - 1:,} more" if found[1:] else ""
+        remedy = f"say 'owner_separator: {as_value(separator)}' if that stands between several"
+        yield Point(said, f"{remedy}, or else 'owner_separator: {NO_SEPARATOR}'", stops=len(sure) > rare)
+
+
+def _split(lists: Sequence[list[str]], alone: set[str], *, may_stop: bool) -> Iterator[Point]:
+    are_long = sum(map(is_one_word, alone)) * 5 < len(alone)
+    persons = [one for one in lists if is_one_word(one[0]) and one[1].count(" ") < 2 and alone.isdisjoint(one[:2])]
+    spellings = [one for one in lists if len(set(map(folded, one))) < len(set(one))]
+    for found, doubt, remedy in (
+        (persons * are_long, "a surname and given names", f"say 'owner_separator: {NO_SEPARATOR}' or another text"),
+        (spellings, "spellings of one name", "name a place that has each owner once"),
+    ):
+        if found:
+            said = f"the co-owners {' and '.join(repr(shortened(name)) for name in found[0][:6])} may be {doubt}"
+            otherwise = ", or say 'owner_separator: \";\"' if they are not" * may_stop
+            yield Point(said, remedy + otherwise, stops=may_stop and len(found) > max(2, len(lists) // 4))
