@@ -438,8 +438,10 @@ def _monitor(
         if late is None and now < due_at and spent_us < due_after_us:
             return
         due_at, due_after_us = now - now % interval_us + interval_us, spent_us + SECOND // 10
-        left_us = _time_left(scenario, now, spent_us) if late is None and spent_us > SECOND // 2 else None
-        if leaves_time and budget_us and left_us and spent_us > budget_us / 2 and spent_us + left_us > budget_us:
+        may_stop = leaves_time and budget_us is not None and spent_us > budget_us / 2
+        has_pace = late is None and spent_us > SECOND // 2
+        left_us = _time_left(scenario, now, spent_us) if has_pace and (may_stop or progress is not None) else None
+        if may_stop and budget_us and left_us and spent_us + left_us > budget_us:
             raise StopRun("budget")
         if progress is not None:
             late_us = late.worst_us if late is not None and late.is_too_much else 0
