@@ -10,6 +10,7 @@ The exchange costs messages, so it runs only in scenarios with Byzantine offices
 Not here: what counts as evidence (`ipchain.consensus.evidence`), and sanctions, which the members decide.
 """
 
+from collections import OrderedDict
 from collections.abc import Sequence
 from datetime import date
 from typing import Final
@@ -61,7 +62,7 @@ class EquivocationDetector:
         self._message_table = model_of(settings).message_table
         self._verifier = verifier
         self._members = (office.height, current_members(settings, office))
-        self._notes: dict[tuple[OfficeId, Asked], Heard] = {}
+        self._notes: OrderedDict[tuple[OfficeId, Asked], Heard] = OrderedDict()
         self._new: list[Heard] = []
         self._accused: set[tuple[OfficeId, str]] = set()
 
@@ -127,7 +128,7 @@ class EquivocationDetector:
         place = (heard.office, question)
         before = self._notes.setdefault(place, heard)
         if len(self._notes) > MOST_NOTES:
-            del self._notes[next(iter(self._notes))]
+            self._notes.popitem(last=False)
         if before.statement == heard.statement or self._already_proven(heard.office, question):
             return NOTHING
         evidence = Evidence(
