@@ -57,7 +57,7 @@ def preview(
     kind: Annotated[str, flag("--kind", help="The kind of records that name none (default: trade-mark).")] = "",
     kinds: Annotated[tuple[str, ...], flag("--kinds", help="WORD=KIND: a kind's meaning; repeatable.")] = (),
     separator: Annotated[str, flag("--owner-separator", help="The text between owners in one cell, or none.")] = "",
-    address: Annotated[Literal["yes", "no"] | None, flag("--owner-address", help="Leave it out of each name.")] = None,
+    address: Annotated[Literal["yes", "no"] | None, flag("--owner-address", help="Cut addresses off names.")] = None,
     records: Annotated[str, flag("--records", help="The path of the records in XML or JSON.")] = "",
     mapping: Annotated[str, flag("--mapping", help="A mapping file, or a shipped one such as euipo-trademarks.")] = "",
     write_mapping: Annotated[str, flag("--write-mapping", help="Write the guess into this new file, and stop.")] = "",
@@ -79,7 +79,7 @@ def preview(
         kind=kind and _one_of("kind", kind, [one.value for one in Kind]),
         kinds=tuple((word, _one_of("kind", one, [k.value for k in Kind])) for word, one in _pairs("--kinds", kinds)),
         records=records,
-        owner_separator=separator,
+        owner_separator=separator.strip(),
         owner_address=None if address is None else address == "yes",
     )
     hints = with_mapping(own, mapping, lambda name: next(_read([name]))[1]) if mapping else own

@@ -135,9 +135,7 @@ class DateReader:
         if len(text) < 50 and (found := _NAMED.fullmatch(folded(text))) and (month := _month(found[2] or found[3])):
             return self._year(found[5], is_end=is_end), month, int(found[1] or found[4])
         if not self._is_old and (found := _UNIX_TIME.fullmatch(text)) and (unix_day := _unix_day(found[1])):
-            self.notes[
-                "dates that are long numbers are read as Unix time; a full hour counts as the nearest midnight"
-            ] = None
+            self.notes["dates that are long numbers are read as Unix time, each as the midnight nearest to it"] = None
             return unix_day.year, unix_day.month, unix_day.day
         raise InvalidField(name, text, "this is not a date", _ISO)
 
@@ -160,12 +158,10 @@ class DateReader:
 
 
 def _unix_day(digits: str) -> date | None:
-    """From seconds or milliseconds. Offices write the midnight of their own zone. None for a text like `2019061914`."""
-    seconds = int(digits) // (1000 if len(digits.lstrip("-")) > 10 else 1)
-    is_midnight = seconds % 1800 == 0
-    if not is_midnight and (len(digits) == 9 or re.match(r"(?:19|20)\d\d[01]\d[0-3]\d", digits)):
-        return None
-    return date(1970, 1, 1) + timedelta((seconds + 11 * 3600 * is_midnight) // 86_400)
+    """From seconds or milliseconds. None unless it is midnight in some zone, as offices write a day."""
+    is_short = len(digits.lstrip("-")) <= 10
+    half_hours, rest = divmod(int(digits), 1800 if is_short else 1_800_000)
+    return None if rest or half_hours % 48 in range(22, 26) else date(1970, 1, 1) + timedelta((half_hours + 22) // 48)
 
 
 def _month(word: str) -> int:

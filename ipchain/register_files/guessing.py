@@ -76,6 +76,8 @@ def guessed_columns(root: Place, hints: Hints) -> tuple[tuple[str, str], ...]:
             continue
         if not may_hold(meaning.field, list(place.values)):
             continue
+        if meaning == meaning_of("renewal date"):
+            continue  # the last renewal, the next, or a fee
         # Deep in a record, `status` and `number` may be those of anything.
         is_vague = place.steps[1:] and words_of(place.steps[-1]) in {"status", "number", "title"}
         if is_vague and not meaning_of(" ".join(place.steps[-2:])):
@@ -103,7 +105,7 @@ def sign_of_patents(sheets: Sequence[Sheet]) -> str:
     if any(map(kind_shown, sheets)) or re.search(_SHOWS_KIND["trade-mark"], " ".join(map(words_of, columns))):
         return ""
     named = (
-        name for name in columns if re.search(r"inventor|invention|locarno|\bipc\b|発明|发明|발명", words_of(name))
+        name for name in columns if re.search(r"inventor(?!y)|invention|locarno|\bipc\b|発明|发明|발명", words_of(name))
     )
     coded = (name for name, values in columns.items() if re.search(r"\b[A-H]\d\d[A-Z] *\d+/\d\d", values[0]))
     return next(named, "") or next(coded, "")

@@ -2,6 +2,7 @@
 
 import json
 import re
+from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
@@ -55,7 +56,7 @@ def _with_named_rows(document: object) -> object:
         header, rows = document.get("columns"), document.get("data") or document.get("rows")
     if not isinstance(header, list) or not isinstance(rows, list):
         return document
-    has_names = all(isinstance(name, str) and not re.search(r"\d{4}", name) for name in header)
+    has_names = all(isinstance(name, str) and not re.search(r"\d{3}|^\d+$", name) for name in header)
     if has_names and all(isinstance(row, list) and len(row) == len(header) for row in rows):
         return [_object(list(zip(header, row, strict=True))) for row in rows]
     return document
@@ -214,8 +215,10 @@ def sheet_of_nested(files: Sequence[File], hints: Hints, outline: Place) -> Shee
 
 
 def _read_rows(sheet: Sheet, files: Sequence[File], hints: Hints) -> None:
-    """A field that stands around several records counts for each that lacks it."""
+    """A field that stands around several records counts for each of them."""
     reader, outer = (PathReader((*hints.columns, *sheet.guessed), (), hints.owner_separator) for _ in range(2))
+    heights: Counter[tuple[str, int]] = Counter()
+    second_choices = {field for field, rank, path in outer.paths if rank and path.startswith("../")}
 
     def add(name: str, before: int, record: object) -> None:
         sheet.rows.append(reader.read(name, len(sheet.rows) - before + 1, record))
@@ -223,27 +226,32 @@ def _read_rows(sheet: Sheet, files: Sequence[File], hints: Hints) -> None:
     def add_around(name: str, around: _Around) -> None:
         if not around.records:
             return
+        heights[name, around.height] += 1
         common = outer.read(name, 0, _below(("..",) * around.height, around.rest))
         for row in sheet.rows[-around.records :] if common.fields or common.more else ():
-            own = {field for part in row.more for field in part}
+            own = {field for part in row.more for field in part} & second_choices
             row.fields, row.fault = common.fields | row.fields, row.fault or common.fault
-            row.more += tuple(part for part in common.more if own.isdisjoint(part))
+            row.more = (*(part for part in common.more if own.isdisjoint(part)), *row.more)
 
     for name, raw in files:
         _Splitter(name, sheet.records, partial(add, name, len(sheet.rows)), partial(add_around, name)).split(
             raw, hints.encoding
         )
     reader.describe(sheet)
-    # Around the records, what is the same for all usually describes the export.
+    # What stands once around all records usually describes the export.
+    groups = {height for (_, height), count in heights.items() if count > 1}
+    beside_used = {one.steps[:-1] for one in outer.root.below() if one.wanted}
     telling = [
         one.path
         for one in outer.root.below()
-        if (one.records > 1 and len(one.values) > 1)
+        if one.steps.count("..") in groups
+        or one.steps[:-1] in beside_used
+        or (one.values and (meaning_at(one.steps) or ("",))[0] == "owner")
         or (not one.repeats and any(state_of(text) or kind_of(text) for text in one.values))
     ]
     places = [*sheet.values, *telling]
     outer.describe(sheet)
-    sheet.unused = [path for path in places if path not in sheet.columns]
+    sheet.unused = [path for path in places if path in sheet.values and path not in sheet.columns]
 
 
 def _below(steps: Steps, item: object) -> object:

@@ -26,7 +26,7 @@ from ipchain.register_files.owner_points import owner_points, owners_of
 from ipchain.register_files.parties import names_in
 from ipchain.register_files.paths import alternatives
 from ipchain.register_files.publications import holds_codes
-from ipchain.register_files.records import Hints, Point, Refusal, Sheet, UnreadableRegister
+from ipchain.register_files.records import AND, Hints, Point, Refusal, Sheet, UnreadableRegister
 from ipchain.register_files.statuses import is_dead, is_live, kind_of, state_for, state_of
 from ipchain.register_files.tables import as_value
 from ipchain.register_files.xml_codes import KINDS
@@ -137,7 +137,8 @@ class Survey:
             points.append(Point("day or month may come first", "say 'dates: day-first' or 'dates: month-first'"))
         if self._kinds == {"mark"} and "kind" not in self.choices and not any(map(kind_shown, self.sheets)):
             self.add([Point("nothing shows the kind of right", _SAY_KIND)])
-        for name in self.choices.get("owner") or self._unused if "owner" in self.choices else ():
+        possible_owners = (self.choices["owner"] or self._unused) if "owner" in self.choices else ()
+        for name in possible_owners:
             texts = [names_in(text, self.hints.owner_separator) for text in self.values.get(name, ())]
             found = (one for one in owner_points(texts, self.hints) if one.stops or self.choices["owner"])
             self.add(one._replace(said=f"in {shortened(name, 200)}, {one.said}") for one in found)
@@ -161,7 +162,10 @@ class Survey:
             first, values = same[0], listed(dict.fromkeys(f"'{shortened(one.value)}'" for one in same), 5)
             said = f"{len(same):,} would not be taken, first row {first.row}: {first.field} {values}: {first.why}"
             names = [name for name, field in trial.used.items() if field == first.field and field in _DISPENSABLE]
-            self.points.append(Point(said, first.remedy + (f", or {_say_ignore(names)}" if names else "")))
+            otherwise = f", or {_say_ignore(names)}" if names else ""
+            if first.field == "number" and (others := trial.likely("number")):
+                otherwise = f", or name another place: {trial.samples(others, 4)}"
+            self.points.append(Point(said, first.remedy + otherwise))
 
     def unknown(self, field: str) -> list[str]:
         """The words for the status or the kind that have no meaning yet."""
@@ -218,11 +222,17 @@ class Survey:
     def _missing(self) -> Iterator[Point]:
         rest = f"; not used: {self.samples(self._unused, 30)}" if self._unused else ""
         are_granted = any(one.rows and all("registered" in row.fields for row in one.rows) for one in self.sheets)
+        shows_grants = "registered" in dict(self.hints.columns) or (
+            Kind.TRADE_MARK not in map(self._kind, self._kinds)
+            and any(
+                "registered" in row.fields or "publication" in row.fields for one in self.sheets for row in one.rows
+            )
+        )
         for field, (enough, otherwise) in _NEEDED.items():
-            if field == "status" and (are_granted or "registered" in dict(self.hints.columns)):
+            if field == "status" and (are_granted or shows_grants):
                 continue
             if enough.isdisjoint((*self._fields, *dict(self.hints.columns))) and not getattr(self.hints, field, ""):
-                likely = self._likely(field)
+                likely = self.likely(field)
                 where, rest = (f"; likely: {self.samples(likely)}", rest) if likely else (rest, "")
                 self._fields.add(field)
                 yield self._point(f"no column holds the {field}{where}", field, likely, "" if likely else otherwise)
@@ -237,7 +247,7 @@ class Survey:
         empty -= {"number"} if "registration_number" in filled else set()
         fields = (self._fields - empty - ({"status"} if has_gaps else set())) | dict(self.hints.columns).keys()
         for field in (field for field in _NAMES if field not in fields and (field != "number" or field in empty)):
-            if likely := [name for name in self._likely(field) if not self._agrees(field, self._unused[name])]:
+            if likely := [name for name in self.likely(field) if not self._agrees(field, self._unused[name])]:
                 said = f"not read, but perhaps the {_NOUNS.get(field, field)}: {self.samples(likely)}"
                 point = self._point(said, field, likely, _or_ignore(likely))
                 settled_by = "expires" if field == "extension" else "status" if field in _NOUNS else ""
@@ -283,7 +293,7 @@ class Survey:
             remedy = (remedy if present else "name it in 'columns'") + _or_ignore(later)
             yield Point(f"not read, but perhaps an owner: {self.samples(later)}", remedy, stops=bool(present))
         for rivals in (sheet.rivals for sheet in self.sheets if sheet.rivals):
-            remedy = f"say 'columns: {{owner: {as_value(' | '.join(rivals))}}}', or list both if they add up"
+            remedy = f"say 'columns: {{owner: {as_value(' | '.join(rivals))}}}', or write [A, B] if they add up"
             yield Point(f"two columns give the owner: {self.samples(rivals)}", remedy, (("owner", " | ".join(rivals)),))
 
     def _repeated_designs(self) -> Iterator[Point]:
@@ -315,7 +325,11 @@ class Survey:
         for name in dict.fromkeys(one for owner in owners for one in self._selectors(owner) if one in self._unused):
             if re.search("lang|format|script|source", words_of(name.rpartition("/")[2])):
                 said = f"not read, but it may be one owner in several spellings: {self.samples([name])}"
-                yield Point(said, f"write {self._conditions(name)} in the owner's path{_or_ignore([name])}")
+                remedy = f"write {self._conditions(name)} in the owner's path{_or_ignore([name])}"
+                have_several = [AND in owners_of(row) for sheet in self.sheets for row in sheet.rows]
+                yield Point(
+                    said, remedy, stops=bool(self.sheets[0].records) or sum(have_several) * 2 > len(have_several)
+                )
         beside = {*owners, *(name.rpartition("/")[0] for name in owners)} - {""}
         for name, values in self._unused.items():
             parent, _, key = name.rpartition("/")
@@ -323,6 +337,11 @@ class Survey:
             field = next(named, "role" if any(OF_ANOTHER.fullmatch(folded(text)) for text in values) else "")
             if parent not in beside or not field or field in self._fields:
                 continue
+            if (
+                all(_field_at(text) == "owner" if field == "role" else yes_or_no(text) for text in values)
+                and not values[1:]
+            ):
+                continue  # all are present owners
             if field == "first_name" and any(
                 folded(values[0]) in folded(" ".join(self.values.get(one, ()))) for one in owners
             ):
@@ -330,7 +349,7 @@ class Survey:
             said = f"not read, but it may say which parties own the right: {self.samples([name])}"
             yield self._point(said, field, [name], _or_ignore([name]))
 
-    def _likely(self, field: str) -> list[str]:
+    def likely(self, field: str) -> list[str]:
         """The unused places with a usual name of the field; else those whose name or values look like it."""
         names = [name for name in self._unused if not OF_ANOTHER.search(words_of(name)) or field == "licensee"]
         if field == "status" and not any(self._looks_like(field, name, self._unused[name]) for name in names):

@@ -11,6 +11,7 @@ from ipchain.register_files.parties import (
     has_address,
     is_one_word,
     listing_in,
+    may_be_one_person,
     owners_in,
     without_address,
 )
@@ -43,10 +44,13 @@ def owner_points(cells: Collection[str], hints: Hints) -> Iterator[Point]:
     if hints.owner_address or has_addresses:
         names = dict.fromkeys(map(without_address, names))
     if not hints.owner_separator:
-        yield from _unsplit(names, max(len(lists), len(cells) // 200))
-    elif hints.owner_separator != NO_SEPARATOR and (left := listing_in(names).sure):
+        yield from _unsplit(names, max(len(lists), len(cells) // 200, len(cells) > 20))
+    elif left := listing_in(names).sure:
         yield Point(f"'{shortened(left[0], 100)}' is one owner", "write ';' between several", stops=False)
     yield from _split(lists, {one[0] for one in every if len(one) == 1}, may_stop=not hints.owner_separator)
+    if mixed := [one for one in lists if len({max(name, default="") > "\u2e7f" for name in one}) > 1]:
+        said = f"co-owners in two scripts, such as '{shortened('; '.join(mixed[0]), 100)}', may be one"
+        yield Point(f"{said} ({len(mixed):,} of {len(lists):,} lists)", "write each owner once", stops=False)
     if vague := next(filter(_NO_NAME.search, names), ""):
         yield Point(f"'{shortened(vague)}' counts as a name", "write the owners in its place", stops=False)
 
@@ -57,18 +61,20 @@ def _unsplit(names: Collection[str], rare: int) -> Iterator[Point]:
         said = f"'{shortened(found[0], 100)}' is one owner so far, but may be several"
         said += f", and so may {len(found) - 1:,} more" if found[1:] else ""
         remedy = f"say 'owner_separator: {as_value(separator)}' if that stands between several"
-        yield Point(said, f"{remedy}, or else 'owner_separator: {NO_SEPARATOR}'", stops=len(sure) > rare)
+        otherwise = NO_SEPARATOR if separator in {";", "|"} else '";"'
+        yield Point(said, f"{remedy}, or else 'owner_separator: {otherwise}'", stops=len(sure) > rare)
 
 
 def _split(lists: Sequence[list[str]], alone: set[str], *, may_stop: bool) -> Iterator[Point]:
     are_long = sum(map(is_one_word, alone)) * 5 < len(alone)
-    persons = [one for one in lists if is_one_word(one[0]) and one[1].count(" ") < 2 and alone.isdisjoint(one[:2])]
-    spellings = [one for one in lists if len(set(map(folded, one))) < len(set(one))]
+    persons = [one for one in lists if are_long and may_be_one_person(one) and alone.isdisjoint(one[:2])]
+    spellings = [one for one in lists if len({frozenset(folded(name).split()) for name in one}) < len(set(one))]
     for found, doubt, remedy in (
-        (persons * are_long, "a surname and given names", f"say 'owner_separator: {NO_SEPARATOR}' or another text"),
+        (persons, "a surname and given names", f"say 'owner_separator: {NO_SEPARATOR}' or another text"),
         (spellings, "spellings of one name", "name a place that has each owner once"),
     ):
         if found:
             said = f"the co-owners {' and '.join(repr(shortened(name)) for name in found[0][:6])} may be {doubt}"
+            said += f", as in {len(found) - 1:,} more lists" if found[1:] else ""
             otherwise = ", or say 'owner_separator: \";\"' if they are not" * may_stop
             yield Point(said, remedy + otherwise, stops=may_stop and len(found) > max(2, len(lists) // 4))

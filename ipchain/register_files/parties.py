@@ -9,9 +9,10 @@ from ast import literal_eval
 from collections.abc import Collection, Sequence
 from contextlib import suppress
 from typing import Final, NamedTuple
+from unicodedata import normalize
 
 from ipchain.register_files.cells import is_blank, unescaped
-from ipchain.register_files.records import AND
+from ipchain.register_files.records import AND, InvalidField
 
 _ENCLOSED: Final = r'\([^()\n]{0,200}\)|\[[^][\n]{0,200}\]|"[^"\n]{0,200}"|«[^«»\n]{0,200}»'
 _COUNTRY: Final = re.compile(r"(?:\[([A-Z]{2})\]|\(([A-Z]{2})\))$")
@@ -29,20 +30,36 @@ _GIVEN_NAMES: Final = re.compile(r"[^\W\d]+(?: [A-Z]\.)+")
 _PLURAL: Final = re.compile(r"(?:ers|ants|ees|ors|aires|ares)\b|\(s\)", re.IGNORECASE)
 _ALL_FORMS: Final = (
     rf"(?:{_LEGAL_FORMS}|(?:l\.?p|n\.?a|p\.?l?\.?l?\.?c|lt?da|s\.?[al]\.?u|s/a|se|kgaa|oyj|aps|s\.?r\.?o|d\.?o\.?o"
-    r"|(?:pte|pvt|sdn)\.? (?:ltd|bhd)|sp\. z o\.? ?o|e\.? ?v|s[\w. ]{1,12} de c\.? ?v|s\.? de r\.? ?l"
-    r"|the|iii?|et al)\.?)"
+    r"|(?:pte|pvt|sdn)\.? (?:ltd|bhd)|sp\. z o\.? ?o|e\.? ?v|s[.apib ]{1,8}(?:de r\.? ?l\.?)? de c\.? ?v"
+    r"|s\.? de r\.? ?l|the|iii?|et al)\.?)"
 )
 _CONTINUES: Final = re.compile(
-    rf"(?:{_ALL_FORMS}[ ,]*){{1,3}}(?:[(\[].*)?|(?:co\.|an?|d/?b/?a|t/a|c/o|trading as) .*", re.IGNORECASE
+    rf"(?:{_ALL_FORMS}[ ,]*){{1,3}}(?:[(\[].*)?|an? .*\b(?:corporat\w+|company|partnership|of .*)"
+    r"|(?:co\.|cie\.?|d/?b/?a|t/a|c/o|(?:also )?trading as|as (?:trustee|agent|represented)|division of|sucursal) .*",
+    re.IGNORECASE,
 )
 """What follows a comma inside a name."""
 _WHOLE_NAME: Final = re.compile(
     rf"(?i:\S,? {_ALL_FORMS})$|[(\[][A-Z]{{2}}(?:/[A-Z]{{2}})?[)\]]$"
     r"|..(?:公司|会社|大学|研究[所院])$|^株式会社.|주식회사.|.주식회사"
 )
-_SEPARATORS: Final = (";", "|", ",", "\uff0c", "\u3001", " / ", "/", "\n", "<br>")
-_RARE_SEPARATORS: Final = ("  ", "#", " + ", " and ", " & ")
-_ADDRESS: Final = re.compile(r"[,\n].{0,200}(?:\b\d{4,6}\b|, [A-Z]{2}$)", re.DOTALL)
+_TIGHT: Final = "comma without space"
+_SEPARATORS: Final = (";", "|", ",", "\uff0c", "\u3001", "/", "newline", "<br>")
+_RARE_SEPARATORS: Final = ("spaces", "#", "+", "and", "&")
+_BETWEEN: Final = {
+    "newline": r"\n",
+    r"\n": r"\n",
+    "tab": r"\t",
+    "spaces": "  +",
+    "&": " & ",
+    "+": r" \+ ",
+    "-": " - ",
+    _TIGHT: ",(?! )",
+}
+"""A scenario keeps no white space around a text, so that has names."""
+_POSTCODE: Final = re.compile(r"(?:^|, ?|\n)\d{4,6}\b")
+_PLACE: Final = re.compile(r" ?\([^()]{1,60}, [A-Z]{2}\)$")
+_ADDRESS: Final = re.compile(r"[,\n].{0,200}(?:\b(?!(?:19|20)\d\d\b)\d{4,6}\b|, [A-Z]{2}$)|, [A-Z]{2}\)$", re.DOTALL)
 SHARE: Final = re.compile(r" (?:- )?\(?(?:\d{1,3}(?:[.,]\d+)? ?)?%\)?$")
 _QUOTED: Final = r"""(?:"(?:[^"\\]|\\.)*"|u?'(?:[^'\\]|\\.)*')"""
 _LITERAL: Final = re.compile(rf"\[\s*(?:{_QUOTED}[,\s]*)*\]")
@@ -53,7 +70,8 @@ class PartyColumn:
     """Splits the cells of the column `heading`. Without `is_list` or the user's `separator`, a cell has one name."""
 
     def __init__(self, heading: str, cells: Sequence[str], separator: str = "", *, is_list: bool = True) -> None:
-        self._separator = separator
+        tight = [re.search(r",[^\s.]{5}", text) is not None for text in cells if separator == "," and "," in text]
+        self._separator = _TIGHT if sum(tight) > max(2, len(tight) // 8) else separator
         # Who writes `;;` between names does so because a name can hold a semicolon.
         doubled = [";;" in text for text in cells if ";" in text]
         between = r"\||;;|;(?! )" if 0 < len(doubled) <= 2 * sum(doubled) else r"[|;\uff1b]"
@@ -83,13 +101,13 @@ class PartyColumn:
         return names, countries[0] if countries else ""
 
     def _names(self, line: str) -> list[str]:
-        """Beside the user's separator, the usual ones count between names of several words."""
+        """Beside the user's separator, the usual ones count, unless after a surname."""
         if self._separator == NO_SEPARATOR:
             return [line]
         if not self._separator:
             return self._usual_names(line)
         parts = {part: self._usual_names(part) for part in split_at(self._separator, line)}
-        return [name for part, names in parts.items() for name in ([part] if any(map(is_one_word, names)) else names)]
+        return [name for part, names in parts.items() for name in ([part] if may_be_one_person(names) else names)]
 
     def _usual_names(self, line: str) -> list[str]:
         if self._between is None or not any(mark in line for mark in ";|\uff1b") or len(line) > 10_000:
@@ -107,28 +125,36 @@ class PartyColumn:
         return names
 
 
+def _between(separator: str) -> str:
+    is_word = separator.isascii() and separator.isalpha()
+    return _BETWEEN.get(separator) or (f" {separator} " if is_word else re.escape(separator))
+
+
 def split_at(separator: str, text: str) -> list[str]:
     """The names that `separator` stands between. Where each has its country after it, only that ends a name."""
     if len(text) > 10_000:
         return [text]
-    between = rf"\b{re.escape(separator)}\b" if separator.isascii() and separator.isalpha() else re.escape(separator)
-    if separator == "," and re.search(r",[^\s.]{5}", text):
-        between = ",(?! )"  # `KELVOR, ANN,DRUMIL, BO`
-    if separator == "," and _COUNTRY.search(text[-4:]):
+    between = _between(separator)
+    if separator == "," and re.search(r",(?!limited)[^\s.]{5}", text, re.IGNORECASE):
+        between = _between(_TIGHT)  # `KELVOR, ANN,DRUMIL, BO`
+    if separator == ")," or (separator == "," and _COUNTRY.search(text[-4:]) and re.search(r"[)\]] ?,", text)):
         between = r"(?<=[)\]]) ?,"
     marked = re.sub(
-        rf"{_ENCLOSED}|\b\w/\w\b|({between})", lambda found: AND if found[1] else found[0], text, flags=re.IGNORECASE
+        rf"{_ENCLOSED}|\b\w/\w\b|({between})",
+        lambda one: f"{AND}{one[1]}{AND}" if one[1] else one[0],
+        text,
+        flags=re.IGNORECASE,
     )
-    names: list[str] = []
-    for part in filter(str.strip, marked.split(AND)):
-        if names and (
-            _CONTINUES.fullmatch(part.strip())
-            or (" " not in names[-1].strip() and _GIVEN_NAMES.fullmatch(part.strip()))
+    first, *rest = marked.split(AND)
+    names = [first]
+    for sign, part in zip(rest[::2], rest[1::2], strict=False):
+        if _CONTINUES.fullmatch(part.strip()) or (
+            is_one_word(names[-1].strip()) and _GIVEN_NAMES.fullmatch(part.strip())
         ):
-            names[-1] += separator + part
+            names[-1] += sign + part
         else:
             names.append(part)
-    return [name.strip() for name in names]
+    return [name.strip() for name in names if name.strip()]
 
 
 def names_in(text: str, separator: str = "", *, is_list: bool = True) -> str:
@@ -159,12 +185,28 @@ def has_address(text: str) -> bool:
 
 
 def without_address(text: str) -> str:
-    """The name before the address. The whole text if a further name seems to follow."""
-    first, _, lines = re.sub(r"^[A-Z]{2}, ", "", text).partition("\n")
-    name, *rest = split_at(", ", first) or [text]
-    if rest and is_one_word(name) and not re.search(r"\d", rest[0]):
-        name = f"{name}, {rest.pop(0)}"
-    return text if any(_ENDS_A_NAME.search(part[-20:]) and part[3:] for part in (*rest, *lines.split("\n"))) else name
+    """The name ends with its legal form, or before a number, or before a town and a country."""
+    parts = split_at(", ", _PLACE.sub("", text.partition("\n")[0])) or [text]
+    if parts[1:] and re.fullmatch("[A-Z]{2}", parts[0]):
+        del parts[0]
+    ends = (at for at in range(1, len(parts)) if _WHOLE_NAME.search(parts[at - 1]) or re.search(r"\d", parts[at]))
+    has_country = re.fullmatch("[A-Z]{2}", parts[-1])
+    return ", ".join(parts[: next(ends, max(1, len(parts) - 2) if has_country else None)])
+
+
+def checked_name(text: str) -> str:
+    """The name without its address. Raises InvalidField if the text is no name, or the address may hold another."""
+    name = without_address(text)
+    rest = text.partition(name)[2]
+    has_company = any(_ENDS_A_NAME.search(part[-20:]) and part[4:] for part in re.split(r"[,\n]| \(", rest))
+    if (
+        _POSTCODE.match(name)
+        or has_company
+        or _POSTCODE.findall(rest)[1:]
+        or re.search(r", [A-Z]{2}\)?(?:,| /) \w+ \w", text)
+    ):
+        raise InvalidField("owner", text, "names and addresses cannot be told apart", "write ';' between the owners")
+    return name
 
 
 class Listing(NamedTuple):
@@ -179,17 +221,30 @@ def listing_in(names: Collection[str]) -> Listing:
     """The most likely separator. A part is whole if it has a legal form or a country, or is one of the names."""
     listings = [Listing(separator, [], []) for separator in (*_SEPARATORS, *_RARE_SEPARATORS)]
     for separator, sure, possible in listings:
-        for name in (name for name in names if separator in name.lower()):
+        for name in filter(re.compile(_between(separator), re.IGNORECASE).search, names):
             parts = split_at(separator, name)
             whole = sum(
                 _WHOLE_NAME.search(part) is not None or (part in names and not is_one_word(part)) for part in parts
             )
-            if whole > 1:
+            is_bilingual = separator == "/" and len({part[:5] for part in parts}) == 1
+            is_phrase = separator in {"and", "&"} and re.search(r"(?i)\bco(?:mpany|\.)? (?:and|&) ", name)
+            if whole > 1 and not (is_bilingual or is_phrase):
                 sure.append(name)
             elif separator in _SEPARATORS and len(parts) - sum(map(is_one_word, parts)) > 1:
                 possible.append(name)
     # A comma is the most likely to stand inside a name.
     return max(listings, key=lambda one: (len(one.sure), bool(one.sure) and one.separator != ",", len(one.possible)))
+
+
+def may_be_one_person(names: Sequence[str]) -> bool:
+    """True if the first two may be a surname and given names."""
+    given = _PLACE.sub("", names[1]) if names[1:] else ""
+    return bool(given) and is_one_word(names[0]) and given.count(" ") < 2 and not _WHOLE_NAME.search(given)
+
+
+def letters_of(name: str) -> str:
+    """The same for names that differ only in case, spaces, points and commas."""
+    return re.sub(r"[\s.,]", "", normalize("NFKC", name).casefold())
 
 
 def is_one_word(name: str) -> bool:

@@ -90,8 +90,9 @@ class Place:
         self.steps, self.path = steps, "/".join(steps)
         self.children: dict[str, Place] = {}
         self.values: dict[str, None] = {}
-        self.is_list = self.repeats = False
-        """`repeats`: one record has different values here."""
+        self.is_list = False
+        self.repeats = False
+        """One record has different values here."""
         self.records = self.last_record = 0
         self.first_text = ""
         """How many records have a value here, the last of them, and its first value."""

@@ -16,7 +16,7 @@ _NAME: Final = re.compile(r"kind|publi|document|display key|veroffentl|公开|�
 _KINDS: Final = {"U": "utility model", "Y": "utility model", "S": "design"}
 _SERIES: Final = {
     "utility model": re.compile(
-        r"BR2[012]20\d\d|(?:BR)?MU\d{7}|(?:CN|ZL)20\d\d2\d{7}|DE2020\d{8}|KR20\d{11}|(?:JP)?実願|ID\d*S"
+        r"BR2[012]20\d\d|(?:BR)?MU\d{7}|(?:CN|ZL)20\d\d2\d{7}|DE2020\d{8}|KR20\d{11}|(?:JP)?実願|ID20\d{2,7}S"
     ),
     "design": re.compile(r"BR3[012]20\d\d|(?:BR)?DI\d{7}|(?:CN|ZL)20\d\d3\d{7}|KR30\d{11}|(?:JP)?意願"),
 }
@@ -34,7 +34,7 @@ def holds_codes(name: str, values: Sequence[str]) -> bool:
 
 def code_of(fields: Fields) -> str:
     """The kind code of the latest stage, if any. After an application number, a letter may be a check letter."""
-    texts = fields["publication"].split(AND) if "publication" in fields else [fields.get("number", "")]
+    texts = re.split(f"{AND}|[,;] ", fields["publication"]) if "publication" in fields else [fields.get("number", "")]
     codes = [found[2] for text in texts if (found := _CODE.fullmatch(text))]
     is_code = "publication" in fields or re.search(r"(?:\d|[ -][B-Y]|^(?:CN|JP|KR|US).*[B-Y])\)?$", texts[0])
     return max(codes, default="") if is_code else ""
@@ -43,7 +43,7 @@ def code_of(fields: Fields) -> str:
 def office_of(fields: Fields) -> str:
     """The office that the document's number or its record names, if any."""
     texts = (fields.get("publication", "").partition(AND)[0], fields.get("number", ""))
-    before = (found[1] for text in texts if (found := _CODE.fullmatch(text)) and found[1] not in {None, "PP", "RE"})
+    before = (found[1] for text in texts if (found := re.match(r"(?!PP|RE|PI|MU|ZL)([A-Z]{2})\W?\w?\w?\d", text)))
     return next(before, country_in(fields.get("office", "")))
 
 

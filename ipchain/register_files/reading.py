@@ -25,7 +25,7 @@ from ipchain.register_files.joining import Gathered, Joiner, registration_number
 from ipchain.register_files.nested import is_json, outline_of, sheet_of_nested
 from ipchain.register_files.open_points import OpenPoints, Survey
 from ipchain.register_files.particulars import particulars_in
-from ipchain.register_files.parties import SHARE, owners_in, without_address
+from ipchain.register_files.parties import SHARE, checked_name, letters_of, owners_in
 from ipchain.register_files.records import (
     AND,
     MOST_CELLS,
@@ -69,6 +69,9 @@ from ipchain.suggestions import listed
 MOST_PARTIES: Final = 50
 LONGEST_RECORD: Final = 4_000
 """Characters in the words and names of one right, so that it fits into an entry."""
+
+_MOST_TRIED: Final = 20_000
+"""The refusal of a larger register does not wait for a second reading."""
 
 _OWNERS: Final = frozenset(
     ("owner", "holder", "proprietor", "registrant", "current owner", "titulaire", "titular", "inhaber", "titolare",
@@ -123,7 +126,9 @@ def read_register(
         notes: list[str] = []
         survey = _survey(files, hints, office, notes)
         if survey.points:
-            _look_ahead(survey, files, law, today, office)
+            survey.add_lesser_points()
+            if sum(len(sheet.rows) for sheet in survey.sheets) <= _MOST_TRIED:
+                _look_ahead(survey, files, law, today, office)
             raise OpenPoints(survey.sheets[0].name, survey.points)
         return _read(survey, law, today, office, shared_with, notes)
     finally:
@@ -134,13 +139,13 @@ def read_register(
 def open_points(files: Sequence[File], hints: Hints, law: OfficeLaw, today: date, office: str) -> Survey:
     """All that a mapping of these files should settle. Raises UnreadableRegister."""
     survey = _survey(files, hints, office, [])
+    survey.add_lesser_points()
     _look_ahead(survey, files, law, today, office)
     return survey
 
 
 def _look_ahead(survey: Survey, files: Sequence[File], law: OfficeLaw, today: date, office: str) -> None:
     """Read the files as if the user had agreed to the guess, and add what the next round would ask."""
-    survey.add_lesser_points()
     if (hints := survey.agreed()) is None:
         return
     with suppress(UnreadableRegister):
@@ -375,12 +380,14 @@ class _RecordReader:
             shown, sign = publications.GRANT, "a date or number of grant"
         elif not shown and not is_granted and self._tells_grants:
             shown, sign = "filed", "no date or number of grant"
-        elif not shown and (is_open or (code[:1] == "A" and not is_granted and PHASE[State(state)] is Phase.PROTECTED)):
+        elif not shown and (is_open or (code == "A" and not is_granted and PHASE[State(state)] is Phase.PROTECTED)):
             if not code:
                 raise InvalidField("status", "", "nothing says whether the right is granted", "say 'status: STATE'")
             code = code if office == self._office else f"{office} {code}"
             why = "this kind code may be that of an application or of a grant"
             raise InvalidField("status", code, why, f"say 'statuses: {{{code}: STATE}}'")
+        if not shown and code[:1] == "A" and self._hints.status:
+            self._notes[f"the kind code {code} can be that of an application or of a grant, so 'status' counts"] = None
         if not shown or is_ended(state) or PHASE[State(shown)] is PHASE[State(state)]:
             return state
         if self._hints.status:
@@ -508,6 +515,8 @@ class _RecordReader:
             roles = "; ".join(part["role"] for _, part in found if "role" in part and part["owner"])
             why = "no party has the role of an owner" if roles else "the record has no owner"
             raise InvalidField("role" if roles else "owner", roles, why, "write it, or say 'owner: NAME'")
+        if owners[1:] and not self._hints.old_reading:
+            owners = tuple({letters_of(name): name for name in owners}.values())
         if owners and _STRUCTURE.match(owners[0]) and not self._hints.old_reading:
             raise InvalidField("owner", owners[0], "this is a program's data, not a name", "export the names, or JSON")
         if len(owners) > 1:
@@ -519,7 +528,7 @@ class _RecordReader:
         if self._has_shares:
             self._notes["the share after an owner's name is left out"] = None
             text = SHARE.sub("", text).strip()
-        return without_address(text) if self._hints.owner_address else text
+        return checked_name(text) if self._hints.owner_address else text
 
     def _classes(self, parts: Sequence[tuple[str, Fields]]) -> tuple[int, ...]:
         found = [

@@ -99,7 +99,7 @@ def sheet_of_text(name: str, raw: bytes, hints: Hints) -> Sheet:
         remedy = problem.note or "save the table as 'CSV UTF-8' or .xlsx"
         where = f"{name}, line {problem.line}" if problem.spot.source.lines else name
         raise UnreadableRegister(f"{where}: {problem.message}", remedy) from None
-    if table.separator == " " and not hints.old_reading and re.findall(r"[,;|]", "".join(table.header.cells))[1:]:
+    if table.separator == " " and not hints.old_reading and re.findall(r"[,;|](?! )", "".join(table.header.cells))[1:]:
         raise no_header(table.source.lines)  # a row that is split at the wrong sign
     sheet = _sheet(name, table.header, table.rows, hints, _misaligned(table))
     if encoding and not hints.encoding:
@@ -386,7 +386,7 @@ class _Columns:
             names = [self._header[one], self._header[other]]
             is_equal = self._meanings[one] == self._meanings[other] == min(map(self._meanings.__getitem__, owners))
             if is_equal and folded(names[0]) != folded(names[1]) and any(a != b for a, b in self._pairs(one, other)):
-                return names
+                return names[::-1] if all(map(str.isdecimal, self._values(one))) else names
         return []
 
     def fields(self, cells: tuple[str, ...], *, is_strict: bool = True) -> Fields:
@@ -515,7 +515,7 @@ class _Columns:
                 f"'{shortened(self._header[last])}'; 'ignore' it if it holds something else"
                 for rank, at in owners
                 if rank < worst and len(both := self._pairs(at, last)) > _FEW
-                if not any(a.startswith(b) or b.startswith(a) for a, b in both)
+                if sum(a.startswith(b) or b.startswith(a) for a, b in both) * 10 < len(both)
             ]
         for at in (at for at, one in self._meanings.items() if one == _ANY_COUNTRY and owners):
             both = self._pairs(owners[0][1], at)

@@ -319,7 +319,7 @@ class XmlReader:
         node = self._open[-1]
         fields, ranks = node.fields, node.ranks
         if field in {"owner", "name"} and not self._is_old:
-            separator = self._hints.owner_separator
+            separator = self._hints.owner_separator if place.scope in {"owner", "applicant", *_RIGHTS} else ""
             if separator or (place.is_guessed and (field == "owner" or place.opens)):
                 text = names_in(text, separator)
         if field not in fields or rank < ranks[field]:
@@ -496,7 +496,7 @@ class XmlReader:
             scope = RECORDS[word][0]
             is_standard = scope != "right" or parent.word in _STANDARD_PARENTS or not parent.is_guessed
             return _opening(scope, word, is_guessed=not is_standard)
-        is_text = parent.word in {"tbody", "thead"} and not self._is_old  # a table in a description
+        is_text = not self._is_old and any(one.word in {"tgroup", "description"} for one in self._path)
         if word in self._plain_records and not is_text and (parent.is_guessed or word == "patent"):
             return _opening("right", word, is_guessed=True)
         if word in BESIDE:

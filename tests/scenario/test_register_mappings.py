@@ -15,7 +15,8 @@ from hypothesis import strategies as st
 from register_files import read, table, zipped
 
 from ipchain.cli.app import main
-from ipchain.register_files.records import UnreadableRegister
+from ipchain.register_files.records import Hints, UnreadableRegister
+from ipchain.scenario.data.mapping_file import with_mapping
 from ipchain.scenario.loader import examine, load
 
 
@@ -266,10 +267,46 @@ def test_another_separator_of_owners_is_asked_for(form, separator):
 @pytest.mark.parametrize(
     "name",
     ["Kelvor, Drumil and Co.", "Aurora Co., Ltd.", "Aurora GmbH & Co. Betriebs KG", "Aurora Inc., a Utah Corporation",
-     "Aurora Ltd t/a Drumil Ltd", "Kelvor, Ann", "Juice 100%", "Aurora (UK) Ltd", "Kelvor & Company, Inc."],
+     "Aurora Ltd t/a Drumil Ltd", "Kelvor, Ann", "Juice 100%", "Aurora (UK) Ltd", "Kelvor & Company, Inc.",
+     "Kelvor Company and Distillery Ltd", "Drumil AG & Cie. KG", "Kelvor Canada Inc./Kelvor Québec Inc."],
 )  # fmt: skip
 def test_one_name_stops_nothing(name):
     assert read(table({"owner": name})).taken[0].owners == (name,)
+
+
+@pytest.mark.parametrize("between", [" & ", "\n", "  ", " + ", ", "])
+def test_an_advised_separator_keeps_its_meaning_in_a_mapping_file(between):
+    owners = ("A&T (DE)", "An Lunjor Ltd", "Sorvel SA de CV")
+    text = table({"owner": between.join(owners)})
+    setting = re.search("'(owner_separator: .*?)'", refusal(text))[1]
+    hints = with_mapping(Hints(), "a.yaml", lambda _: setting.encode())
+    assert read(text, owner_separator=hints.owner_separator).taken[0].owners == owners
+
+
+@pytest.mark.parametrize("separator", ["", ","])
+def test_no_owner_is_cut_off_with_an_address(separator):
+    text = table({"owner": "Ann Kelvor, 8001 Zürich, CH, Bo Fenbre, 53111 Bonn, DE"})
+    assert read(text, owner_address=True, owner_separator=separator).refused[0].field == "owner"
+
+
+def test_an_owner_around_the_records_adds_to_their_own():
+    mark = {"number": "71", "status": "filed"}
+    text = json.dumps(
+        [{"owner": "A", "marks": [mark | {"coOwner": "B"}]}, {"owner": "C", "marks": [mark | {"number": "72"}]}]
+    )
+    columns = tuple(advised(refusal(text, columns=(("owner", "../owner"),))))
+    assert [one.owners for one in read(text, columns=columns).taken] == [("A", "B"), ("C",)]
+
+
+def test_a_chinese_grant_replaces_its_application_without_a_flag():
+    (one,) = read("Publication number,Owner\nCN-199000001-A,A\nCN-199000001-B,B\n", kind="patent").taken
+    assert (one.state, one.owners) == ("in-force", ("B",))
+
+
+def test_one_name_twice_is_one_owner_or_is_noted():
+    reading = read(owned_by("table", "AURORA INC; Aurora, Inc.", "甲株式会社; Kou Ltd"))
+    assert reading.taken[0].owners == ("Aurora, Inc.",)
+    assert any("two scripts" in note for note in reading.notes)
 
 
 def test_a_named_separator_leaves_the_usual_one_between_whole_names():
@@ -360,7 +397,7 @@ def test_designs_with_one_registration_number_stay_apart():
 
 def test_a_kind_code_is_answered_for_one_office():
     text = "Publication number,Owner\nUS5990005A,Aurora\nGB990003A,Aurora\nCH990003A5,Aurora\n"
-    assert [one.value for one in read(text, kind="patent", status="registered").refused] == ["GB A", "CH A5"]
+    assert [one.value for one in read(text, kind="patent").refused] == ["GB A", "CH A5"]
     taken = read(text, kind="patent", status="filed", statuses=(("GB A", "filed"), ("CH A5", "registered"))).taken
     assert [one.state for one in taken] == ["in-force", "filed", "in-force"]
 
