@@ -94,7 +94,7 @@ class DateReader:
         return self._known[key]
 
     def _read(self, name: str, text: str, *, is_end: bool) -> date | None:
-        if is_blank(text) or text in {"0", "0,0", "0.0"}:
+        if is_blank(text) or text in {"0", "0,0", "0.0"} or (text == "-1" and not self._is_old):
             return None
         plain = " ".join(text.split()).removeprefix("'")
         if is_end and (span := _SPAN.fullmatch(plain)):

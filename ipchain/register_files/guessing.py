@@ -56,9 +56,9 @@ def is_ignored(name: str, hints: Hints) -> bool:
     )
 
 
-def may_hold(field: str, values: Sequence[str]) -> bool:
-    """False for a date that is yes or no, and for a number that counts the records."""
-    if field == "number":
+def may_hold(field: str, name: str, values: Sequence[str]) -> bool:
+    """False for a date that is yes or no, and for a `no` that counts the records."""
+    if field == "number" and words_of(name.rpartition("/")[2]) in {"n", "no", "nr", "num"}:
         return [text.lstrip("0") for text in values[:3]] not in (["1", "2", "3"], ["", "1", "2"])
     return field not in DATES or any(yes_or_no(text) is None for text in values)
 
@@ -74,7 +74,7 @@ def guessed_columns(root: Place, hints: Hints) -> tuple[tuple[str, str], ...]:
         meaning = meaning_at(place.steps) if place.values else None
         if not meaning or is_ignored(place.path, hints) or any(fits(path, place.steps) for path in named):
             continue
-        if not may_hold(meaning.field, list(place.values)):
+        if not may_hold(meaning.field, place.path, list(place.values)):
             continue
         if meaning == meaning_of("renewal date"):
             continue  # the last renewal, the next, or a fee

@@ -85,7 +85,7 @@ class Joiner:
                     continue
                 records.append(Gathered(row, number, [row], row.fault))
                 if published and _kind_of(row.fields.get("kind", self._usual_kind)) is Kind.PATENT:
-                    number = re.sub(r"^(CN\W?\d{7,9})\W?[ABC]$", r"\1", number)  # a grant keeps the number
+                    number = re.sub(r"^(C[AN]\W?\d{7,9})\W?[ABC]$", r"\1", number)  # a grant keeps the number
                 by_key.setdefault((self._kind(row), self._compared(number, row)), []).append(records[-1])
         for sheet in self.joined:
             self._join(sheet, by_key)

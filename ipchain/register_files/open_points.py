@@ -57,7 +57,7 @@ _NO_NAME: Final = re.compile(
 _DATE: Final = re.compile(r"\d{1,4}[-/.年 ]\w{1,9}[-/.月 ]\d|(?:19|20)\d\d[01]\d[0-3]\d$|\w{3,9} \d\d?, \d{4}")
 _OF_PARTIES: Final = {
     "role": "role$", "current": "(?:current|active)$", "until": r"^end\b|\bto\b|until",
-    "first_name": "^(?:first|given|fore) ?names?$",
+    "first_name": "^(?:first|given|fore) ?names?$", "owner_rank": r"^(?:recorded|assignment|transfer) date$",
 }  # fmt: skip
 _DOCUMENTS: Final = frozenset({"granted patent", "patent application"})
 _ANY_ID: Final = re.compile(r"\bid\b|(?:figure|claim|page|\bp) (?:num|number|no)$")
@@ -284,14 +284,22 @@ class Survey:
             remedy = f"say 'columns: {{owner: [{', '.join(map(as_value, every))}]}}'{_or_ignore(further)}"
             said = f"not read, but perhaps a further owner: {self.samples(further)}"
             yield Point(said, remedy, tuple(("owner", name) for name in every))
-        later = [name for name in others if re.search("assignee|owner|holder", words_of(name)) and name not in further]
-        if later and any(sheet.records for sheet in self.sheets):
+        later = [
+            name
+            for name in others
+            if re.search("assignee|owner|holder|privilege", words_of(name)) and name not in further
+        ]
+        if later and any(sheet.is_xml and not sheet.is_standard for sheet in self.sheets):
             are_applicants = all("applicant" in words_of(name) for name in owners)
             is_open = are_applicants and "owner" not in dict(self.hints.columns)
             present = [name for name in later if not OF_ANOTHER.search(words_of(name))] if is_open else []
             remedy = f"say 'columns: {{owner: {as_value(' | '.join((*present[:1], *owners)))}}}'"
             remedy = (remedy if present else "name it in 'columns'") + _or_ignore(later)
-            yield Point(f"not read, but perhaps an owner: {self.samples(later)}", remedy, stops=bool(present))
+            yield Point(
+                f"not read, but perhaps an owner: {self.samples(later)}",
+                remedy,
+                stops=bool(present and self.sheets[0].records),
+            )
         for rivals in (sheet.rivals for sheet in self.sheets if sheet.rivals):
             remedy = f"say 'columns: {{owner: {as_value(' | '.join(rivals))}}}', or write [A, B] if they add up"
             yield Point(f"two columns give the owner: {self.samples(rivals)}", remedy, (("owner", " | ".join(rivals)),))
@@ -331,6 +339,9 @@ class Survey:
                     said, remedy, stops=bool(self.sheets[0].records) or sum(have_several) * 2 > len(have_several)
                 )
         beside = {*owners, *(name.rpartition("/")[0] for name in owners)} - {""}
+        beside |= {
+            one for name in owners if re.search(_OWNER, words_of((one := name.rsplit("/", 2)[0]).rpartition("/")[2]))
+        }
         for name, values in self._unused.items():
             parent, _, key = name.rpartition("/")
             named = (field for field, pattern in _OF_PARTIES.items() if re.search(pattern, words_of(key)))
@@ -354,7 +365,7 @@ class Survey:
         names = [name for name in self._unused if not OF_ANOTHER.search(words_of(name)) or field == "licensee"]
         if field == "status" and not any(self._looks_like(field, name, self._unused[name]) for name in names):
             names += [name for name in self._unused if re.search("(?:event|histor).*status$", words_of(name))]
-        names = [name for name in names if may_hold(field, self._unused[name])]
+        names = [name for name in names if may_hold(field, name, self._unused[name])]
         usual = [name for name in names if _field_at(name) == field and not _ANY_ID.search(words_of(name))]
         return usual or [name for name in names if self._looks_like(field, name, self._unused[name])]
 
@@ -372,7 +383,8 @@ class Survey:
             kinds = [kind for text in values if (kind := self._kind(text))]
             if are_marks:  # `Design` is a mark with a picture
                 return len(kinds) * 2 >= len(values) and set(kinds) not in ({Kind.DESIGN}, {Kind.TRADE_MARK})
-            return len(kinds) * 3 >= len(values) or (is_named and len(values) > 1 and "publication" not in self._fields)
+            has_codes = "publication" in self._fields or holds_codes(name, values)
+            return len(kinds) * 3 >= len(values) or (is_named and len(values) > 1 and not has_codes)
         if field == "owner":
             return is_named and _has_names(name, values)
         return is_named and (field not in _NOUNS or are_dates) and not (are_marks and field == "extension")

@@ -234,6 +234,8 @@ def _part(field: str, hit: Hit, details: dict[str, list[Hit]], separator: str, *
     for name, found in details.items():
         if texts := [one[1] for one in found if _meet(hit, one)]:
             part[name] = texts[0] if name == "country" else AND.join(dict.fromkeys(texts))
+    if re.match(r"\d{4}-\d\d-\d\d", part.get("owner_rank", "")):
+        part["owner_rank"] = part["owner_rank"][:10].replace("-", "")  # the newest owner counts
     return part
 
 

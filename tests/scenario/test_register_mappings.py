@@ -298,8 +298,19 @@ def test_an_owner_around_the_records_adds_to_their_own():
     assert [one.owners for one in read(text, columns=columns).taken] == [("A", "B"), ("C",)]
 
 
-def test_a_chinese_grant_replaces_its_application_without_a_flag():
-    (one,) = read("Publication number,Owner\nCN-199000001-A,A\nCN-199000001-B,B\n", kind="patent").taken
+def test_application_numbers_may_begin_at_one():
+    assert len(read(json.dumps([MARK | {"applicationNumber": number} for number in "123"])).taken) == 3
+
+
+def test_of_owners_with_dates_the_newest_count():
+    owners = [{"name": {"value": name}, "recorded_date": f"{year}-01-02"} for name, year in (("A", 2020), ("B", 2021))]
+    text = json.dumps(MARK | {"applicants": owners, "registrationDate": -1})
+    assert read(text, **answers(refusal(text))).taken[0].owners == ("B",)
+
+
+@pytest.mark.parametrize(("first", "last"), [("CN-199000001-A", "CN-199000001-B"), ("CA-9900001-A1", "CA-9900001-C")])
+def test_a_grant_with_a_letter_for_its_code_replaces_its_application(first, last):
+    (one,) = read(f"Publication number,Owner\n{first},A\n{last},B\n", kind="patent").taken
     assert (one.state, one.owners) == ("in-force", ("B",))
 
 
