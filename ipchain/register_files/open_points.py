@@ -39,7 +39,8 @@ _OWNER: Final = (
 _NAMES: Final = {
     "number": r"\b(?:n[or]|num\w*|id|serial)$|application number|nummer|号",
     "owner": _OWNER,
-    "status": r"statu[st]|\bstato|estado|situa[ct]|\betat|stand\b|stage|phase|disposition|^codigo$|статус|状态",
+    "status": r"statu[st]|\bstato|estado|situa[ct]|\betat|stand\b|stage|phase|disposition|статус|状态"
+    r"|^codigo$|despacho codigo|codigo despacho",
     "kind": r"(?:^|(?:right|ip|patent|application|document) )(?:kind|typ|tipo|categor|natur|art$)|类型|種別",
     "registered": r"(?<!without )grant|regist|issue|conce[sd]|erteil|eintrag|delivr|授权|登録",
     "ended": r"withdr|abandon|cancel|laps|revo[ck]|surrender|terminat|ceas",

@@ -163,7 +163,7 @@ def names_in(text: str, separator: str = "", *, is_list: bool = True) -> str:
 
 
 def owners_in(name: str) -> list[str]:
-    """Without the day of an assignment.
+    """Without the day of an assignment, and the number of a document in brackets.
 
     The JPO's search has a narrow comma between owners, and a wide one in names.
     """
@@ -174,7 +174,7 @@ def owners_in(name: str) -> list[str]:
                 names_in(item.encode("utf-16", "surrogatepass").decode("utf-16").strip(), NO_SEPARATOR)
                 for item in items
             ]
-    name = re.sub(r" \(\d{4}-\d\d-\d\d\)$", "", name)
+    name = re.sub(r" \(\d{4}-\d\d-\d\d\)$|^\([A-Z]{2,3}[\d/-]{6,20}[A-Z]?\d?\)\s*", "", name)
     is_list = re.search("会社|公司|法人|大学|[\uff0c\u3000\u3001\u30fb]", name)
     return re.split(r"(?<=[\u3000-\uffef]),(?=[\u3000-\uffef])", name) if is_list else [name]
 

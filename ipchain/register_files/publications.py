@@ -34,10 +34,15 @@ def holds_codes(name: str, values: Sequence[str]) -> bool:
 
 def code_of(fields: Fields) -> str:
     """The kind code of the latest stage, if any. After an application number, a letter may be a check letter."""
-    texts = re.split(f"{AND}|[,;] ", fields["publication"]) if "publication" in fields else [fields.get("number", "")]
+    texts = (
+        re.split(rf"{AND}|[,;] |\s*\n", fields["publication"])
+        if "publication" in fields
+        else [fields.get("number", "")]
+    )
     codes = [found[2] for text in texts if (found := _CODE.fullmatch(text))]
     is_code = "publication" in fields or re.search(r"(?:\d|[ -][B-Y]|^(?:CN|JP|KR|US).*[B-Y])\)?$", texts[0])
-    return max(codes, default="") if is_code else ""
+    of_patents = [code for code in codes if code[0] not in _KINDS]  # a patent's family can hold a design
+    return max(of_patents or codes, default="") if is_code else ""
 
 
 def office_of(fields: Fields) -> str:

@@ -210,7 +210,8 @@ def _settle_kinds(sheets: Sequence[Sheet], hints: Hints, office: str) -> Iterato
     series = [(word[:-1], kind) for word, kind in hints.kinds if word.endswith("*")]
     is_shown = hints.kind or any(map(kind_shown, sheets))
     for sheet in sheets:
-        has_kinds = "kind" in sheet.columns.values()
+        # A gazette of patents has utility models too, so a kind around the records counts as little as a flag.
+        has_kinds = any(field == "kind" and not name.startswith("../") for name, field in sheet.columns.items())
         usual = kind_shown(sheet) if not has_kinds and not hints.kind else ""
         for fields in (row.fields for row in sheet.rows):
             if usual not in {"", Kind.TRADE_MARK.value} and "kind" not in fields:

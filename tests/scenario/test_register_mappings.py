@@ -140,7 +140,8 @@ def test_a_grant_needs_no_flag_and_has_its_extension(attribute):
 @pytest.mark.parametrize("form", ["table", "xml", "json"])
 @pytest.mark.parametrize(
     ("name", "value"),
-    [("Lage", "Withdrawn"), ("OfficeStatus", "W7"), ("Sorte", "Utility model"), ("SealedAndGranted", "2020-01-01"),
+    [("Lage", "Withdrawn"), ("OfficeStatus", "W7"), ("despacho_codigo", "9.2"),
+     ("Sorte", "Utility model"), ("SealedAndGranted", "2020-01-01"),
      ("CoOwner", "Drumil"), ("TermExtension", "700")],
 )  # fmt: skip
 def test_an_unused_place_that_may_contradict_the_flags_stops_the_import(form, name, value):
@@ -296,6 +297,18 @@ def test_an_owner_around_the_records_adds_to_their_own():
     )
     columns = tuple(advised(refusal(text, columns=(("owner", "../owner"),))))
     assert [one.owners for one in read(text, columns=columns).taken] == [("A", "B"), ("C",)]
+
+
+def test_a_gazette_of_patents_keeps_its_utility_models():
+    text = xml("revista", {"@diretoria": "Patente", "despacho": PROCESSES})
+    taken = read(text, status="filed", columns=(("kind", "../../@diretoria"),)).taken
+    assert [one.kind for one in taken] == ["patent", "utility-model"]
+
+
+def test_a_family_has_a_code_or_a_document_on_each_line_of_a_cell():
+    text = 'Number,Assignees,Codes\n71,"(US20039990001)\nAURORA","A1\nB1"\n72,DRUMIL,"A1\nS1"\n'
+    taken = read(text, kind="patent", status="registered", columns=(("publication", "Codes"),)).taken
+    assert [(one.state, *one.owners) for one in taken] == [("in-force", "AURORA"), ("examination", "DRUMIL")]
 
 
 def test_application_numbers_may_begin_at_one():
