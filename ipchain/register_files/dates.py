@@ -161,7 +161,9 @@ def _unix_day(digits: str) -> date | None:
     """From seconds or milliseconds. None unless it is midnight in some zone, as offices write a day."""
     is_short = len(digits.lstrip("-")) <= 10
     half_hours, rest = divmod(int(digits), 1800 if is_short else 1_800_000)
-    return None if rest or half_hours % 48 in range(22, 26) else date(1970, 1, 1) + timedelta((half_hours + 22) // 48)
+    if rest or half_hours % 48 in range(22, 26):  # near noon in UTC, it is midnight on both sides of the date line
+        return None
+    return date(1970, 1, 1) + timedelta((half_hours + 22) // 48)
 
 
 def _month(word: str) -> int:

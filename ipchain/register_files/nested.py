@@ -241,7 +241,7 @@ def _read_rows(sheet: Sheet, files: Sequence[File], hints: Hints) -> None:
     # What stands once around all records usually describes the export.
     groups = {height for (_, height), count in heights.items() if count > 1}
     beside_used = {one.steps[:-1] for one in outer.root.below() if one.wanted}
-    telling = [
+    about_the_rights = [
         one.path
         for one in outer.root.below()
         if one.steps.count("..") in groups
@@ -249,7 +249,7 @@ def _read_rows(sheet: Sheet, files: Sequence[File], hints: Hints) -> None:
         or (one.values and (meaning_at(one.steps) or ("",))[0] == "owner")
         or (not one.repeats and any(state_of(text) or kind_of(text) for text in one.values))
     ]
-    places = [*sheet.values, *telling]
+    places = [*sheet.values, *about_the_rights]
     outer.describe(sheet)
     sheet.unused = [path for path in places if path in sheet.values and path not in sheet.columns]
 

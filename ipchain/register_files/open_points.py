@@ -256,8 +256,8 @@ class Survey:
                 is_vague = field == "kind" and not any(len(text) < 4 or self._kind(text) for text in texts)
                 if settled_by in fields or field == "licensee" or is_vague:
                     del self.choices[field]
-                    is_worth_a_note = field not in _NOUNS or "registered" in map(_field_at, likely)
-                    yield from [point._replace(guess=(), stops=False)] * is_worth_a_note
+                    if field not in _NOUNS or "registered" in map(_field_at, likely):
+                        yield point._replace(guess=(), stops=False)
                 else:
                     yield point
         yield from self._further_owners()
@@ -301,9 +301,9 @@ class Survey:
                 remedy,
                 stops=bool(present and self.sheets[0].records),
             )
-        for rivals in (sheet.rivals for sheet in self.sheets if sheet.rivals):
-            remedy = f"say 'columns: {{owner: {as_value(' | '.join(rivals))}}}', or write [A, B] if they add up"
-            yield Point(f"two columns give the owner: {self.samples(rivals)}", remedy, (("owner", " | ".join(rivals)),))
+        for names in (sheet.conflicting_owners for sheet in self.sheets if sheet.conflicting_owners):
+            remedy = f"say 'columns: {{owner: {as_value(' | '.join(names))}}}', or write [A, B] if they add up"
+            yield Point(f"two columns give the owner: {self.samples(names)}", remedy, (("owner", " | ".join(names)),))
 
     def _repeated_designs(self) -> Iterator[Point]:
         """Several designs can share the number of their application."""

@@ -19,6 +19,7 @@ from ipchain.register_files.records import AND, Hints, Point, Row
 from ipchain.register_files.tables import as_value
 
 _NO_NAME: Final = re.compile(r"\bet al\.?$|^(?:unknown|unassigned|individual|not (?:available|given))$", re.IGNORECASE)
+_FIRST_CJK: Final = "\u2e80"
 
 
 def owners_of(row: Row) -> str:
@@ -31,7 +32,7 @@ def owners_of(row: Row) -> str:
 
 
 def owner_points(cells: Collection[str], hints: Hints) -> Iterator[Point]:
-    """A point stops the import only if it is sure, and the habit of the file."""
+    """A point stops the import only if its cells are clear and frequent."""
     every = [[name for one in cell.split(AND) for name in owners_in(one)] for cell in cells]
     lists = [one for one in every if one[1:]]
     names = dict.fromkeys(name for one in every for name in one)
@@ -44,18 +45,19 @@ def owner_points(cells: Collection[str], hints: Hints) -> Iterator[Point]:
     if hints.owner_address or has_addresses:
         names = dict.fromkeys(map(without_address, names))
     if not hints.owner_separator:
-        yield from _unsplit(names, max(len(lists), len(cells) // 200, len(cells) > 20))
+        exceptions = max(1, len(cells) // 200) if len(cells) > 20 else 0
+        yield from _several_as_one(names, rare=max(len(lists), exceptions))
     elif left := listing_in(names).sure:
         yield Point(f"'{shortened(left[0], 100)}' is one owner", "write ';' between several", stops=False)
-    yield from _split(lists, {one[0] for one in every if len(one) == 1}, may_stop=not hints.owner_separator)
-    if mixed := [one for one in lists if len({max(name, default="") > "\u2e7f" for name in one}) > 1]:
+    yield from _one_as_several(lists, {one[0] for one in every if len(one) == 1}, may_stop=not hints.owner_separator)
+    if mixed := [one for one in lists if len({max(name, default="") >= _FIRST_CJK for name in one}) > 1]:
         said = f"co-owners in two scripts, such as '{shortened('; '.join(mixed[0]), 100)}', may be one"
         yield Point(f"{said} ({len(mixed):,} of {len(lists):,} lists)", "write each owner once", stops=False)
     if vague := next(filter(_NO_NAME.search, names), ""):
         yield Point(f"'{shortened(vague)}' counts as a name", "write the owners in its place", stops=False)
 
 
-def _unsplit(names: Collection[str], rare: int) -> Iterator[Point]:
+def _several_as_one(names: Collection[str], rare: int) -> Iterator[Point]:
     separator, sure, possible = listing_in(names)
     if found := [*sure, *possible]:
         said = f"'{shortened(found[0], 100)}' is one owner so far, but may be several"
@@ -65,7 +67,7 @@ def _unsplit(names: Collection[str], rare: int) -> Iterator[Point]:
         yield Point(said, f"{remedy}, or else 'owner_separator: {otherwise}'", stops=len(sure) > rare)
 
 
-def _split(lists: Sequence[list[str]], alone: set[str], *, may_stop: bool) -> Iterator[Point]:
+def _one_as_several(lists: Sequence[list[str]], alone: set[str], *, may_stop: bool) -> Iterator[Point]:
     are_long = sum(map(is_one_word, alone)) * 5 < len(alone)
     persons = [one for one in lists if are_long and may_be_one_person(one) and alone.isdisjoint(one[:2])]
     spellings = [one for one in lists if len({frozenset(folded(name).split()) for name in one}) < len(set(one))]

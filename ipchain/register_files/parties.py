@@ -33,6 +33,7 @@ _ALL_FORMS: Final = (
     r"|(?:pte|pvt|sdn)\.? (?:ltd|bhd)|sp\. z o\.? ?o|e\.? ?v|s[.apib ]{1,8}(?:de r\.? ?l\.?)? de c\.? ?v"
     r"|s\.? de r\.? ?l|the|iii?|et al)\.?)"
 )
+"""More than `_LEGAL_FORMS`, which must stay as it is so that the runs of version 0.2 repeat."""
 _CONTINUES: Final = re.compile(
     rf"(?:{_ALL_FORMS}[ ,]*){{1,3}}(?:[(\[].*)?|an? .*\b(?:corporat\w+|company|partnership|of .*)"
     r"|(?:co\.|cie\.?|d/?b/?a|t/a|c/o|(?:also )?trading as|as (?:trustee|agent|represented)|division of|sucursal) .*",
@@ -43,7 +44,7 @@ _WHOLE_NAME: Final = re.compile(
     rf"(?i:\S,? {_ALL_FORMS})$|[(\[][A-Z]{{2}}(?:/[A-Z]{{2}})?[)\]]$"
     r"|..(?:公司|会社|大学|研究[所院])$|^株式会社.|주식회사.|.주식회사"
 )
-_TIGHT: Final = "comma without space"
+_BARE_COMMA: Final = "comma without space"
 _SEPARATORS: Final = (";", "|", ",", "\uff0c", "\u3001", "/", "newline", "<br>")
 _RARE_SEPARATORS: Final = ("spaces", "#", "+", "and", "&")
 _BETWEEN: Final = {
@@ -54,15 +55,15 @@ _BETWEEN: Final = {
     "&": " & ",
     "+": r" \+ ",
     "-": " - ",
-    _TIGHT: ",(?! )",
+    _BARE_COMMA: ",(?! )",
 }
-"""A scenario keeps no white space around a text, so that has names."""
+"""The separators that need white space, which a scenario strips from a text."""
 _POSTCODE: Final = re.compile(r"(?:^|, ?|\n)\d{4,6}\b")
-_PLACE: Final = re.compile(r" ?\([^()]{1,60}, [A-Z]{2}\)$")
+_TOWN_IN_BRACKETS: Final = re.compile(r" ?\([^()]{1,60}, [A-Z]{2}\)$")
 _ADDRESS: Final = re.compile(r"[,\n].{0,200}(?:\b(?!(?:19|20)\d\d\b)\d{4,6}\b|, [A-Z]{2}$)|, [A-Z]{2}\)$", re.DOTALL)
 SHARE: Final = re.compile(r" (?:- )?\(?(?:\d{1,3}(?:[.,]\d+)? ?)?%\)?$")
 _QUOTED: Final = r"""(?:"(?:[^"\\]|\\.)*"|u?'(?:[^'\\]|\\.)*')"""
-_LITERAL: Final = re.compile(rf"\[\s*(?:{_QUOTED}[,\s]*)*\]")
+_QUOTED_LIST: Final = re.compile(rf"\[\s*(?:{_QUOTED}[,\s]*)*\]")
 NO_SEPARATOR: Final = "none"
 
 
@@ -70,8 +71,8 @@ class PartyColumn:
     """Splits the cells of the column `heading`. Without `is_list` or the user's `separator`, a cell has one name."""
 
     def __init__(self, heading: str, cells: Sequence[str], separator: str = "", *, is_list: bool = True) -> None:
-        tight = [re.search(r",[^\s.]{5}", text) is not None for text in cells if separator == "," and "," in text]
-        self._separator = _TIGHT if sum(tight) > max(2, len(tight) // 8) else separator
+        bare = [re.search(r",[^\s.]{5}", text) is not None for text in cells if separator == "," and "," in text]
+        self._separator = _BARE_COMMA if sum(bare) > max(2, len(bare) // 8) else separator
         # Who writes `;;` between names does so because a name can hold a semicolon.
         doubled = [";;" in text for text in cells if ";" in text]
         between = r"\||;;|;(?! )" if 0 < len(doubled) <= 2 * sum(doubled) else r"[|;\uff1b]"
@@ -136,7 +137,7 @@ def split_at(separator: str, text: str) -> list[str]:
         return [text]
     between = _between(separator)
     if separator == "," and re.search(r",(?!limited)[^\s.]{5}", text, re.IGNORECASE):
-        between = _between(_TIGHT)  # `KELVOR, ANN,DRUMIL, BO`
+        between = _between(_BARE_COMMA)  # `KELVOR, ANN,DRUMIL, BO`
     if separator == ")," or (separator == "," and _COUNTRY.search(text[-4:]) and re.search(r"[)\]] ?,", text)):
         between = r"(?<=[)\]]) ?,"
     marked = re.sub(
@@ -167,7 +168,7 @@ def owners_in(name: str) -> list[str]:
 
     The JPO's search has a narrow comma between owners, and a wide one in names.
     """
-    if _LITERAL.fullmatch(name):  # a list as Python or JSON writes it
+    if _QUOTED_LIST.fullmatch(name):  # a list as Python or JSON writes it
         with suppress(SyntaxError, ValueError):
             items = (literal_eval(re.sub(r"\\(?![\\'\"ntux])", "", one)) for one in re.findall(_QUOTED, name))
             return [
@@ -186,7 +187,7 @@ def has_address(text: str) -> bool:
 
 def without_address(text: str) -> str:
     """The name ends with its legal form, or before a number, or before a town and a country."""
-    parts = split_at(", ", _PLACE.sub("", text.partition("\n")[0])) or [text]
+    parts = split_at(", ", _TOWN_IN_BRACKETS.sub("", text.partition("\n")[0])) or [text]
     if parts[1:] and re.fullmatch("[A-Z]{2}", parts[0]):
         del parts[0]
     ends = (at for at in range(1, len(parts)) if _WHOLE_NAME.search(parts[at - 1]) or re.search(r"\d", parts[at]))
@@ -238,7 +239,7 @@ def listing_in(names: Collection[str]) -> Listing:
 
 def may_be_one_person(names: Sequence[str]) -> bool:
     """True if the first two may be a surname and given names."""
-    given = _PLACE.sub("", names[1]) if names[1:] else ""
+    given = _TOWN_IN_BRACKETS.sub("", names[1]) if names[1:] else ""
     return bool(given) and is_one_word(names[0]) and given.count(" ") < 2 and not _WHOLE_NAME.search(given)
 
 

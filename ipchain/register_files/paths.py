@@ -149,10 +149,10 @@ class PathReader:
         for place in self.root.below()[1:]:
             if place.values:
                 sheet.values[place.path] = list(place.values)
-                sheet.gaps |= {place.path} if place.records < self.root.records and ".." not in place.steps else set()
-                sheet.selectors += (
-                    [place.path] if place.repeats and place.steps[1:] and _selects(place.steps[-1]) else []
-                )
+                if place.records < self.root.records and ".." not in place.steps:
+                    sheet.gaps.add(place.path)
+                if place.repeats and place.steps[1:] and _selects(place.steps[-1]):
+                    sheet.selectors.append(place.path)
             for field, _, path, _ in place.wanted:
                 if place.values or not place.children:
                     sheet.columns.setdefault(place.path, field)

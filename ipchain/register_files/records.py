@@ -175,7 +175,7 @@ class Sheet(Struct):
     selectors: list[str] = []
     """The places that tell the items of one list apart, such as `names/name/@lang`."""
     is_standard: bool = False
-    rivals: list[str] = []
+    conflicting_owners: list[str] = []
     """Columns with different owners, whose names do not say whether they add up."""
 
 

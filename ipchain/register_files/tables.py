@@ -264,12 +264,13 @@ def _sheet(
         raise UnreadableRegister(said, "export the columns that you need")
     columns = _Columns(name, header.cells, rows, hints)
     sheet = Sheet(name, columns.used(), columns.unused(), [], date_order=_stated_order(header.cells))
-    sheet.notes, sheet.rivals = columns.notes, columns.rivals()
+    sheet.notes, sheet.conflicting_owners = columns.notes, columns.conflicting_owners()
     for at, heading in enumerate(header.cells):
         field = sheet.columns.get(heading)
         looked_at = rows if field in {"status", "kind"} or heading in sheet.unused else rows[:_SAMPLE]
-        texts = dict.fromkeys(row.cells[at] if at < len(row.cells) else "" for row in looked_at)
-        sheet.gaps |= {heading} if "" in texts else set()
+        texts = dict.fromkeys(row.cell(at) for row in looked_at)
+        if "" in texts:
+            sheet.gaps.add(heading)
         sheet.values[heading] = [text[:200] for text in islice(filter(None, texts), MOST_VALUES)]
     for row in rows:
         if _is_no_record(row):
@@ -377,7 +378,7 @@ class _Columns:
         """The names of the other columns."""
         return [name for at, name in enumerate(self._header) if name and at not in self._meanings | self._flags]
 
-    def rivals(self) -> list[str]:
+    def conflicting_owners(self) -> list[str]:
         """The first two columns of owners that differ and have one rank, unless they are numbered or named alike."""
         owners = [
             at for at, one in self._meanings.items() if one.field == "owner" and one == meaning_of(self._header[at])
