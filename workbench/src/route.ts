@@ -47,7 +47,9 @@ function pageAsked() {
 }
 
 function show(story: Story | null): void {
-  update({ story, page: pageAsked(), tab: !story || story.data ? "story" : "yaml", note: "", dialog: null });
+  const page = pageAsked();
+  const starter = page === "start" ? location.hash.slice(START_FRAGMENT.length + 1) : "";
+  update({ story, page, starter, tab: !story || story.data ? "story" : "yaml", note: "", dialog: null });
   scrollTo(0, 0);
   focus("h1");
   focus(".start [role=combobox]");

@@ -19,6 +19,8 @@ export interface Screen {
   language: string;
   /** What is shown while no story is. */
   page: "front" | "start" | "certificate";
+  /** The question chosen on the start page. The address has it earlier, before its form gets the focus. */
+  starter: string;
   tab: Tab;
   note: string;
   dialog: Dialog | null;
@@ -28,6 +30,7 @@ export interface Screen {
 export const screen: Screen = {
   language: wanted.find((code) => code && Object.hasOwn(site.words, code)) ?? "en",
   page: "front",
+  starter: "",
   tab: "story",
   note: "",
   dialog: null,

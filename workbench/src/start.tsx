@@ -32,7 +32,7 @@ function dayOf(starter: string): string | undefined {
 }
 
 export function Start() {
-  const key = location.hash.slice(START_FRAGMENT.length + 1);
+  const key = screen.starter;
   const starter = own(site.front.starters, key);
   if (starter) return <Form key={key} question={key} starter={starter} />;
   const keys = Object.keys(site.front.starters);

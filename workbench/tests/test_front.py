@@ -161,6 +161,25 @@ def test_the_slot_finds_an_office_by_country_code_or_name(page, user, typed, fir
     assert first in user.run(OFFERED)[0][0]
 
 
+def test_a_form_takes_keys_from_the_moment_that_it_is_shown(user):
+    """A browser tells of a new address twice, by `popstate` and by `hashchange`. Keys can come in between."""
+    user.press("Start your own")
+    user.see(".start li")
+
+    focused = user.run(
+        """() => new Promise((resolve) => {
+          new MutationObserver((_, observer) => {
+            if (!document.querySelector(".form")) return;
+            observer.disconnect();
+            resolve(document.activeElement.role);
+          }).observe(document.body, { childList: true, subtree: true });
+          document.querySelector("[href='#/start/power']").click();
+        })"""
+    )
+
+    assert focused == "combobox"
+
+
 def test_a_country_that_does_not_exist_starts_nothing(page, user):
     begin(user, "power")
     page.keyboard.type("Soviet Union\n")

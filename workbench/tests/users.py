@@ -29,6 +29,14 @@ FOLD = "(control) => control.closest('details:not([open]) > :not(summary)')?.par
 
 TEXTS = "(css) => [...document.querySelectorAll(css)].map((one) => one.innerText)"
 
+GO = """(fragment) => new Promise((resolve) => {
+  const before = location.href;
+  location.hash = fragment;
+  if (location.href === before) resolve();
+  else addEventListener("hashchange", () => resolve(), { once: true });
+})"""
+"""Ends when the page has heard of the new address, so that it does not move the focus later."""
+
 FORGET_THE_SEARCH = """() => {
   const field = document.querySelector(".front [type=search]");
   field.value = "";
@@ -110,7 +118,7 @@ class User:
         self.wait("() => document.querySelector('main.question:not(.stale)') && !document.querySelector('.trying')")
 
     def go(self, fragment):
-        self.run("(fragment) => { location.hash = fragment; }", fragment)
+        self.run(GO, fragment)
 
     def start_again(self):
         """Leave no changed story behind, and show the front page. Python stays."""
