@@ -113,19 +113,16 @@ class EquivocationDetector:
             statement = kind.signs(message, self._members[1])
         except (TypeError, ValueError, OverflowError):
             return NOTHING  # the numbers cannot be encoded; the core rejects them too
-        heard = Heard(sender, statement, field_of(message, kind.signature))
-        size = len(self._notes)
-        found = self._note(heard)
-        if len(self._notes) > size:
-            self._new.append(heard)
-        return found
+        return self._note(Heard(sender, statement, field_of(message, kind.signature)), is_from_signer=True)
 
-    def _note(self, heard: Heard) -> Sequence[Effect]:
-        """Store a statement, or compare it with the signer's earlier one."""
+    def _note(self, heard: Heard, *, is_from_signer: bool = False) -> Sequence[Effect]:
+        """Store a statement, or compare it with the signer's earlier one. A new one from its signer is passed on."""
         question = asked(self._message_table.purpose, heard.statement)
         if question is None or heard.office == self._me:
             return NOTHING
         place = (heard.office, question)
+        if is_from_signer and place not in self._notes:
+            self._new.append(heard)
         before = self._notes.setdefault(place, heard)
         if len(self._notes) > MOST_NOTES:
             self._notes.popitem(last=False)
