@@ -195,6 +195,9 @@ def _lines(reading: Reading, states: Sequence[str], office: str, today: date, *,
         for state, count in Counter(states).most_common():
             said = listed((f"'{shortened(word)}'" for word in words[state] if word), 5)
             yield f"  {count:>7,}  {state:<12} {f'from {said}' if said else ''}".rstrip()
+        kinds = Counter(one.kind for one in reading.taken).most_common()
+        yield f"  by kind: {', '.join(f'{count:,} {kind}' for kind, count in kinds)}"
+        yield from _owners(reading.taken) if taken > _EXAMPLES else ()
         yield from ("", "Rights" if every else "For example")
         for one, state in list(zip(reading.taken, states, strict=True))[: None if every else _EXAMPLES]:
             yield f"  {_right(one, state, office)}"
@@ -204,6 +207,24 @@ def _lines(reading: Reading, states: Sequence[str], office: str, today: date, *,
     if refused:
         yield from ("", "Not taken")
         yield from _refused(reading, every=every)
+
+
+def _owners(taken: Sequence[Taken]) -> Iterator[str]:
+    """The extremes, which show a wrong column, a name that is cut in two, and a list that is taken for one name."""
+
+    def names(texts: Sequence[str]) -> str:
+        return listed((f"'{shortened(text, 100)}'" for text in texts), 6)
+
+    counts = Counter(name for one in taken for name in one.owners)
+    by_length = sorted(counts, key=len)
+    yield from ("", f"Owners: {len(counts):,}")
+    yield f"  most rights  {', '.join(f'{names([name])} ({count:,})' for name, count in counts.most_common(_EXAMPLES))}"
+    if len(counts) > _EXAMPLES:
+        yield f"  shortest     {names(by_length[:_EXAMPLES])}"
+        yield f"  longest      {names(by_length[-1:])}"
+    if shared := [one for one in taken if one.owners[1:]]:
+        most = max(shared, key=lambda one: len(one.owners))
+        yield f"  co-owned     {len(shared):,}, such as {most.number} by {names(most.owners)}"
 
 
 def _right(one: Taken, state: str, office: str) -> str:
