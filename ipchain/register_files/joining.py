@@ -220,7 +220,8 @@ class Joiner:
             else:
                 where = f" of {first.first.file}" if later.first.file != first.first.file else ""
                 why = f"number taken in row {first.first.row}{where}"
-                later.fault = InvalidField("number", later.number, why, "correct one of the two numbers")
+                remedy = "correct one of the two numbers, or if both are one right, keep only the row that counts"
+                later.fault = InvalidField("number", later.number, why, remedy)
 
 
 def registration_number(fields: Fields) -> str:

@@ -11,7 +11,7 @@ from typing import Final
 
 from ipchain.problems import shortened
 from ipchain.register_files.cells import is_blank, yes_or_no
-from ipchain.register_files.columns import folded
+from ipchain.register_files.columns import folded, meaning_of
 from ipchain.register_files.dates import order_shown
 from ipchain.register_files.guessing import (
     OF_ANOTHER,
@@ -50,6 +50,9 @@ _NAMES: Final = {
 }
 _NOUNS: Final = {"registered": "date of grant", "ended": "date of an end", "expires": "expiry date"}
 _FURTHER: Final = re.compile(rf"\b(?:co|joint|second|2nd|other|additional|further|mit|weitere) ?(?:{_OWNER})|共有|共同")
+_PRESENT_OWNER: Final = re.compile(
+    r"(?i)(?:current|latest|present|new)?[ _-]?(?:owner|holder|assignee|proprietor)s?\W*(?:\((?:cur|lat|pres|new|\d)|$)"
+)
 _NO_NAME: Final = re.compile(
     r"add?r(?!ess ?book)|ender|street|city|state|countr|pais|post|zip|nation|mail|phone|type|code|ref|"
     r"kind|categor|role|residence|source|office|citizen|format|"
@@ -64,6 +67,7 @@ _DOCUMENTS: Final = frozenset({"granted patent", "patent application"})
 _ANY_ID: Final = re.compile(r"\bid\b|(?:figure|claim|page|\bp) (?:num|number|no)$")
 _DISPENSABLE: Final = frozenset({"words", "classes", "territory", "published", "registered"})
 _MOST_CAUSES: Final = 8
+_MOST_CODES: Final = 12
 _SAY_KIND: Final = f"say 'kind: KIND' with {listed(kind.value for kind in Kind)}"
 _NEEDED: Final = {
     "number": ({"number", "registration_number"}, ""),
@@ -142,7 +146,7 @@ class Survey:
         for name in possible_owners:
             texts = [names_in(text, self.hints.owner_separator) for text in self.values.get(name, ())]
             found = (one for one in owner_points(texts, self.hints) if one.stops or self.choices["owner"])
-            self.add(one._replace(said=f"in {shortened(name, 200)}, {one.said}") for one in found)
+            self.add(one._replace(said=f"at the top of {shortened(name, 200)}, {one.said}") for one in found)
 
     def add(self, points: Iterable[Point]) -> None:
         """Add those that are not asked yet."""
@@ -262,6 +266,7 @@ class Survey:
                     yield point
         yield from self._further_owners()
         yield from self._parties()
+        yield from self._unnamed_codes()
         yield from self._repeated_designs()
         cells = (owners_of(row) for sheet in self.sheets if not sheet.is_standard for row in sheet.rows)
         yield from owner_points(dict.fromkeys(filter(None, cells)), self.hints)
@@ -285,25 +290,45 @@ class Survey:
             remedy = f"say 'columns: {{owner: [{', '.join(map(as_value, every))}]}}'{_or_ignore(further)}"
             said = f"not read, but perhaps a further owner: {self.samples(further)}"
             yield Point(said, remedy, tuple(("owner", name) for name in every))
-        later = [
-            name
-            for name in others
-            if re.search("assignee|owner|holder|privilege", words_of(name)) and name not in further
-        ]
-        if later and any(sheet.is_xml and not sheet.is_standard for sheet in self.sheets):
-            are_applicants = all("applicant" in words_of(name) for name in owners)
-            is_open = are_applicants and "owner" not in dict(self.hints.columns)
-            present = [name for name in later if not OF_ANOTHER.search(words_of(name))] if is_open else []
-            remedy = f"say 'columns: {{owner: {as_value(' | '.join((*present[:1], *owners)))}}}'"
-            remedy = (remedy if present else "name it in 'columns'") + _or_ignore(later)
-            yield Point(
-                f"not read, but perhaps an owner: {self.samples(later)}",
-                remedy,
-                stops=bool(present and self.sheets[0].records),
-            )
+        yield from self._later_owners(owners, [name for name in others if name not in further])
         for names in (sheet.conflicting_owners for sheet in self.sheets if sheet.conflicting_owners):
             remedy = f"say 'columns: {{owner: {as_value(' | '.join(names))}}}', or write [A, B] if they add up"
             yield Point(f"two columns give the owner: {self.samples(names)}", remedy, (("owner", " | ".join(names)),))
+
+    def _later_owners(self, owners: Sequence[str], others: Sequence[str]) -> Iterator[Point]:
+        """An applicant may have sold the right. `Case owner` is a clerk, so only a clear name stops a table."""
+        later = [name for name in others if re.search("assignee|owner|holder|proprietor|privilege", words_of(name))]
+        empty = {name.partition("/")[0] for name in later} - self.values.keys()  # they only hold other elements
+        owners = [name for name in owners if name not in empty]
+        are_applicants = all(
+            "applicant" in words_of(name) or meaning_of(name) == meaning_of("applicant") for name in owners
+        )
+        is_open = owners and are_applicants and "owner" not in dict(self.hints.columns)
+        if not later or not any((is_open or sheet.is_xml) and not sheet.is_standard for sheet in self.sheets):
+            return
+        present = [name for name in later if is_open and not OF_ANOTHER.search(words_of(name))]
+        clear = [name for name in present if _PRESENT_OWNER.match(name) or _field_at(name) == "owner"]
+        if not present:
+            said = f"not read, but perhaps an owner: {self.samples(later)}"
+            yield Point(said, f"name it in 'columns'{_or_ignore(later)}", stops=False)
+            return
+        name = (clear or present)[0]
+        said = f"the applicants count as owners, and '{shortened(name, 200)}' is not read; see {self.samples(later)}"
+        remedy = f"say 'columns: {{owner: {as_value(' | '.join((name, *owners)))}}}'{_or_ignore(later)}"
+        yield Point(said, remedy, stops=bool(clear or self.sheets[0].records))
+
+    def _unnamed_codes(self) -> Iterator[Point]:
+        """In any language, a status has few values, which repeat."""
+        most = min(_MOST_CODES, sum(len(sheet.rows) for sheet in self.sheets) // 3)
+        coded = [
+            name
+            for name, values in self._unused.items()
+            if 1 < len(values) <= most and not (_DATE.match(values[0]) or _field_at(name))
+            if not (OF_ANOTHER.search(words_of(name)) or re.search(_OWNER, words_of(name)))
+        ]
+        if coded and "status" not in {*self._fields, *self.choices}:
+            said = f"not read, but with few values, as a status has: {self.samples(coded, 6)}"
+            yield Point(said, "name the status in 'columns' if it is there", stops=False)
 
     def _repeated_designs(self) -> Iterator[Point]:
         """Several designs can share the number of their application."""

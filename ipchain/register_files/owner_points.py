@@ -18,7 +18,9 @@ from ipchain.register_files.parties import (
 from ipchain.register_files.records import AND, Hints, Point, Row
 from ipchain.register_files.tables import as_value
 
-_NO_NAME: Final = re.compile(r"\bet al\.?$|^(?:unknown|unassigned|individual|not (?:available|given))$", re.IGNORECASE)
+_NO_NAME: Final = re.compile(
+    r"\bet al\.?$|^(?:unknown|unassigned|individual|not (?:available|given)|\W+)$", re.IGNORECASE
+)
 _FIRST_CJK: Final = "\u2e80"
 
 
@@ -48,8 +50,9 @@ def owner_points(cells: Collection[str], hints: Hints) -> Iterator[Point]:
         exceptions = max(1, len(cells) // 200) if len(cells) > 20 else 0
         yield from _several_as_one(names, rare=max(len(lists), exceptions))
     elif left := listing_in(names).sure:
-        yield Point(f"'{shortened(left[0], 100)}' is one owner", "write ';' between several", stops=False)
-    yield from _one_as_several(lists, {one[0] for one in every if len(one) == 1}, may_stop=not hints.owner_separator)
+        said = f"'{shortened(left[0], 100)}' is one owner" + f", as are {len(left) - 1:,} like it" * bool(left[1:])
+        yield Point(said, "write ';' between several, or name another 'owner_separator'", stops=False)
+    yield from _one_as_several(lists, {one[0] for one in every if len(one) == 1}, hints.owner_separator)
     if mixed := [one for one in lists if len({max(name, default="") >= _FIRST_CJK for name in one}) > 1]:
         said = f"co-owners in two scripts, such as '{shortened('; '.join(mixed[0]), 100)}', may be one"
         yield Point(f"{said} ({len(mixed):,} of {len(lists):,} lists)", "write each owner once", stops=False)
@@ -62,13 +65,14 @@ def _several_as_one(names: Collection[str], rare: int) -> Iterator[Point]:
     if found := [*sure, *possible]:
         said = f"'{shortened(found[0], 100)}' is one owner so far, but may be several"
         said += f", and so may {len(found) - 1:,} more" if found[1:] else ""
-        remedy = f"say 'owner_separator: {as_value(separator)}' if that stands between several"
+        remedy = f"say 'owner_separator: {as_value(separator)}' if that stands between several (legal forms stay whole)"
         otherwise = NO_SEPARATOR if separator in {";", "|"} else '";"'
         yield Point(said, f"{remedy}, or else 'owner_separator: {otherwise}'", stops=len(sure) > rare)
 
 
-def _one_as_several(lists: Sequence[list[str]], alone: set[str], *, may_stop: bool) -> Iterator[Point]:
-    are_long = sum(map(is_one_word, alone)) * 5 < len(alone)
+def _one_as_several(lists: Sequence[list[str]], alone: set[str], separator: str) -> Iterator[Point]:
+    may_stop = not separator
+    are_long = separator != NO_SEPARATOR and sum(map(is_one_word, alone)) * 5 < len(alone)
     persons = [one for one in lists if are_long and may_be_one_person(one) and alone.isdisjoint(one[:2])]
     spellings = [one for one in lists if len({frozenset(folded(name).split()) for name in one}) < len(set(one))]
     for found, doubt, remedy in (

@@ -40,7 +40,7 @@ def code_of(fields: Fields) -> str:
         else [fields.get("number", "")]
     )
     codes = [found[2] for text in texts if (found := _CODE.fullmatch(text))]
-    is_code = "publication" in fields or re.search(r"(?:\d|[ -][B-Y]|^(?:CN|JP|KR|US).*[B-Y])\)?$", texts[0])
+    is_code = "publication" in fields or re.search(r"(?:\d|[ -][B-Y]|^(?!SG|ZL)[A-Z]{2}.*[B-Y])\)?$", texts[0])
     of_patents = [code for code in codes if code[0] not in _KINDS]  # a patent's family can hold a design
     return max(of_patents or codes, default="") if is_code else ""
 
@@ -54,6 +54,8 @@ def office_of(fields: Fields) -> str:
 
 def state_shown(code: str, office: str) -> str:
     """Empty where offices differ: `A` and `U` are applications at some, and grants at others."""
+    if code.startswith("E") and office != "US":  # a reissue there, but an application for an addition in Brazil
+        return ""
     if code.startswith(("B", "C", "E", "S", "Y")) or f"{office} {code}" in _GRANTS:
         return GRANT
     if office in _GRANT_AS_A or (code == "A" and office not in {"CN", "JP", "KR"}):

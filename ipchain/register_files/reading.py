@@ -25,7 +25,7 @@ from ipchain.register_files.joining import Gathered, Joiner, registration_number
 from ipchain.register_files.nested import is_json, outline_of, sheet_of_nested
 from ipchain.register_files.open_points import OpenPoints, Survey
 from ipchain.register_files.particulars import particulars_in
-from ipchain.register_files.parties import SHARE, checked_name, letters_of, owners_in
+from ipchain.register_files.parties import NO_SEPARATOR, SHARE, PartyColumn, checked_name, letters_of, owners_in
 from ipchain.register_files.records import (
     AND,
     MOST_CELLS,
@@ -216,14 +216,14 @@ def _settle_kinds(sheets: Sequence[Sheet], hints: Hints, office: str) -> Iterato
         for fields in (row.fields for row in sheet.rows):
             if usual not in {"", Kind.TRADE_MARK.value} and "kind" not in fields:
                 fields["kind"] = usual
-                yield f"{sheet.name}: its names are those of a {usual} register; 'kind' names another"
+                yield f"{sheet.name}: its names are those of a {usual} register; if it is not, say 'kind: KIND'"
             if "kind" in fields:
                 fields["kind"] = words.get(_folded(fields["kind"]), fields["kind"])
             kind = _kind_of(fields.get("kind", hints.kind))
             if said := [one for start, one in series if fields.get("number", "").startswith(start)]:
                 fields["kind"] = said[0]
             elif not is_shown and "kind" not in fields and (sheet.records or hints.columns or hints.status):
-                yield "nothing shows the kind, so the rights are trade marks; 'kind' names another"
+                yield "nothing shows the kind, so the rights are trade marks; if they are not, say 'kind: KIND'"
             elif kind is Kind.PATENT and not has_kinds and (shown := publications.kind_shown(fields, office)):
                 fields["kind"] = words.get(shown, shown)
                 yield f"a right whose number or kind code is that of a {shown} is read as a {fields['kind']}"
@@ -283,6 +283,7 @@ class _RecordReader:
         )
         owners = [text for sheet in sheets for text in sheet.values.get(named.get("owner", ""), ())]
         self._has_shares = sum(SHARE.search(text) is not None for text in owners) > max(1, len(owners) // 2)
+        self._nested_owners = PartyColumn("", owners, NO_SEPARATOR) if sheets[0].records else None
         self._mapped = {folded(word) or word: state for word, state in hints.statuses}
         self._states: dict[tuple[str, str, Kind], str] = {}
         self._notes: dict[str, None] = {}
@@ -339,6 +340,10 @@ class _RecordReader:
         state = state_for(kind, self._state(own, kind, registered, expires, registration))
         if not own.get("status") and "state" not in own and not self._hints.old_reading:
             state = self._stage(state, record.first.fields, kind, registered, is_granted=bool(expires or registration))
+        elif self._hides_grant(own.get("status", ""), state, kind, record.first.fields, days):
+            said = "a right with a date or kind code of grant is granted, even where 'statuses' makes it an application"
+            self._notes[f"{said}; 'ignore' that column if it misleads"] = None
+            state = state_for(kind, publications.GRANT)
         if not expires and PHASE[State(state)] is Phase.PROTECTED and own.get("extension", "").strip("0.,"):
             expires = self._extended(own["extension"], kind, filed, registered)
         has_ended = is_ended(state)
@@ -367,6 +372,16 @@ class _RecordReader:
             cells.offices_in("territory", territory) if territory else (), licences,
             priorities, basic_marks, pledges, fee_due,
         )  # fmt: skip
+
+    def _hides_grant(self, word: str, state: str, kind: Kind, fields: Fields, days: dict[str, date | None]) -> bool:
+        """True if `statuses` makes an application of a granted right. A gazette has one code for the sale of both."""
+        is_mapped = _folded(word) in self._mapped and not self._hints.old_reading
+        if not is_mapped or kind is Kind.TRADE_MARK or state not in {"filed", "examination", "published"}:
+            return False
+        if state_of(word, self._words_of, kind):
+            return False  # the file itself says so
+        shown = publications.state_shown(publications.code_of(fields), publications.office_of(fields) or self._office)
+        return shown == publications.GRANT or days.get("registered") not in {None, days.get("filed")}
 
     def _stage(self, state: str, fields: Fields, kind: Kind, registered: date | None, *, is_granted: bool) -> str:
         """The state of a record without a status. Its date of grant and its kind code count before `status`."""
@@ -440,7 +455,7 @@ class _RecordReader:
             remedy = f"say 'kinds: {{{as_value(word)}: KIND}}' with {listed(kind.value for kind in Kind)}"
             raise InvalidField("kind", word, "kind unknown", remedy)
         if self._law.refusal_of(kind):
-            why = f"{self._office or 'the office'} keeps no such rights, or its file does not state their law"
+            why = f"ipchain has no law of {self._office or 'the office'} for this kind of right"
             raise InvalidField("kind", word, why, "take the row away")
         return kind
 
@@ -529,6 +544,8 @@ class _RecordReader:
         if self._has_shares:
             self._notes["the share after an owner's name is left out"] = None
             text = SHARE.sub("", text).strip()
+        if self._nested_owners:  # only all of them show whether `(CH)` is a country
+            text = self._nested_owners.read(text)[0][0].rstrip(", ")
         return checked_name(text) if self._hints.owner_address else text
 
     def _classes(self, parts: Sequence[tuple[str, Fields]]) -> tuple[int, ...]:

@@ -6,7 +6,7 @@ Not here: splitting text into cells (`ipchain.register_files.delimited`), and th
 import json
 import re
 from collections import Counter
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from itertools import combinations, compress, islice, zip_longest
 from operator import itemgetter
@@ -49,9 +49,6 @@ _TOTAL: Final = re.compile(
     r"(?: [^\W\d]+)?(?: \d+)*(?: [^\W\d]+)?"
 )
 _OF_OWNERS: Final = re.compile(r"owner|holder|applicant|proprietor|titul|inhaber|deposant", re.IGNORECASE)
-_LATER_OWNERS: Final = re.compile(
-    r"(?:current |latest )?(?:owner|holder|assignee|proprietor)s?\W*(?:\(|$)", re.IGNORECASE
-)
 _OF_MARKS: Final = re.compile(r"mar(?:k|que|ca)|brand|nice|\bwords?\b|figurative", re.IGNORECASE)
 _ONE_DESIGN: Final = re.compile(r"design (?:number|no|nr|id|identifier)")
 _BOTH_NUMBERS: Final = re.compile(r"(登録\d+)\s*[(\uff08](\w願[\w-]+)[)\uff09]")
@@ -91,7 +88,7 @@ def sheet_of_text(name: str, raw: bytes, hints: Hints) -> Sheet:
         return _no_header(name, next(filter(str.strip, lines), ""), top, hints)
 
     try:
-        table = read_table(raw, name, *tests, encoding=encoding, allow_stray_quotes=True)
+        table = read_table(raw, name, *tests, encoding=encoding, allow_stray_quotes=True, old_reading=hints.old_reading)
     except ScenarioError as error:
         problem = error.problems[0]
         if problem.code == "E203":
@@ -229,10 +226,19 @@ def _legacy_encoding(name: str, raw: bytes, is_header: Callable[[Sequence[str]],
     is_western = sum(run for run in runs if run > 2) * 5 < sum(runs) and not re.search(rb"[\x81\x8d\x8f\x90\x9d]", raw)
     if known_names(best) or is_western:
         return best
-    raise UnreadableRegister(
-        f"{name} is not Unicode, and its header does not show its encoding",
-        "save it as 'CSV UTF-8', or name the encoding, such as 'encoding: windows-1251'",
-    )
+    readings = "; ".join(f"'encoding: {one}' gives '{text}'" for one, text in _readings(raw))
+    said = f"{name} is not Unicode, and its header does not show its encoding"
+    raise UnreadableRegister(said, f"save it as 'CSV UTF-8', or name the encoding: {readings}")
+
+
+def _readings(raw: bytes) -> Iterator[tuple[str, str]]:
+    """The common encodings that the whole text can have, each with the first word that is not ASCII."""
+    for encoding in ("windows-1251", "windows-1250", "gb18030", "big5", "cp932", "cp949", "mac-roman", "latin-1"):
+        with suppress(UnicodeDecodeError):
+            text = raw.decode(encoding)
+            if found := re.search(r"[^\x00-\x7f][^\x00-\x2f;|]{0,12}", text):
+                before = re.split(r"\W", text[max(0, found.start() - 12) : found.start()])[-1]
+                yield encoding, shortened(before + found[0])
 
 
 def _misaligned(table: Table) -> dict[int, InvalidField]:
@@ -341,7 +347,7 @@ class _Columns:
             free = (at for at, one in enumerate(header) if folded(one) not in map(folded, hints.ignore))
             coded = [at for at in free if at not in self._meanings and holds_codes(header[at], self._values(at))]
             self._meanings |= {at: Meaning("publication", at) for at in coded}
-        self._note_doubts(hints)
+        self._note_renewal()
         self._note_owners()
         by_field: dict[str, list[tuple[int, int]]] = {}
         for column, meaning in self._meanings.items():
@@ -495,13 +501,7 @@ class _Columns:
             if "docket" in open_names.values() and meaning == _ANY_COUNTRY and not self._has("office"):
                 self._meanings[column] = Meaning("office", 9)  # a docket lists the country of each case
 
-    def _note_doubts(self, hints: Hints) -> None:
-        if all(one == meaning_of("applicant") for one in self._meanings.values() if one.field == "owner"):
-            self.notes += [
-                f"{self._name}: the applicants count as owners, and '{shortened(name)}' is not read"
-                for name in self.unused()
-                if self._has("owner") and _LATER_OWNERS.match(name) and folded(name) not in map(folded, hints.ignore)
-            ]
+    def _note_renewal(self) -> None:
         ends = [at for at, one in self._meanings.items() if one.field == "expires"]
         if len(ends) == 1 and self._meanings[ends[0]] == meaning_of("renewal date"):
             name = shortened(self._header[ends[0]])

@@ -80,6 +80,7 @@ def sheets_of_xml(files: Sequence[File], hints: Hints, office: str, others: list
         records = records_in(outline, hints)
         known = [one for one in outline.below()[1:] if word_of(one.steps[-1]) in RECORDS | _PLAIN_RECORDS]
         known = [one for one in known if "tgroup" not in one.steps]  # the rows of a table in running text
+        known = [one for one in known if one.steps[-1] != "bibliographic-data"]  # in ST.36, only a part of a record
         own = [one for name, one in records.children.items() if not name.startswith("@") and one.values]
         number = dict(hints.columns).get("number", "")
         is_flat = any(fits(number, one.steps[-1:]) or _guessed(one.steps[-1], "")[0] == "number" for one in own)

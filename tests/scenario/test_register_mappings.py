@@ -339,6 +339,95 @@ def test_a_named_separator_leaves_the_usual_one_between_whole_names():
     assert owners == [("Aurora AG", "Drumil Ltd"), ("KELVOR; ANN", "FENBRE; BO")]
 
 
+def test_a_semicolon_and_a_space_may_stand_inside_the_names_of_a_list():
+    cells = [f"{one}; ANN;{one}; BO" for one in ("KELVOR", "DRUMIL", "LUNJOR")]
+    taken = read(owned_by("table", *cells, "Aurora AG; Fenbre SA"), owner_separator=";").taken
+    assert [taken[0].owners, taken[3].owners] == [("KELVOR; ANN", "KELVOR; BO"), ("Aurora AG", "Fenbre SA")]
+
+
+@pytest.mark.parametrize(
+    ("cells", "first"),
+    [
+        (("Aurora AG (CH)", "Drumil (DE)"), "Aurora AG"),
+        (("Aurora (UK)", "Drumil", "Lunjor"), "Aurora (UK)"),
+        (("Aurora Company,",), "Aurora Company"),
+    ],
+)
+def test_a_name_in_json_loses_its_country_as_in_a_table(cells, first):
+    assert read(owned_by("json", *cells)).taken[0].owners == (first,)
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Number,Status,Applicant,Holder (latest)\n7,Filed,Aurora,Drumil\n8,Filed,Lunjor,\n",
+        "Number,Status,Anmelder,New owner\n7,Filed,Aurora,Drumil\n8,Filed,Lunjor,\n",
+        (
+            "<r><record><number>7</number><status>Filed</status><applicant>Aurora</applicant>"
+            "<assignees><assignee><name>Drumil</name></assignee></assignees></record>"
+            "<record><number>8</number><status>Filed</status><applicant>Lunjor</applicant></record></r>"
+        ),
+    ],
+)
+def test_an_unread_holder_beside_the_applicant_stops_the_import(text):
+    assert [one.owners for one in read(text, **answers(refusal(text))).taken] == [("Drumil",), ("Lunjor",)]
+
+
+@pytest.mark.parametrize(("heading", "name"), [("Case owner", "Bo"), ("New owner", "Aurora")])
+def test_a_clerk_or_the_same_name_beside_the_applicant_stops_nothing(heading, name):
+    assert read(f"Number,Status,Applicant,{heading}\n7,Filed,Aurora,{name}\n").taken[0].owners == ("Aurora",)
+
+
+def test_the_meaning_given_to_a_code_does_not_undo_a_grant():
+    text = "Number,Owner,Status,Kind code,Filed,Grant date\n"
+    text += "71,A,25.1,A2,2019-01-02,\n72,A,25.1,B1,2019-01-02,\n73,A,25.1,,2019-01-02,2024-01-02\n"
+    text += "74,A,25.1,,2019-01-02,2019-01-02\n75,A,Pending,B1,2019-01-02,\n76,A,25.1,E2,2019-01-02,\n"
+    hints = {"kind": "patent", "statuses": (("25.1", "filed"), ("Pending", "filed"))}
+    reading = read(text, **hints)
+    assert [one.state == "filed" for one in reading.taken] == [True, False, False, True, True, True]
+    assert any("even where 'statuses'" in note for note in reading.notes)
+    assert {one.state for one in read(text, **hints, old_reading=True).taken} == {"filed"}
+
+
+def test_a_letter_after_a_number_is_a_kind_code_except_in_singapore():
+    text = "Patent number,Owner,Status\nUA999001U,A,Granted\nES9990002Y,A,Granted\nSG10209990003U,A,Granted\n"
+    assert [one.kind for one in read(text).taken] == ["utility-model", "utility-model", "patent"]
+
+
+def test_codes_under_an_unknown_name_are_shown_beside_a_status_for_all():
+    text = "Number,Owner,Állapot,Megjegyzés\n" + "".join(f"7{at},A,K{at % 2},x{at}\n" for at in range(6))
+    (note,) = (one for one in read(text, status="registered").notes if "few values" in one)
+    assert ": Állapot ('K0', 'K1');" in note
+
+
+def test_a_status_beside_the_bibliographic_data_of_st36_is_read():
+    data = {"application-reference": {"document-id": {"doc-number": "999001"}}, "assignees": {"assignee": "Aurora"}}
+    own = {"status": {"description": "Withdrawn"}}
+    text = xml("qm-patent-document", {"@doc-number": "999001", "bibliographic-data": data, "qm-data": own})
+    assert read(text, status="filed", columns=(("number", "@doc-number"),)).taken[0].state == "discontinued"
+
+
+def test_the_commas_of_a_quoted_text_of_several_lines_make_no_rows():
+    text = 'Number,Owner,Status,Abstract\n7,A,Filed,"A pump\nfor oil, gas, water, milk, and tea"\n8,B,Filed,\n'
+    reading = read(text)
+    assert ([one.number for one in reading.taken], reading.refused) == (["7", "8"], ())
+    assert read(text, old_reading=True).refused
+
+
+def test_an_unknown_encoding_is_chosen_by_how_a_word_reads():
+    assert "'encoding: cp932' gives '株式会社オーロラ'" in refusal(table({"owner": "株式会社オーロラ"}).encode("cp932"))
+
+
+def test_the_preview_counts_the_kinds_and_shows_the_extremes_of_the_owners(tmp_path, capsys):
+    (tmp_path / "a.csv").write_text(
+        owned_by("table", "Aurora AG", "Aurora AG", "KELVOR;BO", "Drumil Tools Lunjor Marine")
+    )
+    assert main(["import", str(tmp_path / "a.csv")]) == 0
+    shown = " ".join(capsys.readouterr().out.split())
+    assert "by kind: 4 trade-mark Owners: 4 most rights 'Aurora AG' (2)," in shown
+    assert re.search(r"shortest 'BO'.* longest 'Drumil Tools Lunjor Marine' co-owned 1, .* by 'KELVOR'.* 'BO'", shown)
+
+
 def test_surnames_and_spellings_are_not_taken_for_co_owners():
     text = owned_by("table", "Aurora AG", "Kelvor; Ann", "Fenbre; Bo", "Lunjor; Cy")
     assert read(text, **answers(refusal(text))).taken[1].owners == ("Kelvor; Ann",)
