@@ -11,7 +11,6 @@ import re
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from fractions import Fraction
-from functools import partial
 from itertools import islice, product
 from typing import Final, NamedTuple
 from unicodedata import normalize
@@ -74,18 +73,16 @@ def read_table(
     example: str = "",
     encoding: str = "",
     allow_stray_quotes: bool = False,
-    old_reading: bool = False,
 ) -> Table:
     """The table under the first row that passes a header test; earlier tests win.
 
     `encoding` counts for a text without a byte order mark. `allow_stray_quotes` is for exports that quote nothing: a
-    quote that does not enclose a cell is then part of its text. With `old_reading`, the commas of running text can
-    make a line inside quotes a row, as in version 0.2.
+    quote that does not enclose a cell is then part of its text.
     Raises ScenarioError, which suggests the header `example` if no row passes.
     """
     text, is_guessed = _decoded(raw, name, encoding)
     source = Source.of(name, re.sub(r"\r+\n?", _line_ends, text.replace("\ufeff", "").removesuffix("\x1a")))
-    rows_of = partial(_rows_with_stray_quotes, old_reading=old_reading) if allow_stray_quotes else _rows
+    rows_of = _rows_with_stray_quotes if allow_stray_quotes else _rows
     declared = re.match(r'"?sep=(.)', source.lines[0], re.IGNORECASE) if source.lines else None
     separators = (declared[1],) if declared and declared[1] != '"' else _SEPARATORS
     tops: dict[str, list[TableRow]] = {}
@@ -186,17 +183,11 @@ def _rows(source: Source, separator: str) -> Iterator[TableRow]:
         raise ScenarioError([Problem("E101", Position(source, line, 1), said, "close it with the same quote")])
 
 
-def _rows_with_stray_quotes(source: Source, separator: str, *, old_reading: bool) -> Iterator[TableRow]:
+def _rows_with_stray_quotes(source: Source, separator: str) -> Iterator[TableRow]:
     """Like `_rows`. A quoted cell spans lines only if it is closed properly, and holds no whole row of the table."""
     mark = re.escape(separator)
     cell = re.compile(rf' *"((?:[^"]|"")*+)" *(?:{mark}|\Z)|([^{mark}]*)(?:{mark}|\Z)')
     lines, at, number, width = source.lines, 0, 0, 0
-    spaced, has_spaces = f"{separator} ", True
-
-    def may_be_row(line: str) -> bool:
-        is_prose = not has_spaces and line.count(spaced) * 2 > line.count(separator)
-        return line.count(separator) + 1 >= width > 2 and not is_prose
-
     while at < len(lines):
         line, number, first = lines[at], number + 1, at + 1
         at += 1
@@ -210,14 +201,13 @@ def _rows_with_stray_quotes(source: Source, separator: str, *, old_reading: bool
             except csv.Error:
                 written = []
             spanned = lines[at - 1 : at - 1 + reader.line_num] if reader.line_num > 1 else ()
-            if written and sum(map(may_be_row, spanned)) < 2:
+            if written and sum(one.count(separator) + 1 >= width > 2 for one in spanned) < 2:
                 at += reader.line_num - 1
             else:
                 found = cell.finditer(f"{line}{separator}")
                 written = [one[2] if one[1] is None else one[1].replace('""', '"') for one in found][:-1]
         if cells := _cells(written):
-            if number <= MOST_TITLE_ROWS and len(written) > width:
-                width, has_spaces = len(written), old_reading or spaced in line
+            width = max(width, len(written)) if number <= MOST_TITLE_ROWS else width
             yield TableRow(first, cells, number, len(written))
 
 

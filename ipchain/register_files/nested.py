@@ -12,10 +12,10 @@ from typing import Any, Final, NamedTuple
 
 from ipchain.problems import shortened
 from ipchain.register_files.guessing import guessed_columns, is_ignored, meaning_at
-from ipchain.register_files.parties import NO_SEPARATOR
+from ipchain.register_files.parties import NO_SEPARATOR, PartyColumn
 from ipchain.register_files.paths import PathReader, Place, Steps, alternatives, children, fits
 from ipchain.register_files.publications import holds_codes
-from ipchain.register_files.records import MOST_CELLS, MOST_RECORDS, File, Hints, Sheet, UnreadableRegister
+from ipchain.register_files.records import AND, MOST_CELLS, MOST_RECORDS, Fields, File, Hints, Sheet, UnreadableRegister
 from ipchain.register_files.safe_xml import DEEPEST, documents_in, is_xml, parse_xml, too_deep
 from ipchain.register_files.statuses import kind_of, state_of
 from ipchain.suggestions import listed
@@ -211,7 +211,18 @@ def sheet_of_nested(files: Sequence[File], hints: Hints, outline: Place) -> Shee
     if any(place.repeats and fits(path, place.steps) for place in survey.root.below() for path in owners):
         hints = replace(hints, owner_separator=hints.owner_separator or NO_SEPARATOR)  # each owner has its own item
     _read_rows(sheet, files, hints)
+    _trim_owners([part for row in sheet.rows for part in row.more if "owner" in part])
     return sheet
+
+
+def _trim_owners(parts: Sequence[Fields]) -> None:
+    """Cut off a last comma, and a country. Only all names together show whether `(CH)` is one."""
+    column = PartyColumn("", [part["owner"] for part in parts], NO_SEPARATOR)
+    for part in (part for part in parts if part["owner"].endswith((")", ","))):
+        read = [column.read(name.rstrip(", ")) for name in part["owner"].split(AND)]
+        part["owner"] = AND.join(name for names, _ in read for name in names)
+        if country := read[0][1]:
+            part.setdefault("country", country)
 
 
 def _read_rows(sheet: Sheet, files: Sequence[File], hints: Hints) -> None:

@@ -7,6 +7,7 @@ import re
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
+from itertools import cycle, islice
 from typing import Final
 
 from ipchain.problems import shortened
@@ -23,7 +24,7 @@ from ipchain.register_files.guessing import (
     words_of,
 )
 from ipchain.register_files.owner_points import owner_points, owners_of
-from ipchain.register_files.parties import names_in
+from ipchain.register_files.parties import letters_of, names_in
 from ipchain.register_files.paths import alternatives
 from ipchain.register_files.publications import holds_codes
 from ipchain.register_files.records import AND, Hints, Point, Refusal, Sheet, UnreadableRegister
@@ -50,8 +51,9 @@ _NAMES: Final = {
 }
 _NOUNS: Final = {"registered": "date of grant", "ended": "date of an end", "expires": "expiry date"}
 _FURTHER: Final = re.compile(rf"\b(?:co|joint|second|2nd|other|additional|further|mit|weitere) ?(?:{_OWNER})|共有|共同")
+_HOLDER: Final = re.compile("assignee|owner|holder|proprietor|privilege")
 _PRESENT_OWNER: Final = re.compile(
-    r"(?i)(?:current|latest|present|new)?[ _-]?(?:owner|holder|assignee|proprietor)s?\W*(?:\((?:cur|lat|pres|new|\d)|$)"
+    r"(?i)(?:current|latest|present|new)?[ _-]?(?:owner|holder|assignee|proprietor)s?\W*(?:current|latest|as of|\d|$)"
 )
 _NO_NAME: Final = re.compile(
     r"add?r(?!ess ?book)|ender|street|city|state|countr|pais|post|zip|nation|mail|phone|type|code|ref|"
@@ -284,8 +286,8 @@ class Survey:
         named = {text for name in owners for text in self.values.get(name, ())}
         others = [name for name, values in self._unused.items() if owners and _has_names(name, values)]
         further = [name for name in others if _FURTHER.search(words_of(name)) or _stem(name) in stems]
-        others = [name for name in others if not named.issuperset(self._unused[name])]
-        if further := [name for name in further if name in others or "first" not in words_of(name)]:
+        new = [name for name in others if not named.issuperset(self._unused[name])]
+        if further := [name for name in further if name in new or "first" not in words_of(name)]:
             every = [*([name for field, name in self.hints.columns if field == "owner"] or owners), *further]
             remedy = f"say 'columns: {{owner: [{', '.join(map(as_value, every))}]}}'{_or_ignore(further)}"
             said = f"not read, but perhaps a further owner: {self.samples(further)}"
@@ -297,29 +299,37 @@ class Survey:
 
     def _later_owners(self, owners: Sequence[str], others: Sequence[str]) -> Iterator[Point]:
         """An applicant may have sold the right. `Case owner` is a clerk, so only a clear name stops a table."""
-        later = [name for name in others if re.search("assignee|owner|holder|proprietor|privilege", words_of(name))]
+        read = [self.values.get(name, []) for name in owners]
+        later = [name for name in others if _HOLDER.search(words_of(name)) and self._unused[name] not in read]
         empty = {name.partition("/")[0] for name in later} - self.values.keys()  # they only hold other elements
         owners = [name for name in owners if name not in empty]
+        known = {letters_of(text) for texts in read for text in texts}
+        new = [name for name in later if not known.issuperset(map(letters_of, self._unused[name]))]
         are_applicants = all(
-            "applicant" in words_of(name) or meaning_of(name) == meaning_of("applicant") for name in owners
+            "applicant" in words_of(one) or meaning_of(one) == meaning_of("applicant") for one in owners
         )
         is_open = owners and are_applicants and "owner" not in dict(self.hints.columns)
-        if not later or not any((is_open or sheet.is_xml) and not sheet.is_standard for sheet in self.sheets):
-            return
-        present = [name for name in later if is_open and not OF_ANOTHER.search(words_of(name))]
-        clear = [name for name in present if _PRESENT_OWNER.match(name) or _field_at(name) == "owner"]
-        if not present:
-            said = f"not read, but perhaps an owner: {self.samples(later)}"
-            yield Point(said, f"name it in 'columns'{_or_ignore(later)}", stops=False)
-            return
-        name = (clear or present)[0]
-        said = f"the applicants count as owners, and '{shortened(name, 200)}' is not read; see {self.samples(later)}"
-        remedy = f"say 'columns: {{owner: {as_value(' | '.join((name, *owners)))}}}'{_or_ignore(later)}"
-        yield Point(said, remedy, stops=bool(clear or self.sheets[0].records))
+        plain = [sheet for sheet in self.sheets if not sheet.is_standard]
+        if present := [name for name in later if plain and is_open and not OF_ANOTHER.search(words_of(name))]:
+            clear = [name for name in present if _PRESENT_OWNER.match(name) or _field_at(name) == "owner"]
+            holders, applicants = _numbered_alike(clear or present), _numbered_alike(owners)
+            rest = [name for name in owners if name not in applicants]
+            pairs = islice(zip(cycle(holders), cycle(applicants)), max(len(holders), len(applicants)))
+            places = [" | ".join((*pair, *rest)) for pair in pairs]
+            said = f"the applicants count as owners, and '{shortened(holders[0], 200)}' is not read"
+            yield Point(
+                f"{said}; see {self.samples(later)}",
+                f"say 'columns: {{owner: [{', '.join(map(as_value, places))}]}}'{_or_ignore(later)}",
+                tuple(("owner", place) for place in places if clear),
+                stops=any(name in new for name in (present if self.sheets[0].records else clear)),
+            )
+        elif new and any(sheet.is_xml for sheet in plain):
+            said = f"not read, but perhaps an owner: {self.samples(new)}"
+            yield Point(said, f"name it in 'columns'{_or_ignore(new)}", stops=False)
 
     def _unnamed_codes(self) -> Iterator[Point]:
         """In any language, a status has few values, which repeat."""
-        most = min(_MOST_CODES, sum(len(sheet.rows) for sheet in self.sheets) // 3)
+        most = min(_MOST_CODES, sum(len(sheet.rows) for sheet in self.sheets) // 2)
         coded = [
             name
             for name, values in self._unused.items()
@@ -443,6 +453,11 @@ def _stem(name: str) -> str:
         )
         or name
     )
+
+
+def _numbered_alike(names: Sequence[str]) -> list[str]:
+    """The first name and those that add up with it, as `Applicant 2` does with `Applicant 1`."""
+    return [name for name in names if _stem(name) == _stem(names[0])]
 
 
 def _has_names(name: str, values: Iterable[str]) -> bool:

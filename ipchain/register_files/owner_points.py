@@ -7,6 +7,7 @@ from typing import Final
 from ipchain.problems import shortened
 from ipchain.register_files.columns import folded
 from ipchain.register_files.parties import (
+    BARE_SEMICOLON,
     NO_SEPARATOR,
     has_address,
     is_one_word,
@@ -19,7 +20,7 @@ from ipchain.register_files.records import AND, Hints, Point, Row
 from ipchain.register_files.tables import as_value
 
 _NO_NAME: Final = re.compile(
-    r"\bet al\.?$|^(?:unknown|unassigned|individual|not (?:available|given)|\W+)$", re.IGNORECASE
+    r"\bet al\.?$|^(?:unknown|unassigned|individual|not (?:available|given)|\?{4,})$", re.IGNORECASE
 )
 _FIRST_CJK: Final = "\u2e80"
 
@@ -76,7 +77,7 @@ def _one_as_several(lists: Sequence[list[str]], alone: set[str], separator: str)
     persons = [one for one in lists if are_long and may_be_one_person(one) and alone.isdisjoint(one[:2])]
     spellings = [one for one in lists if len({frozenset(folded(name).split()) for name in one}) < len(set(one))]
     for found, doubt, remedy in (
-        (persons, "a surname and given names", f"say 'owner_separator: {NO_SEPARATOR}' or another text"),
+        (persons, "a surname and given names", f"say 'owner_separator: {NO_SEPARATOR}', '{BARE_SEMICOLON}' or a text"),
         (spellings, "spellings of one name", "name a place that has each owner once"),
     ):
         if found:

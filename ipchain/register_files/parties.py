@@ -44,7 +44,8 @@ _WHOLE_NAME: Final = re.compile(
     rf"(?i:\S,? {_ALL_FORMS})$|[(\[][A-Z]{{2}}(?:/[A-Z]{{2}})?[)\]]$"
     r"|..(?:公司|会社|大学|研究[所院])$|^株式会社.|주식회사.|.주식회사"
 )
-_BARE: Final = {",": "comma without space", ";": "semicolon without space"}
+_BARE_COMMA: Final = "comma without space"
+BARE_SEMICOLON: Final = "semicolon without space"
 _SEPARATORS: Final = (";", "|", ",", "\uff0c", "\u3001", "/", "newline", "<br>")
 _RARE_SEPARATORS: Final = ("spaces", "#", "+", "and", "&")
 _BETWEEN: Final = {
@@ -55,7 +56,8 @@ _BETWEEN: Final = {
     "&": " & ",
     "+": r" \+ ",
     "-": " - ",
-    **{name: f"{sign}(?! )" for sign, name in _BARE.items()},
+    _BARE_COMMA: ",(?! )",
+    BARE_SEMICOLON: ";(?! )",
 }
 """The separators that need white space, which a scenario strips from a text."""
 _POSTCODE: Final = re.compile(r"(?:^|, ?|\n)\d{4,6}\b")
@@ -71,9 +73,8 @@ class PartyColumn:
     """Splits the cells of the column `heading`. Without `is_list` or the user's `separator`, a cell has one name."""
 
     def __init__(self, heading: str, cells: Sequence[str], separator: str = "", *, is_list: bool = True) -> None:
-        lists = [text for text in cells if separator in text] if separator in _BARE else []
-        bare = sum(re.search(rf"{separator}[^\s.]{{5}}", text) is not None for text in lists)
-        self._separator = _BARE[separator] if bare > max(2, len(lists) // 8) else separator
+        bare = [re.search(r",[^\s.]{5}", text) is not None for text in cells if separator == "," and "," in text]
+        self._separator = _BARE_COMMA if sum(bare) > max(2, len(bare) // 8) else separator
         # Who writes `;;` between names does so because a name can hold a semicolon.
         doubled = [";;" in text for text in cells if ";" in text]
         between = r"\||;;|;(?! )" if 0 < len(doubled) <= 2 * sum(doubled) else r"[|;\uff1b]"
@@ -108,6 +109,8 @@ class PartyColumn:
             return [line]
         if not self._separator:
             return self._usual_names(line)
+        if self._separator == BARE_SEMICOLON:
+            return split_at(BARE_SEMICOLON, line)
         parts = {part: self._usual_names(part) for part in split_at(self._separator, line)}
         return [name for part, names in parts.items() for name in ([part] if may_be_one_person(names) else names)]
 
@@ -138,7 +141,7 @@ def split_at(separator: str, text: str) -> list[str]:
         return [text]
     between = _between(separator)
     if separator == "," and re.search(r",(?!limited)[^\s.]{5}", text, re.IGNORECASE):
-        between = _between(_BARE[","])  # `KELVOR, ANN,DRUMIL, BO`
+        between = _between(_BARE_COMMA)  # `KELVOR, ANN,DRUMIL, BO`
     if separator == ")," or (separator == "," and _COUNTRY.search(text[-4:]) and re.search(r"[)\]] ?,", text)):
         between = r"(?<=[)\]]) ?,"
     marked = re.sub(

@@ -12,6 +12,7 @@ from ipchain.register_files.guessing import OF_ANOTHER, words_of
 from ipchain.register_files.records import AND, Fields
 
 _CODE: Final = re.compile(r"(?:([A-Z]{2})?[ -]?[A-Z]{0,2}[\d ,./-]{4,20})?\(?([ABCEPSTUY]\d?)\)?")
+_ENDS_IN_CODE: Final = re.compile(r"(?:\d|[ -][B-Y]|^(?:CN|JP|KR|US|(?!SG|ZL)[A-Z]{2}.?\d{5}).*[B-Y])\)?$")
 _NAME: Final = re.compile(r"kind|publi|document|display key|veroffentl|公开|文献|^id$|patent n")
 _KINDS: Final = {"U": "utility model", "Y": "utility model", "S": "design"}
 _SERIES: Final = {
@@ -40,7 +41,7 @@ def code_of(fields: Fields) -> str:
         else [fields.get("number", "")]
     )
     codes = [found[2] for text in texts if (found := _CODE.fullmatch(text))]
-    is_code = "publication" in fields or re.search(r"(?:\d|[ -][B-Y]|^(?!SG|ZL)[A-Z]{2}.*[B-Y])\)?$", texts[0])
+    is_code = "publication" in fields or _ENDS_IN_CODE.search(texts[0])
     of_patents = [code for code in codes if code[0] not in _KINDS]  # a patent's family can hold a design
     return max(of_patents or codes, default="") if is_code else ""
 

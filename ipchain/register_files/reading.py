@@ -25,7 +25,7 @@ from ipchain.register_files.joining import Gathered, Joiner, registration_number
 from ipchain.register_files.nested import is_json, outline_of, sheet_of_nested
 from ipchain.register_files.open_points import OpenPoints, Survey
 from ipchain.register_files.particulars import particulars_in
-from ipchain.register_files.parties import NO_SEPARATOR, SHARE, PartyColumn, checked_name, letters_of, owners_in
+from ipchain.register_files.parties import SHARE, checked_name, letters_of, owners_in
 from ipchain.register_files.records import (
     AND,
     MOST_CELLS,
@@ -283,7 +283,6 @@ class _RecordReader:
         )
         owners = [text for sheet in sheets for text in sheet.values.get(named.get("owner", ""), ())]
         self._has_shares = sum(SHARE.search(text) is not None for text in owners) > max(1, len(owners) // 2)
-        self._nested_owners = PartyColumn("", owners, NO_SEPARATOR) if sheets[0].records else None
         self._mapped = {folded(word) or word: state for word, state in hints.statuses}
         self._states: dict[tuple[str, str, Kind], str] = {}
         self._notes: dict[str, None] = {}
@@ -340,9 +339,11 @@ class _RecordReader:
         state = state_for(kind, self._state(own, kind, registered, expires, registration))
         if not own.get("status") and "state" not in own and not self._hints.old_reading:
             state = self._stage(state, record.first.fields, kind, registered, is_granted=bool(expires or registration))
-        elif self._hides_grant(own.get("status", ""), state, kind, record.first.fields, days):
+        elif self._is_said_to_be_pending(own.get("status", ""), state, kind) and (
+            registered not in {None, filed} or self._has_code_of_grant(record.first.fields)
+        ):
             said = "a right with a date or kind code of grant is granted, even where 'statuses' makes it an application"
-            self._notes[f"{said}; 'ignore' that column if it misleads"] = None
+            self._notes[f"{said}; if that misleads, 'ignore' the date, or name the code in 'statuses'"] = None
             state = state_for(kind, publications.GRANT)
         if not expires and PHASE[State(state)] is Phase.PROTECTED and own.get("extension", "").strip("0.,"):
             expires = self._extended(own["extension"], kind, filed, registered)
@@ -373,21 +374,24 @@ class _RecordReader:
             priorities, basic_marks, pledges, fee_due,
         )  # fmt: skip
 
-    def _hides_grant(self, word: str, state: str, kind: Kind, fields: Fields, days: dict[str, date | None]) -> bool:
-        """True if `statuses` makes an application of a granted right. A gazette has one code for the sale of both."""
-        is_mapped = _folded(word) in self._mapped and not self._hints.old_reading
-        if not is_mapped or kind is Kind.TRADE_MARK or state not in {"filed", "examination", "published"}:
+    def _is_said_to_be_pending(self, word: str, state: str, kind: Kind) -> bool:
+        """True if only `statuses` says so. A gazette has one code for the sale of applications and of patents."""
+        if self._hints.old_reading or kind is Kind.TRADE_MARK or state not in {"filed", "examination", "published"}:
             return False
-        if state_of(word, self._words_of, kind):
-            return False  # the file itself says so
-        shown = publications.state_shown(publications.code_of(fields), publications.office_of(fields) or self._office)
-        return shown == publications.GRANT or days.get("registered") not in {None, days.get("filed")}
+        return _folded(word) in self._mapped and not state_of(word, self._words_of, kind)
+
+    def _has_code_of_grant(self, fields: Fields) -> bool:
+        code, office = publications.code_of(fields), publications.office_of(fields) or self._office
+        return (self._mapped_code(code, office) or publications.state_shown(code, office)) == publications.GRANT
+
+    def _mapped_code(self, code: str, office: str) -> str | None:
+        return code and (self._mapped.get(_folded(f"{office} {code}")) or self._mapped.get(_folded(code)))
 
     def _stage(self, state: str, fields: Fields, kind: Kind, registered: date | None, *, is_granted: bool) -> str:
         """The state of a record without a status. Its date of grant and its kind code count before `status`."""
         code = publications.code_of(fields) if kind is not Kind.TRADE_MARK else ""
         office = publications.office_of(fields) or self._office
-        if code and (mapped := self._mapped.get(_folded(f"{office} {code}")) or self._mapped.get(_folded(code))):
+        if mapped := self._mapped_code(code, office):
             return state_for(kind, mapped)
         shown = publications.state_shown(code, office)
         sign = f"the kind code {code}"
@@ -544,8 +548,6 @@ class _RecordReader:
         if self._has_shares:
             self._notes["the share after an owner's name is left out"] = None
             text = SHARE.sub("", text).strip()
-        if self._nested_owners:  # only all of them show whether `(CH)` is a country
-            text = self._nested_owners.read(text)[0][0].rstrip(", ")
         return checked_name(text) if self._hints.owner_address else text
 
     def _classes(self, parts: Sequence[tuple[str, Fields]]) -> tuple[int, ...]:

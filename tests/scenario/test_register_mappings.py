@@ -340,16 +340,15 @@ def test_a_named_separator_leaves_the_usual_one_between_whole_names():
 
 
 def test_a_semicolon_and_a_space_may_stand_inside_the_names_of_a_list():
-    cells = [f"{one}; ANN;{one}; BO" for one in ("KELVOR", "DRUMIL", "LUNJOR")]
-    taken = read(owned_by("table", *cells, "Aurora AG; Fenbre SA"), owner_separator=";").taken
-    assert [taken[0].owners, taken[3].owners] == [("KELVOR; ANN", "KELVOR; BO"), ("Aurora AG", "Fenbre SA")]
+    reading = read(owned_by("table", "KELVOR; ANN;VAN DRUMIL; BO"), owner_separator="semicolon without space")
+    assert reading.taken[0].owners == ("KELVOR; ANN", "VAN DRUMIL; BO")
 
 
 @pytest.mark.parametrize(
     ("cells", "first"),
     [
         (("Aurora AG (CH)", "Drumil (DE)"), "Aurora AG"),
-        (("Aurora (UK)", "Drumil", "Lunjor"), "Aurora (UK)"),
+        (("Aurora (UK)", "Aurora (US)", "Drumil", "Drumil", "Drumil"), "Aurora (UK)"),
         (("Aurora Company,",), "Aurora Company"),
     ],
 )
@@ -385,6 +384,7 @@ def test_the_meaning_given_to_a_code_does_not_undo_a_grant():
     hints = {"kind": "patent", "statuses": (("25.1", "filed"), ("Pending", "filed"))}
     reading = read(text, **hints)
     assert [one.state == "filed" for one in reading.taken] == [True, False, False, True, True, True]
+    assert read(text, kind="patent", statuses=(("25.1", "filed"), ("B1", "filed"))).taken[1].state == "filed"
     assert any("even where 'statuses'" in note for note in reading.notes)
     assert {one.state for one in read(text, **hints, old_reading=True).taken} == {"filed"}
 
@@ -407,11 +407,23 @@ def test_a_status_beside_the_bibliographic_data_of_st36_is_read():
     assert read(text, status="filed", columns=(("number", "@doc-number"),)).taken[0].state == "discontinued"
 
 
-def test_the_commas_of_a_quoted_text_of_several_lines_make_no_rows():
-    text = 'Number,Owner,Status,Abstract\n7,A,Filed,"A pump\nfor oil, gas, water, milk, and tea"\n8,B,Filed,\n'
-    reading = read(text)
-    assert ([one.number for one in reading.taken], reading.refused) == (["7", "8"], ())
-    assert read(text, old_reading=True).refused
+def test_the_guess_keeps_co_owners_among_holders_and_applicants(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    text = "Number,Status,Applicant 1,Applicant 2,Assignee (1),Assignee (2)\n7,Filed,Al,,Cy,Di\n8,Filed,Al,Bo,,\n"
+    Path("a.csv").write_text(text)
+    assert main(["import", "a.csv", "--write-mapping", "a.mapping.yaml"]) == 0
+    guess = with_mapping(Hints(), "a.mapping.yaml", lambda name: Path(name).read_bytes())
+    assert [one.owners for one in read(text, columns=guess.columns).taken] == [("Cy", "Di"), ("Al", "Bo")]
+
+
+def test_a_sale_to_another_applicant_of_the_file_is_named():
+    text = "Number,Status,Applicant,Present owner\n7,Filed,Al,Bo\n8,Filed,Bo,Bo\n"
+    assert "'Present owner' is not read" in read(text).notes[0]
+
+
+def test_two_stray_quotes_swallow_no_record():
+    text = 'Number,Mark,Owner,Status\n7,"AURORA, Al, Filed\n8, DISK 12", Bo, Filed\n'
+    assert [one.owners for one in read(text).taken] == [("Al",), ("Bo",)]
 
 
 def test_an_unknown_encoding_is_chosen_by_how_a_word_reads():
