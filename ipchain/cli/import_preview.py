@@ -17,7 +17,17 @@ from ipchain.errors import ComputerError, UsageError
 from ipchain.names import OfficeId, PartyId, RightId
 from ipchain.problems import InvalidValue, shortened
 from ipchain.register_files.reading import Reading, open_points, read_register
-from ipchain.register_files.records import ENCODINGS, FIELDS, MOST_BYTES, STATES, File, Hints, Taken, UnreadableRegister
+from ipchain.register_files.records import (
+    ENCODINGS,
+    FIELDS,
+    MOST_BYTES,
+    NO_STATE,
+    STATES,
+    File,
+    Hints,
+    Taken,
+    UnreadableRegister,
+)
 from ipchain.report.visible_text import visible_text
 from ipchain.rights.importing import part_of
 from ipchain.rights.law import OfficeLaw, office_law
@@ -71,7 +81,9 @@ def preview(
             (_one_of("field", field, FIELDS), name) for field, name in _pairs("--column", column, first=True)
         ),
         ignore=ignore,
-        statuses=tuple((word, _one_of("state", state, STATES)) for word, state in _pairs("--statuses", meaning)),
+        statuses=tuple(
+            (word, _one_of("state", state, (*STATES, NO_STATE))) for word, state in _pairs("--statuses", meaning)
+        ),
         dates=dates or "",
         encoding=encoding and _one_of("encoding", encoding.lower(), ENCODINGS),
         owner=owner.strip(),

@@ -57,7 +57,9 @@ def is_ignored(name: str, hints: Hints) -> bool:
 
 
 def may_hold(field: str, name: str, values: Sequence[str]) -> bool:
-    """False for a date that is yes or no, and for a `no` that counts the records."""
+    """False for a date that is yes or no, for a number around the records, and for a `no` that counts them."""
+    if field == "number" and name.startswith("../"):
+        return False
     if field == "number" and words_of(name.rpartition("/")[2]) in {"n", "no", "nr", "num"}:
         return [text.lstrip("0") for text in values[:3]] not in (["1", "2", "3"], ["", "1", "2"])
     return field not in DATES or any(yes_or_no(text) is None for text in values)

@@ -85,7 +85,7 @@ class Joiner:
                     continue
                 records.append(Gathered(row, number, [row], row.fault))
                 if published and _kind_of(row.fields.get("kind", self._usual_kind)) is Kind.PATENT:
-                    number = re.sub(r"^(C[AN]\W?\d{7,9})\W?[ABC]$", r"\1", number)  # a grant keeps the number
+                    number = _KEEPS_NUMBER.sub(r"\1", number)
                 by_key.setdefault((self._kind(row), self._compared(number, row)), []).append(records[-1])
         for sheet in self.joined:
             self._join(sheet, by_key)
@@ -236,6 +236,8 @@ def _design(row: Row) -> str:
 
 
 _kind_of: Final = lru_cache(maxsize=256)(kind_of)
+_KEEPS_NUMBER: Final = re.compile(r"^((?:AU|CA|CN|DE|ES|GB)\W?\d{6,12})\W?[A-DT]\d?$")
+"""At these offices, the documents with one number and any kind code are those of one patent."""
 _LONGEST_ORDINAL: Final = 4
 """A shorter number counts the designs of one application."""
 _WITH_DECIMALS: Final = re.compile(r"^(\d{1,8})[.,]0$")

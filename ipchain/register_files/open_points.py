@@ -27,7 +27,7 @@ from ipchain.register_files.owner_points import owner_points, owners_of
 from ipchain.register_files.parties import letters_of, names_in
 from ipchain.register_files.paths import alternatives
 from ipchain.register_files.publications import holds_codes
-from ipchain.register_files.records import AND, Hints, Point, Refusal, Sheet, UnreadableRegister
+from ipchain.register_files.records import AND, NO_STATE, Hints, Point, Refusal, Sheet, UnreadableRegister
 from ipchain.register_files.statuses import is_dead, is_live, kind_of, state_for, state_of
 from ipchain.register_files.tables import as_value
 from ipchain.register_files.xml_codes import KINDS
@@ -111,6 +111,8 @@ class Survey:
         self._refused_statuses: list[str] = []
         found = [*self._misnamed(), *self._missing(), *(() if hints.old_reading else self._doubts())]
         self.points = [point for point in found if point.stops]
+        if not self.points and {"number", "registration_number"}.isdisjoint(self.used.values()):
+            self.points.append(Point("no column is left for the number", "name one, and for no other field"))
         self.lesser = [point for point in found if not point.stops]
 
     @property
@@ -126,7 +128,9 @@ class Survey:
             guess += (("number", self._exact(self.choices["number"][0])),)
         if {"number", "registration_number"}.isdisjoint((*self.used.values(), *dict(guess))):
             return None
-        return replace(self.hints, columns=(*(one for one in self.hints.columns if one[0] not in dict(guess)), *guess))
+        columns = (*(one for one in self.hints.columns if one[0] not in dict(guess)), *guess)
+        kind = self.hints.kind or ("patent" if sign_of_patents(self.sheets) else "")
+        return replace(self.hints, columns=columns, kind=kind)
 
     def add_lesser_points(self) -> None:
         """What stops no import alone, for each place that the user may choose."""
@@ -134,7 +138,8 @@ class Survey:
         points += self.lesser
         if words := self.unknown("status"):
             said = f"the statuses {listed(map(as_value, words), 30)} are unknown"
-            points.append(Point(said, f"say what each means: 'statuses: {{{as_value(words[0])}: STATE}}'"))
+            remedy = f"say what each means: 'statuses: {{{as_value(words[0])}: STATE}}'"
+            points.append(Point(said, f"{remedy}, with '{NO_STATE}' where the dates and the kind code are to decide"))
         if not self.hints.status and (gaps := [name for name in self._places("status") if name in self.gaps]):
             points.append(
                 Point(f"some records have nothing in {listed(gaps)}", "say 'status: STATE' for these", topic="status")
@@ -148,7 +153,9 @@ class Survey:
         for name in possible_owners:
             texts = [names_in(text, self.hints.owner_separator) for text in self.values.get(name, ())]
             found = (one for one in owner_points(texts, self.hints) if one.stops or self.choices["owner"])
-            self.add(one._replace(said=f"at the top of {shortened(name, 200)}, {one.said}") for one in found)
+            self.add(
+                one._replace(said=f"among the first values of {shortened(name, 200)}, {one.said}") for one in found
+            )
 
     def add(self, points: Iterable[Point]) -> None:
         """Add those that are not asked yet."""

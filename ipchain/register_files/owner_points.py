@@ -20,7 +20,9 @@ from ipchain.register_files.records import AND, Hints, Point, Row
 from ipchain.register_files.tables import as_value
 
 _NO_NAME: Final = re.compile(
-    r"\bet al\.?$|^(?:unknown|unassigned|individual|not (?:available|given)|\?{4,})$", re.IGNORECASE
+    r" (?:et al\.?|and others|y otr[oa]s?|e outr[oa]s?|他\d*名?|等)$"
+    r"|^(?:unknown|unassigned|individual|not (?:available|given)|\?{4,})$",
+    re.IGNORECASE,
 )
 _FIRST_CJK: Final = "\u2e80"
 
@@ -57,6 +59,11 @@ def owner_points(cells: Collection[str], hints: Hints) -> Iterator[Point]:
     if mixed := [one for one in lists if len({max(name, default="") >= _FIRST_CJK for name in one}) > 1]:
         said = f"co-owners in two scripts, such as '{shortened('; '.join(mixed[0]), 100)}', may be one"
         yield Point(f"{said} ({len(mixed):,} of {len(lists):,} lists)", "write each owner once", stops=False)
+    if dated := [cell for cell in cells if len(set(re.findall(r" \(\d{4}-\d\d-\d\d\)", cell))) > 1]:
+        said = (
+            f"owners with different dates count as co-owners, such as '{shortened(dated[0].replace(AND, '; '), 150)}'"
+        )
+        yield Point(f"{said} ({len(dated):,} lists)", "take former owners out", stops=False)
     if vague := next(filter(_NO_NAME.search, names), ""):
         yield Point(f"'{shortened(vague)}' counts as a name", "write the owners in its place", stops=False)
 

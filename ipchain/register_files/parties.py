@@ -31,11 +31,13 @@ _PLURAL: Final = re.compile(r"(?:ers|ants|ees|ors|aires|ares)\b|\(s\)", re.IGNOR
 _ALL_FORMS: Final = (
     rf"(?:{_LEGAL_FORMS}|(?:l\.?p|n\.?a|p\.?l?\.?l?\.?c|lt?da|s\.?[al]\.?u|s/a|se|kgaa|oyj|aps|s\.?r\.?o|d\.?o\.?o"
     r"|(?:pte|pvt|sdn)\.? (?:ltd|bhd)|sp\. z o\.? ?o|e\.? ?v|s[.apib ]{1,8}(?:de r\.? ?l\.?)? de c\.? ?v"
-    r"|s\.? de r\.? ?l|the|iii?|et al)\.?)"
+    r"|s\.? de r\.? ?l|the|iii?|iv|pbc|et al"
+    r"|인크|인코포레이티드|엘엘씨|리미티드|インコーポレイテッド|リミテッド)\.?)"
 )
 """More than `_LEGAL_FORMS`, which must stay as it is so that the runs of version 0.2 repeat."""
 _CONTINUES: Final = re.compile(
     rf"(?:{_ALL_FORMS}[ ,]*){{1,3}}(?:[(\[].*)?|an? .*\b(?:corporat\w+|company|partnership|of .*)"
+    r"|(?:[a-z]\. ?){2,5}(?:de c\. ?v\.?)?"
     r"|(?:co\.|cie\.?|d/?b/?a|t/a|c/o|(?:also )?trading as|as (?:trustee|agent|represented)|division of|sucursal) .*",
     re.IGNORECASE,
 )
@@ -62,6 +64,7 @@ _BETWEEN: Final = {
 """The separators that need white space, which a scenario strips from a text."""
 _POSTCODE: Final = re.compile(r"(?:^|, ?|\n)\d{4,6}\b")
 _TOWN_IN_BRACKETS: Final = re.compile(r" ?\([^()]{1,60}, [A-Z]{2}\)$")
+_ADDRESS_IN_BRACKETS: Final = re.compile(r" ?\((?:(?:[^()]|\([^()]{0,99}\)){1,400},\s*)?[A-Z]{2}\)$")
 _ADDRESS: Final = re.compile(r"[,\n].{0,200}(?:\b(?!(?:19|20)\d\d\b)\d{4,6}\b|, [A-Z]{2}$)|, [A-Z]{2}\)$", re.DOTALL)
 SHARE: Final = re.compile(r" (?:- )?\(?(?:\d{1,3}(?:[.,]\d+)? ?)?%\)?$")
 _QUOTED: Final = r"""(?:"(?:[^"\\]|\\.)*"|u?'(?:[^'\\]|\\.)*')"""
@@ -190,8 +193,10 @@ def has_address(text: str) -> bool:
 
 
 def without_address(text: str) -> str:
-    """The name ends with its legal form, or before a number, or before a town and a country."""
-    parts = split_at(", ", _TOWN_IN_BRACKETS.sub("", text.partition("\n")[0])) or [text]
+    """The name ends before brackets with a country, with its legal form, before a number, or before a town."""
+    if (name := _before_brackets(text)) is not None:
+        return name
+    parts = split_at(", ", text.partition("\n")[0]) or [text]
     if parts[1:] and re.fullmatch("[A-Z]{2}", parts[0]):
         del parts[0]
     ends = (at for at in range(1, len(parts)) if _WHOLE_NAME.search(parts[at - 1]) or re.search(r"\d", parts[at]))
@@ -199,18 +204,33 @@ def without_address(text: str) -> str:
     return ", ".join(parts[: next(ends, max(1, len(parts) - 2) if has_country else None)])
 
 
+def _before_brackets(text: str) -> str | None:
+    """None unless the whole address stands in brackets, as in `VU, Ann (1 Mill Lane, Leeds, GB)`."""
+    found = _ADDRESS_IN_BRACKETS.search(text) if len(text) < 1_000 else None
+    name = text[: found.start()] if found else ""
+    is_whole = name and not has_address(name) and not re.search(r", [A-Z]{2}\)|\)\s*/|\n", name)
+    return name if is_whole and ("," in text[len(name) :] or not split_at(",", name)[1:]) else None
+
+
 def checked_name(text: str) -> str:
     """The name without its address. Raises InvalidField if the text is no name, or the address may hold another."""
     name = without_address(text)
+    if not name or name == _before_brackets(text):
+        return name
     rest = text.partition(name)[2]
     has_company = any(_ENDS_A_NAME.search(part[-20:]) and part[4:] for part in re.split(r"[,\n]| \(", rest))
     if (
         _POSTCODE.match(name)
+        or name.count("(") != name.count(")")
+        or has_address(name)
+        or re.search(r"\(.* \d{5} ", name[:400])
         or has_company
         or _POSTCODE.findall(rest)[1:]
         or re.search(r", [A-Z]{2}\)?(?:,| /) \w+ \w", text)
     ):
-        raise InvalidField("owner", text, "names and addresses cannot be told apart", "write ';' between the owners")
+        raise InvalidField(
+            "owner", text, "names and addresses cannot be told apart", "write only the names, with ';' between them"
+        )
     return name
 
 

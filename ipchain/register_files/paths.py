@@ -153,7 +153,7 @@ class PathReader:
                     sheet.gaps.add(place.path)
                 if place.repeats and place.steps[1:] and _selects(place.steps[-1]):
                     sheet.selectors.append(place.path)
-            for field, _, path, _ in place.wanted:
+            for field, _, path, _ in sorted(place.wanted, key=lambda one: one[0] != "number"):
                 if place.values or not place.children:
                     sheet.columns.setdefault(place.path, field)
                     sheet.met.setdefault(path, []).extend([place.path] if place.values else [])

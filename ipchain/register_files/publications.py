@@ -11,7 +11,7 @@ from ipchain.register_files.cells import country_in
 from ipchain.register_files.guessing import OF_ANOTHER, words_of
 from ipchain.register_files.records import AND, Fields
 
-_CODE: Final = re.compile(r"(?:([A-Z]{2})?[ -]?[A-Z]{0,2}[\d ,./-]{4,20})?\(?([ABCEPSTUY]\d?)\)?")
+_CODE: Final = re.compile(r"(?:([A-Z]{2})?[ -]?[A-Z]{0,2}[\d ,./-]{4,20})?\(?([ABCEPSTUY]\d?|D\d)\)?")
 _ENDS_IN_CODE: Final = re.compile(r"(?:\d|[ -][B-Y]|^(?:CN|JP|KR|US|(?!SG|ZL)[A-Z]{2}.?\d{5}).*[B-Y])\)?$")
 _NAME: Final = re.compile(r"kind|publi|document|display key|veroffentl|公开|文献|^id$|patent n")
 _KINDS: Final = {"U": "utility model", "Y": "utility model", "S": "design"}
@@ -64,6 +64,11 @@ def state_shown(code: str, office: str) -> str:
     if code in {"A4", "A5", "A6", "A7"} and office not in {"EP", "WO"}:
         return ""
     return APPLICATION if code.startswith("A") or (office, code) == ("US", "P1") else ""
+
+
+def may_be_undated_grant(code: str) -> bool:
+    """Search tools often give no date of grant to a translation, or to a registered utility model."""
+    return code.startswith(("D", "T", "U1"))
 
 
 def kind_shown(fields: Fields, office: str) -> str:

@@ -32,6 +32,7 @@ from ipchain.register_files.records import (
     MOST_RECORDS,
     MOST_ROWS,
     MOST_TABLES,
+    NO_STATE,
     OLD_READING,
     Fields,
     File,
@@ -336,15 +337,16 @@ class _RecordReader:
         registration = registration_number(record.first.fields)
         if cells.is_lost(registration):
             self._notes["a spreadsheet has destroyed registration numbers: export this column as text"] = None
-        state = state_for(kind, self._state(own, kind, registered, expires, registration))
+        word = own.get("status", "")
+        if self._meaning(word) == NO_STATE:
+            own = {name: text for name, text in own.items() if name not in {"status", "state"}}
+            state = state_for(kind, self._without_status(registered, expires))
+        else:
+            state = state_for(kind, self._state(own, kind, registered, expires, registration))
         if not own.get("status") and "state" not in own and not self._hints.old_reading:
             state = self._stage(state, record.first.fields, kind, registered, is_granted=bool(expires or registration))
-        elif self._is_said_to_be_pending(own.get("status", ""), state, kind) and (
-            registered not in {None, filed} or self._has_code_of_grant(record.first.fields)
-        ):
-            said = "a right with a date or kind code of grant is granted, even where 'statuses' makes it an application"
-            self._notes[f"{said}; if that misleads, 'ignore' the date, or name the code in 'statuses'"] = None
-            state = state_for(kind, publications.GRANT)
+        elif state in {"filed", "examination", "published"} and self._meaning(word) and not self._hints.old_reading:
+            self._check_pending(word, kind, record.first.fields, has_date=registered not in {None, filed})
         if not expires and PHASE[State(state)] is Phase.PROTECTED and own.get("extension", "").strip("0.,"):
             expires = self._extended(own["extension"], kind, filed, registered)
         has_ended = is_ended(state)
@@ -367,38 +369,49 @@ class _RecordReader:
             raise InvalidField("owner", owners[0], why, "shorten it")
         territory = AND.join(part["territory"] for _, part in parts if "territory" in part)
         return Taken(
-            record.first.file, record.first.row, kind.value, record.number, registration, words, own.get("status", ""),
+            record.first.file, record.first.row, kind.value, record.number, registration, words, word,
             state, filed, days.get("published"), registered, expires, owners, country,
             self._classes(parts) if kind is Kind.TRADE_MARK else (),
             cells.offices_in("territory", territory) if territory else (), licences,
             priorities, basic_marks, pledges, fee_due,
         )  # fmt: skip
 
-    def _is_said_to_be_pending(self, word: str, state: str, kind: Kind) -> bool:
-        """True if only `statuses` says so. A gazette has one code for the sale of applications and of patents."""
-        if self._hints.old_reading or kind is Kind.TRADE_MARK or state not in {"filed", "examination", "published"}:
-            return False
-        return _folded(word) in self._mapped and not state_of(word, self._words_of, kind)
-
-    def _has_code_of_grant(self, fields: Fields) -> bool:
+    def _check_pending(self, word: str, kind: Kind, fields: Fields, *, has_date: bool) -> None:
+        """Raises InvalidField if only `statuses` makes an application of a right that the file shows as granted."""
+        if kind is Kind.TRADE_MARK or state_of(word, self._words_of, kind):
+            return
         code, office = publications.code_of(fields), publications.office_of(fields) or self._office
-        return (self._mapped_code(code, office) or publications.state_shown(code, office)) == publications.GRANT
+        if has_date:
+            sign, otherwise = "a date of grant", "'ignore' that date"
+        elif publications.state_shown(code, office) == publications.GRANT and not self._meaning(code):
+            sign, otherwise = f"the kind code {code}", f"give {code} that meaning"
+        else:
+            return
+        remedy = f"say 'statuses: {{{as_value(word)}: {NO_STATE}}}' if the grant counts, or else {otherwise}"
+        raise InvalidField("status", word, f"'statuses' makes this an application, but it has {sign}", remedy)
 
-    def _mapped_code(self, code: str, office: str) -> str | None:
-        return code and (self._mapped.get(_folded(f"{office} {code}")) or self._mapped.get(_folded(code)))
+    def _meaning(self, word: str) -> str | None:
+        """What `statuses` says of a word. A spreadsheet may have given a code a decimal."""
+        plain = word.removesuffix(",0").removesuffix(".0")
+        return self._mapped.get(_folded(word) or word) or self._mapped.get(_folded(plain))
+
+    def _without_status(self, registered: date | None, expires: date | None) -> str:
+        return self._hints.status or ("registered" if registered or expires else "filed")
 
     def _stage(self, state: str, fields: Fields, kind: Kind, registered: date | None, *, is_granted: bool) -> str:
         """The state of a record without a status. Its date of grant and its kind code count before `status`."""
         code = publications.code_of(fields) if kind is not Kind.TRADE_MARK else ""
         office = publications.office_of(fields) or self._office
-        if mapped := self._mapped_code(code, office):
+        mapped = code and (self._mapped.get(_folded(f"{office} {code}")) or self._mapped.get(_folded(code)))
+        if mapped and mapped != NO_STATE:
             return state_for(kind, mapped)
         shown = publications.state_shown(code, office)
         sign = f"the kind code {code}"
-        is_open = not self._hints.status and self._fields.isdisjoint(("expires", "registered"))
+        may_lack_date = not is_granted and publications.may_be_undated_grant(code)
+        is_open = not self._hints.status and (may_lack_date or self._fields.isdisjoint(("expires", "registered")))
         if registered or (not shown and self._hints.status and "number" in fields and registration_number(fields)):
             shown, sign = publications.GRANT, "a date or number of grant"
-        elif not shown and not is_granted and self._tells_grants:
+        elif not shown and not is_granted and self._tells_grants and not may_lack_date:
             shown, sign = "filed", "no date or number of grant"
         elif not shown and (is_open or (code == "A" and not is_granted and PHASE[State(state)] is Phase.PROTECTED)):
             if not code:
@@ -468,12 +481,12 @@ class _RecordReader:
         if "state" in own:  # from the code list of a standard
             return self._mapped.get(_folded(word)) or own["state"]
         if not word and (self._hints.status or "status" not in self._fields):
-            return self._hints.status or ("registered" if registered or expires else "filed")
+            return self._without_status(registered, expires)
         key = (word, own.get("office", ""), kind)
         if key not in self._states:
             plain = word.removesuffix(",0").removesuffix(".0")
             office = cells.country_in(key[1]) or self._words_of
-            mapped = self._mapped.get(folded(word) or word) or self._mapped.get(folded(plain))
+            mapped = self._meaning(word)
             state, usual = mapped or state_of(plain, office, kind), state_of(plain, kind=kind)
             self._states[key] = state
             if not mapped and state != usual and not plain.isdecimal() and office != self._office:

@@ -76,6 +76,8 @@ FIELDS: Final[Mapping[str, str]] = {
 """The fields that a column can be, with their meanings."""
 
 STATES: Final = tuple(state.value for state in State if state is not State.NONE)
+NO_STATE: Final = "none"
+"""The meaning of a status that says nothing of the state, such as a gazette's code for a sale."""
 
 DAY_FIRST: Final = "day-first"
 MONTH_FIRST: Final = "month-first"

@@ -15,7 +15,7 @@ from hypothesis import strategies as st
 from register_files import read, table, zipped
 
 from ipchain.cli.app import main
-from ipchain.register_files.records import Hints, UnreadableRegister
+from ipchain.register_files.records import FIELDS, Hints, UnreadableRegister
 from ipchain.scenario.data.mapping_file import with_mapping
 from ipchain.scenario.loader import examine, load
 
@@ -377,16 +377,74 @@ def test_a_clerk_or_the_same_name_beside_the_applicant_stops_nothing(heading, na
     assert read(f"Number,Status,Applicant,{heading}\n7,Filed,Aurora,{name}\n").taken[0].owners == ("Aurora",)
 
 
-def test_the_meaning_given_to_a_code_does_not_undo_a_grant():
+def test_a_status_that_means_no_state_leaves_it_to_the_grant(tmp_path):
     text = "Number,Owner,Status,Kind code,Filed,Grant date\n"
-    text += "71,A,25.1,A2,2019-01-02,\n72,A,25.1,B1,2019-01-02,\n73,A,25.1,,2019-01-02,2024-01-02\n"
-    text += "74,A,25.1,,2019-01-02,2019-01-02\n75,A,Pending,B1,2019-01-02,\n76,A,25.1,E2,2019-01-02,\n"
-    hints = {"kind": "patent", "statuses": (("25.1", "filed"), ("Pending", "filed"))}
-    reading = read(text, **hints)
-    assert [one.state == "filed" for one in reading.taken] == [True, False, False, True, True, True]
-    assert read(text, kind="patent", statuses=(("25.1", "filed"), ("B1", "filed"))).taken[1].state == "filed"
-    assert any("even where 'statuses'" in note for note in reading.notes)
-    assert {one.state for one in read(text, **hints, old_reading=True).taken} == {"filed"}
+    text += "71,A,25.1,A2,2019-01-02,\n72,A,25.1,B1,2019-01-02,\n73,A,-,,2019-01-02,2024-01-02\n74,A,-,E2,2019-01-02,\n"
+    pending = (("25.1", "filed"), ("-", "filed"))
+    assert [one.number for one in read(text, kind="patent", statuses=pending).refused] == ["72", "73"]
+    for hints in (
+        {"statuses": (*pending, ("B1", "none")), "ignore": ("Grant date",)},
+        {"statuses": pending, "old_reading": True},
+    ):
+        assert [one.state for one in read(text, kind="patent", **hints).taken] == ["filed"] * 4
+    (tmp_path / "a.csv").write_text(text)
+    path = tmp_path / "s.ipchain.yaml"
+    path.write_text(SCENARIO + '{files: a.csv, kind: patent, statuses: {"25.1": none, "-": none}}\n')
+    assert [one.state for one in load(path).holdings[0].rights] == ["filed", "in-force", "in-force", "filed"]
+
+
+def test_a_translation_without_a_date_of_grant_is_asked_for_and_is_no_second_right():
+    text = "Publication number,Owner,Grant date\nGB 9990001 A,A,\nGB 9990001 B,A,2024-01-02\n"
+    text += "DE-69990002-D1,A,\nDE-69990002-T2,A,\n"
+    (refused,) = read(text, kind="patent").refused
+    assert "'statuses: {DE T2: STATE}'" in refused.remedy
+    taken = read(text, kind="patent", statuses=(("DE T2", "registered"),)).taken
+    assert [one.state for one in taken] == ["in-force"] * 2
+
+
+@pytest.mark.parametrize("form", ["table", "xml", "json"])
+@pytest.mark.parametrize("field", [field for field in FIELDS if field != "number"])
+def test_one_place_for_the_number_and_another_field_is_read_or_refused(form, field):
+    both = ((field, "ApplicationNumber"), ("number", "ApplicationNumber"))
+    for columns in (both, both[::-1]):
+        with suppress(UnreadableRegister):
+            reading = read(owned_by(form, "Aurora"), columns=columns)
+            assert [one.number for one in (*reading.taken, *reading.refused)] == ["700"]
+
+
+def test_a_number_that_the_files_may_lack_is_asked_for_if_they_do():
+    assert "for the number" in refusal('[{"owner": "A", "status": "filed"}]', columns=(("number", "no?"),))
+
+
+@pytest.mark.parametrize(
+    ("cell", "owner"),
+    [
+        ("VU, Ann, Thi (21150 Mill Lane, Leeds, GB)", "VU, Ann, Thi"),
+        ("Kelvor, Ann (5 Mill Lane\n LS1 7JD, GB)", "Kelvor, Ann"),
+        ("Aurora (UK) Ltd (Drumil Inc, Suite 800 (South), 330 Town Center Drive, Salem, 48126, US)", "Aurora (UK) Ltd"),
+        ("Aurora LLC (US)", "Aurora LLC"),
+        ("Aurora AG, 8001 Zürich (CH)", "Aurora AG"),
+        ("Aurora AG (Zug, CH), Drumil SA (Lyon, FR)", None),
+        ("Aurora LLC (Mill Lane\nSalem)", None),
+        ("Aurora LLC (America 95014 Salem)", None),
+        (",", None),
+    ],
+)
+def test_an_address_in_brackets_is_cut_off_whole_or_refused(cell, owner):
+    reading = read(owned_by("json", cell, "Bo", "Bo"), owner_address=True, owner_separator=";")
+    assert [one.owners for one in reading.taken[:-2]] == ([(owner,)] if owner else [])
+    assert len(reading.refused) == (owner is None)
+
+
+def test_owners_with_different_dates_are_noted():
+    notes = read(owned_by("table", "AURORA INC (2017-01-05);;DRUMIL INC (2014-05-27)")).notes
+    assert any("former owners" in note for note in notes)
+
+
+def test_initials_stay_with_their_name_and_unnamed_co_owners_are_noted():
+    reading = read(owned_by("json", "Aurora, S.C., Drumil, S.R.L. DE C.V.", "Ana Kelvor y otros"), owner_separator=",")
+    assert reading.taken[0].owners == ("Aurora, S.C.", "Drumil, S.R.L. DE C.V.")
+    assert any("y otros" in note for note in reading.notes)
 
 
 def test_a_letter_after_a_number_is_a_kind_code_except_in_singapore():
@@ -436,7 +494,7 @@ def test_the_preview_counts_the_kinds_and_shows_the_extremes_of_the_owners(tmp_p
     )
     assert main(["import", str(tmp_path / "a.csv")]) == 0
     shown = " ".join(capsys.readouterr().out.split())
-    assert "by kind: 4 trade-mark Owners: 4 most rights 'Aurora AG' (2)," in shown
+    assert all(fact in shown for fact in ("4 trade-mark", "Owners: 4", "'Aurora AG' (2)"))
     assert re.search(r"shortest 'BO'.* longest 'Drumil Tools Lunjor Marine' co-owned 1, .* by 'KELVOR'.* 'BO'", shown)
 
 

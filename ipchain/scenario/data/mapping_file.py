@@ -7,7 +7,7 @@ from typing import Final, TypeVar
 
 from ipchain.problems import ScenarioError, has_errors, shortened
 from ipchain.register_files.open_points import Survey
-from ipchain.register_files.records import FIELDS, STATES, Hints, UnreadableRegister
+from ipchain.register_files.records import FIELDS, NO_STATE, STATES, Hints, UnreadableRegister
 from ipchain.rights.legal_profile import Kind
 from ipchain.scenario.reading.binding import Context, Group, read_fields, write_fields
 from ipchain.scenario.reading.parsed import ProblemReport
@@ -66,7 +66,8 @@ def mapping_lines(survey: Survey, hints: Hints) -> Iterator[str]:
     unread = (field for field in _USUAL if field not in {*dict(columns), *survey.used.values()})
     if names := listed(unread):
         yield f"# Add to the columns, if the files have them: {names}."
-    for key, field, choices in (("statuses", "status", STATES), ("kinds", "kind", [kind.value for kind in Kind])):
+    states, kinds = [*STATES, NO_STATE], [kind.value for kind in Kind]
+    for key, field, choices in (("statuses", "status", states), ("kinds", "kind", kinds)):
         if pairs := [*getattr(hints, key), *((word, "") for word in survey.unknown(field))]:
             yield f"{key}:  # each is one of {', '.join(choices)}"
             yield from (f"  {quoted(word, in_flow=True)}: {meaning}".rstrip() for word, meaning in pairs)

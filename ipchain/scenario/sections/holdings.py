@@ -8,7 +8,7 @@ from dataclasses import dataclass, field, fields
 from typing import Final
 
 from ipchain.names import Micros, OfficeId, RightId
-from ipchain.register_files.records import DAY_FIRST, ENCODINGS, FIELDS, MONTH_FIRST, STATES, Hints, Refusal
+from ipchain.register_files.records import DAY_FIRST, ENCODINGS, FIELDS, MONTH_FIRST, NO_STATE, STATES, Hints, Refusal
 from ipchain.rights.actions import Holding, Particulars
 from ipchain.rights.legal_profile import Kind
 from ipchain.scenario.reading.binding import (
@@ -88,7 +88,9 @@ def _write_words(pairs: Sequence[tuple[str, str]]) -> str:
 
 _TEXTS: Final = ByForm(single=Scalar("text"), items=Items(Scalar("text")))
 _KIND: Final = OneOf("kind of existing right", {kind.value: kind.value.replace("-", " ") for kind in Kind})
-_STATE: Final = OneOf("state of an existing right", dict.fromkeys(STATES, "as in the life cycle of its kind"))
+_STATES: Final = dict.fromkeys(STATES, "as in the life cycle of its kind")
+_STATE: Final = OneOf("state of an existing right", _STATES)
+_MEANING: Final = OneOf("meaning of a status", _STATES | {NO_STATE: "the dates and the kind code decide"})
 _FILES: Final = ByForm(single=Scalar("path"), items=Items(Scalar("path"), unique=True))
 
 SOURCE: Final = Group(
@@ -116,7 +118,7 @@ SOURCE: Final = Group(
         Key("ignore", _TEXTS, "columns that are not read"),
         Key(
             "statuses",
-            Keyed(Scalar("text"), _STATE),
+            Keyed(Scalar("text"), _MEANING),
             "the state for each status word",
             default="by their usual meanings",
             write=_write_words,
