@@ -236,7 +236,7 @@ def _design(row: Row) -> str:
 
 
 _kind_of: Final = lru_cache(maxsize=256)(kind_of)
-_KEEPS_NUMBER: Final = re.compile(r"^((?:AU|CA|CN|DE|ES|GB)\W?\d{6,12})\W?[A-DT]\d?$")
+_KEEPS_NUMBER: Final = re.compile(r"^((?:AU|CA|CN|DE|ES|GB)\W?\d{6,12})\W?[A-DT][1-9]?$")
 """At these offices, the documents with one number and any kind code are those of one patent."""
 _LONGEST_ORDINAL: Final = 4
 """A shorter number counts the designs of one application."""

@@ -306,11 +306,10 @@ class Survey:
 
     def _later_owners(self, owners: Sequence[str], others: Sequence[str]) -> Iterator[Point]:
         """An applicant may have sold the right. `Case owner` is a clerk, so only a clear name stops a table."""
-        read = [self.values.get(name, []) for name in owners]
-        later = [name for name in others if _HOLDER.search(words_of(name)) and self._unused[name] not in read]
+        later = [name for name in others if _HOLDER.search(words_of(name))]
         empty = {name.partition("/")[0] for name in later} - self.values.keys()  # they only hold other elements
         owners = [name for name in owners if name not in empty]
-        known = {letters_of(text) for texts in read for text in texts}
+        known = {letters_of(text) for name in owners for text in self.values.get(name, ())}
         new = [name for name in later if not known.issuperset(map(letters_of, self._unused[name]))]
         are_applicants = all(
             "applicant" in words_of(one) or meaning_of(one) == meaning_of("applicant") for one in owners

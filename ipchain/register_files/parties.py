@@ -30,14 +30,13 @@ _GIVEN_NAMES: Final = re.compile(r"[^\W\d]+(?: [A-Z]\.)+")
 _PLURAL: Final = re.compile(r"(?:ers|ants|ees|ors|aires|ares)\b|\(s\)", re.IGNORECASE)
 _ALL_FORMS: Final = (
     rf"(?:{_LEGAL_FORMS}|(?:l\.?p|n\.?a|p\.?l?\.?l?\.?c|lt?da|s\.?[al]\.?u|s/a|se|kgaa|oyj|aps|s\.?r\.?o|d\.?o\.?o"
-    r"|(?:pte|pvt|sdn)\.? (?:ltd|bhd)|sp\. z o\.? ?o|e\.? ?v|s[.apib ]{1,8}(?:de r\.? ?l\.?)? de c\.? ?v"
-    r"|s\.? de r\.? ?l|the|iii?|iv|pbc|et al"
+    r"|(?:pte|pvt|sdn)\.? (?:ltd|bhd)|sp\. z o\.? ?o|e\.? ?v|s[.apibrl ]{1,8}(?:de r\.? ?l\.?)? de c\.? ?v"
+    r"|s\.? de r\.? ?l|the|iii?|iv|pbc|[as]\.c|a\.r|et al"
     r"|인크|인코포레이티드|엘엘씨|리미티드|インコーポレイテッド|リミテッド)\.?)"
 )
 """More than `_LEGAL_FORMS`, which must stay as it is so that the runs of version 0.2 repeat."""
 _CONTINUES: Final = re.compile(
     rf"(?:{_ALL_FORMS}[ ,]*){{1,3}}(?:[(\[].*)?|an? .*\b(?:corporat\w+|company|partnership|of .*)"
-    r"|(?:[a-z]\. ?){2,5}(?:de c\. ?v\.?)?"
     r"|(?:co\.|cie\.?|d/?b/?a|t/a|c/o|(?:also )?trading as|as (?:trustee|agent|represented)|division of|sucursal) .*",
     re.IGNORECASE,
 )
@@ -59,7 +58,7 @@ _BETWEEN: Final = {
     "+": r" \+ ",
     "-": " - ",
     _BARE_COMMA: ",(?! )",
-    BARE_SEMICOLON: ";(?! )",
+    BARE_SEMICOLON: ";;|;(?! )",
 }
 """The separators that need white space, which a scenario strips from a text."""
 _POSTCODE: Final = re.compile(r"(?:^|, ?|\n)\d{4,6}\b")
@@ -196,7 +195,7 @@ def without_address(text: str) -> str:
     """The name ends before brackets with a country, with its legal form, before a number, or before a town."""
     if (name := _before_brackets(text)) is not None:
         return name
-    parts = split_at(", ", text.partition("\n")[0]) or [text]
+    parts = split_at(", ", _TOWN_IN_BRACKETS.sub("", text.partition("\n")[0])) or [text]
     if parts[1:] and re.fullmatch("[A-Z]{2}", parts[0]):
         del parts[0]
     ends = (at for at in range(1, len(parts)) if _WHOLE_NAME.search(parts[at - 1]) or re.search(r"\d", parts[at]))
@@ -208,7 +207,7 @@ def _before_brackets(text: str) -> str | None:
     """None unless the whole address stands in brackets, as in `VU, Ann (1 Mill Lane, Leeds, GB)`."""
     found = _ADDRESS_IN_BRACKETS.search(text) if len(text) < 1_000 else None
     name = text[: found.start()] if found else ""
-    is_whole = name and not has_address(name) and not re.search(r", [A-Z]{2}\)|\)\s*/|\n", name)
+    is_whole = name and not has_address(name) and not re.search(r", [A-Z]{2}\)|,.*\d|\)\s*/|\n", name)
     return name if is_whole and ("," in text[len(name) :] or not split_at(",", name)[1:]) else None
 
 

@@ -68,7 +68,7 @@ def state_shown(code: str, office: str) -> str:
 
 def may_be_undated_grant(code: str) -> bool:
     """Search tools often give no date of grant to a translation, or to a registered utility model."""
-    return code.startswith(("D", "T", "U1"))
+    return code.startswith(("D1", "T", "U1")) and code != "T5"  # DE T5 translates an application
 
 
 def kind_shown(fields: Fields, office: str) -> str:

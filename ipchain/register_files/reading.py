@@ -81,6 +81,7 @@ _OWNERS: Final = frozenset(
 _APPLICANTS: Final = frozenset(
     ("applicant", "deposant", "solicitante", "anmelder", "richiedente", "заявитель", "申请人")
 )
+_GRANTED: Final = frozenset(("registered", "in-force"))
 _US_CORRESPONDENT: Final = "70"
 """The USPTO's other party types, 10 to 69, are the owners in the order of time."""
 _STRUCTURE: Final = re.compile(r"""(?:\[?\{|\[)\s*u?["']""")
@@ -383,7 +384,7 @@ class _RecordReader:
         code, office = publications.code_of(fields), publications.office_of(fields) or self._office
         if has_date:
             sign, otherwise = "a date of grant", "'ignore' that date"
-        elif publications.state_shown(code, office) == publications.GRANT and not self._meaning(code):
+        elif (self._meaning_of_code(code, office) or publications.state_shown(code, office)) in _GRANTED:
             sign, otherwise = f"the kind code {code}", f"give {code} that meaning"
         else:
             return
@@ -395,6 +396,9 @@ class _RecordReader:
         plain = word.removesuffix(",0").removesuffix(".0")
         return self._mapped.get(_folded(word) or word) or self._mapped.get(_folded(plain))
 
+    def _meaning_of_code(self, code: str, office: str) -> str | None:
+        return code and (self._meaning(f"{office} {code}") or self._meaning(code))
+
     def _without_status(self, registered: date | None, expires: date | None) -> str:
         return self._hints.status or ("registered" if registered or expires else "filed")
 
@@ -402,7 +406,7 @@ class _RecordReader:
         """The state of a record without a status. Its date of grant and its kind code count before `status`."""
         code = publications.code_of(fields) if kind is not Kind.TRADE_MARK else ""
         office = publications.office_of(fields) or self._office
-        mapped = code and (self._mapped.get(_folded(f"{office} {code}")) or self._mapped.get(_folded(code)))
+        mapped = self._meaning_of_code(code, office)
         if mapped and mapped != NO_STATE:
             return state_for(kind, mapped)
         shown = publications.state_shown(code, office)
@@ -419,7 +423,7 @@ class _RecordReader:
             code = code if office == self._office else f"{office} {code}"
             why = "this kind code may be that of an application or of a grant"
             raise InvalidField("status", code, why, f"say 'statuses: {{{code}: STATE}}'")
-        if not shown and code[:1] == "A" and self._hints.status:
+        if not shown and (code[:1] == "A" or may_lack_date) and self._hints.status:
             self._notes[f"the kind code {code} can be that of an application or of a grant, so 'status' counts"] = None
         if not shown or is_ended(state) or PHASE[State(shown)] is PHASE[State(state)]:
             return state

@@ -381,7 +381,8 @@ def test_a_status_that_means_no_state_leaves_it_to_the_grant(tmp_path):
     text = "Number,Owner,Status,Kind code,Filed,Grant date\n"
     text += "71,A,25.1,A2,2019-01-02,\n72,A,25.1,B1,2019-01-02,\n73,A,-,,2019-01-02,2024-01-02\n74,A,-,E2,2019-01-02,\n"
     pending = (("25.1", "filed"), ("-", "filed"))
-    assert [one.number for one in read(text, kind="patent", statuses=pending).refused] == ["72", "73"]
+    for statuses in (pending, (*pending, ("B1", "registered"))):
+        assert [one.number for one in read(text, kind="patent", statuses=statuses).refused] == ["72", "73"]
     for hints in (
         {"statuses": (*pending, ("B1", "none")), "ignore": ("Grant date",)},
         {"statuses": pending, "old_reading": True},
@@ -395,11 +396,11 @@ def test_a_status_that_means_no_state_leaves_it_to_the_grant(tmp_path):
 
 def test_a_translation_without_a_date_of_grant_is_asked_for_and_is_no_second_right():
     text = "Publication number,Owner,Grant date\nGB 9990001 A,A,\nGB 9990001 B,A,2024-01-02\n"
-    text += "DE-69990002-D1,A,\nDE-69990002-T2,A,\n"
+    text += "DE-69990002-D1,A,\nDE-69990002-T2,A,\nDE-119990003-T5,A,\nGB 9990001 D0,A,\n"
     (refused,) = read(text, kind="patent").refused
     assert "'statuses: {DE T2: STATE}'" in refused.remedy
     taken = read(text, kind="patent", statuses=(("DE T2", "registered"),)).taken
-    assert [one.state for one in taken] == ["in-force"] * 2
+    assert [one.state for one in taken] == ["in-force", "in-force", "filed", "filed"]
 
 
 @pytest.mark.parametrize("form", ["table", "xml", "json"])
@@ -427,6 +428,8 @@ def test_a_number_that_the_files_may_lack_is_asked_for_if_they_do():
         ("Aurora AG (Zug, CH), Drumil SA (Lyon, FR)", None),
         ("Aurora LLC (Mill Lane\nSalem)", None),
         ("Aurora LLC (America 95014 Salem)", None),
+        ("Aurora AG, Seestrasse 1 (Zürich, CH)", "Aurora AG"),
+        ("Aurora Inc., N.Y., US", "Aurora Inc."),
         (",", None),
     ],
 )
@@ -441,9 +444,11 @@ def test_owners_with_different_dates_are_noted():
     assert any("former owners" in note for note in notes)
 
 
-def test_initials_stay_with_their_name_and_unnamed_co_owners_are_noted():
-    reading = read(owned_by("json", "Aurora, S.C., Drumil, S.R.L. DE C.V.", "Ana Kelvor y otros"), owner_separator=",")
-    assert reading.taken[0].owners == ("Aurora, S.C.", "Drumil, S.R.L. DE C.V.")
+def test_legal_forms_stay_with_their_name_and_unnamed_co_owners_are_noted():
+    reading = read(
+        owned_by("json", "Aurora, S.C., K.L.V.R., Drumil, S.R.L. DE C.V.", "Ana Kelvor y otros"), owner_separator=","
+    )
+    assert reading.taken[0].owners == ("Aurora, S.C.", "K.L.V.R.", "Drumil, S.R.L. DE C.V.")
     assert any("y otros" in note for note in reading.notes)
 
 
@@ -475,7 +480,7 @@ def test_the_guess_keeps_co_owners_among_holders_and_applicants(tmp_path, monkey
 
 
 def test_a_sale_to_another_applicant_of_the_file_is_named():
-    text = "Number,Status,Applicant,Present owner\n7,Filed,Al,Bo\n8,Filed,Bo,Bo\n"
+    text = "Number,Status,Applicant,Present owner\n6,Filed,Al,Al\n7,Filed,Bo,Bo\n8,Filed,Al,Bo\n"
     assert "'Present owner' is not read" in read(text).notes[0]
 
 
