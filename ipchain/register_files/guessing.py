@@ -29,8 +29,8 @@ _SURE: Final = frozenset(("number", "registration_number", "kind", "office", "wo
 
 
 def words_of(name: str) -> str:
-    """`applicantBag/@Name` as `applicant bag name`."""
-    return folded(" ".join(header_words(name[:400])))
+    """`applicantBag/@Name` as `applicant bag name`. JSON that was made from XML keeps prefixes such as `reg:`."""
+    return folded(" ".join(header_words(re.sub(r"\b[a-z]{2,3}:(?=\w)", "", name[:400]))))
 
 
 @lru_cache(maxsize=4096)

@@ -62,6 +62,7 @@ class Joiner:
             _CHECK_DIGIT.fullmatch(row.fields.get("number", "")) for sheet in self.main for row in sheet.rows[:200]
         )
         self._numbers: dict[str, str] = {}
+        self._documents: dict[tuple[str, str], str] = {}
         self._office, self._usual_kind = office, kind
         self._spellings: dict[str, tuple[str, ...]] = {}
 
@@ -84,8 +85,7 @@ class Joiner:
                     records.append(Gathered(row, "", [row], row.fault or fault))
                     continue
                 records.append(Gathered(row, number, [row], row.fault))
-                if published and _kind_of(row.fields.get("kind", self._usual_kind)) is Kind.PATENT:
-                    number = _KEEPS_NUMBER.sub(r"\1", number)
+                number = self._of_first_document(number, row) if published else number
                 by_key.setdefault((self._kind(row), self._compared(number, row)), []).append(records[-1])
         for sheet in self.joined:
             self._join(sheet, by_key)
@@ -99,6 +99,15 @@ class Joiner:
                 self._merge(same, adds_up=id(same[0].first) not in xml)
         self.repeated.sort(key=lambda one: (one.file, one.row))
         return (record for record in records if record.rows)
+
+    def _of_first_document(self, number: str, row: Row) -> str:
+        """One number for the documents of a right: they differ only in the kind code, and have one filing date."""
+        kind = _kind_of(row.fields.get("kind", self._usual_kind))
+        if kind is Kind.PATENT and (found := _KEEPS_NUMBER.match(number)):
+            return found[1]
+        if kind in {Kind.PATENT, Kind.UTILITY_MODEL} and "filed" in row.fields and (found := _DOCUMENT.match(number)):
+            return self._documents.setdefault((found[1], row.fields["filed"]), number)
+        return number
 
     def _keep_newest(self, same: list[Gathered], published: Callable[[Row], date | None]) -> None:
         """Rows are publications of one right if they have kind codes, or one filing date."""
@@ -236,6 +245,7 @@ def _design(row: Row) -> str:
 
 
 _kind_of: Final = lru_cache(maxsize=256)(kind_of)
+_DOCUMENT: Final = re.compile(r"([A-Z]{2}\W?\d{6,12})\W?[ABCUY]\d?$")
 _KEEPS_NUMBER: Final = re.compile(r"^((?:AU|CA|CN|DE|ES|GB)\W?\d{6,12})\W?[A-DT][1-9]?$")
 """At these offices, the documents with one number and any kind code are those of one patent."""
 _LONGEST_ORDINAL: Final = 4

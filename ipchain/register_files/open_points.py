@@ -267,7 +267,8 @@ class Survey:
                 settled_by = "expires" if field == "extension" else "status" if field in _NOUNS else ""
                 texts = (text for name in likely for text in self._unused[name])
                 is_vague = field == "kind" and not any(len(text) < 4 or self._kind(text) for text in texts)
-                if settled_by in fields or field == "licensee" or is_vague:
+                decides = field == "registered" and NO_STATE in dict(self.hints.statuses).values()
+                if (settled_by in fields and not decides) or field == "licensee" or is_vague:
                     del self.choices[field]
                     if field not in _NOUNS or "registered" in map(_field_at, likely):
                         yield point._replace(guess=(), stops=False)

@@ -444,6 +444,24 @@ def test_owners_with_different_dates_are_noted():
     assert any("former owners" in note for note in notes)
 
 
+def test_a_prefix_of_xml_in_json_is_no_part_of_the_name():
+    record = {"number": "7", "owner": "A", "reg:document": {"reg:date": "2020-01-02"}}
+    assert read(json.dumps([record]), status="filed").taken[0].state == "filed"
+
+
+@pytest.mark.parametrize(("filed", "rights"), [("2019-01-02", 1), ("2018-01-02", 2)])
+@pytest.mark.parametrize(("first", "second"), [("RU2019999001A", "RU2019999001A3"), ("ES9990001U", "ES9990001Y")])
+def test_documents_with_one_number_and_filing_date_are_one_right(first, second, filed, rights):
+    text = f"Publication number,Owner,Status,Filed\n{first},A,Pending,2019-01-02\n{second},A,Pending,{filed}\n"
+    reading = read(text, kind="patent")
+    assert (len(reading.taken), reading.refused) == (rights, ())
+
+
+def test_an_unread_date_of_grant_stops_the_import_if_a_status_leaves_the_state_to_it():
+    text = "Number,Owner,Status,Registro e prorrogacao\n7,A,56,2020-01-02\n"
+    assert "{registered: " in refusal(text, statuses=(("56", "none"),))
+
+
 def test_legal_forms_stay_with_their_name_and_unnamed_co_owners_are_noted():
     reading = read(
         owned_by("json", "Aurora, S.C., K.L.V.R., Drumil, S.R.L. DE C.V.", "Ana Kelvor y otros"), owner_separator=","
