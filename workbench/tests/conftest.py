@@ -1,7 +1,7 @@
 """One browser and one page for each process, because Python takes seconds to start in it."""
 
 import pytest
-from users import DESK, Mouse, chromium, served
+from users import DESK, Mouse, chromium, resize, served
 
 
 @pytest.fixture(scope="session")
@@ -32,7 +32,7 @@ def watched(browser, address):
 @pytest.fixture
 def page(watched):
     page, mishaps = watched
-    page.set_viewport_size(DESK)
+    resize(page, DESK)
     Mouse(page).start_again()
     yield page
     found, mishaps[:] = list(mishaps), ()

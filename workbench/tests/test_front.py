@@ -4,7 +4,7 @@ import re
 
 import pytest
 from checks import accessibility_findings, is_wider_than_the_screen
-from users import PHONE, SITE, Keyboard
+from users import PHONE, SITE, Keyboard, resize
 
 import ipchain
 from ipchain.report.findings.shown import shown
@@ -107,7 +107,7 @@ def test_a_search_without_a_match_offers_a_story_of_ones_own(user):
 
 
 def test_on_a_phone_the_questions_are_folded_by_stream(page, user):
-    page.set_viewport_size(PHONE)
+    resize(page, PHONE)
     user.wait("() => !document.querySelector('.all details[open]')")
 
     assert page.locator(".all summary").count() == 4
@@ -135,7 +135,7 @@ def test_from_an_empty_page_one_learns_when_a_german_mark_expires(page, user):
 
 
 def test_that_can_be_done_by_keyboard_on_a_phone_and_any_name_stays_text(page):
-    page.set_viewport_size(PHONE)
+    resize(page, PHONE)
     user, name = Keyboard(page), '<i>$office: "#1"'
     user.press("Start your own")
     user.press("Who owns a mark at an office on a day?")

@@ -3,7 +3,7 @@
 import pytest
 from checks import accessibility_findings, downloaded, text_of, wrong_hints
 from tasks import CABLE_CUT, PRIORITY_RACE
-from users import PHONE, Mouse
+from users import PHONE, Mouse, resize
 
 import ipchain
 
@@ -141,7 +141,7 @@ def test_back_leads_from_the_report_to_the_story(without_python):
 
 def test_on_a_phone_the_answer_stays_in_sight_of_the_switches(without_python):
     user = without_python
-    user.page.set_viewport_size(PHONE)
+    resize(user.page, PHONE)
     assert not user.read(".head")
     user.press("Switch: fault 1")
 

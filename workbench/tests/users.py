@@ -37,6 +37,8 @@ GO = """(fragment) => new Promise((resolve) => {
 })"""
 """Ends when the page has heard of the new address, so that it does not move the focus later."""
 
+TWO_FRAMES = "() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)))"
+
 FORGET_THE_SEARCH = """() => {
   const field = document.querySelector(".front [type=search]");
   field.value = "";
@@ -80,6 +82,12 @@ def chromium():
     assert path, "no Chromium on the PATH (apt-get install chromium-headless-shell)"
     with sync_playwright() as playwright:
         yield playwright.chromium.launch(executable_path=path, args=["--disable-gpu"])
+
+
+def resize(page, screen):
+    """The page hears of a new size only with its next frame, and may then fold what a user was about to reach."""
+    page.set_viewport_size(screen)
+    page.evaluate(TWO_FRAMES)
 
 
 class User:
