@@ -205,7 +205,7 @@ class Joiner:
             if wanted := self._key(same[0].first, shared, by_kind=by_kind):
                 keys.setdefault(wanted, []).append(key)
         # The main table has the last word on the status and the dates.
-        hidden = _fields(sheet) & of_main & {*_OF_THE_RIGHT, "words", "office"}
+        hidden = of_main & {*_OF_THE_RIGHT, "words", "office"}
         blocks: dict[Key, list[list[Row]]] = {}
         lost: list[Row] = []
         last = None

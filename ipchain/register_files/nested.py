@@ -181,7 +181,7 @@ def sheet_of_nested(files: Sequence[File], hints: Hints, outline: Place) -> Shee
     sheet.records = hints.records or f"./{records_in(outline, hints).path}"
     survey, beside = PathReader(), PathReader()
 
-    def learn(name: str, record: object) -> None:
+    def learn(name: str, _steps: Steps, record: object) -> None:
         if survey.root.records >= MOST_RECORDS:
             raise UnreadableRegister(f"{name} has more than {MOST_RECORDS:,} records", "take a part of it")
         survey.read(name, 0, record)
@@ -199,9 +199,7 @@ def sheet_of_nested(files: Sequence[File], hints: Hints, outline: Place) -> Shee
     alike = [one.path for one in lists if len(one.children.keys() & names) > max(1, len(names) // 2)]
     if alike and not hints.records:
         said = f"{sheet.name} has records at {sheet.records}, and perhaps at {listed(alike)}"
-        raise UnreadableRegister(
-            said, f"name one, or both if they are of one kind: 'records: {sheet.records} | ./{alike[0]}'"
-        )
+        raise UnreadableRegister(said, f"name one, or both: 'records: {sheet.records} | ./{alike[0]}'")
     sheet.notes += [f"{sheet.name}: the records at {path} are not read" for path in alike[:5]]
     sheet.guessed = guessed_columns(survey.root, hints)
     coded = [one.path for one in survey.root.below() if holds_codes(one.path, list(one.values))]
@@ -231,8 +229,9 @@ def _read_rows(sheet: Sheet, files: Sequence[File], hints: Hints) -> None:
     heights: Counter[tuple[str, int]] = Counter()
     second_choices = {field for field, rank, path in outer.paths if rank and path.startswith("../")}
 
-    def add(name: str, before: int, record: object) -> None:
+    def add(name: str, before: int, steps: Steps, record: object) -> None:
         sheet.rows.append(reader.read(name, len(sheet.rows) - before + 1, record))
+        sheet.rows[-1].headings = steps
 
     def add_around(name: str, around: _Around) -> None:
         if not around.records:
@@ -282,7 +281,7 @@ class _Splitter:
     """Hands each record of a file to `take`, and then each element around it, and the document, to `take_around`."""
 
     def __init__(
-        self, name: str, path: str, take: Callable[[object], None], take_around: Callable[[_Around], None]
+        self, name: str, path: str, take: Callable[[Steps, object], None], take_around: Callable[[_Around], None]
     ) -> None:
         self._name, self._paths, self._take, self._take_around = name, alternatives(path), take, take_around
         self._known: dict[Steps, bool] = {}
@@ -332,7 +331,7 @@ class _Splitter:
         self._holding.add(steps)
         if self._is_record(steps):
             self._count, self._depth = self._count + 1, len(steps)
-            self._take(item)
+            self._take(steps, item)
         elif isinstance(item, dict | list):
             rest = {
                 name: values if is_list else values[0]

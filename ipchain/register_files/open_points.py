@@ -300,6 +300,7 @@ class Survey:
     def _missing(self) -> Iterator[Point]:
         rest = f"; not used: {self.samples(self._unused, 30)}" if self._unused else ""
         are_granted = any(one.rows and all("registered" in row.fields for row in one.rows) for one in self.sheets)
+        have_headings = all(one.rows and all("status" in row.fields for row in one.rows) for one in self.sheets)
         shows_grants = "registered" in dict(self.hints.columns) or (
             Kind.TRADE_MARK not in map(self._kind, self._kinds)
             and any(
@@ -311,7 +312,7 @@ class Survey:
             )
         )
         for field, (enough, otherwise) in _NEEDED.items():
-            if field == "status" and (are_granted or shows_grants):
+            if field == "status" and (are_granted or shows_grants or have_headings):
                 continue
             if enough.isdisjoint((*self._fields, *dict(self.hints.columns))) and not getattr(self.hints, field, ""):
                 likely = self.likely(field)
@@ -356,12 +357,6 @@ class Survey:
         yield from owner_points(dict.fromkeys(filter(None, cells)), self.hints, has_items=has_items)
         if self._kinds == {"mark"} and "kind" not in self.choices and (sign := sign_of_patents(self.sheets)):
             yield Point(f"the rights may be no trade marks, since the file has {self.samples([sign])}", _SAY_KIND)
-        lists = {
-            kind_of(words_of(path.removesuffix("/*").rpartition("/")[2]).removesuffix("s"))
-            for path in alternatives(self.hints.records)
-        }
-        if len(lists - {None}) > 1 and "kind" not in fields and not self.hints.kinds:
-            yield Point("the lists of records are of several kinds", "name one list, or the place of the kind")
 
     def _further_numbers(self) -> Iterator[Point]:
         rows = (row.fields for sheet in self.sheets for row in sheet.rows)

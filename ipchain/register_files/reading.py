@@ -7,7 +7,6 @@ stands in `notes`.
 """
 
 import gc
-import re
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
@@ -23,6 +22,7 @@ from ipchain.register_files.archives import Unpacker
 from ipchain.register_files.columns import DATES, folded
 from ipchain.register_files.dates import DateReader, order_shown
 from ipchain.register_files.guessing import kind_shown
+from ipchain.register_files.headings import take_headings
 from ipchain.register_files.joining import Gathered, Joiner, registration_number
 from ipchain.register_files.nested import is_json, outline_of, sheet_of_nested
 from ipchain.register_files.open_points import OpenPoints, Survey
@@ -215,6 +215,7 @@ def _survey(files: Sequence[File], hints: Hints, office: str, notes: list[str]) 
     if hints.old_reading:
         notes.append(OLD_READING)
     else:
+        notes += take_headings(numbered or sheets, hints)
         notes += dict.fromkeys(_settle_kinds(numbered or sheets, hints, office))
     survey = Survey(numbered or sheets or [one.sheet for one in others[:1] if one.sheet], hints, office)
     if not sheets:
@@ -227,7 +228,6 @@ def _settle_kinds(sheets: Sequence[Sheet], hints: Hints, office: str) -> Iterato
     words = KINDS | {folded(word): kind for word, kind in hints.kinds}
     series = [(word[:-1], kind) for word, kind in hints.kinds if word.endswith("*")]
     is_shown = hints.kind or any(map(kind_shown, sheets))
-    yield from _kinds_by_title(sheets)
     for sheet in sheets:
         # A gazette of patents has utility models too, so a kind around the records counts as little as a flag.
         has_kinds = any(field == "kind" and not name.startswith("../") for name, field in sheet.columns.items())
@@ -248,19 +248,6 @@ def _settle_kinds(sheets: Sequence[Sheet], hints: Hints, office: str) -> Iterato
                 yield f"a right whose number or kind code is that of a {shown} is read as a {fields['kind']}"
             elif kind and hints.kind not in {"", kind.value}:
                 yield f"where the file says {kind.value}, that counts and not 'kind: {hints.kind}'"
-
-
-def _kinds_by_title(sheets: Sequence[Sheet]) -> Iterator[str]:
-    """A workbook may have one sheet for each kind."""
-    titles = (re.search(r"(?i)\.xls[xm]/(.*?)s?$", sheet.name) for sheet in sheets)
-    kinds = [kind_of(title[1]) if title else None for title in titles]
-    if len(set(kinds) - {None}) < 2:
-        return
-    for sheet, kind in zip(sheets, kinds, strict=True):
-        if kind and "kind" not in sheet.columns.values():
-            yield f"{sheet.name}: its name shows the kind {kind.value}"
-            for row in sheet.rows:
-                row.fields["kind"] = kind.value
 
 
 def _sheets(files: Sequence[File], hints: Hints, office: str) -> tuple[list[Sheet], list[NoHeader]]:

@@ -164,6 +164,8 @@ class Row(Struct, gc=False):
     fields: Fields
     more: tuple[Fields, ...] = ()
     fault: InvalidField | None = None
+    headings: tuple[str, ...] = ()
+    """The names of the sheet, lists or sections in which the record stands, the outermost first."""
 
 
 class Sheet(Struct):

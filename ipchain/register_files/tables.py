@@ -116,8 +116,11 @@ def sheet_of_rows(name: str, rows: Sequence[TableRow], hints: Hints, *, counts_f
     shown, notes = (body, []) if hints.old_reading else as_shown(name, header, body, sheet.columns)
     sheet = sheet if shown == body else _sheet(name, header, shown, hints, {})
     sheet.notes[:0] = notes
-    for row in sheet.rows if counts_from_1904 else ():
-        row.fields |= {field: from_1904(row.fields[field]) for field in DATES if field in row.fields}
+    headings = (re.sub(r"(?i).*?\.xls[xm](?:/|$)", "", name),)
+    for row in sheet.rows:
+        row.fields, row.headings = {field: str(text) for field, text in row.fields.items()}, headings  # no formats
+        if counts_from_1904:
+            row.fields |= {field: from_1904(row.fields[field]) for field in DATES if field in row.fields}
     return sheet
 
 

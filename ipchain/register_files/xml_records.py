@@ -9,10 +9,12 @@ Not here: what the elements of a record say together (`xml_rows`).
 
 import re
 from collections.abc import Sequence
+from itertools import chain
 from typing import Final
 
 from ipchain.problems import shortened
 from ipchain.register_files.columns import BY_CONTEXT, meaning_of
+from ipchain.register_files.headings import said_by
 from ipchain.register_files.nested import INLINE, Tree, outline_of, records_in, sheet_of_nested
 from ipchain.register_files.parties import names_in
 from ipchain.register_files.paths import MOST_PLACES, PathReader, Steps, fits
@@ -68,6 +70,7 @@ _RIGHTS: Final = frozenset(scope for scope, _ in RECORDS.values())
 _GUESSED_RANK: Final = 20
 _LONGEST_LIST: Final = 10_000
 _MOST_SCOPES: Final = 2_000
+_MOST_HEADINGS: Final = 4
 _FREE_WORK: Final = 1_000_000
 _WORK_PER_RECORD: Final = 20_000
 """In tags, attributes and runs of 32 bytes: how much may be parsed before any record, and then for each."""
@@ -109,6 +112,10 @@ def sheets_of_xml(files: Sequence[File], hints: Hints, office: str, others: list
 
 def _is_standard(raw: bytes) -> bool:
     return _STANDARD_NAMESPACE.search(raw[:8_000].replace(b"\0", b"").decode("latin-1")) is not None
+
+
+def _headings(*texts: str) -> tuple[str, ...]:
+    return tuple(text.strip() for text in texts if len(text) < 100 and any(said_by(text).values()))
 
 
 class _RecordsFound(Exception):
@@ -169,6 +176,8 @@ class XmlReader:
         self._path: list[_Place] = []
         self._text: list[str] = []
         self._open: list[Node] = []
+        self._above: list[tuple[str, ...]] = []
+        """For each open element outside the records: its name, and those of its values that are headings."""
         self._language, self._has_states = 0.0, False
         self._places = self._parts = self._work = self._numbered = 0
         self._file, self._count = "", 0
@@ -207,7 +216,7 @@ class XmlReader:
 
         self._with_number, self._beside, self._tree = "", [], Tree(self._file)
         for document, lines in documents_in(raw):
-            self._path[:] = [root]
+            self._path[:], self._above = [root], []
             parse_xml(self._file, document, self._start, self._end, self._text.append, before, lines_above=lines)
             before(b"")
             self._end_transaction()
@@ -253,6 +262,8 @@ class XmlReader:
             self._tree.text("".join(self._text))
             self._tree.start(tag, attributes)
         self._text.clear()
+        if not place.scope:
+            self._above.append(_headings(tag.rpartition(":")[2], *attributes.values()))
         if place.opens:
             self._open.append(Node(place.scope, place.word, {}, {}, []))
         self._language = 0.0
@@ -286,6 +297,10 @@ class XmlReader:
         place = self._path.pop()
         if place.is_inline:
             return
+        if not place.scope:
+            self._above.pop()
+            if self._above and not place.children and (found := _headings("".join(self._text))):
+                self._above[-1] = (*self._above[-1][-_MOST_HEADINGS:], *found)
         if self._text:
             if (place.field or place.doubt) and (text := "".join(self._text).strip()):
                 if place.field:
@@ -382,7 +397,8 @@ class XmlReader:
         if (change := fields.get("operation", "").lower()) in {"delete", "update"} or "changed" in fields:
             self._changes[len(rows)] = change or fields["changed"]
         kept = {name: text for name, text in fields.items() if name in _KEPT}
-        rows.append(Row(self._file, self._count, kept, tuple(more), right.fault))
+        headings = () if self._sheet.is_standard else tuple(chain.from_iterable(self._above))
+        rows.append(Row(self._file, self._count, kept, tuple(more), right.fault, headings))
         self._numbered += "number" in fields or "registration_number" in fields
         self._parts += len(more)
         if len(rows) > MOST_RECORDS or self._parts > MOST_ROWS:

@@ -294,10 +294,6 @@ def test_owners_of_one_family_keep_their_first_names():
     assert read(json.dumps(MARK | {"applicants": [{"name": "Bo Kelvor", "firstName": "Bo"}]})).taken
 
 
-def test_lists_of_several_kinds_are_not_read_as_one():
-    assert "several kinds" in refusal(json.dumps({"marks": [MARK], "designs": [MARK]}), records="marks | designs")
-
-
 def test_the_first_designs_of_two_applications_are_two_designs():
     common = {"designNumber": 1, "status": "filed", "owner": "A", "locarno": "08", "trademarkHasImage": False}
     taken = read(json.dumps([{"applicationNumber": number, **common} for number in "78"])).taken
@@ -825,11 +821,6 @@ def test_owners_are_not_ordered_by_the_day_of_the_month(old, new, owners):
 def test_a_party_that_is_not_said_to_be_current_is_named():
     text = "Number,Status,Owner,Current\n7,Filed,A,\n7,Filed,B,yes\n"
     assert any("'current'" in note for note in read(text, columns=(("current", "Current"),)).notes)
-
-
-def test_keyed_lists_of_two_kinds_are_not_read_as_one():
-    text = json.dumps({"patents": {"1": MARK}, "designs": {"2": MARK}})
-    assert "kinds" in refusal(text, records="patents/* | designs/*")
 
 
 def test_a_date_of_grant_counts_before_a_mapped_kind_code():

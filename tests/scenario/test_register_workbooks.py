@@ -1,5 +1,6 @@
 """A workbook is read with the values that Excel shows, and that of a stranger does no harm."""
 
+import json
 import random
 import subprocess
 import sys
@@ -9,6 +10,7 @@ from xml.sax.saxutils import quoteattr
 import pytest
 from register_files import read, zipped
 
+from ipchain.cli.app import main
 from ipchain.register_files import workbook as module
 from ipchain.register_files.records import UnreadableRegister
 
@@ -274,16 +276,44 @@ def test_a_lack_of_memory_is_noticed_before_the_library_aborts(tmp_path):
     assert set(done.stdout.split()) == {"0", "4"}, done.stderr
 
 
-@pytest.mark.parametrize("kind", ["", "patent"])
-def test_a_sheet_for_each_kind(kind):
+def with_sheets(tables):
     sheets, links, parts = "", "", {}
-    for at, title in enumerate(("Trade marks", "Patents", "Utility models")):
+    for at, (title, lines) in enumerate(tables.items()):
         sheets += f'<sheet name="{title}" r:id="s{at}"/>'
         links += f'<Relationship Id="s{at}" Target="worksheets/{at}.xml"/>'
-        cell = '<c t="inlineStr"><is><t>{}</t></is></c>'.format
-        rows = (f"<row>{''.join(map(cell, row))}</row>" for row in (("Number", "Owner", "Status"), (7, "A", "Filed")))
-        parts[f"xl/worksheets/{at}.xml"] = f"<worksheet><sheetData>{''.join(rows)}</sheetData></worksheet>"
+        parts[f"xl/worksheets/{at}.xml"] = f"<worksheet><sheetData>{rows(*lines)}</sheetData></worksheet>"
     parts["xl/workbook.xml"] = f"<workbook><sheets>{sheets}</sheets></workbook>"
     parts["xl/_rels/workbook.xml.rels"] = f"<Relationships>{links}</Relationships>"
-    taken = read({"a.xlsx": zipped(parts)}, kind=kind).taken
+    return {"a.xlsx": zipped(parts)}
+
+
+@pytest.mark.parametrize("kind", ["", "patent"])
+def test_a_sheet_for_each_kind(kind):
+    lines = (("Number", "Owner", "Status"), (7, "A", "Filed"))
+    taken = read(with_sheets(dict.fromkeys(("Trade marks", "Patents", "Utility models"), lines)), kind=kind).taken
     assert [one.kind for one in taken] == ["trade-mark", "patent", "utility-model"]
+
+
+def test_the_name_of_a_sheet_counts_before_the_flag_for_the_status():
+    header = ("Number", "Owner", "Mark")
+    book = with_sheets({"Marks": (header, (7, "A", "X")), "Abandoned marks": (header, (8, "A", "Y"))})
+
+    def states(**hints):
+        return [one.state for one in read(book, status="registered", **hints).taken]
+
+    assert states() == ["registered", "withdrawn"]
+    assert states(ignore=("Abandoned marks",)) == states(old_reading=True) == ["registered", "registered"]
+
+
+def test_a_joined_sheet_gives_no_status():
+    marks, ends = (("Number", "Owner", "Mark"), (7, "A", "X")), (("Number", "Expires"), (7, "2030-01-01"))
+    (taken,) = read(with_sheets({"Marks": marks, "Expired": ends}), status="registered").taken
+    assert taken.state == "registered"
+
+
+def test_no_format_stays_on_a_refused_or_taken_number(tmp_path, capsys):
+    lines = (((7, 1), "A", "Ann", "Merged"), ((8, 1), (5, 1), "Ann", "Filed"))
+    (tmp_path / "a.xlsx").write_bytes(formatted(("0.00E+00",), *lines))
+    assert main(["import", str(tmp_path / "a.xlsx"), "--json"]) == 1
+    printed = json.loads(capsys.readouterr().out)
+    assert (printed["refused"][0]["number"], printed["taken"][0]["words"]) == ("7", "5")
