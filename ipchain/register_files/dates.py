@@ -15,6 +15,7 @@ from ipchain.problems import shortened
 from ipchain.register_files.cells import is_blank
 from ipchain.register_files.columns import folded
 from ipchain.register_files.records import DAY_FIRST, MONTH_FIRST, InvalidField
+from ipchain.register_files.statuses import is_dead, is_ended, state_of
 
 _MIXED: Final = "mixed"
 
@@ -35,6 +36,7 @@ _NAMED: Final = re.compile(
     r"(\d{4}|\d\d)(?: г)?"
 )
 _SPAN: Final = re.compile(r".{8,14}?(?:至|~| - | to )\s*(.{8,14})")
+_REMARK: Final = re.compile(r"(?<=\d) ?\(([A-Za-z ]{3,20})\.?\)$")
 _EXCEL_EPOCH: Final = date(1899, 12, 30)
 _NO_DATE: Final = frozenset(
     {(1970, 1, 1), (1800, 1, 1), (1900, 1, 0), (1899, 12, 30), (1, 1, 1), (9999, 12, 31), (0, 0, 0)}
@@ -89,7 +91,7 @@ class DateReader:
 
     def read(self, name: str, text: str) -> date | None:
         """The date in a field; None for a missing one. Raises InvalidField."""
-        key = (text, name in {"expires", "licence_end"})
+        key = (text, name in {"expires", "extension", "licence_end"})
         if key not in self._known:
             self._known[key] = self._read(name, text, is_end=key[1])
         return self._known[key]
@@ -98,6 +100,10 @@ class DateReader:
         if is_blank(text) or text in {"0", "0,0", "0.0"} or (text == "-1" and not self._is_old):
             return None
         plain = " ".join(text.split()).removeprefix("'")
+        remark = None if self._is_old else _REMARK.search(plain[:80])
+        if remark and not (is_dead(remark[1]) or is_ended(state_of(remark[1]))):
+            self.notes[f"'({remark[1]})' after a date is left out"] = None
+            plain = plain[: remark.start()]
         if is_end and (span := _SPAN.fullmatch(plain)):
             plain = span[1]
         word = folded(plain[:60]) if not plain.startswith("#") else plain

@@ -94,7 +94,8 @@ def guessed_columns(root: Place, hints: Hints) -> tuple[tuple[str, str], ...]:
                 ((rank, len(place.steps) * (meaning.field in _SURE)), place.path)
             )
     best = {field: sorted(places) for field, places in found.items() if field not in dict(hints.columns)}
-    owners = best.pop("owner", [])
+    initials = {place.path for place in root.below() if not any(text[1:] for text in place.values)}
+    owners = [one for at, one in enumerate(best.pop("owner", [])) if not at or one[1] not in initials]
     columns = [(field, f"./{path}") for field, places in best.items() for rank, path in places if rank == places[0][0]]
     if owners and all(rank > owners[0][0] for rank, _ in owners[1:]):
         columns.append(("owner", " | ".join(f"./{path}" for _, path in owners)))
@@ -116,7 +117,10 @@ def sign_of_patents(sheets: Sequence[Sheet]) -> str:
 def kind_shown(sheet: Sheet) -> str:
     """The kind of right that the names show, if any."""
     coded = (sheet.values.get(name, ()) for name, field in sheet.columns.items() if field == "publication")
-    if any(re.search(r"\d{5}\W{0,2}[AB]\d", text) for values in coded for text in values):
+    numbers = (sheet.values.get(name, ()) for name, field in sheet.columns.items() if field == "number")
+    if any(re.search(r"\d{5}\W{0,2}[AB]\d", text) for values in coded for text in values) or any(
+        re.fullmatch(r"[A-Z]{2}\W?\d{6,}\W?[AB]\d", text) for values in numbers for text in values
+    ):
         return "patent"
     used = " ".join(map(words_of, (sheet.records, *sheet.columns)))
     others = " ".join(words_of(name) for name in sheet.values if not name.startswith("../")) if sheet.is_xml else ""

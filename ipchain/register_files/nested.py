@@ -15,7 +15,17 @@ from ipchain.register_files.guessing import guessed_columns, is_ignored, meaning
 from ipchain.register_files.parties import NO_SEPARATOR, PartyColumn
 from ipchain.register_files.paths import PathReader, Place, Steps, alternatives, children, fits
 from ipchain.register_files.publications import holds_codes
-from ipchain.register_files.records import AND, MOST_CELLS, MOST_RECORDS, Fields, File, Hints, Sheet, UnreadableRegister
+from ipchain.register_files.records import (
+    AND,
+    MOST_CELLS,
+    MOST_RECORDS,
+    Fields,
+    File,
+    Hints,
+    InvalidField,
+    Sheet,
+    UnreadableRegister,
+)
 from ipchain.register_files.safe_xml import DEEPEST, documents_in, is_xml, parse_xml, too_deep
 from ipchain.register_files.statuses import kind_of, state_of
 from ipchain.suggestions import listed
@@ -225,7 +235,7 @@ def _trim_owners(parts: Sequence[Fields]) -> None:
 
 def _read_rows(sheet: Sheet, files: Sequence[File], hints: Hints) -> None:
     """A field that stands around several records counts for each of them."""
-    reader, outer = (PathReader((*hints.columns, *sheet.guessed), (), hints.owner_separator) for _ in range(2))
+    reader, outer, probe = (PathReader((*hints.columns, *sheet.guessed), (), hints.owner_separator) for _ in range(3))
     heights: Counter[tuple[str, int]] = Counter()
     second_choices = {field for field, rank, path in outer.paths if rank and path.startswith("../")}
 
@@ -238,6 +248,10 @@ def _read_rows(sheet: Sheet, files: Sequence[File], hints: Hints) -> None:
             return
         heights[name, around.height] += 1
         common = outer.read(name, 0, _below(("..",) * around.height, around.rest))
+        between = probe.read(name, 0, _below(("..",) * around.height, around.between))
+        if part := next((part for part in between.more if "owner" in part), None):
+            why = "owners stand between the records, and it is unclear which records each has"
+            common.fault = InvalidField("owner", part["owner"], why, "put each owner and its records into one element")
         for row in sheet.rows[-around.records :] if common.fields or common.more else ():
             own = {field for part in row.more for field in part} & second_choices
             row.fields, row.fault = common.fields | row.fields, row.fault or common.fault
@@ -275,6 +289,8 @@ class _Around(NamedTuple):
     height: int
     records: int
     rest: object
+    between: object
+    """Those of the rest that come again after a record, as headings do."""
 
 
 class _Splitter:
@@ -287,6 +303,7 @@ class _Splitter:
         self._known: dict[Steps, bool] = {}
         self._holding: set[Steps] = set()
         self._count = self._depth = 0
+        self._between: set[Steps] = set()
 
     def split(self, raw: bytes, encoding: str) -> None:
         """Raises UnreadableRegister."""
@@ -294,7 +311,7 @@ class _Splitter:
             for document in _json_documents(self._name, raw, encoding):
                 self._walk((), document)
             return
-        tree, counts = Tree(self._name), list[int]()
+        tree, counts, last_seen = Tree(self._name), list[int](), dict[Steps, tuple[int, int]]()
 
         def start(tag: str, attributes: dict[str, str]) -> None:
             tree.start(tag, attributes)
@@ -305,6 +322,10 @@ class _Splitter:
             if self._is_record(steps) or self._count > before or not counts:
                 self._hand_over(steps, tree.end(is_record=self._is_record(steps) or self._count > before), before)
             else:
+                parent, count = last_seen.get(steps, (-1, 0))
+                if parent == counts[-1] and count < self._count:
+                    self._between.add(steps)
+                last_seen[steps] = (counts[-1], self._count)
                 tree.end()
 
         for document, lines in documents_in(raw):
@@ -338,4 +359,5 @@ class _Splitter:
                 for name, values, is_list in children(item)
                 if (*steps, name) not in self._holding
             }
-            self._take_around(_Around(steps, self._depth - len(steps), self._count - before, rest))
+            between = {name: value for name, value in rest.items() if (*steps, name) in self._between}
+            self._take_around(_Around(steps, self._depth - len(steps), self._count - before, rest, between))

@@ -25,7 +25,7 @@ from ipchain.register_files.guessing import (
 )
 from ipchain.register_files.owner_points import owner_points, owners_of, unclear_owners_point
 from ipchain.register_files.parties import letters_of, names_in
-from ipchain.register_files.paths import SPELLING, alternatives, conditions_in
+from ipchain.register_files.paths import SPELLING, alternatives, conditions_in, fits
 from ipchain.register_files.publications import code_of, holds_codes
 from ipchain.register_files.records import (
     AND,
@@ -57,7 +57,8 @@ _NAMES: Final = {
     "registered": r"(?<!without )grant|regist|issue|conce[sd]|erteil|eintrag|delivr|授权|登録",
     "ended": r"withdr|abandon|cancel|laps|revo[ck]|surrender|terminat|ceas",
     "expires": r"expir",
-    "extension": r"term (?:ext|adj)|(?:extension|adjustment) (?:days|total|of term)|^extension$|\b(?:pt[ae]|spc)\b",
+    "extension": r"term (?:ext|adj)|(?:extension|adjustment) (?:days|total|of term)|^extension$|\b(?:pt[ae]|spc)\b"
+    "|(?:extended|adjusted) (?:expir|term|until|to)",
     "licensee": r"licensees?(?: name)?$",
 }
 _NOUNS: Final = {"registered": "date of grant", "ended": "date of an end", "expires": "expiry date"}
@@ -73,6 +74,9 @@ _NO_NAME: Final = re.compile(
 )
 _DATE: Final = re.compile(r"\d{1,4}[-/.年 ]\w{1,9}[-/.月 ]\d|(?:19|20)\d\d[01]\d[0-3]\d$|\w{3,9} \d\d?, \d{4}")
 _NUMBER: Final = re.compile(r"[A-Z]{2,3}\W?\d{5,14}\W?(?:[A-Z]\d?)?")
+_OF_ONE_RECORD: Final = ("number", "registration_number", "kind", "office", "status", "filed", "words")
+_KIND_CODES: Final = re.compile(r"A\d(?: [ABCTUY]\d?)*")
+_NO_SALE: Final = re.compile(r"(?i)security (?:interest|agreement)|mortgage|pledge|\blien\b|\blicen[cs]e\b")
 _CONDITION: Final = re.compile(r"(?i)\d+|last(?:\(\))?|[^!<>]+=.*")
 _OF_PARTIES: Final = {
     "role": "role$", "current": "(?:current|active)$", "until": r"^end\b|\bto\b|until",
@@ -333,13 +337,14 @@ class Survey:
             if likely := [name for name in self.likely(field) if not self._agrees(field, self._unused[name])]:
                 said = f"not read, but perhaps the {_NOUNS.get(field, field)}: {self.samples(likely)}"
                 point = self._point(said, field, likely, _or_ignore(likely))
-                settled_by = "expires" if field == "extension" else "status" if field in _NOUNS else ""
-                texts = (text for name in likely for text in self._unused[name])
+                texts = [text for name in likely for text in self._unused[name]]
+                is_length = field == "extension" and not any(map(_DATE.match, texts))
+                settled_by = "expires" if is_length else "status" if field in _NOUNS else ""
                 is_vague = field == "kind" and not any(len(text) < 4 or self._kind(text) for text in texts)
                 decides = field == "registered" and NO_STATE in dict(self.hints.statuses).values()
                 if (settled_by in fields and not decides) or field == "licensee" or is_vague:
                     del self.choices[field]
-                    if field not in _NOUNS or "registered" in map(_field_at, likely):
+                    if field not in _NOUNS or field == "expires" or "registered" in map(_field_at, likely):
                         yield point._replace(guess=(), stops=False)
                 else:
                     yield point
@@ -348,6 +353,11 @@ class Survey:
         yield from self._further_numbers()
         yield from self._further_owners()
         yield from self._parties()
+        yield from self._other_roles()
+        yield from self._other_dealings()
+        yield from self._later_notices()
+        yield from self._other_statuses()
+        yield from self._misspelt_words()
         yield from self._unnamed_codes()
         yield from self._codes_of_families()
         yield from self._unnamed_dates()
@@ -418,7 +428,14 @@ class Survey:
             if 1 < len(values) <= most and not (_DATE.match(values[0]) or _field_at(name))
             if not (OF_ANOTHER.search(words_of(name)) or re.search(_OWNER, words_of(name)))
         ]
-        if coded and "status" not in {*self._fields, *self.choices}:
+        if "status" in {*self._fields, *self.choices}:
+            return
+        kind_codes = [name for name, values in self._unused.items() if _KIND_CODES.fullmatch(" ".join(sorted(values)))]
+        is_open = self._fields.isdisjoint(("publication", "registered"))
+        if kind_codes and is_open and Kind.TRADE_MARK not in map(self._kind, self._kinds):
+            said = f"not read, but perhaps the kind code: {self.samples(kind_codes)}"
+            yield self._point(said, "publication", kind_codes, _or_ignore(kind_codes))
+        elif coded:
             said = f"not read, but with few values, as a status has: {self.samples(coded, 6)}"
             yield Point(said, "name the status in 'columns' if it is there", stops=False)
 
@@ -433,10 +450,79 @@ class Survey:
             said = f"{shortened(number)} has the kind codes of its whole family in {self.samples(names)}"
             yield Point(said, f"name the right's own code as 'publication' in 'columns', or {_say_ignore(names)}")
 
+    def _dated(self) -> list[str]:
+        """The unused places with dates of the right itself."""
+        dated = (name for name, values in self._unused.items() if all(map(_DATE.match, values[:5])))
+        return [name for name in dated if not OF_ANOTHER.search(words_of(name))]
+
+    def _later_notices(self) -> Iterator[Point]:
+        """Rows of one number add co-owners, unless they are notices of different days."""
+        if not self._fields.isdisjoint(("published", *_OF_PARTIES)):
+            return
+        for sheet in self.sheets:
+            is_flat = sheet.records and "/" not in "".join(sheet.columns) if sheet.is_xml else sheet.repeating
+            dated = [name for name in self._dated() if name in (sheet.unused if sheet.is_xml else sheet.repeating)]
+            if not (is_flat and dated) or {"status", "filed"}.isdisjoint(sheet.columns.values()):
+                continue
+            owners = {(tuple(map(row.fields.get, _OF_ONE_RECORD)), owners_of(row)) for row in sheet.rows}
+            said = f"records with one number differ, and this may show which is the newest: {self.samples(dated)}"
+            if len(owners) > len(dict(owners)):
+                yield self._point(said, "published", dated, _or_ignore(dated))
+            elif not sheet.is_xml:
+                yield Point(said, "name it as 'published' in 'columns' if it does", stops=False)
+
+    def _other_statuses(self) -> Iterator[Point]:
+        """The user has chosen one place, so another one is only named."""
+        chosen = [name for name, field in self.used.items() if field == "status" and field in dict(self.hints.columns)]
+        states = {self._state(text) for name in chosen for text in self.values.get(name, ())} | {""}
+        others = [name for name in self._unused if chosen and _field_at(name) == "status"]
+        if others := [name for name in others if not states.issuperset(map(self._state, self._unused[name]))]:
+            said = f"not read, but with other statuses than {shortened(chosen[0], 200)}: {self.samples(others)}"
+            yield Point(said, "name it in 'columns' if it is the newer one", stops=False)
+
+    def _misspelt_words(self) -> Iterator[Point]:
+        """After a slip in a key of `statuses` or `kinds`, the usual meaning of the word would count."""
+        for field, key in (("status", "statuses"), ("kind", "kinds")):
+            words = [word for name in self._places(field) for word in self.values.get(name, ())]
+            said = {folded(word): word for word, _ in getattr(self.hints, key)}
+            others = [word for word in words if folded(word) not in said and not re.search(r"\d", word)]
+            for word in (word for one, word in said.items() if one not in map(folded, words)):
+                if similar := did_you_mean(word, others):
+                    yield Point(f"no record has '{shortened(word)}' of '{key}'", similar, stops=False)
+
+    def _other_roles(self) -> Iterator[Point]:
+        """`party[role=applicant]` would lose a `co-applicant`."""
+        columns = [column for field, column in self.hints.columns if field == "owner"]
+        named = {folded(one.partition("=")[2]) for column in columns for one in conditions_in(column)}
+        for column, (name, values) in product(columns, self._unused.items()):
+            for step, key, role in re.findall(r"([^][/. ]+)\[([^]=]+)=([^]]+)\]", column):
+                roles = values if fits(f"{step}/{key}", tuple(name.split("/"))) else ()
+                roles = [one for one in roles if folded(one) not in named and re.search(_OWNER, folded(one))]
+                if roles := [one for one in roles if not OF_ANOTHER.search(folded(one))]:
+                    every = [*columns, *(column.replace(f"={role}]", f"={one}]") for one in roles)]
+                    said = f"'{shortened(column, 200)}' leaves out the parties that are {listed(map(as_value, roles))}"
+                    remedy = f"say 'columns: {{owner: [{', '.join(map(as_value, every))}]}}'{_or_ignore([name])}"
+                    stops = any(_FURTHER.search(folded(one)) for one in roles)
+                    yield Point(said, remedy, tuple(("owner", one) for one in every if stops), stops=stops)
+
+    def _other_dealings(self) -> Iterator[Point]:
+        """The USPTO records a security interest as an assignment, with the creditor as the assignee."""
+        assignees = [name for name, field in self.used.items() if field == "owner" and "assignee" in words_of(name)]
+        if not assignees or any("=" in path for field, path in self.hints.columns if field == "owner"):
+            return
+        for name, values in self._unused.items():
+            is_beside = any(one.startswith(name.rpartition("/")[0]) for one in assignees)
+            if is_beside and "conveyance" in words_of(name) and (text := next(filter(_NO_SALE.search, values), "")):
+                said = (
+                    f"an assignee may be a creditor or licensee, since {shortened(name, 200)} has '{shortened(text)}'"
+                )
+                remedy = "leave only the sales in the file, or choose them with [key=value] in the owner's path"
+                yield Point(said, f"{remedy}, or {_say_ignore([name])}")
+
     def _unnamed_dates(self) -> Iterator[Point]:
         """Without a status, only the dates can show that a right has ended."""
         wanted = "expires" if Kind.TRADE_MARK in map(self._kind, self._kinds) else "filed"
-        dated = [name for name, values in self._unused.items() if all(map(_DATE.match, values[:5]))]
+        dated = self._dated()
         if dated and {"status", "expires", wanted}.isdisjoint((*self.used.values(), *self.choices.keys() - {"status"})):
             said = f"not read, but with dates that may show the term: {self.samples(dated, 6)}"
             yield Point(said, f"name '{wanted}' in 'columns' if it is there", stops=False)

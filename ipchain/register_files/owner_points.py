@@ -28,7 +28,9 @@ _AND_OTHERS: Final = re.compile(r"(?i) (?:et\.? al\.?|and others|y otr[oa]s?|e o
 _NO_NAME: Final = re.compile(
     r"(?i)(?:unknown|unassigned|individuals?|not (?:available|given))(?: \(.*)?|\W+|.* (?:等|& others)"
 )
-_SHARE: Final = re.compile(r"\(?\d[\d.,]{0,5} ?%\)?")
+_ANY_SHARE: Final = re.compile(r"\(?(?!100 ?% \w)(?<!\d)\d[\d.,]{0,5} ?%\)?")
+"""`100% Natural Ltd` is a name."""
+_OPEN_BRACKET: Final = re.compile(r" ?\([^()\uff09]{0,200}$")
 _DAY: Final = re.compile(r" \(\d{4}-\d\d-\d\d\)$")
 _OFTEN_IN_NAMES: Final = frozenset((",", "\uff0c", "\u3001", "&", "-", "and", "y", "e", "und", "et"))
 _RARELY_IN_NAMES: Final = frozenset("/+")
@@ -156,10 +158,12 @@ def doubts_in(
             yield one, Doubt("this may be no name")
         elif any(_is_garbled(name) and name not in confirmed for name in one):
             yield one, Doubt("a change of encoding may have damaged the name", tuple(map(_decoded_again, one)))
+        elif any(_OPEN_BRACKET.search(name) and name not in confirmed for name in one):
+            yield one, Doubt("the name may be cut off", tuple(_OPEN_BRACKET.sub("", name) for name in one))
         elif any(name in several for name in one):
             yield one, Doubt(_SEVERAL, tuple(part for name in one for part in several.get(name, (name,))))
-        elif any(_SHARE.search(name) and name not in confirmed for name in one):
-            yield one, Doubt("a share may be left in the name", tuple(_SHARE.sub("", name).strip() for name in one))
+        elif any(_ANY_SHARE.search(name) and name not in confirmed for name in one):
+            yield one, Doubt("a share may be left in the name", tuple(_ANY_SHARE.sub("", name).strip() for name in one))
         elif hints.owner_address and any(_may_have_an_address(name) for name in one if name not in confirmed):
             yield one, Doubt("an address may be left in the name", tuple(re.split(r",| ?\(", name)[0] for name in one))
         elif one in spellings:

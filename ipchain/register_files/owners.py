@@ -2,11 +2,13 @@
 
 import re
 from collections.abc import Iterable, Sequence
+from datetime import date
 from typing import Final
 
 from ipchain.problems import shortened
 from ipchain.register_files.cells import country_in, is_blank, text_in
 from ipchain.register_files.columns import folded
+from ipchain.register_files.dates import DateReader, order_shown
 from ipchain.register_files.owner_points import Doubt, doubts_in, evident_doubt, unclear_owners_point
 from ipchain.register_files.parties import SHARE, checked_name, letters_of, names_in, owners_in
 from ipchain.register_files.records import AND, REFUSE, TAKE, Fields, Hints, InvalidField, Names, Sheet, Taken
@@ -32,7 +34,7 @@ _LONGEST_KEY: Final = 1_000
 class OwnerReader:
     """Reads the owners record by record. Only all of them together show which are `unclear`."""
 
-    def __init__(self, sheets: Sequence[Sheet], hints: Hints, notes: dict[str, None]) -> None:
+    def __init__(self, sheets: Sequence[Sheet], hints: Hints, today: date, notes: dict[str, None]) -> None:
         self._hints, self._notes = hints, notes
         named = {field: name for sheet in sheets for name, field in sheet.columns.items()}
         texts = [text for sheet in sheets for text in sheet.values.get(named.get("owner", ""), ())]
@@ -41,6 +43,15 @@ class OwnerReader:
             texts
         )
         self._has_country_column = "country" in named
+        ranks = (
+            part["owner_rank"]
+            for one in sheets
+            for row in one.rows
+            for part in (row.fields, *row.more)
+            if "owner_rank" in part
+        )
+        order = hints.dates or ("owner_rank" in named and order_shown(ranks)) or ""
+        self._dates = DateReader(order, today, is_stated=bool(hints.dates))
         self._is_nested, self._has_items = sheets[0].is_xml, False
         # Without these keys, version 0.2 may have read the files right.
         default = REFUSE if hints.owner_separator or hints.owner_address or hints.owners else ""
@@ -59,7 +70,7 @@ class OwnerReader:
 
     def read(self, parts: Sequence[Fields], otherwise: Names = ()) -> tuple[Names, str]:
         """The present owners, and the country of the first. `otherwise` stands in for none. Raises InvalidField."""
-        parties = (part if self._hints.old_reading else _plain(part) for part in parts if "owner" in part)
+        parties = (part if self._hints.old_reading else _plain(part, self._dates) for part in parts if "owner" in part)
         found = [(_rank(part), part) for part in parties]
         best = max((rank for rank, _ in found), default=0)
         present = [part for rank, part in found if rank == best > 0]
@@ -85,7 +96,7 @@ class OwnerReader:
         ends_with_country = country and not self._has_country_column
         if owners[1:] and len(texts) > len(present) and not ends_with_country:
             self._cut.add(owners)
-        return owners, country_in(country.partition(";")[0])
+        return self._on_one_line(owners), country_in(country.partition(";")[0])
 
     def unclear(self, taken: Sequence[Taken]) -> dict[Names, InvalidField]:
         """The owners whose records are refused after all."""
@@ -94,7 +105,7 @@ class OwnerReader:
         if self._policy == TAKE:
             return {}
         doubts = doubts_in(self._every, self._hints, self._cut, has_items=self._has_items)
-        faults = {owners: self._fault(owners, doubt) for owners, doubt in doubts if owners not in self._settled}
+        faults = {self._on_one_line(one): self._fault(one, doubt) for one, doubt in doubts if one not in self._settled}
         if self._policy == REFUSE:
             if len(self.guesses) > 1:
                 self._notes[str(unclear_owners_point(len(self.guesses)))] = None
@@ -103,6 +114,11 @@ class OwnerReader:
             said = f"{len(found):,} taken with unclear owners, first '{shortened(found[0].value, 100)}': {found[0].why}"
             self._notes[f"{said}; say 'unclear_owners: {REFUSE}' to see each, or '{TAKE}' if they are right"] = None
         return {}
+
+    def _on_one_line(self, owners: Names) -> Names:
+        """XML and JSON wrap long names."""
+        is_wrapped = self._is_nested and not self._hints.old_reading and any("\n" in name for name in owners)
+        return _distinct(" ".join(name.split()) for name in owners) if is_wrapped else owners
 
     def _names(self, texts: Names) -> Names:
         names = [name for text in texts for name in owners_in(text)]
@@ -156,18 +172,15 @@ def _distinct(names: Iterable[str]) -> Names:
     return tuple(dict.fromkeys(text_in("owner", name) for name in names if not is_blank(name)))
 
 
-def _plain(party: Fields) -> Fields:
+def _plain(party: Fields, dates: DateReader) -> Fields:
     """The party with `owner` for a role such as `Joint owner`, and a date as a number. Raises InvalidField."""
     if "role" in party and party["role"] not in _OWNERS:
         role = _BEFORE_A_ROLE.sub("", folded(party["role"]))
         party = party | {"role": role} if role in _OWNERS or role in _APPLICANTS else party
-    if not (rank := party.get("owner_rank")):
+    if not re.match(r"\w+\W+\w+\W+\d", (rank := party.get("owner_rank", ""))[:40]):
         return party
-    if day := re.match(r"(\d{4})[-/.](\d\d)[-/.](\d\d)", rank):
-        return party | {"owner_rank": "".join(day.groups())}
-    if re.match(r"\w+\W+\w+\W+\d", rank[:40]):
-        raise InvalidField("owner_rank", rank, "owners cannot be ordered by this date", "write it like 2026-01-31")
-    return party
+    day = dates.read("owner_rank", rank.partition(AND)[0])
+    return party | {"owner_rank": f"{day:%Y%m%d}" if day else ""}
 
 
 def _rank(party: Fields) -> int:

@@ -6,7 +6,7 @@ given names (`KELVOR; ANN M.`).
 
 import re
 from ast import literal_eval
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from contextlib import suppress
 from typing import Final, NamedTuple
 from unicodedata import normalize
@@ -29,12 +29,13 @@ _LEGAL_FORMS: Final = (
 _LEGAL_FORM: Final = re.compile(_LEGAL_FORMS, re.IGNORECASE)
 _ENDS_A_NAME: Final = re.compile(rf"(?:\b{_LEGAL_FORMS}|公司|会社)$", re.IGNORECASE)
 _GIVEN_NAMES: Final = re.compile(r"[^\W\d]+(?: [A-Z]\.)+")
+_SURNAME: Final = re.compile("(?i)last|family|surname|nachname|apellido")
 _PLURAL: Final = re.compile(r"(?:ers|ants|ees|ors|aires|ares)\b|\(s\)", re.IGNORECASE)
 _ALL_FORMS: Final = (
     rf"(?:{_LEGAL_FORMS}|(?:l\.?p|n\.?a|p\.?l?\.?l?\.?c|lt?da|s\.?[al]\.?u|s/a|se|kgaa|oyj|aps|s\.?r\.?o|d\.?o\.?o"
     r"|(?:pte|pvt|sdn)\.? (?:ltd|bhd)|sp\. z o\.? ?o|e\.? ?v|s[.apibrl ]{1,8}(?:de r\.? ?l\.?)? de c\.? ?v"
     r"|s\.? de r\.? ?l|the|iii?|iv|pbc|[as]\.c|a\.r|et al"
-    r"|인크|인코포레이티드|엘엘씨|리미티드|インコーポレイテッド|リミテッド)\.?)"
+    r"|인크|인코포레이티드|엘엘씨|리미티드|インク|エルエルシー|(?:インコーポレ[イー]|リミ)テ[ィッ]+ド)[.\uff0e]?)"
 )
 """More than `_LEGAL_FORMS`, which must stay as it is so that the runs of version 0.2 repeat."""
 _CONTINUES: Final = re.compile(
@@ -251,6 +252,11 @@ class Listing(NamedTuple):
     separator: str
     sure: list[str]
     possible: list[str]
+
+
+def takes_first_name(place: str, places: Iterable[str]) -> bool:
+    """Of `Company | Last name`, only the second."""
+    return bool(_SURNAME.search(place)) or not any(map(_SURNAME.search, places))
 
 
 def has_legal_form(name: str) -> bool:

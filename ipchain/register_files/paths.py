@@ -9,15 +9,15 @@ from functools import lru_cache
 from typing import Any, Final, NamedTuple
 
 from ipchain.register_files.columns import LISTS, folded
-from ipchain.register_files.parties import names_in
+from ipchain.register_files.parties import names_in, takes_first_name
 from ipchain.register_files.records import AND, MOST_VALUES, Fields, InvalidField, Row, Sheet, UnreadableRegister
 from ipchain.register_files.safe_xml import DEEPEST, too_deep
 from ipchain.register_files.xml_paths import word_of
 from ipchain.suggestions import listed
 
 Steps = tuple[str, ...]
-Chain = tuple[tuple[Any, int, int], ...]
-"""The elements from a record down to a value, each with its position from 1 and the length of its list."""
+Chain = tuple[tuple[Any, int, list[Any]], ...]
+"""The elements from a record down to a value, each with its position from 1 and its list."""
 
 MOST_PLACES: Final = 20_000
 SPELLING: Final = re.compile("lang|format|(?<!de)script|source")
@@ -103,9 +103,12 @@ class Condition(NamedTuple):
 
     def holds(self, chain: Chain) -> bool:
         """True if the element on the way to this value meets it."""
-        item, position, length = chain[self.depth]
-        if not self.value and (self.key == str(position) or (self.key == _LAST and position == length)):
-            return True
+        item, position, items = chain[self.depth]
+        is_chosen = self.key == str(position) or (self.key == _LAST and position == len(items))
+        return (is_chosen and not self.value) or self.is_met_by(item)
+
+    def is_met_by(self, item: object) -> bool:
+        """True if the item has this key with this value."""
         pairs = item.items() if isinstance(item, dict) else ()
         return any(_word(name) == self.key and folded(_text(one)) == self.value for name, one in pairs)
 
@@ -175,7 +178,7 @@ class PathReader:
             found[:] = [one for one in found if not (one.rank and any(_replaces(other, one) for other in found))]
         for field in (field for field in _DETAILS if field in hits):
             found, details = hits.pop(field), {name: hits.pop(name) for name in _DETAILS[field] if name in hits}
-            row.more += tuple(_part(field, one, details, self._separator, is_alone=len(found) == 1) for one in found)
+            row.more += tuple(self._part(field, one, details, is_alone=len(found) == 1) for one in found)
             if field == "owner" and _lacks_a_name(found):
                 remedy = "write it, or name both places: 'columns: {owner: NAME | OTHER}'"
                 row.fault = InvalidField(field, found[0].text, "another party of this list has no name there", remedy)
@@ -204,6 +207,17 @@ class PathReader:
                     sheet.columns.setdefault(place.path, field)
                     sheet.met.setdefault(path, []).extend([place.path] if place.values else [])
 
+    def _part(self, field: str, hit: Hit, details: dict[str, list[Hit]], *, is_alone: bool) -> Fields:
+        separator = self._separator if field == "owner" else ""
+        part = {field: hit.text if field == "classes" else names_in(hit.text, separator, is_list=is_alone)}
+        for name, found in details.items():
+            if texts := [one.text for one in found if _meet(hit, one)]:
+                part[name] = texts[0] if name == "country" else AND.join(dict.fromkeys(texts))
+        names = (path.rpartition("/")[2] for one, _, path in self.paths if one == field)
+        if "first_name" in part and not takes_first_name(hit.steps[-1], names):
+            del part["first_name"]
+        return part
+
     def _walk(self, place: Place, item: object, chain: Chain) -> None:
         if len(chain) > DEEPEST:
             raise too_deep(self._file)
@@ -215,7 +229,7 @@ class PathReader:
                 child = place.children.get(name) or self._new_place(place, name)
                 child.is_list |= is_list
                 for position, value in enumerate(values, 1):
-                    self._walk(child, value, (*chain, (value, position, len(values))))
+                    self._walk(child, value, (*chain, (value, position, values)))
         elif text := _text(item):
             if place.last_record != self.root.records:
                 place.records, place.last_record, place.first_text = place.records + 1, self.root.records, text
@@ -252,12 +266,12 @@ def _selects(name: str) -> bool:
 def _choices(found: Sequence[Hit]) -> str:
     """The paths that would each give one of these values, as part of a remedy."""
 
-    def by_key(item: object, _position: int, length: int) -> str:
-        pairs = item.items() if length > 1 and isinstance(item, dict) else ()
+    def by_key(item: object, _position: int, items: list[Any]) -> str:
+        pairs = item.items() if items[1:2] and isinstance(item, dict) else ()
         return next((f"[{key[:50]}={_text(value)[:50]}]" for key, value in pairs if _selects(key)), "")
 
-    def by_position(_item: object, position: int, length: int) -> str:
-        return f"[{_LAST if position == length else position}]" if length > 1 else ""
+    def by_position(_item: object, position: int, items: list[Any]) -> str:
+        return f"[{_LAST if position == len(items) else position}]" if items[1:2] else ""
 
     for choose in (by_key, by_position):
         paths = {"/".join(name + choose(*one) for name, one in zip(hit.steps, hit.chain, strict=True)) for hit in found}
@@ -280,20 +294,14 @@ def _replaces(better: Hit, other: Hit) -> bool:
     return better.rank < other.rank and _meet(better, other, min((one.depth for one in differences), default=DEEPEST))
 
 
-def _part(field: str, hit: Hit, details: dict[str, list[Hit]], separator: str, *, is_alone: bool) -> Fields:
-    separator = separator if field == "owner" else ""
-    part = {field: hit.text if field == "classes" else names_in(hit.text, separator, is_list=is_alone)}
-    for name, found in details.items():
-        if texts := [one.text for one in found if _meet(hit, one)]:
-            part[name] = texts[0] if name == "country" else AND.join(dict.fromkeys(texts))
-    return part
-
-
 def _lacks_a_name(found: Sequence[Hit]) -> bool:
-    """True if a list has more parties than names. A condition on a role leaves parties out on purpose."""
-    return any(
-        length > len(found) and isinstance(item, dict) and all(one.depth != depth for one in hit.conditions)
-        for hit in found
-        if all(not one.value or SPELLING.search(one.key) for one in hit.conditions)
-        for depth, (item, _, length) in enumerate(hit.chain)
-    )
+    """True if a list has more parties than names. A party counts if it has the role that the path asks for."""
+    for hit in found:
+        roles = [one for one in hit.conditions if one.value and not SPELLING.search(one.key)]
+        for depth, (item, _, items) in enumerate(hit.chain):
+            here = [one for one in hit.conditions if one.depth == depth]
+            if len(items) <= len(found) or not isinstance(item, dict) or here != roles:
+                continue
+            if sum(all(role.is_met_by(party) for role in roles) for party in items) > len(found):
+                return True
+    return False

@@ -8,7 +8,7 @@ import re
 from collections.abc import Sequence
 from typing import Final
 
-from ipchain.register_files.cells import country_in
+from ipchain.register_files.cells import country_in, yes_or_no
 from ipchain.register_files.guessing import OF_ANOTHER, words_of
 from ipchain.register_files.records import AND, Fields
 
@@ -33,6 +33,7 @@ GRANT, APPLICATION = "registered", "published"
 def holds_codes(name: str, values: Sequence[str]) -> bool:
     """True for a column of publication numbers or kind codes."""
     is_named = _NAME.search(words_of(name)) and not OF_ANOTHER.search(words_of(name))
+    is_named = is_named and any(yes_or_no(text) is None for text in values)  # `Y` for yes
     return bool(is_named) and sum(_CODE.fullmatch(text) is not None for text in values) * 2 > len(values)
 
 

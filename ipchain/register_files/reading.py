@@ -7,7 +7,8 @@ stands in `notes`.
 """
 
 import gc
-from collections.abc import Iterator, Sequence
+import re
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import date, timedelta
@@ -21,7 +22,7 @@ from ipchain.register_files import cells, publications
 from ipchain.register_files.archives import Unpacker
 from ipchain.register_files.columns import DATES, folded
 from ipchain.register_files.dates import DateReader, order_shown
-from ipchain.register_files.guessing import kind_shown
+from ipchain.register_files.guessing import kind_shown, words_of
 from ipchain.register_files.headings import take_headings
 from ipchain.register_files.joining import Gathered, Joiner, registration_number
 from ipchain.register_files.nested import is_json, outline_of, sheet_of_nested
@@ -66,8 +67,9 @@ from ipchain.register_files.tables import NoHeader, as_value, has_records, sheet
 from ipchain.register_files.workbook import Workbook
 from ipchain.register_files.xml_codes import KINDS
 from ipchain.register_files.xml_records import sheets_of_xml
+from ipchain.rights.calendar import add_term
 from ipchain.rights.law import OfficeLaw
-from ipchain.rights.legal_profile import Kind, TermStart
+from ipchain.rights.legal_profile import Kind, Term, TermStart
 from ipchain.rights.lifecycle import PHASE, Phase, State
 from ipchain.suggestions import listed
 
@@ -78,6 +80,9 @@ LONGEST_RECORD: Final = 4_000
 _MOST_TRIED: Final = 20_000
 """The refusal of a larger register does not wait for a second reading."""
 
+_DATED: Final = (*DATES, "extension")
+_UNITS: Final = "day|month|year"
+_LENGTH: Final = re.compile(rf"(\d{{1,4}})(?:\.0)? ?(?:({_UNITS})s?)?", re.IGNORECASE)
 _MUST_AGREE: Final = tuple(
     name for name in Taken.__struct_fields__ if name not in {"file", "row", "number", "words", "status", "published"}
 )
@@ -90,6 +95,10 @@ _SHOWS_OFFICE: Final = {
     "serial number": "US",
 }  # fmt: skip
 """Columns that show whose status words a file has."""
+
+
+Days = Mapping[str, date | None]
+"""The dates of a record, by field."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -296,6 +305,12 @@ class _RecordReader:
         self._fields = {field for sheet in sheets for field in sheet.columns.values()}
         named = {field: name for sheet in sheets for name, field in sheet.columns.items()}
         self._office_column = named.get("office", "office")
+        self._extension_unit = next(iter(re.findall(_UNITS, words_of(named.get("extension", "")))), "day")
+        self._has_designations = not hints.old_reading and any(
+            field == "filed" and "designation" in words_of(name)
+            for one in sheets
+            for name, field in one.columns.items()
+        )
         self._has_licences = not self._fields.isdisjoint(("exclusive", *DATES[5:]))
         self._pads_classes = any(
             cells.PADDED_CLASSES.search(row.fields.get("classes", "")) for sheet in sheets for row in sheet.rows[:2000]
@@ -303,7 +318,7 @@ class _RecordReader:
         self._mapped = {folded(word) or word: state for word, state in hints.statuses}
         self._states: dict[tuple[str, str, Kind], str] = {}
         self._notes: dict[str, None] = {}
-        self.owners = OwnerReader(sheets, hints, self._notes)
+        self.owners = OwnerReader(sheets, hints, today, self._notes)
         shown = (_SHOWS_OFFICE.get(folded(name)) for sheet in sheets for name in sheet.columns)
         words = {row.fields.get("status", "").casefold() for row in sheets[0].rows}
         self._words_of = next(filter(None, shown), "AU" if words >= {"protected", "accepted", "published"} else office)
@@ -314,7 +329,7 @@ class _RecordReader:
         self._dates: dict[str, DateReader] = {}
         for sheet in sheets:
             texts = {
-                part[name] for name in set(sheet.columns.values()).intersection(DATES) for row in sheet.rows
+                part[name] for name in set(sheet.columns.values()).intersection(_DATED) for row in sheet.rows
                 for part in (row.fields, *row.more) if name in part
             }  # fmt: skip
             stated = hints.dates or sheet.date_order
@@ -364,8 +379,11 @@ class _RecordReader:
         kind = self._kind(own)
         if self._office and "office" not in own and cells.office_before(record.number) not in {"", self._office}:
             self._notes[f"some numbers begin with the code of another office, and are taken for {self._office}"] = None
-        days = {name: self._dates[files[name]].read(name, own[name]) for name in DATES[:5] if name in own}
+        days: Days = {name: self._dates[files[name]].read(name, own[name]) for name in DATES[:5] if name in own}
         filed, registered, expires = days.get("filed"), days.get("registered"), days.get("expires")
+        if self._has_designations and filed and registered and registered < filed:
+            self._notes["a mark that is designated after its international registration counts from that day"] = None
+            registered = filed
         registration = registration_number(record.first.fields)
         if cells.is_lost(registration):
             self._notes["a spreadsheet has destroyed registration numbers: export this column as text"] = None
@@ -379,15 +397,13 @@ class _RecordReader:
             state = self._stage(state, record.first.fields, kind, registered, is_granted=bool(expires or registration))
         elif state in _PENDING and not self._hints.old_reading:
             self._check_pending(word, kind, record.first.fields, has_date=registered not in {None, filed})
-        if not expires and PHASE[State(state)] is Phase.PROTECTED and own.get("extension", "").strip("0.,"):
-            expires = self._extended(own["extension"], kind, filed, registered)
+        if (ended := days.get("ended")) and not own.get("status") and not is_ended(state):
+            state = state_for(kind, self._after_end(state, own["ended"], days))
+        if PHASE[State(state)] is Phase.PROTECTED and own.get("extension", "").strip("0.,"):
+            expires = self._extended(own["extension"], self._dates[files["extension"]], kind, days) or expires
         if kind is Kind.DESIGN and PHASE[State(state)] is Phase.PROTECTED and not (registered or expires):
             registered = self._grant_of_design(record.first.fields, days.get("published"))
-        has_ended = is_ended(state)
-        if days.get("ended") and not own.get("status") and not has_ended:
-            remedy = "write its status, or say 'status: expired' if every right without one has ended"
-            raise InvalidField("ended", own["ended"], "the right has ended, but no status says how", remedy)
-        expires = (days.get("ended") or expires) if has_ended else (expires or days.get("ended"))
+        expires = (ended or expires) if is_ended(state) else (expires or ended)
         priorities, basic_marks, pledges, fee_due = particulars_in(
             parts, self._dates[record.first.file].read, self._notes
         )
@@ -489,20 +505,36 @@ class _RecordReader:
             self._notes[f"{said}; 'ignore' that column if it misleads"] = None
         return state_for(kind, shown)
 
-    def _extended(self, text: str, kind: Kind, filed: date | None, registered: date | None) -> date | None:
-        """The last day of the longest term with its extension."""
-        if cells.is_blank(text):
-            return None
-        law, days = self._law.kinds[kind], text.removesuffix(".0")
-        if not days.isdecimal() or len(days) > 4:
-            raise InvalidField("extension", text, "this is no number of days", "name a last day as 'expires'")
+    def _after_end(self, state: str, text: str, days: Days) -> str:
+        """The state of a right that has the date of an end and no status. Raises InvalidField if it was revived."""
+        ended, registered, expires = days["ended"] or date.max, days.get("registered"), days.get("expires")
+        if self._hints.old_reading or (registered and registered > ended):
+            remedy = "write its status, or say 'status: expired' if every right without one has ended"
+            raise InvalidField("ended", text, "the right has ended, but no status says how", remedy)
+        if ended > self._today:
+            return state
+        self._notes["a right with the date of an end and no status is withdrawn, cancelled or expired"] = None
+        if PHASE[State(state)] is not Phase.PROTECTED:
+            return "withdrawn"
+        return "cancelled" if expires and expires > ended else "expired"
+
+    def _extended(self, text: str, dates: DateReader, kind: Kind, days: Days) -> date | None:
+        """The last day with the extension, which is that day or a length of time. None if it adds nothing."""
+        if not (length := _LENGTH.fullmatch(text)):
+            return dates.read("extension", text)
+        law, filed, registered = self._law.kinds[kind], days.get("filed"), days.get("registered")
         start = registered if law.term_from is TermStart.REGISTRATION else filed
         if not start or not law.is_known:
             self._notes["an extension is left out, because the term or its start is unknown"] = None
             return None
-        self._notes["a right with an extension expires so many days after its longest term"] = None
         law = law.for_right(filed or start, registered or start)
-        return law.term_over(start, law.most or law.term) + timedelta(int(days) - law.counts_last_day)
+        end = law.term_over(start, law.most or law.term) - timedelta(law.counts_last_day)
+        if (expires := days.get("expires")) and abs(expires - end).days > 1:
+            self._notes["an expiry date that is not the end of the longest term counts before an extension"] = None
+            return None
+        unit = (length[2] or self._extension_unit).lower()
+        self._notes[f"a right with an extension expires so many {unit}s after its longest term"] = None
+        return add_term(end, Term(**{f"{unit}s": int(length[1])}))
 
     def _kind(self, own: Fields) -> Kind:
         office = cells.country_in(own.get("office", ""))
@@ -550,6 +582,8 @@ class _RecordReader:
         if is_live(word) and (expires or kind is Kind.PATENT or self._tells_pending):
             self._notes[f"'{word}' is read as registered"] = None
             return "registered"
+        if is_live(word) and self._hints.status and not (is_ended(self._hints.status) or self._hints.old_reading):
+            return self._hints.status
         if not word:
             remedy = "write it, or say 'status: registered' for all such records, or 'filed' for those without a grant"
             raise InvalidField("status", word, "the record has no status", remedy)

@@ -70,7 +70,7 @@ FIELDS: Final[Mapping[str, str]] = {
     "licence_territory": "the offices that the licence covers",
     "licence_status": "whether the licence is in force",
     "publication": "the number or kind code of a patent document, such as B1",
-    "extension": "the days by which the term is extended",
+    "extension": "the days by which the term is extended, or its extended last day",
     "first_name": "stands before the name of an owner",
 }
 """The fields that a column can be, with their meanings."""

@@ -18,7 +18,7 @@ from ipchain.register_files.columns import BY_CONTEXT, DATES, LISTS, Meaning, fo
 from ipchain.register_files.dates import from_1904
 from ipchain.register_files.delimited import MOST_TITLE_ROWS, Table, TableRow, read_table
 from ipchain.register_files.number_formats import as_shown
-from ipchain.register_files.parties import PartyColumn
+from ipchain.register_files.parties import PartyColumn, takes_first_name
 from ipchain.register_files.paths import alternatives
 from ipchain.register_files.publications import holds_codes
 from ipchain.register_files.records import (
@@ -281,6 +281,7 @@ def _sheet(
         if "" in texts:
             sheet.gaps.add(heading)
         sheet.values[heading] = [text[:200] for text in islice(filter(None, texts), MOST_VALUES)]
+    sheet.repeating = set() if hints.old_reading else columns.changing(rows)
     for row in rows:
         if _is_no_record(row):
             text = shortened(" ".join(row.cells)[:200].strip())
@@ -345,6 +346,10 @@ class _Columns:
         self._design = next((at for at in numbers if numbers[1:] and _ONE_DESIGN.fullmatch(folded(header[at]))), None)
         """The column that tells the designs of one application apart."""
         self._without_counters()
+        for at in [at for at, one in self._meanings.items() if one.field in DATES and not hints.old_reading]:
+            answers = set(map(yes_or_no, self._values(at)))
+            if self._meanings[at].rank >= 0 and True in answers and None not in answers:
+                del self._meanings[at]  # `Granted: yes` is no date
         self._by_context(hints)
         if not hints.old_reading and not self._has("publication"):
             free = (at for at, one in enumerate(header) if folded(one) not in map(folded, hints.ignore))
@@ -362,6 +367,8 @@ class _Columns:
                 by_field.setdefault("publication", [(rank, column)])
         self._single = [(field, found[0][1]) for field, found in by_field.items() if len(found) == 1]
         self._several = [(field, sorted(found)) for field, found in by_field.items() if len(found) > 1]
+        owners = {at: header[at] for _, at in by_field.get("owner", ())}
+        self._companies = [at for at, name in owners.items() if not takes_first_name(name, owners.values())]
         self._flag_cells = itemgetter(*self._flags) if self._flags else None
         self._flag_classes = tuple(map(str, self._flags.values()))
         self._is_set: dict[str, bool | None] = {"": False}
@@ -400,6 +407,18 @@ class _Columns:
                 return names[::-1] if all(map(str.isdecimal, self._values(one))) else names
         return []
 
+    def changing(self, rows: Sequence[TableRow]) -> set[str]:
+        """The columns that differ between rows with one number, but another owner or status."""
+        numbers = sorted((one.rank, at) for at, one in self._meanings.items() if one.field == "number")
+        telling = {at for at, one in self._meanings.items() if one.field in {"owner", "status"}}
+        first: dict[str, TableRow] = {}
+        found: set[int] = set()
+        for row in rows if numbers else ():
+            earlier = first.setdefault(row.cell(numbers[0][1]), row)
+            if earlier is not row and any(earlier.cell(at) != row.cell(at) for at in telling):
+                found.update(at for at, (a, b) in enumerate(zip(earlier.cells, row.cells, strict=False)) if a != b)
+        return {name for at, name in enumerate(self._header) if at in found}
+
     def fields(self, cells: tuple[str, ...], *, is_strict: bool = True) -> Fields:
         """The texts of one row. Raises InvalidField if two columns contradict each other, unless not `is_strict`."""
         cells += ("",) * (len(self._header) - len(cells))
@@ -415,6 +434,8 @@ class _Columns:
                 _check_life(best[0], [text for _, text in given[1:]])
             if best:
                 fields[field] = AND.join(best) if field in LISTS else best[0]
+        if "first_name" in fields and fields.get("owner", "") in (cells[at] for at in self._companies):
+            del fields["first_name"]
         for field in ("words", "status"):
             if "&" in fields.get(field, ""):
                 fields[field] = unescaped(fields[field])

@@ -1,9 +1,13 @@
 """What a file says of a status, a kind, an owner or a term is read, or asked for. No flag overrules it."""
 
 import json
+from dataclasses import asdict
 
 import pytest
-from register_files import read, xml
+from register_files import owned_by, read, table, written, xml
+
+from ipchain.register_files.records import Hints, UnreadableRegister
+from ipchain.scenario.data.mapping_file import with_mapping
 
 
 def mark(number, **more):
@@ -14,6 +18,20 @@ def states(text, office="", **hints):
     reading = read(text, office, **hints)
     assert reading.refused == ()
     return [one.state for one in reading.taken]
+
+
+def owners(text, **hints):
+    return [one.owners for one in read(text, **hints).taken]
+
+
+def notes(text, office="", **hints):
+    return " ".join(read(text, office, **hints).notes)
+
+
+def refusal(text, office="", **hints):
+    with pytest.raises(UnreadableRegister) as caught:
+        read(text, office, **hints)
+    return " ".join((str(caught.value), *caught.value.further))
 
 
 # ---- headings -----------------------------------------------------------------------------------
@@ -56,3 +74,202 @@ def test_headings_need_no_flag():
 def test_each_list_has_the_kind_of_its_name(text, records):
     taken = read(text, records=records, kind="patent", status="filed").taken
     assert [one.kind for one in taken] == ["patent", "utility-model"]
+
+
+# ---- statuses -----------------------------------------------------------------------------------
+
+
+def test_a_right_with_the_date_of_an_end_has_ended_and_the_others_keep_their_state():
+    text = (
+        "Number,Owner,Filed,Registered,Expires,Lapse date\n7,A,2015-01-02,,,\n8,A,2015-01-02,,,2016-01-02\n"
+        "9,A,2015-01-02,2016-01-02,2035-01-02,2020-01-02\n10,A,2015-01-02,2016-01-02,,2025-01-02\n"
+        "11,A,2015-01-02,2016-01-02,,2030-01-02\n"
+    )
+    assert states(text) == ["filed", "withdrawn", "cancelled", "expired", "registered"]
+    assert len(read(text, old_reading=True).refused) == 4
+
+
+def test_granted_yes_or_no_is_asked_for_as_a_status():
+    text = "Number,Title,Owner,Filed,Granted\n7,Pump,A,2015-01-02,Yes\n8,Valve,A,2015-01-02,No\n"
+    said = refusal(text, kind="patent")
+    assert 'status: "Granted"' in said
+    assert '"Yes", "No" are unknown' in said
+    answers = {"columns": (("status", "Granted"),), "statuses": (("Yes", "in-force"), ("No", "filed"))}
+    assert states(text, kind="patent", **answers) == ["in-force", "filed"]
+
+
+def test_the_flag_says_what_a_live_right_is():
+    text = "Number,Owner,Filed,Active\n7,A,2020-01-02,yes\n8,A,2020-01-02,no\n"
+    assert states(text, status="registered") == ["registered", "expired"]
+
+
+def test_kind_codes_under_any_heading_are_asked_for():
+    text = "Number,Owner,Filed,Schriftenart\n7,A,2012-01-15,B4\n8,A,2012-01-15,A1\n"
+    hints = {"kind": "patent", "status": "registered"}
+    assert 'publication: "Schriftenart"' in refusal(text, **hints)
+    assert states(text, columns=(("publication", "Schriftenart"),), **hints) == ["in-force", "examination"]
+    assert states(text.replace("A1", "B3"), **hints) == ["in-force"] * 2
+
+
+def test_y_for_yes_is_no_kind_code():
+    (taken,) = read(json.dumps([mark(7, status="Granted", publicInd="Y")]), kind="patent").taken
+    assert taken.kind == "patent"
+
+
+def test_publication_numbers_show_patents():
+    text = "Publication number,Applicant,Filed\nEP9908098A2,A,2012-06-05\nEP9908098B1,B,2012-06-05\n"
+    assert [(one.kind, one.state, one.owners) for one in read(text, "EP").taken] == [("patent", "in-force", ("B",))]
+
+
+def test_a_second_status_beside_the_chosen_one_is_named():
+    text = "Number,Owner,Status,Current status\n7,A,Registered,Cancelled\n"
+    assert "Current status ('Cancelled')" in notes(text, columns=(("status", "Status"),))
+    assert "Current status" not in notes(text.replace("Cancelled", "Registered"), columns=(("status", "Status"),))
+
+
+def test_a_misspelt_key_of_the_statuses_is_named():
+    text = "Number,Owner,Status\n7,A,Published\n"
+    assert "no record has 'Publised'" in notes(text, statuses=(("Publised", "filed"),))
+    assert "no record has" not in notes(text, statuses=(("Dormant", "expired"), ("published", "filed")))
+
+
+# ---- terms --------------------------------------------------------------------------------------
+
+PATENT = "Patent number,Assignee,Filing date,Grant date,Status,{}\n9990001,A,2006-06-05,2011-01-04,Granted,{}\n"
+
+
+@pytest.mark.parametrize(
+    ("headings", "cells", "expires"),
+    [
+        ("Term extension (days)", "700", "2028-05-05"),
+        ("Term extension (years)", "5", "2031-06-05"),
+        ("Term extension", "18 months", "2027-12-05"),
+        ("Expiry date,Extended expiry date", "2026-06-05,2028-05-05", "2028-05-05"),
+        ("Anticipated expiration,Adjusted expiration", "2026-06-05,05/25/2028", "2028-05-25"),
+    ],
+)
+def test_an_extension_is_asked_for_and_is_a_length_or_a_last_day(headings, cells, expires):
+    text, name = PATENT.format(headings, cells), headings.rpartition(",")[2]
+    assert f'extension: "{name}"' in refusal(text, "US")
+    assert str(read(text, "US", columns=(("extension", name),)).taken[0].expires) == expires
+
+
+@pytest.mark.parametrize(("stated", "expires"), [("2026-06-05", "2028-05-05"), ("2028-05-05", "2028-05-05")])
+def test_an_extension_is_added_to_an_expiry_date_only_if_that_lacks_it(stated, expires):
+    text = PATENT.format("Expiry date,PTA", f"{stated},700")
+    assert "perhaps the extension" in notes(text, "US")
+    assert str(read(text, "US", columns=(("extension", "PTA"),)).taken[0].expires) == expires
+
+
+def test_an_unread_expiry_date_is_named():
+    assert "perhaps the expiry date" in notes(PATENT.format("Anticipated expiration", "2026-06-05"), "US")
+
+
+def test_a_remark_after_a_date_is_left_out_unless_it_ends_the_right():
+    reading = read(table({"filed": "05 May 2014 (Filing)"}, {"expires": "2030-01-02 (lapsed)"}))
+    assert (str(reading.taken[0].filed), reading.refused[0].field) == ("2014-05-05", "expires")
+
+
+def test_a_mark_may_be_designated_after_its_international_registration():
+    record = {"applicationNumber": "W09900001", "status": "ACCEPTED", "applicants": [{"name": "A"}]}
+    text = json.dumps({"trademarks": [record | {"designationDate": "2020-01-15", "registrationDate": "2018-01-15"}]})
+    hints = with_mapping(Hints(), "euipo-trademarks", None)
+    (taken,) = read(text, "EM", **asdict(hints)).taken
+    assert (str(taken.filed), str(taken.registered)) == ("2020-01-15", "2020-01-15")
+
+
+# ---- owners -------------------------------------------------------------------------------------
+
+
+@pytest.mark.parametrize("form", ["table", "json"])
+def test_notices_of_two_days_make_no_co_owners(form):
+    notices = [mark("7", status="Filed", owner=name, gazette=f"202{at}-03-01") for at, name in enumerate("AB")]
+    text = written(form, notices)
+    assert 'published: "gazette"' in refusal(text)
+    assert owners(text, columns=(("published", "gazette"),)) == [("B",)]
+    assert owners(text, ignore=("gazette",)) == [("A", "B")]
+
+
+def test_rows_of_one_day_add_co_owners():
+    rows = [
+        mark(number, status="Filed", owner=name, gazette=f"202{number}-03-01") for number, name in ("1A", "1B", "2C")
+    ]
+    assert owners(written("table", rows)) == [("A", "B"), ("C",)]
+
+
+def with_parties(*parties):
+    return json.dumps([{"number": "7", "status": "Filed", "parties": parties}])
+
+
+def test_a_condition_on_the_role_loses_no_co_applicant():
+    roles = ("applicant", "co-applicant", "representative of the applicant")
+    text = with_parties(*({"role": role, "name": name} for role, name in zip(roles, "ABC", strict=True)))
+    first, second = (("owner", f"parties[role={role}]/name") for role in roles[:2])
+    assert f'["{first[1]}", "{second[1]}"]' in refusal(text, columns=(first,))
+    assert owners(text, columns=(first, second)) == [("A", "B")]
+    assert owners(text, columns=(first,), ignore=("parties/role",)) == [("A",)]
+
+
+def test_a_holder_whose_name_stands_elsewhere_is_not_lost():
+    text = with_parties({"role": "holder", "name": "A"}, {"role": "holder", "firm": "B"}, {"role": "agent"})
+    name, firm = "parties[role=holder]/name", "parties[role=holder]/firm"
+    assert "has no name there" in read(text, columns=(("owner", name),)).refused[0].why
+    assert owners(text, columns=(("owner", f"{name} | {firm}"),)) == [("A", "B")]
+
+
+def assigned(*entries):
+    keys = ("recordedDate", "conveyanceText", "assigneeName")
+    assignments = [dict(zip(keys, one, strict=True)) for one in entries]
+    return json.dumps([{"applicationNumber": "7", "status": "Filed", "assignments": assignments}])
+
+
+def test_owners_are_ordered_by_a_date_in_any_form():
+    text = assigned(("12-20-2012", "SALE", "A"), ("01-05-2016", "SALE", "B"))
+    assert owners(text, columns=(("owner", "assigneeName"), ("owner_rank", "recordedDate"))) == [("B",)]
+
+
+def test_a_creditor_is_not_taken_for_the_newest_owner():
+    text = assigned(("2012-01-02", "SALE", "A"), ("2016-01-02", "SECURITY INTEREST", "Bank"))
+    rank = ("owner_rank", "recordedDate")
+    assert "may be a creditor" in refusal(text, columns=(("owner", "assigneeName"), rank))
+    assert owners(text, columns=(("owner", "assignments[conveyanceText=SALE]/assigneeName"), rank)) == [("A",)]
+
+
+@pytest.mark.parametrize("form", ["table", "json"])
+def test_a_first_name_does_not_join_a_company(form):
+    person = {"number": "7", "status": "Filed", "Company": "", "First": "Ann", "Last": "Kelvor"}
+    text = written(form, [person, person | {"number": "8", "Company": "Aurora"}])
+    assert owners(text, columns=(("owner", "Company | Last"), ("first_name", "First"))) == [
+        ("Ann Kelvor",),
+        ("Aurora",),
+    ]
+
+
+def test_the_letter_of_an_index_is_no_owner():
+    records = [
+        {"number": "7", "status": "Filed", "current_owner": name, "index": {"owner": "A"}} for name in ("Ann", "")
+    ]
+    reading = read(json.dumps([records[0], records[1] | {"number": "8"}]))
+    assert [one.owners for one in reading.taken] == [("Ann",)]
+
+
+def test_a_wrapped_name_is_one_line():
+    assert owners(owned_by("json", "AURORA\n  BRANDS LIMITED")) == [("AURORA BRANDS LIMITED",)]
+
+
+def test_a_name_that_ends_in_an_open_bracket_is_unclear():
+    (refused,) = read(owned_by("table", "Aurora Inc. (USA"), unclear_owners="refuse").refused
+    assert "cut off" in refused.why
+
+
+@pytest.mark.parametrize("name", ["100% Natural Foods Ltd", "オーロラ\uff0cインク\uff0e"])
+def test_a_whole_name_is_not_unclear(name):
+    assert owners(owned_by("table", name), unclear_owners="refuse", owner_separator="\uff0c") == [(name,)]
+
+
+def test_owners_between_the_records_are_not_all_their_co_owners():
+    first, second = (xml("item", {"number": number, "status": "Filed"}) for number in (7, 8))
+    hints = {"records": "item", "columns": (("owner", "../owner"),)}
+    assert owners(f"<all><owner>A</owner><owner>B</owner>{first}{second}</all>", **hints) == [("A", "B")] * 2
+    refused = read(f"<all><owner>A</owner>{first}<owner>B</owner>{second}</all>", **hints).refused
+    assert [one.why.partition(",")[0] for one in refused] == ["owners stand between the records"] * 2

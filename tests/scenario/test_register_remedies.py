@@ -32,7 +32,7 @@ ADVISED = {
     "a live right": ("Number,Owner,Status\n7,A,Live\n", "statuses", "filed"),
     "day or month": (table({"filed": "03/04/2016"}), "dates", ""),
     "a short year": (table({"filed": "24/03/16"}), "dates", ""),
-    "an end without a status": ("Number,Owner,Expires,Lapse date\n7,A,2030-01-01,2024-01-01\n", "status", ""),
+    "an end before the grant": ("Number,Owner,Registered,Lapse date\n7,A,2025-01-01,2024-01-01\n", "status", ""),
     "another office": ("Office,Number,Owner,Status\nFR,7,A,Filed\n", "ignore", "Office"),
     "an encoding": (table({"owner": "Аврора"}).encode("cp1251"), "encoding", ""),
     "a later filing": (table({"filed": "2027-01-01"}), "calendar", ""),

@@ -123,7 +123,7 @@ def test_two_classes_that_look_like_a_decimal_are_refused_where_the_other_lists_
 
 def test_a_right_with_an_end_and_no_status_is_not_taken_for_a_live_one():
     reading = read("Number,Owner,Expires,Cancellation date\n7,A,2030-01-01,\n8,A,2030-01-01,2024-01-01\n")
-    assert ([one.state for one in reading.taken], [one.row for one in reading.refused]) == (["registered"], [3])
+    assert [one.state for one in reading.taken] == ["registered", "cancelled"]
 
 
 def test_a_check_digit_is_not_taken_for_a_decimal():
