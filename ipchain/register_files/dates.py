@@ -86,21 +86,21 @@ class DateReader:
     def __init__(self, order: str, today: date, *, is_stated: bool, old_reading: bool = False) -> None:
         self._is_old = old_reading
         self._order, self._today, self._is_stated = order, today, is_stated
-        self._known: dict[tuple[str, bool], date | None] = {}
+        self._known: dict[tuple[str, str], date | None] = {}
         self.notes: dict[str, None] = {}
 
     def read(self, name: str, text: str) -> date | None:
         """The date in a field; None for a missing one. Raises InvalidField."""
-        key = (text, name in {"expires", "extension", "licence_end"})
+        key = (text, name)
         if key not in self._known:
-            self._known[key] = self._read(name, text, is_end=key[1])
+            self._known[key] = self._read(name, text, is_end=name in {"expires", "extension", "licence_end"})
         return self._known[key]
 
     def _read(self, name: str, text: str, *, is_end: bool) -> date | None:
         if is_blank(text) or text in {"0", "0,0", "0.0"} or (text == "-1" and not self._is_old):
             return None
         plain = " ".join(text.split()).removeprefix("'")
-        remark = None if self._is_old else _REMARK.search(plain[:80])
+        remark = None if self._is_old or name in {"registered", "ended"} else _REMARK.search(plain[:80])
         if remark and not (is_dead(remark[1]) or is_ended(state_of(remark[1]))):
             self.notes[f"'({remark[1]})' after a date is left out"] = None
             plain = plain[: remark.start()]

@@ -249,9 +249,11 @@ def _read_rows(sheet: Sheet, files: Sequence[File], hints: Hints) -> None:
         heights[name, around.height] += 1
         common = outer.read(name, 0, _below(("..",) * around.height, around.rest))
         between = probe.read(name, 0, _below(("..",) * around.height, around.between))
-        if part := next((part for part in between.more if "owner" in part), None):
+        if len(owners := dict.fromkeys(part["owner"] for part in between.more if "owner" in part)) > 1:
             why = "owners stand between the records, and it is unclear which records each has"
-            common.fault = InvalidField("owner", part["owner"], why, "put each owner and its records into one element")
+            common.fault = InvalidField(
+                "owner", AND.join(owners), why, "put each owner and its records into one element"
+            )
         for row in sheet.rows[-around.records :] if common.fields or common.more else ():
             own = {field for part in row.more for field in part} & second_choices
             row.fields, row.fault = common.fields | row.fields, row.fault or common.fault
@@ -360,4 +362,5 @@ class _Splitter:
                 if (*steps, name) not in self._holding
             }
             between = {name: value for name, value in rest.items() if (*steps, name) in self._between}
+            self._between -= {(*steps, name) for name in between}
             self._take_around(_Around(steps, self._depth - len(steps), self._count - before, rest, between))

@@ -61,6 +61,9 @@ _NAMES: Final = {
     "|(?:extended|adjusted) (?:expir|term|until|to)",
     "licensee": r"licensees?(?: name)?$",
 }
+_YES_OR_NO_STATUS: Final = re.compile(
+    f"{_NAMES['ended']}|granted|active|valid|^(?:is )?(?:expired|registered|protected)$"
+)
 _NOUNS: Final = {"registered": "date of grant", "ended": "date of an end", "expires": "expiry date"}
 _FURTHER: Final = re.compile(rf"\b(?:co|joint|second|2nd|other|additional|further|mit|weitere) ?(?:{_OWNER})|共有|共同")
 _HOLDER: Final = re.compile("assignee|owner|holder|proprietor|privilege")
@@ -75,7 +78,8 @@ _NO_NAME: Final = re.compile(
 _DATE: Final = re.compile(r"\d{1,4}[-/.年 ]\w{1,9}[-/.月 ]\d|(?:19|20)\d\d[01]\d[0-3]\d$|\w{3,9} \d\d?, \d{4}")
 _NUMBER: Final = re.compile(r"[A-Z]{2,3}\W?\d{5,14}\W?(?:[A-Z]\d?)?")
 _OF_ONE_RECORD: Final = ("number", "registration_number", "kind", "office", "status", "filed", "words")
-_KIND_CODES: Final = re.compile(r"A\d(?: [ABCTUY]\d?)*")
+_KIND_CODES: Final = re.compile(r"(?=.*\d)A\d?(?: [ABCTUY]\d?)+")
+_OF_A_NOTICE: Final = re.compile("publi|gazette|journal|bulletin|notice|status|update|change|as of|^dat[aeum]+$")
 _NO_SALE: Final = re.compile(r"(?i)security (?:interest|agreement)|mortgage|pledge|\blien\b|\blicen[cs]e\b")
 _CONDITION: Final = re.compile(r"(?i)\d+|last(?:\(\))?|[^!<>]+=.*")
 _OF_PARTIES: Final = {
@@ -183,6 +187,7 @@ class Survey:
         if self._kinds == {"mark"} and "kind" not in self.choices and not any(map(kind_shown, self.sheets)):
             self.add([Point("nothing shows the kind of right", _SAY_KIND)])
         possible_owners = (self.choices["owner"] or self._unused) if "owner" in self.choices else ()
+        self.add(one._replace(guess=()) for one in [*self._parties([*self.choices.get("owner", ())])])
         for name in possible_owners:
             texts = [names_in(text, self.hints.owner_separator) for text in self.values.get(name, ())]
             found = (one for one in owner_points(texts, self.hints) if one.stops or self.choices["owner"])
@@ -352,7 +357,7 @@ class Survey:
         yield from self._missing_alternatives()
         yield from self._further_numbers()
         yield from self._further_owners()
-        yield from self._parties()
+        yield from self._parties([name for name, field in self.used.items() if field == "owner"])
         yield from self._other_roles()
         yield from self._other_dealings()
         yield from self._later_notices()
@@ -373,7 +378,9 @@ class Survey:
         has_gaps = any(not row.get("number", row.get("registration_number", "")).strip("0") for row in rows)
         if has_gaps and "number" not in self.choices and (likely := self.likely("number")):
             said = f"some records have no number; not read: {self.samples(likely, 4)}"
-            yield Point(said, "name a better place for 'number' in 'columns'", stops=False)
+            whole = [name for name in likely if "application" in words_of(name) and name not in self.gaps]
+            guess = (("number", self._exact(whole[0])),) if len(whole) == 1 else ()
+            yield Point(said, "name a better place for 'number' in 'columns'", guess, stops=False)
 
     def _further_owners(self) -> Iterator[Point]:
         owners = [name for name, field in self.used.items() if field == "owner"]
@@ -466,9 +473,10 @@ class Survey:
                 continue
             owners = {(tuple(map(row.fields.get, _OF_ONE_RECORD)), owners_of(row)) for row in sheet.rows}
             said = f"records with one number differ, and this may show which is the newest: {self.samples(dated)}"
-            if len(owners) > len(dict(owners)):
-                yield self._point(said, "published", dated, _or_ignore(dated))
-            elif not sheet.is_xml:
+            adds_owners = len(owners) > len(dict(owners))
+            if adds_owners and (likely := [name for name in dated if _OF_A_NOTICE.search(words_of(name))]):
+                yield self._point(said, "published", likely, _or_ignore(likely))
+            elif adds_owners or not sheet.is_xml:
                 yield Point(said, "name it as 'published' in 'columns' if it does", stops=False)
 
     def _other_statuses(self) -> Iterator[Point]:
@@ -507,7 +515,8 @@ class Survey:
 
     def _other_dealings(self) -> Iterator[Point]:
         """The USPTO records a security interest as an assignment, with the creditor as the assignee."""
-        assignees = [name for name, field in self.used.items() if field == "owner" and "assignee" in words_of(name)]
+        owners = (name for name, field in self.used.items() if field == "owner")
+        assignees = [name for name in owners if re.search("(?<!current )assignee", words_of(name))]
         if not assignees or any("=" in path for field, path in self.hints.columns if field == "owner"):
             return
         for name, values in self._unused.items():
@@ -523,6 +532,10 @@ class Survey:
         """Without a status, only the dates can show that a right has ended."""
         wanted = "expires" if Kind.TRADE_MARK in map(self._kind, self._kinds) else "filed"
         dated = self._dated()
+        restored = [name for name in dated if re.search("restor|reinstat|reviv", words_of(name))]
+        if restored and "ended" in self._fields and "status" not in self._fields:
+            said = f"not read, but a right may live again after its end: {self.samples(restored)}"
+            yield Point(said, f"add a column with the status, or {_say_ignore(restored)}")
         if dated and {"status", "expires", wanted}.isdisjoint((*self.used.values(), *self.choices.keys() - {"status"})):
             said = f"not read, but with dates that may show the term: {self.samples(dated, 6)}"
             yield Point(said, f"name '{wanted}' in 'columns' if it is there", stops=False)
@@ -541,11 +554,10 @@ class Survey:
             said = f"not read, but perhaps the number of each design: {self.samples(longer)}"
             yield self._point(said, "number", longer, _or_ignore(longer))
 
-    def _parties(self) -> Iterator[Point]:
+    def _parties(self, owners: list[str]) -> Iterator[Point]:
         """A list of parties may have agents, former owners, and one name in two languages."""
         if any("=" in path for field, path in self.hints.columns if field == "owner"):
             return
-        owners = [name for name, field in self.used.items() if field == "owner"]
         plain = (
             name
             for sheet in self.sheets
@@ -599,7 +611,7 @@ class Survey:
         words, are_dates = words_of(name), sum(bool(_DATE.match(text)) for text in values) * 2 > len(values)
         is_named = re.search(_NAMES[field], words) is not None
         if field == "status":
-            says_end = re.search(f"{_NAMES['ended']}|granted|active|valid", words) and yes_or_no(values[0]) is not None
+            says_end = _YES_OR_NO_STATUS.search(words) and yes_or_no(values[0]) is not None
             known = sum(not text.isdecimal() and bool(self._state(text) or is_dead(text)) for text in values)
             return not (are_dates or (holds_codes(name, values) and "publication" in self._fields)) and bool(
                 is_named or _DOCUMENTS.issubset(map(folded, values)) or says_end or known * 3 >= len(values)
@@ -616,7 +628,9 @@ class Survey:
             return (is_named and has_digits) or all(map(_NUMBER.fullmatch, values[:5]))
         if field == "owner":
             return is_named and _has_names(name, values)
-        return is_named and (field not in _NOUNS or are_dates) and not (are_marks and field == "extension")
+        if field == "extension":  # the day on which it was filed or granted says nothing of its length
+            return is_named and not are_marks and not (are_dates and re.search("fil|appl|grant", words))
+        return is_named and (field not in _NOUNS or are_dates)
 
     def _agrees(self, field: str, values: Sequence[str]) -> bool:
         """True if the place says what is read anyway."""

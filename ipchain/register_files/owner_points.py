@@ -28,8 +28,7 @@ _AND_OTHERS: Final = re.compile(r"(?i) (?:et\.? al\.?|and others|y otr[oa]s?|e o
 _NO_NAME: Final = re.compile(
     r"(?i)(?:unknown|unassigned|individuals?|not (?:available|given))(?: \(.*)?|\W+|.* (?:等|& others)"
 )
-_ANY_SHARE: Final = re.compile(r"\(?(?!100 ?% \w)(?<!\d)\d[\d.,]{0,5} ?%\)?")
-"""`100% Natural Ltd` is a name."""
+_ANY_SHARE: Final = re.compile(r"\(?\d[\d.,]{0,5} ?%\)?")
 _OPEN_BRACKET: Final = re.compile(r" ?\([^()\uff09]{0,200}$")
 _DAY: Final = re.compile(r" \(\d{4}-\d\d-\d\d\)$")
 _OFTEN_IN_NAMES: Final = frozenset((",", "\uff0c", "\u3001", "&", "-", "and", "y", "e", "und", "et"))

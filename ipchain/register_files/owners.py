@@ -177,7 +177,10 @@ def _plain(party: Fields, dates: DateReader) -> Fields:
     if "role" in party and party["role"] not in _OWNERS:
         role = _BEFORE_A_ROLE.sub("", folded(party["role"]))
         party = party | {"role": role} if role in _OWNERS or role in _APPLICANTS else party
-    if not re.match(r"\w+\W+\w+\W+\d", (rank := party.get("owner_rank", ""))[:40]):
+    rank = party.get("owner_rank", "")
+    if found := re.match(r"(\d{4})[-/.](\d\d)[-/.](\d\d)", rank):  # also 9999-12-31, for the present owner
+        return party | {"owner_rank": "".join(found.groups())}
+    if not re.match(r"\w+\W+\w+\W+\d", rank[:40]):
         return party
     day = dates.read("owner_rank", rank.partition(AND)[0])
     return party | {"owner_rank": f"{day:%Y%m%d}" if day else ""}

@@ -29,7 +29,7 @@ _LEGAL_FORMS: Final = (
 _LEGAL_FORM: Final = re.compile(_LEGAL_FORMS, re.IGNORECASE)
 _ENDS_A_NAME: Final = re.compile(rf"(?:\b{_LEGAL_FORMS}|公司|会社)$", re.IGNORECASE)
 _GIVEN_NAMES: Final = re.compile(r"[^\W\d]+(?: [A-Z]\.)+")
-_SURNAME: Final = re.compile("(?i)last|family|surname|nachname|apellido")
+_SURNAME: Final = re.compile("(?i)last.?name|last$|family|surname|nachname|apellido")
 _PLURAL: Final = re.compile(r"(?:ers|ants|ees|ors|aires|ares)\b|\(s\)", re.IGNORECASE)
 _ALL_FORMS: Final = (
     rf"(?:{_LEGAL_FORMS}|(?:l\.?p|n\.?a|p\.?l?\.?l?\.?c|lt?da|s\.?[al]\.?u|s/a|se|kgaa|oyj|aps|s\.?r\.?o|d\.?o\.?o"

@@ -33,8 +33,10 @@ GRANT, APPLICATION = "registered", "published"
 def holds_codes(name: str, values: Sequence[str]) -> bool:
     """True for a column of publication numbers or kind codes."""
     is_named = _NAME.search(words_of(name)) and not OF_ANOTHER.search(words_of(name))
-    is_named = is_named and any(yes_or_no(text) is None for text in values)  # `Y` for yes
-    return bool(is_named) and sum(_CODE.fullmatch(text) is not None for text in values) * 2 > len(values)
+    says_yes = "kind" not in words_of(name) and all(yes_or_no(text) is not None for text in values)  # `Y` or `T`
+    return bool(is_named and not says_yes) and sum(_CODE.fullmatch(text) is not None for text in values) * 2 > len(
+        values
+    )
 
 
 def code_of(fields: Fields) -> str:

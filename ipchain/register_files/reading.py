@@ -20,7 +20,7 @@ from msgspec.structs import replace
 from ipchain.problems import shortened
 from ipchain.register_files import cells, publications
 from ipchain.register_files.archives import Unpacker
-from ipchain.register_files.columns import DATES, folded
+from ipchain.register_files.columns import DATED, DATES, folded
 from ipchain.register_files.dates import DateReader, order_shown
 from ipchain.register_files.guessing import kind_shown, words_of
 from ipchain.register_files.headings import take_headings
@@ -80,7 +80,6 @@ LONGEST_RECORD: Final = 4_000
 _MOST_TRIED: Final = 20_000
 """The refusal of a larger register does not wait for a second reading."""
 
-_DATED: Final = (*DATES, "extension")
 _UNITS: Final = "day|month|year"
 _LENGTH: Final = re.compile(rf"(\d{{1,4}})(?:\.0)? ?(?:({_UNITS})s?)?", re.IGNORECASE)
 _MUST_AGREE: Final = tuple(
@@ -240,6 +239,7 @@ def _settle_kinds(sheets: Sequence[Sheet], hints: Hints, office: str) -> Iterato
     for sheet in sheets:
         # A gazette of patents has utility models too, so a kind around the records counts as little as a flag.
         has_kinds = any(field == "kind" and not name.startswith("../") for name, field in sheet.columns.items())
+        has_titles = any(field == "words" and "title" in folded(name) for name, field in sheet.columns.items())
         usual = kind_shown(sheet) if not has_kinds and not hints.kind else ""
         for fields in (row.fields for row in sheet.rows):
             if usual not in {"", Kind.TRADE_MARK.value} and "kind" not in fields:
@@ -250,7 +250,9 @@ def _settle_kinds(sheets: Sequence[Sheet], hints: Hints, office: str) -> Iterato
             kind = _kind_of(fields.get("kind", hints.kind))
             if said := [one for start, one in series if fields.get("number", "").startswith(start)]:
                 fields["kind"] = said[0]
-            elif not is_shown and "kind" not in fields and (sheet.records or hints.columns or hints.status):
+            elif (
+                not is_shown and "kind" not in fields and (sheet.records or hints.columns or hints.status or has_titles)
+            ):
                 yield "nothing shows the kind, so the rights are trade marks; if they are not, say 'kind: KIND'"
             elif kind is Kind.PATENT and not has_kinds and (shown := publications.kind_shown(fields, office)):
                 fields["kind"] = words.get(shown, shown)
@@ -284,12 +286,9 @@ def _sheets(files: Sequence[File], hints: Hints, office: str) -> tuple[list[Shee
                     raise UnreadableRegister(said, "take a part of it")
                 if isinstance(table, bytes):
                     sheets.append(sheet_of_text(title, table, hints))
-                else:
-                    sheets.append(
-                        sheet_of_rows(
-                            title, table, hints, counts_from_1904=isinstance(book, Workbook) and book.counts_from_1904
-                        )
-                    )
+                elif isinstance(book, Workbook):
+                    own, is_1904 = book.title_of(title), book.counts_from_1904
+                    sheets.append(sheet_of_rows(title, table, hints, title=own, counts_from_1904=is_1904))
             except NoHeader as error:
                 others.append(error)
     sheets += sheets_of_xml(xml, hints, office, others) if xml else ()
@@ -329,7 +328,7 @@ class _RecordReader:
         self._dates: dict[str, DateReader] = {}
         for sheet in sheets:
             texts = {
-                part[name] for name in set(sheet.columns.values()).intersection(_DATED) for row in sheet.rows
+                part[name] for name in set(sheet.columns.values()).intersection(DATED) for row in sheet.rows
                 for part in (row.fields, *row.more) if name in part
             }  # fmt: skip
             stated = hints.dates or sheet.date_order
@@ -398,7 +397,7 @@ class _RecordReader:
         elif state in _PENDING and not self._hints.old_reading:
             self._check_pending(word, kind, record.first.fields, has_date=registered not in {None, filed})
         if (ended := days.get("ended")) and not own.get("status") and not is_ended(state):
-            state = state_for(kind, self._after_end(state, own["ended"], days))
+            state = state_for(kind, self._after_end(state, own["ended"], days, registration))
         if PHASE[State(state)] is Phase.PROTECTED and own.get("extension", "").strip("0.,"):
             expires = self._extended(own["extension"], self._dates[files["extension"]], kind, days) or expires
         if kind is Kind.DESIGN and PHASE[State(state)] is Phase.PROTECTED and not (registered or expires):
@@ -505,7 +504,7 @@ class _RecordReader:
             self._notes[f"{said}; 'ignore' that column if it misleads"] = None
         return state_for(kind, shown)
 
-    def _after_end(self, state: str, text: str, days: Days) -> str:
+    def _after_end(self, state: str, text: str, days: Days, registration: str) -> str:
         """The state of a right that has the date of an end and no status. Raises InvalidField if it was revived."""
         ended, registered, expires = days["ended"] or date.max, days.get("registered"), days.get("expires")
         if self._hints.old_reading or (registered and registered > ended):
@@ -514,14 +513,22 @@ class _RecordReader:
         if ended > self._today:
             return state
         self._notes["a right with the date of an end and no status is withdrawn, cancelled or expired"] = None
-        if PHASE[State(state)] is not Phase.PROTECTED:
+        if PHASE[State(state)] is not Phase.PROTECTED and not registration:
             return "withdrawn"
         return "cancelled" if expires and expires > ended else "expired"
 
     def _extended(self, text: str, dates: DateReader, kind: Kind, days: Days) -> date | None:
         """The last day with the extension, which is that day or a length of time. None if it adds nothing."""
+        expires = days.get("expires")
         if not (length := _LENGTH.fullmatch(text)):
-            return dates.read("extension", text)
+            with suppress(InvalidField):
+                if not (day := dates.read("extension", text)) or day >= (expires or day):
+                    return day
+            if not expires:
+                remedy = "write it like 2026-01-31, 700 days, 18 months or 5 years"
+                raise InvalidField("extension", text, "this is no last day and no length of time", remedy)
+            self._notes["the expiry date counts where the extension is neither a later day nor a length"] = None
+            return None
         law, filed, registered = self._law.kinds[kind], days.get("filed"), days.get("registered")
         start = registered if law.term_from is TermStart.REGISTRATION else filed
         if not start or not law.is_known:
@@ -529,7 +536,7 @@ class _RecordReader:
             return None
         law = law.for_right(filed or start, registered or start)
         end = law.term_over(start, law.most or law.term) - timedelta(law.counts_last_day)
-        if (expires := days.get("expires")) and abs(expires - end).days > 1:
+        if expires and abs(expires - end).days > 1:
             self._notes["an expiry date that is not the end of the longest term counts before an extension"] = None
             return None
         unit = (length[2] or self._extension_unit).lower()

@@ -14,7 +14,7 @@ from typing import Final
 
 from ipchain.problems import ScenarioError, shortened
 from ipchain.register_files.cells import UNSAVED_FORMULA, is_blank, number_in, unescaped, yes_or_no
-from ipchain.register_files.columns import BY_CONTEXT, DATES, LISTS, Meaning, folded, meaning_of
+from ipchain.register_files.columns import BY_CONTEXT, DATED, DATES, LISTS, Meaning, folded, meaning_of
 from ipchain.register_files.dates import from_1904
 from ipchain.register_files.delimited import MOST_TITLE_ROWS, Table, TableRow, read_table
 from ipchain.register_files.number_formats import as_shown
@@ -104,7 +104,9 @@ def sheet_of_text(name: str, raw: bytes, hints: Hints) -> Sheet:
     return sheet
 
 
-def sheet_of_rows(name: str, rows: Sequence[TableRow], hints: Hints, *, counts_from_1904: bool = False) -> Sheet:
+def sheet_of_rows(
+    name: str, rows: Sequence[TableRow], hints: Hints, *, title: str = "", counts_from_1904: bool = False
+) -> Sheet:
     """Read a sheet of a workbook. Raises UnreadableRegister."""
     at = _header_at(rows, hints)
     if at is None:
@@ -116,11 +118,11 @@ def sheet_of_rows(name: str, rows: Sequence[TableRow], hints: Hints, *, counts_f
     shown, notes = (body, []) if hints.old_reading else as_shown(name, header, body, sheet.columns)
     sheet = sheet if shown == body else _sheet(name, header, shown, hints, {})
     sheet.notes[:0] = notes
-    headings = (re.sub(r"(?i).*?\.xls[xm](?:/|$)", "", name),)
     for row in sheet.rows:
-        row.fields, row.headings = {field: str(text) for field, text in row.fields.items()}, headings  # no formats
+        # A `Formatted` cell would reach the results, which hold only plain texts.
+        row.fields, row.headings = {field: str(text) for field, text in row.fields.items()}, (title,)
         if counts_from_1904:
-            row.fields |= {field: from_1904(row.fields[field]) for field in DATES if field in row.fields}
+            row.fields |= {field: from_1904(row.fields[field]) for field in DATED if field in row.fields}
     return sheet
 
 
@@ -348,7 +350,8 @@ class _Columns:
         self._without_counters()
         for at in [at for at, one in self._meanings.items() if one.field in DATES and not hints.old_reading]:
             answers = set(map(yes_or_no, self._values(at)))
-            if self._meanings[at].rank >= 0 and True in answers and None not in answers:
+            may_contradict = self._meanings[at].field == "ended" and self._has("status")
+            if self._meanings[at].rank >= 0 and True in answers and None not in answers and not may_contradict:
                 del self._meanings[at]  # `Granted: yes` is no date
         self._by_context(hints)
         if not hints.old_reading and not self._has("publication"):

@@ -101,6 +101,10 @@ class Workbook:
         for title, found in zip(self._titles.values(), rows, strict=True):
             yield (f"{self._name}/{shortened(title)}" if len(rows) > 1 else self._name), found
 
+    def title_of(self, sheet: str) -> str:
+        """The title of a sheet that `sheets` has named. The name of the only sheet is that of the file."""
+        return sheet[len(self._name) + 1 :] or next(iter(self._titles.values()))
+
     def _part(self, path: str) -> bytes:
         raw = self._parts.get(path.casefold(), b"")
         if raw.startswith((b"\xff\xfe", b"\xfe\xff")):

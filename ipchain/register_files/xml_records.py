@@ -9,12 +9,11 @@ Not here: what the elements of a record say together (`xml_rows`).
 
 import re
 from collections.abc import Sequence
-from itertools import chain
 from typing import Final
 
 from ipchain.problems import shortened
 from ipchain.register_files.columns import BY_CONTEXT, meaning_of
-from ipchain.register_files.headings import said_by
+from ipchain.register_files.headings import is_title
 from ipchain.register_files.nested import INLINE, Tree, outline_of, records_in, sheet_of_nested
 from ipchain.register_files.parties import names_in
 from ipchain.register_files.paths import MOST_PLACES, PathReader, Steps, fits
@@ -70,7 +69,6 @@ _RIGHTS: Final = frozenset(scope for scope, _ in RECORDS.values())
 _GUESSED_RANK: Final = 20
 _LONGEST_LIST: Final = 10_000
 _MOST_SCOPES: Final = 2_000
-_MOST_HEADINGS: Final = 4
 _FREE_WORK: Final = 1_000_000
 _WORK_PER_RECORD: Final = 20_000
 """In tags, attributes and runs of 32 bytes: how much may be parsed before any record, and then for each."""
@@ -112,10 +110,6 @@ def sheets_of_xml(files: Sequence[File], hints: Hints, office: str, others: list
 
 def _is_standard(raw: bytes) -> bool:
     return _STANDARD_NAMESPACE.search(raw[:8_000].replace(b"\0", b"").decode("latin-1")) is not None
-
-
-def _headings(*texts: str) -> tuple[str, ...]:
-    return tuple(text.strip() for text in texts if len(text) < 100 and any(said_by(text).values()))
 
 
 class _RecordsFound(Exception):
@@ -176,8 +170,8 @@ class XmlReader:
         self._path: list[_Place] = []
         self._text: list[str] = []
         self._open: list[Node] = []
-        self._above: list[tuple[str, ...]] = []
-        """For each open element outside the records: its name, and those of its values that are headings."""
+        self._above: list[dict[str, str]] = []
+        """For each open element outside the records: its name, and its titles by the name of their place."""
         self._language, self._has_states = 0.0, False
         self._places = self._parts = self._work = self._numbered = 0
         self._file, self._count = "", 0
@@ -263,7 +257,10 @@ class XmlReader:
             self._tree.start(tag, attributes)
         self._text.clear()
         if not place.scope:
-            self._above.append(_headings(tag.rpartition(":")[2], *attributes.values()))
+            name = tag.rpartition(":")[2]
+            self._above.append(
+                {"": name} | {key: text[:100] for key, text in attributes.items() if is_title(name, key)}
+            )
         if place.opens:
             self._open.append(Node(place.scope, place.word, {}, {}, []))
         self._language = 0.0
@@ -298,9 +295,9 @@ class XmlReader:
         if place.is_inline:
             return
         if not place.scope:
-            self._above.pop()
-            if self._above and not place.children and (found := _headings("".join(self._text))):
-                self._above[-1] = (*self._above[-1][-_MOST_HEADINGS:], *found)
+            name = self._above.pop()[""]
+            if self._above and not place.children and is_title(self._above[-1][""], name):
+                self._above[-1][name] = "".join(self._text).strip()[:100]
         if self._text:
             if (place.field or place.doubt) and (text := "".join(self._text).strip()):
                 if place.field:
@@ -397,7 +394,7 @@ class XmlReader:
         if (change := fields.get("operation", "").lower()) in {"delete", "update"} or "changed" in fields:
             self._changes[len(rows)] = change or fields["changed"]
         kept = {name: text for name, text in fields.items() if name in _KEPT}
-        headings = () if self._sheet.is_standard else tuple(chain.from_iterable(self._above))
+        headings = () if self._sheet.is_standard else tuple(text for one in self._above for text in one.values())
         rows.append(Row(self._file, self._count, kept, tuple(more), right.fault, headings))
         self._numbered += "number" in fields or "registration_number" in fields
         self._parts += len(more)

@@ -4,10 +4,13 @@ import json
 from dataclasses import asdict
 
 import pytest
-from register_files import owned_by, read, table, written, xml
+from register_files import TODAY, owned_by, read, table, written, xml
 
+from ipchain.register_files.reading import open_points
 from ipchain.register_files.records import Hints, UnreadableRegister
+from ipchain.rights.law import office_law
 from ipchain.scenario.data.mapping_file import with_mapping
+from ipchain.scenario.data.offices import load_profile
 
 
 def mark(number, **more):
@@ -56,6 +59,39 @@ def test_a_status_in_the_record_counts_before_its_heading():
     assert states(xml("withdrawn", {"mark": [mark(7, status="Filed"), mark(8, status="Filed")]})) == ["filed"] * 2
 
 
+@pytest.mark.parametrize(
+    "around",
+    [
+        {"@exclude": "expired"},
+        {"status": "Submitted"},
+        {"client": "Grace"},
+        {"h": ["Withdrawn", "Changes of address"]},
+    ],
+    ids=str,
+)
+def test_other_texts_above_the_records_are_no_headings(around):
+    assert states(xml("export", around | {"mark": [mark(7), mark(8)]}), status="registered") == ["registered"] * 2
+
+
+@pytest.mark.parametrize(
+    ("heading", "dates", "state"),
+    [
+        ("Marks (abandoned)", {}, "withdrawn"),
+        ("Pending trade mark applications 2024", {}, "filed"),
+        ("Filed", {"registered": "2021-01-02"}, "registered"),
+        ("Registered", {"registered": "2021-01-02", "cancellationDate": "2022-01-02"}, "expired"),
+    ],
+)
+def test_a_heading_counts_unless_the_dates_show_a_later_stage(heading, dates, state):
+    text = xml("all", {"part": {"@title": heading, "mark": [mark(7, **dates), mark(8, **dates)]}})
+    assert states(text, status="registered") == [state] * 2
+
+
+def test_a_right_below_several_headings_has_the_latest_stage():
+    text = json.dumps({"all": [mark(7), mark(8)], "withdrawn": [mark(8)], "pending": [mark(7), mark(8)]})
+    assert states(text, records="./*", status="registered") == ["filed", "withdrawn"]
+
+
 def test_headings_need_no_flag():
     text = json.dumps({"pending": [mark(7)], "expired": [mark(8)]})
     assert states(text, records="pending | expired") == ["filed", "expired"]
@@ -98,6 +134,15 @@ def test_granted_yes_or_no_is_asked_for_as_a_status():
     assert states(text, kind="patent", **answers) == ["in-force", "filed"]
 
 
+def test_a_restoration_after_the_end_is_asked_for():
+    text = "Number,Owner,Expires,Lapse date,Restoration date\n7,A,2035-01-02,2020-01-02,2020-06-02\n"
+    assert "Restoration date" in refusal(text)
+
+
+def test_expired_yes_or_no_is_not_overruled():
+    assert 'status: "Expired"' in refusal("Number,Owner,Expired\n7,A,Yes\n8,A,No\n", status="registered")
+
+
 def test_the_flag_says_what_a_live_right_is():
     text = "Number,Owner,Filed,Active\n7,A,2020-01-02,yes\n8,A,2020-01-02,no\n"
     assert states(text, status="registered") == ["registered", "expired"]
@@ -114,6 +159,8 @@ def test_kind_codes_under_any_heading_are_asked_for():
 def test_y_for_yes_is_no_kind_code():
     (taken,) = read(json.dumps([mark(7, status="Granted", publicInd="Y")]), kind="patent").taken
     assert taken.kind == "patent"
+    (taken,) = read(json.dumps([mark(7, status="Granted", kindCode="Y")]), kind="patent").taken
+    assert taken.kind == "utility-model"
 
 
 def test_publication_numbers_show_patents():
@@ -131,6 +178,16 @@ def test_a_misspelt_key_of_the_statuses_is_named():
     text = "Number,Owner,Status\n7,A,Published\n"
     assert "no record has 'Publised'" in notes(text, statuses=(("Publised", "filed"),))
     assert "no record has" not in notes(text, statuses=(("Dormant", "expired"), ("published", "filed")))
+
+
+def test_a_table_of_titles_is_not_taken_for_marks_in_silence():
+    assert "nothing shows the kind" in notes("Number,Title,Owner,Status\n7,Pump,A,Granted\n")
+
+
+def test_the_guess_has_the_number_that_every_record_has():
+    raw = b"AU application number,Serial number,Owner,Status\n2020299001,,A,Filed\n1999099003,7,A,Filed\n"
+    survey = open_points((("a.csv", raw),), Hints(), office_law(load_profile("AU").legal), TODAY, "AU")
+    assert survey.guess == (("number", "AU application number"),)
 
 
 # ---- terms --------------------------------------------------------------------------------------
@@ -159,6 +216,13 @@ def test_an_extension_is_added_to_an_expiry_date_only_if_that_lacks_it(stated, e
     text = PATENT.format("Expiry date,PTA", f"{stated},700")
     assert "perhaps the extension" in notes(text, "US")
     assert str(read(text, "US", columns=(("extension", "PTA"),)).taken[0].expires) == expires
+
+
+@pytest.mark.parametrize("extension", ["Yes", "2 years 3 months", "2020-01-02"])
+def test_an_extension_that_is_unclear_or_earlier_leaves_the_expiry_date(extension):
+    reading = read(PATENT.format("Expiry date,SPC", f"2030-06-05,{extension}"), "US", columns=(("extension", "SPC"),))
+    assert str(reading.taken[0].expires) == "2030-06-05"
+    assert any("extension" in note for note in reading.notes)
 
 
 def test_an_unread_expiry_date_is_named():
@@ -197,6 +261,14 @@ def test_rows_of_one_day_add_co_owners():
     assert owners(written("table", rows)) == [("A", "B"), ("C",)]
 
 
+def test_a_date_of_each_co_owner_is_only_named():
+    text = written(
+        "table", [mark("7", owner=name, status="Filed", born=f"198{at}-03-01") for at, name in enumerate("AB")]
+    )
+    assert owners(text) == [("A", "B")]
+    assert "born" in notes(text)
+
+
 def with_parties(*parties):
     return json.dumps([{"number": "7", "status": "Filed", "parties": parties}])
 
@@ -223,9 +295,16 @@ def assigned(*entries):
     return json.dumps([{"applicationNumber": "7", "status": "Filed", "assignments": assignments}])
 
 
-def test_owners_are_ordered_by_a_date_in_any_form():
-    text = assigned(("12-20-2012", "SALE", "A"), ("01-05-2016", "SALE", "B"))
+@pytest.mark.parametrize("day", ["01-05-2016", "5 Jan 2016", "9999-12-31"])
+def test_owners_are_ordered_by_a_date_in_any_form(day):
+    text = assigned(("12-20-2012", "SALE", "A"), (day, "SALE", "B"))
     assert owners(text, columns=(("owner", "assigneeName"), ("owner_rank", "recordedDate"))) == [("B",)]
+
+
+def test_the_first_refusal_asks_for_the_date_of_each_likely_owner():
+    holders = [{"recorded_date": f"201{at}-05-01", "extracted": name} for at, name in enumerate(("Ann", "Bo"))]
+    record = {"applicationNumber": "7", "status": "Filed", "applicants": [{"extracted": "Cy"}], "owners_all": holders}
+    assert "owner_rank" in refusal(json.dumps([record]))
 
 
 def test_a_creditor_is_not_taken_for_the_newest_owner():
@@ -262,8 +341,8 @@ def test_a_name_that_ends_in_an_open_bracket_is_unclear():
     assert "cut off" in refused.why
 
 
-@pytest.mark.parametrize("name", ["100% Natural Foods Ltd", "オーロラ\uff0cインク\uff0e"])
-def test_a_whole_name_is_not_unclear(name):
+def test_a_japanese_legal_form_stays_with_its_name():
+    name = "オーロラ\uff0cインク\uff0e"
     assert owners(owned_by("table", name), unclear_owners="refuse", owner_separator="\uff0c") == [(name,)]
 
 

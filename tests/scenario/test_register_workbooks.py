@@ -305,6 +305,11 @@ def test_the_name_of_a_sheet_counts_before_the_flag_for_the_status():
     assert states(ignore=("Abandoned marks",)) == states(old_reading=True) == ["registered", "registered"]
 
 
+def test_the_only_sheet_has_a_name_too():
+    (taken,) = read(with_sheets({"Abandoned": (("Number", "Owner", "Mark"), (7, "A", "X"))})).taken
+    assert taken.state == "withdrawn"
+
+
 def test_a_joined_sheet_gives_no_status():
     marks, ends = (("Number", "Owner", "Mark"), (7, "A", "X")), (("Number", "Expires"), (7, "2030-01-01"))
     (taken,) = read(with_sheets({"Marks": marks, "Expired": ends}), status="registered").taken
