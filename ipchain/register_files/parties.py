@@ -22,6 +22,8 @@ _COUNTRY_FIRST: Final = re.compile(r"\(([A-Z]{2})\) +(?=\S)")
 _US_ROLES: Final = ("(APPLICANT) ", "(REGISTRANT) ", "(LAST LISTED OWNER) ")
 """The USPTO's search lists the owners of all times in one cell, each after one of these. The last one owns."""
 _US_FORM_AND_PLACE: Final = re.compile(r" \([A-Z][A-Z ,.-]{3,60}; [A-Z][A-Za-z ,.-]{1,60}\)$")
+_US_FORM_INSIDE: Final = re.compile(r"[a-z].* (?:INDIVIDUAL|CORPORATION|PARTNERSHIP|LIABILITY COMPANY) [A-Z]{4}")
+"""The USPTO's older search has no sign between the name, the legal form and the address."""
 _LEGAL_FORMS: Final = (
     r"(?:inc|incorporated|corp|corporation|co|company|ltd|limited|co\W{1,2}ltd|pty\.? ltd|l\.?l\.?[cp]|plc|gmbh|ag|kg"
     r"|s\.?[al]|s\.?a\.?s|s\.?a?\.?r\.?l|s\.?p\.?a|[bn]\.?v|ab|a/?s|oy|k\.?k|jr|sr)\.?"
@@ -239,6 +241,7 @@ def checked_name(text: str) -> str | None:
         or has_address(name)
         or re.search(r"\(.* \d{5} ", name[:400])
         or has_company
+        or _US_FORM_INSIDE.search(text[:400])
         or _POSTCODE.findall(rest)[1:]
         or re.search(r", [A-Z]{2}\)?(?:,| /) \w+ \w", text)
     ):

@@ -283,7 +283,8 @@ def _sheet(
         if "" in texts:
             sheet.gaps.add(heading)
         sheet.values[heading] = [text[:200] for text in islice(filter(None, texts), MOST_VALUES)]
-    sheet.repeating = set() if hints.old_reading else columns.changing(rows)
+    if not hints.old_reading:
+        sheet.repeating, faults = columns.changing(rows), faults | columns.below_another_header(rows)
     for row in rows:
         if _is_no_record(row):
             text = shortened(" ".join(row.cells)[:200].strip())
@@ -409,6 +410,17 @@ class _Columns:
             if is_equal and folded(names[0]) != folded(names[1]) and any(a != b for a, b in self._pairs(one, other)):
                 return names[::-1] if all(map(str.isdecimal, self._values(one))) else names
         return []
+
+    def below_another_header(self, rows: Sequence[TableRow]) -> dict[int, InvalidField]:
+        """By row, the faults from a header on that has the same columns in other places."""
+        used = {self._header[at]: at for at in self._meanings}
+        for at, row in enumerate(rows):
+            names = used.keys() & row.cells
+            if len(names) > 2 and any(row.cell(used[name]) != name for name in names):
+                why, remedy = f"row {row.number} begins another table", "give each table a file or sheet of its own"
+                fault = InvalidField("row", ", ".join(row.cells), why, remedy)
+                return dict.fromkeys((one.number for one in rows[at:]), fault)
+        return {}
 
     def changing(self, rows: Sequence[TableRow]) -> set[str]:
         """The columns that differ between rows with one number, but another owner or status."""

@@ -352,3 +352,17 @@ def test_owners_between_the_records_are_not_all_their_co_owners():
     assert owners(f"<all><owner>A</owner><owner>B</owner>{first}{second}</all>", **hints) == [("A", "B")] * 2
     refused = read(f"<all><owner>A</owner>{first}<owner>B</owner>{second}</all>", **hints).refused
     assert [one.why.partition(",")[0] for one in refused] == ["owners stand between the records"] * 2
+
+
+def test_rows_below_a_header_with_other_places_are_refused():
+    first = "Number,Status,Owner,Agent\n7,Filed,A,X\n"
+    reading = read(first + "Number,Status,Agent,Owner\n8,Filed,X,B\n")
+    assert ([one.owners for one in reading.taken], [one.row for one in reading.refused]) == ([("A",)], [3, 4])
+    assert owners(first + "Number,Status,Owner,Attorney\n8,Filed,B,X\n")[-1] == ("B",)
+
+
+@pytest.mark.parametrize(
+    "text", ["Kelvor, Ann INDIVIDUAL CHINA 1704, Block 3", "Drumil Museum CORPORATION MINNESOTA 1010 Dale\n Street"]
+)
+def test_a_name_that_runs_into_its_address_is_unclear(text):
+    assert [one.field for one in read(owned_by("table", text), owner_address=True).refused] == ["owner"]
