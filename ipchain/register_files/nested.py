@@ -12,6 +12,7 @@ from typing import Any, Final, NamedTuple
 
 from ipchain.problems import shortened
 from ipchain.register_files.guessing import guessed_columns, is_ignored, meaning_at
+from ipchain.register_files.headings import XmlHeadings
 from ipchain.register_files.parties import NO_SEPARATOR, PartyColumn
 from ipchain.register_files.paths import PathReader, Place, Steps, alternatives, children, fits
 from ipchain.register_files.publications import holds_codes
@@ -191,7 +192,7 @@ def sheet_of_nested(files: Sequence[File], hints: Hints, outline: Place) -> Shee
     sheet.records = hints.records or f"./{records_in(outline, hints).path}"
     survey, beside = PathReader(), PathReader()
 
-    def learn(name: str, _steps: Steps, record: object) -> None:
+    def learn(name: str, _headings: Steps, record: object) -> None:
         if survey.root.records >= MOST_RECORDS:
             raise UnreadableRegister(f"{name} has more than {MOST_RECORDS:,} records", "take a part of it")
         survey.read(name, 0, record)
@@ -239,9 +240,9 @@ def _read_rows(sheet: Sheet, files: Sequence[File], hints: Hints) -> None:
     heights: Counter[tuple[str, int]] = Counter()
     second_choices = {field for field, rank, path in outer.paths if rank and path.startswith("../")}
 
-    def add(name: str, before: int, steps: Steps, record: object) -> None:
+    def add(name: str, before: int, headings: Steps, record: object) -> None:
         sheet.rows.append(reader.read(name, len(sheet.rows) - before + 1, record))
-        sheet.rows[-1].headings = steps
+        sheet.rows[-1].headings = headings
 
     def add_around(name: str, around: _Around) -> None:
         if not around.records:
@@ -296,7 +297,7 @@ class _Around(NamedTuple):
 
 
 class _Splitter:
-    """Hands each record of a file to `take`, and then each element around it, and the document, to `take_around`."""
+    """Hands each record with its headings to `take`, and then each element around it to `take_around`."""
 
     def __init__(
         self, name: str, path: str, take: Callable[[Steps, object], None], take_around: Callable[[_Around], None]
@@ -313,22 +314,27 @@ class _Splitter:
             for document in _json_documents(self._name, raw, encoding):
                 self._walk((), document)
             return
-        tree, counts, last_seen = Tree(self._name), list[int](), dict[Steps, tuple[int, int]]()
+        tree, headings, counts = Tree(self._name), XmlHeadings(), list[int]()
+        last_seen: dict[Steps, tuple[int, int]] = {}
+        """By path: the counts of records at the start of the parent, and at the end of the element."""
 
         def start(tag: str, attributes: dict[str, str]) -> None:
             tree.start(tag, attributes)
+            headings.start(tag, attributes)
             counts.append(self._count)
 
         def end(_tag: str) -> None:
             steps, before = tuple(tree.steps), counts.pop()
-            if self._is_record(steps) or self._count > before or not counts:
-                self._hand_over(steps, tree.end(is_record=self._is_record(steps) or self._count > before), before)
+            holds_records = self._is_record(steps) or self._count > before
+            item = tree.end(is_record=holds_records)
+            headings.end(item if isinstance(item, str) else "")
+            if holds_records or not counts:
+                self._hand_over(steps, item, before, (*headings.current(), steps[-1]))
             else:
                 parent, count = last_seen.get(steps, (-1, 0))
                 if parent == counts[-1] and count < self._count:
                     self._between.add(steps)
                 last_seen[steps] = (counts[-1], self._count)
-                tree.end()
 
         for document, lines in documents_in(raw):
             parse_xml(self._name, document, start, end, tree.text, lines_above=lines)
@@ -348,13 +354,13 @@ class _Splitter:
                 for value in values:
                     self._walk((*steps, name), value)
         if is_record or self._count > before or not steps:
-            self._hand_over(steps, item, before)
+            self._hand_over(steps, item, before, steps)
 
-    def _hand_over(self, steps: Steps, item: object, before: int) -> None:
+    def _hand_over(self, steps: Steps, item: object, before: int, headings: Steps) -> None:
         self._holding.add(steps)
         if self._is_record(steps):
             self._count, self._depth = self._count + 1, len(steps)
-            self._take(steps, item)
+            self._take(headings, item)
         elif isinstance(item, dict | list):
             rest = {
                 name: values if is_list else values[0]

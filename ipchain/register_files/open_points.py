@@ -61,9 +61,6 @@ _NAMES: Final = {
     "|(?:extended|adjusted) (?:expir|term|until|to)",
     "licensee": r"licensees?(?: name)?$",
 }
-_YES_OR_NO_STATUS: Final = re.compile(
-    f"{_NAMES['ended']}|granted|active|valid|^(?:is )?(?:expired|registered|protected)$"
-)
 _NOUNS: Final = {"registered": "date of grant", "ended": "date of an end", "expires": "expiry date"}
 _FURTHER: Final = re.compile(rf"\b(?:co|joint|second|2nd|other|additional|further|mit|weitere) ?(?:{_OWNER})|共有|共同")
 _HOLDER: Final = re.compile("assignee|owner|holder|proprietor|privilege")
@@ -187,7 +184,7 @@ class Survey:
         if self._kinds == {"mark"} and "kind" not in self.choices and not any(map(kind_shown, self.sheets)):
             self.add([Point("nothing shows the kind of right", _SAY_KIND)])
         possible_owners = (self.choices["owner"] or self._unused) if "owner" in self.choices else ()
-        self.add(one._replace(guess=()) for one in [*self._parties([*self.choices.get("owner", ())])])
+        self.add(one._replace(guess=()) for one in self._parties(self.choices.get("owner", ())))
         for name in possible_owners:
             texts = [names_in(text, self.hints.owner_separator) for text in self.values.get(name, ())]
             found = (one for one in owner_points(texts, self.hints) if one.stops or self.choices["owner"])
@@ -532,7 +529,9 @@ class Survey:
         """Without a status, only the dates can show that a right has ended."""
         wanted = "expires" if Kind.TRADE_MARK in map(self._kind, self._kinds) else "filed"
         dated = self._dated()
-        restored = [name for name in dated if re.search("restor|reinstat|reviv", words_of(name))]
+        restored = [
+            name for name in dated if re.search("(?:restor|reinstat|reviv)(?!.*(?:deadline|due))", words_of(name))
+        ]
         if restored and "ended" in self._fields and "status" not in self._fields:
             said = f"not read, but a right may live again after its end: {self.samples(restored)}"
             yield Point(said, f"add a column with the status, or {_say_ignore(restored)}")
@@ -554,7 +553,7 @@ class Survey:
             said = f"not read, but perhaps the number of each design: {self.samples(longer)}"
             yield self._point(said, "number", longer, _or_ignore(longer))
 
-    def _parties(self, owners: list[str]) -> Iterator[Point]:
+    def _parties(self, places: Sequence[str]) -> Iterator[Point]:
         """A list of parties may have agents, former owners, and one name in two languages."""
         if any("=" in path for field, path in self.hints.columns if field == "owner"):
             return
@@ -564,7 +563,7 @@ class Survey:
             if sheet.is_xml and not (sheet.is_standard or sheet.records)
             for name in sheet.values
         )
-        owners += [name for name in plain if name not in self._unused and _field_at(name) == "owner"]
+        owners = [*places, *(name for name in plain if name not in self._unused and _field_at(name) == "owner")]
         for name in dict.fromkeys(one for owner in owners for one in self._selectors(owner) if one in self._unused):
             if SPELLING.search(words_of(name.rpartition("/")[2])):
                 said = f"not read, but it may be one owner in several spellings: {self.samples([name])}"
@@ -611,7 +610,9 @@ class Survey:
         words, are_dates = words_of(name), sum(bool(_DATE.match(text)) for text in values) * 2 > len(values)
         is_named = re.search(_NAMES[field], words) is not None
         if field == "status":
-            says_end = _YES_OR_NO_STATUS.search(words) and yes_or_no(values[0]) is not None
+            stands_for_date = _field_at(name) in _NOUNS and "expires" not in self._fields  # `Expired: yes`
+            is_flag = stands_for_date or re.search(f"{_NAMES['ended']}|granted|active|valid", words)
+            says_end = is_flag and yes_or_no(values[0]) is not None
             known = sum(not text.isdecimal() and bool(self._state(text) or is_dead(text)) for text in values)
             return not (are_dates or (holds_codes(name, values) and "publication" in self._fields)) and bool(
                 is_named or _DOCUMENTS.issubset(map(folded, values)) or says_end or known * 3 >= len(values)
@@ -629,7 +630,9 @@ class Survey:
         if field == "owner":
             return is_named and _has_names(name, values)
         if field == "extension":  # the day on which it was filed or granted says nothing of its length
-            return is_named and not are_marks and not (are_dates and re.search("fil|appl|grant", words))
+            return (
+                is_named and not are_marks and not (are_dates and re.search(r"(?<!if )\b(?:fil|applicat|grant)", words))
+            )
         return is_named and (field not in _NOUNS or are_dates)
 
     def _agrees(self, field: str, values: Sequence[str]) -> bool:

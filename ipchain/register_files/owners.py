@@ -178,7 +178,9 @@ def _plain(party: Fields, dates: DateReader) -> Fields:
         role = _BEFORE_A_ROLE.sub("", folded(party["role"]))
         party = party | {"role": role} if role in _OWNERS or role in _APPLICANTS else party
     rank = party.get("owner_rank", "")
-    if found := re.match(r"(\d{4})[-/.](\d\d)[-/.](\d\d)", rank):  # also 9999-12-31, for the present owner
+    if re.match(r"\d\d\W\d\d\W9999", rank):  # databases give it to the present owner
+        rank = "9999-12-31"
+    if found := re.match(r"(\d{4})[-/.](\d\d)[-/.](\d\d)", rank):
         return party | {"owner_rank": "".join(found.groups())}
     if not re.match(r"\w+\W+\w+\W+\d", rank[:40]):
         return party

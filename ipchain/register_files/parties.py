@@ -22,7 +22,7 @@ _COUNTRY_FIRST: Final = re.compile(r"\(([A-Z]{2})\) +(?=\S)")
 _US_ROLES: Final = ("(APPLICANT) ", "(REGISTRANT) ", "(LAST LISTED OWNER) ")
 """The USPTO's search lists the owners of all times in one cell, each after one of these. The last one owns."""
 _US_FORM_AND_PLACE: Final = re.compile(r" \([A-Z][A-Z ,.-]{3,60}; [A-Z][A-Za-z ,.-]{1,60}\)$")
-_US_FORM_INSIDE: Final = re.compile(r"[a-z].* (?:INDIVIDUAL|CORPORATION|PARTNERSHIP|LIABILITY COMPANY) [A-Z]{4}")
+_US_FORM_INSIDE: Final = re.compile(r"[a-z].* (?:INDIVIDUAL|CORPORATION|PARTNERSHIP|LIABILITY COMPANY) [A-Z ]{4,30} \d")
 """The USPTO's older search has no sign between the name, the legal form and the address."""
 _LEGAL_FORMS: Final = (
     r"(?:inc|incorporated|corp|corporation|co|company|ltd|limited|co\W{1,2}ltd|pty\.? ltd|l\.?l\.?[cp]|plc|gmbh|ag|kg"

@@ -34,9 +34,8 @@ def holds_codes(name: str, values: Sequence[str]) -> bool:
     """True for a column of publication numbers or kind codes."""
     is_named = _NAME.search(words_of(name)) and not OF_ANOTHER.search(words_of(name))
     says_yes = "kind" not in words_of(name) and all(yes_or_no(text) is not None for text in values)  # `Y` or `T`
-    return bool(is_named and not says_yes) and sum(_CODE.fullmatch(text) is not None for text in values) * 2 > len(
-        values
-    )
+    count = sum(_CODE.fullmatch(text) is not None for text in values) if is_named and not says_yes else 0
+    return count * 2 > len(values)
 
 
 def code_of(fields: Fields) -> str:

@@ -286,7 +286,8 @@ def _sheets(files: Sequence[File], hints: Hints, office: str) -> tuple[list[Shee
                     raise UnreadableRegister(said, "take a part of it")
                 if isinstance(table, bytes):
                     sheets.append(sheet_of_text(title, table, hints))
-                elif isinstance(book, Workbook):
+                else:
+                    assert isinstance(book, Workbook)
                     own, is_1904 = book.title_of(title), book.counts_from_1904
                     sheets.append(sheet_of_rows(title, table, hints, title=own, counts_from_1904=is_1904))
             except NoHeader as error:
@@ -324,6 +325,7 @@ class _RecordReader:
         self._tells_grants = any(
             "registered" in row.fields or registration_number(row.fields) for sheet in sheets for row in sheet.rows
         )
+        self._has_statuses = all("status" in row.fields for sheet in sheets for row in sheet.rows)  # by their headings
         self._tells_pending = "pending" in words
         self._dates: dict[str, DateReader] = {}
         for sheet in sheets:
@@ -339,7 +341,7 @@ class _RecordReader:
 
     def notes(self) -> Iterator[str]:
         """What was assumed."""
-        if "status" not in self._fields and not self._hints.status:
+        if "status" not in self._fields and not self._hints.status and not self._has_statuses:
             yield "no column holds the status: a right with a grant or an expiry date is registered, and others are not"
         if "filed" not in self._fields:
             yield "no column holds the filing date: the date of registration counts, or else the day of the import"

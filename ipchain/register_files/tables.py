@@ -416,7 +416,8 @@ class _Columns:
         used = {self._header[at]: at for at in self._meanings}
         for at, row in enumerate(rows):
             names = used.keys() & row.cells
-            if len(names) > 2 and any(row.cell(used[name]) != name for name in names):
+            has_moved = len(names) > 2 and any(row.cell(used[name]) != name for name in names)
+            if has_moved and not any(re.search(r"\d", row.cell(column)) for column in self._meanings):
                 why, remedy = f"row {row.number} begins another table", "give each table a file or sheet of its own"
                 fault = InvalidField("row", ", ".join(row.cells), why, remedy)
                 return dict.fromkeys((one.number for one in rows[at:]), fault)

@@ -13,7 +13,7 @@ from typing import Final
 
 from ipchain.problems import shortened
 from ipchain.register_files.columns import BY_CONTEXT, meaning_of
-from ipchain.register_files.headings import is_title
+from ipchain.register_files.headings import XmlHeadings
 from ipchain.register_files.nested import INLINE, Tree, outline_of, records_in, sheet_of_nested
 from ipchain.register_files.parties import names_in
 from ipchain.register_files.paths import MOST_PLACES, PathReader, Steps, fits
@@ -170,8 +170,7 @@ class XmlReader:
         self._path: list[_Place] = []
         self._text: list[str] = []
         self._open: list[Node] = []
-        self._above: list[dict[str, str]] = []
-        """For each open element outside the records: its name, and its titles by the name of their place."""
+        self._headings = XmlHeadings()
         self._language, self._has_states = 0.0, False
         self._places = self._parts = self._work = self._numbered = 0
         self._file, self._count = "", 0
@@ -210,7 +209,7 @@ class XmlReader:
 
         self._with_number, self._beside, self._tree = "", [], Tree(self._file)
         for document, lines in documents_in(raw):
-            self._path[:], self._above = [root], []
+            self._path[:], self._headings = [root], XmlHeadings()
             parse_xml(self._file, document, self._start, self._end, self._text.append, before, lines_above=lines)
             before(b"")
             self._end_transaction()
@@ -257,10 +256,7 @@ class XmlReader:
             self._tree.start(tag, attributes)
         self._text.clear()
         if not place.scope:
-            name = tag.rpartition(":")[2]
-            self._above.append(
-                {"": name} | {key: text[:100] for key, text in attributes.items() if is_title(name, key)}
-            )
+            self._headings.start(tag, attributes)
         if place.opens:
             self._open.append(Node(place.scope, place.word, {}, {}, []))
         self._language = 0.0
@@ -295,9 +291,7 @@ class XmlReader:
         if place.is_inline:
             return
         if not place.scope:
-            name = self._above.pop()[""]
-            if self._above and not place.children and is_title(self._above[-1][""], name):
-                self._above[-1][name] = "".join(self._text).strip()[:100]
+            self._headings.end("" if place.children else "".join(self._text))
         if self._text:
             if (place.field or place.doubt) and (text := "".join(self._text).strip()):
                 if place.field:
@@ -394,7 +388,7 @@ class XmlReader:
         if (change := fields.get("operation", "").lower()) in {"delete", "update"} or "changed" in fields:
             self._changes[len(rows)] = change or fields["changed"]
         kept = {name: text for name, text in fields.items() if name in _KEPT}
-        headings = () if self._sheet.is_standard else tuple(text for one in self._above for text in one.values())
+        headings = () if self._sheet.is_standard else self._headings.current()
         rows.append(Row(self._file, self._count, kept, tuple(more), right.fault, headings))
         self._numbered += "number" in fields or "registration_number" in fields
         self._parts += len(more)

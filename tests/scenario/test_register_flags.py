@@ -64,7 +64,9 @@ def test_a_status_in_the_record_counts_before_its_heading():
     [
         {"@exclude": "expired"},
         {"status": "Submitted"},
-        {"client": "Grace"},
+        {"title": "Grace"},
+        {"excludeType": "Expired"},
+        {"title": "Filed 2015"},
         {"h": ["Withdrawn", "Changes of address"]},
     ],
     ids=str,
@@ -78,13 +80,27 @@ def test_other_texts_above_the_records_are_no_headings(around):
     [
         ("Marks (abandoned)", {}, "withdrawn"),
         ("Pending trade mark applications 2024", {}, "filed"),
+        ("Published", {"number": "EP3999001B1", "kind": "patent"}, "in-force"),
         ("Filed", {"registered": "2021-01-02"}, "registered"),
         ("Registered", {"registered": "2021-01-02", "cancellationDate": "2022-01-02"}, "expired"),
     ],
 )
 def test_a_heading_counts_unless_the_dates_show_a_later_stage(heading, dates, state):
-    text = xml("all", {"part": {"@title": heading, "mark": [mark(7, **dates), mark(8, **dates)]}})
-    assert states(text, status="registered") == [state] * 2
+    text = xml("all", {"part": {"@title": heading, "mark": [mark(7) | dates]}})
+    assert states(text, status="registered") == [state]
+    assert states(text, status="registered", records="part/mark", ignore=("../@title",)) == [state]
+
+
+@pytest.mark.parametrize("records", ["", "mark"])
+def test_a_title_ends_those_below_it(records):
+    first, second = (xml("mark", mark(number)) for number in (7, 8))
+    text = f"<all><h1>Marks</h1><h2>Withdrawn</h2>{first}<h1>Other marks</h1>{second}</all>"
+    assert states(text, status="registered", records=records, ignore=("../h2",)) == ["withdrawn", "registered"]
+
+
+def test_another_right_with_the_same_number_keeps_its_heading():
+    text = json.dumps({"registered": [mark(7)], "withdrawn": [mark(7, owner="Drumil AG")]})
+    assert [one.state for one in read(text, records="./*").taken] == ["registered"]
 
 
 def test_a_right_below_several_headings_has_the_latest_stage():
@@ -141,6 +157,7 @@ def test_a_restoration_after_the_end_is_asked_for():
 
 def test_expired_yes_or_no_is_not_overruled():
     assert 'status: "Expired"' in refusal("Number,Owner,Expired\n7,A,Yes\n8,A,No\n", status="registered")
+    assert states("Number,Owner,Expires,Is expired\n7,A,2030-01-02,no\n") == ["registered"]
 
 
 def test_the_flag_says_what_a_live_right_is():
@@ -202,6 +219,7 @@ PATENT = "Patent number,Assignee,Filing date,Grant date,Status,{}\n9990001,A,200
         ("Term extension (years)", "5", "2031-06-05"),
         ("Term extension", "18 months", "2027-12-05"),
         ("Expiry date,Extended expiry date", "2026-06-05,2028-05-05", "2028-05-05"),
+        ("Expiry date,SPC expiry (if granted)", "2026-06-05,2028-05-05", "2028-05-05"),
         ("Anticipated expiration,Adjusted expiration", "2026-06-05,05/25/2028", "2028-05-25"),
     ],
 )
@@ -295,7 +313,7 @@ def assigned(*entries):
     return json.dumps([{"applicationNumber": "7", "status": "Filed", "assignments": assignments}])
 
 
-@pytest.mark.parametrize("day", ["01-05-2016", "5 Jan 2016", "9999-12-31"])
+@pytest.mark.parametrize("day", ["01-05-2016", "5 Jan 2016", "9999-12-31", "31.12.9999"])
 def test_owners_are_ordered_by_a_date_in_any_form(day):
     text = assigned(("12-20-2012", "SALE", "A"), (day, "SALE", "B"))
     assert owners(text, columns=(("owner", "assigneeName"), ("owner_rank", "recordedDate"))) == [("B",)]
@@ -359,6 +377,9 @@ def test_rows_below_a_header_with_other_places_are_refused():
     reading = read(first + "Number,Status,Agent,Owner\n8,Filed,X,B\n")
     assert ([one.owners for one in reading.taken], [one.row for one in reading.refused]) == ([("A",)], [3, 4])
     assert owners(first + "Number,Status,Owner,Attorney\n8,Filed,B,X\n")[-1] == ("B",)
+    assert owners(
+        "Number,Trademark,Type,Applicant,Role,Registered,Status\n7,X,Trademark,A,Applicant,,Registered\n"
+    ) == [("A",)]
 
 
 @pytest.mark.parametrize(

@@ -305,6 +305,20 @@ def test_the_name_of_a_sheet_counts_before_the_flag_for_the_status():
     assert states(ignore=("Abandoned marks",)) == states(old_reading=True) == ["registered", "registered"]
 
 
+@pytest.mark.parametrize("others", [(), ((8, "A", "Filed", "Patent"),)])
+def test_a_sheet_shows_its_kind_beside_one_that_is_empty_or_has_a_column_for_it(others):
+    header = ("Number", "Owner", "Status")
+    book = with_sheets({"Designs": (header, (7, "A", "Filed")), "Patents": ((*header, "Type"), *others)})
+    assert read(book).taken[0].kind == "design"
+
+
+def test_a_sheet_of_grants_completes_that_of_the_filings():
+    filed = (("Number", "Owner", "Title", "Filed"), (7, "A", "Pump", "2015-01-02"))
+    granted = (("Number", "Owner", "Title", "Granted"), (7, "A", "Pump", "2016-01-02"))
+    (taken,) = read(with_sheets({"Filed": filed, "Granted": granted}), kind="patent").taken
+    assert taken.state == "in-force"
+
+
 def test_the_only_sheet_has_a_name_too():
     (taken,) = read(with_sheets({"Abandoned": (("Number", "Owner", "Mark"), (7, "A", "X"))})).taken
     assert taken.state == "withdrawn"
