@@ -11,7 +11,7 @@ from itertools import islice
 from typing import Any, Final, NamedTuple
 
 from ipchain.problems import shortened
-from ipchain.register_files.guessing import guessed_columns, is_ignored, meaning_at
+from ipchain.register_files.guessing import guessed_columns, is_ignored, meaning_at, words_of
 from ipchain.register_files.headings import XmlHeadings
 from ipchain.register_files.parties import NO_SEPARATOR, PartyColumn
 from ipchain.register_files.paths import PathReader, Place, Steps, alternatives, children, fits
@@ -175,6 +175,8 @@ def records_in(place: Place, hints: Hints, *, repeats: bool = False) -> Place:
     inside, outside = fields(inner.below(), depth + 1), fields(own, depth)
     if repeats:
         is_wrapping = inner.is_list and "number" in inside and not outside
+        holds_rights = kind_of(words_of(inner.steps[-1]).removesuffix("s")) is not None
+        is_wrapping |= inner.is_list and holds_rights and "number" in inside - outside
         has_list = inner.is_list or all(one.is_list for one in inner.children.values())
         is_wrapping |= has_list and inside >= {"number", "status"} and outside <= {"owner", "country"}  # by owner
     else:

@@ -11,7 +11,7 @@ from itertools import cycle, islice, product
 from typing import Final
 
 from ipchain.problems import shortened
-from ipchain.register_files.cells import is_blank, yes_or_no
+from ipchain.register_files.cells import country_in, is_blank, yes_or_no
 from ipchain.register_files.columns import folded, meaning_of
 from ipchain.register_files.dates import order_shown
 from ipchain.register_files.guessing import (
@@ -38,7 +38,7 @@ from ipchain.register_files.records import (
     Sheet,
     UnreadableRegister,
 )
-from ipchain.register_files.statuses import is_dead, is_live, kind_of, state_for, state_of
+from ipchain.register_files.statuses import is_dead, is_ended, is_live, kind_of, state_for, state_of
 from ipchain.register_files.tables import as_value
 from ipchain.register_files.xml_codes import KINDS
 from ipchain.rights.legal_profile import Kind
@@ -359,6 +359,7 @@ class Survey:
         yield from self._other_dealings()
         yield from self._later_notices()
         yield from self._other_statuses()
+        yield from self._other_offices()
         yield from self._misspelt_words()
         yield from self._unnamed_codes()
         yield from self._codes_of_families()
@@ -477,13 +478,34 @@ class Survey:
                 yield Point(said, "name it as 'published' in 'columns' if it does", stops=False)
 
     def _other_statuses(self) -> Iterator[Point]:
-        """The user has chosen one place, so another one is only named."""
-        chosen = [name for name, field in self.used.items() if field == "status" and field in dict(self.hints.columns)]
-        states = {self._state(text) for name in chosen for text in self.values.get(name, ())} | {""}
-        others = [name for name in self._unused if chosen and _field_at(name) == "status"]
-        if others := [name for name in others if not states.issuperset(map(self._state, self._unused[name]))]:
-            said = f"not read, but with other statuses than {shortened(chosen[0], 200)}: {self.samples(others)}"
-            yield Point(said, "name it in 'columns' if it is the newer one", stops=False)
+        """Another place is only named, unless it ends rights and the one that counts is a guess."""
+        read = [name for name, field in self.used.items() if field == "status"]
+        words = {word for name in read for word in self.values.get(name, ())}
+        same = {self._state(word) or word for word in words}
+        others = [
+            name
+            for name in (self.likely("status") if words else ())
+            if any(map(self._state, values := self._unused[name]))
+            if not all(word.isdecimal() or (self._state(word) or word) in same for word in values)
+        ]
+        if others:
+            said = f"not read, but with other statuses than {shortened(read[0], 200)}: {self.samples(others, 4)}"
+            is_guess = any("status" in dict(sheet.guessed) for sheet in self.sheets)
+            ends = any(is_ended(state_of(word, self._office)) for name in others for word in self._unused[name])
+            yield Point(said, "name the one that counts as 'status' in 'columns'", stops=is_guess and ends)
+
+    def _other_offices(self) -> Iterator[Point]:
+        """A firm's list has the rights of many registers. No owner lives in EM or WO."""
+        for name, values in self._unused.items() if self._office and "office" not in self._fields else ():
+            codes = {country_in(text) for text in values if re.fullmatch("[A-Z]{2}", text)}
+            is_own = not (
+                OF_ANOTHER.search(words_of(name)) or re.search(f"{_OWNER}|addr|lang|desig|publi", words_of(name))
+            )
+            is_single = not any(name in sheet.repeating for sheet in self.sheets if sheet.is_xml)
+            if is_own and is_single and self._office in codes and len(codes) == len(values) > 1:
+                said = f"not read, but perhaps the office of each right: {self.samples([name])}"
+                point = self._point(said, "office", [name], _or_ignore([name]))
+                yield point._replace(guess=(), stops=not codes.isdisjoint(("EM", "EP", "IB")))
 
     def _misspelt_words(self) -> Iterator[Point]:
         """After a slip in a key of `statuses` or `kinds`, the usual meaning of the word would count."""

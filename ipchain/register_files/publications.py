@@ -18,11 +18,13 @@ _CHECK_LETTER: Final = re.compile(r"^(SG\W?\d{11})[P-Y]")
 _ENDS_IN_CODE: Final = re.compile(r"(?:\d|[ -][B-Y]|^(?:CN|JP|KR|US|(?!SG|ZL)[A-Z]{2}.?\d{5}).*[B-Y])\)?$")
 _NAME: Final = re.compile(r"kind|publi|\bpub\b|document|display key|veroffentl|公开|文献|^id$|patent n")
 _KINDS: Final = {"U": "utility model", "Y": "utility model", "S": "design"}
+_YEAR_OF_CN: Final = r"(?:CN|ZL)(?:20\d\d(?=\d{8})|(?:8[5-9]|9\d|0[0-3])(?=\d{6}[\dX]?$))"
+"""The digit after it is the kind. Until September 2003, the year had two digits."""
 _SERIES: Final = {
     "utility model": re.compile(
-        r"BR2[012]20\d\d|(?:BR)?MU\d{7}|(?:CN|ZL)20\d\d[29]\d{7}|DE2020\d{8}|KR20\d{11}|(?:JP)?実願|ID20\d{2,7}S"
+        _YEAR_OF_CN + r"[29]|BR2[012]20\d\d|(?:BR)?MU\d{7}|DE2020\d{8}|KR20\d{11}|(?:JP)?実願|ID20\d{2,7}S"
     ),
-    "design": re.compile(r"BR3[012]20\d\d|(?:BR)?DI\d{7}|(?:CN|ZL)20\d\d3\d{7}|KR30\d{11}|(?:JP)?意願|USD\d{6,7}"),
+    "design": re.compile(_YEAR_OF_CN + r"3|BR3[012]20\d\d|(?:BR)?DI\d{7}|KR30\d{11}|(?:JP)?意願|USD\d{6,7}"),
 }
 """The series in which some offices number what is no patent."""
 _GRANTS: Final = frozenset({"US A", "US P", "US P2", "US P3", "RU U1", "TW U"})

@@ -21,6 +21,7 @@ from ipchain.problems import shortened
 from ipchain.register_files import cells, publications
 from ipchain.register_files.archives import Unpacker
 from ipchain.register_files.columns import DATED, DATES, folded
+from ipchain.register_files.contradictions import GRANTED, PENDING, contradictions
 from ipchain.register_files.dates import DateReader, order_shown
 from ipchain.register_files.guessing import kind_shown, words_of
 from ipchain.register_files.headings import take_headings
@@ -85,8 +86,6 @@ _LENGTH: Final = re.compile(rf"(\d{{1,4}})(?:\.0)? ?(?:({_UNITS})s?)?", re.IGNOR
 _MUST_AGREE: Final = tuple(
     name for name in Taken.__struct_fields__ if name not in {"file", "row", "number", "words", "status", "published"}
 )
-_PENDING: Final = frozenset(("filed", "examination", "published"))
-_GRANTED: Final = frozenset(("registered", "in-force"))
 _WORD_TYPES: Final = ("trade mark word mark phrase", "trade mark image words")
 _NICE: Final = frozenset(("nice", "nizza", "niza", "ncl", "nice classification"))
 _SHOWS_OFFICE: Final = {
@@ -202,6 +201,7 @@ def _read(
         *map(str, survey.lesser),
         *joiner.notes,
         *reader.notes(),
+        *contradictions(taken, law, today),
     ]
     read = tuple(FileRead(sheet.name, sheet.columns, tuple(dict.fromkeys(sheet.unused))) for sheet in sheets)
     return Reading(read, tuple(dict.fromkeys(notes)), tuple(refused), tuple(joiner.repeated), tuple(taken))
@@ -235,6 +235,10 @@ def _settle_kinds(sheets: Sequence[Sheet], hints: Hints, office: str) -> Iterato
     """Give each row the kind that its file shows, and yield a note where that is not the expected one."""
     words = KINDS | {folded(word): kind for word, kind in hints.kinds}
     series = [(word[:-1], kind) for word, kind in hints.kinds if word.endswith("*")]
+    numbers = (row.fields.get("number", "") for sheet in sheets for row in sheet.rows)
+    met = {start for number in (numbers if series else ()) for start, _ in series if number.startswith(start)}
+    if missed := [as_value(f"{start}*") for start, _ in series if start not in met]:
+        yield f"no number begins with {listed(missed, 5)} of 'kinds'; only a '*' at the end stands for other signs"
     is_shown = hints.kind or any(map(kind_shown, sheets))
     for sheet in sheets:
         # A gazette of patents has utility models too, so a kind around the records counts as little as a flag.
@@ -396,7 +400,7 @@ class _RecordReader:
             state = state_for(kind, self._state(own, kind, registered, expires, registration))
         if not own.get("status") and "state" not in own and not self._hints.old_reading:
             state = self._stage(state, record.first.fields, kind, registered, is_granted=bool(expires or registration))
-        elif state in _PENDING and not self._hints.old_reading:
+        elif state in PENDING and not self._hints.old_reading:
             self._check_pending(word, kind, record.first.fields, has_date=registered not in {None, filed})
         if (ended := days.get("ended")) and not own.get("status") and not is_ended(state):
             state = state_for(kind, self._after_end(state, own["ended"], days, registration))
@@ -411,9 +415,6 @@ class _RecordReader:
         self._check_dates(own, filed, registered, expires, [one.filed for one in priorities])
         if not expires and PHASE[State(state)] is Phase.PROTECTED:
             self._notes["a registered right without an expiry date counts as renewed until today"] = None
-        elif expires and expires < self._today and state in _GRANTED and not self._law.kinds[kind].is_known:
-            said = f"the term of a {kind.value} at {self._office} is unknown"
-            self._notes[f"{said}, so one that is past its expiry date keeps the state that the file gives it"] = None
         owners, country = self.owners.read([part for _, part in parts], known_owners)
         if owners[1:]:
             self._notes["co-owners get equal shares"] = None
@@ -442,17 +443,12 @@ class _RecordReader:
 
     def _check_pending(self, word: str, kind: Kind, fields: Fields, *, has_date: bool) -> None:
         """Raises InvalidField if only `statuses` makes an application of a right that the file shows as granted."""
-        if kind is Kind.TRADE_MARK or not word:
-            return
-        if not self._meaning(word) or state_of(word, self._words_of, kind):
-            if has_date:
-                said = f"some rights are '{shortened(word)}' despite a date of grant"
-                self._notes[f"{said}; say 'statuses: {{{as_value(word)}: {NO_STATE}}}' if the date counts"] = None
+        if kind is Kind.TRADE_MARK or not self._meaning(word) or state_of(word, self._words_of, kind):
             return
         code, office = publications.code_of(fields), publications.office_of(fields) or self._office
         if has_date:
             sign, otherwise = "a date of grant", "'ignore' that date"
-        elif (self._meaning_of_code(code, office) or publications.state_shown(code, office)) in _GRANTED:
+        elif (self._meaning_of_code(code, office) or publications.state_shown(code, office)) in GRANTED:
             sign, otherwise = f"the kind code {code}", f"give {code} that meaning"
         else:
             return
@@ -477,7 +473,7 @@ class _RecordReader:
         # A last letter of the number may be no kind code, but counts as one if `statuses` names it.
         letter = publications.code_of({"publication": fields.get("number", "")}) if kind is not Kind.TRADE_MARK else ""
         mapped = self._meaning_of_code(code or letter, office)
-        if registered and mapped in _PENDING:
+        if registered and mapped in PENDING:
             self._notes[f"a date of grant counts before what 'statuses' says of the kind code {code or letter}"] = None
         elif mapped and mapped != NO_STATE:
             return state_for(kind, mapped)

@@ -387,3 +387,60 @@ def test_rows_below_a_header_with_other_places_are_refused():
 )
 def test_a_name_that_runs_into_its_address_is_unclear(text):
     assert [one.field for one in read(owned_by("table", text), owner_address=True).refused] == ["owner"]
+
+
+# ---- contradictions, offices and kinds ----------------------------------------------------------
+
+
+@pytest.mark.parametrize(
+    ("office", "row", "sign"),
+    [
+        ("EM", "trade mark,Published,2019-01-02,2020-01-02,", "despite a date of grant"),
+        ("GB", "patent,Filed,1932-01-02,,", "stay applications"),
+        ("AR", "trade mark,Registered,1987-01-02,1988-01-02,1998-01-02", "after their expiry date"),
+        ("CN", "utility model,Registered,2015-01-02,2016-01-02,2036-01-02", "long after the longest term"),
+    ],
+)
+def test_a_state_that_does_not_fit_the_dates_is_counted(office, row, sign):
+    head, sound = "Number,Owner,Kind,Status,Filed,Registered,Expires\n", "9,A,trade mark,Filed,2025-01-02,,\n"
+    (note,) = (note for note in read(f"{head}{sound}7,A,{row}\n8,A,{row}\n", office).notes if sign in note)
+    assert (note[:2], note[-9:]) == ("2 ", "(first 7)")
+    assert sign not in notes(head + sound, office)
+
+
+def test_an_unread_column_of_offices_is_asked_for():
+    def listing(*codes):
+        return json.dumps([mark(at, status="Filed", region=code) for at, code in enumerate(codes, 7)])
+
+    assert 'office: "region"' in refusal(listing("EM", "US"), "EM")
+    assert "region" in notes(listing("DE", "US"), "DE")
+    assert [one.number for one in read(listing("EM", "US"), "EM", columns=(("office", "region"),)).taken] == ["7"]
+
+
+def test_a_second_status_of_any_name_is_named():
+    records = [mark(7, status="Filed", registry_status="Registered"), mark(8, status="Filed", registry_status="Gone")]
+    assert "registry_status" in notes(json.dumps(records))
+    text = json.dumps(records).replace("Gone", "Withdrawn")
+    assert "registry_status" in refusal(text)
+    assert states(text, columns=(("status", "status"),)) == ["filed"] * 2
+
+
+def test_the_older_numbers_of_china_show_their_kind():
+    numbers = ("CN02199991.1", "CN02299991.X", "CN97399991.2", "CN201999991", "CN202329999991.1")
+    text = "Number,Owner,Status\n" + "".join(f"{number},A,Filed\n" for number in numbers)
+    kinds = [one.kind for one in read(text, "CN", kind="patent").taken]
+    assert kinds == ["patent", "utility-model", "design", "patent", "utility-model"]
+    assert 'begins with "CN0?2*" of' in notes(text, "CN", kinds=(("CN0?2*", "design"), ("CN97*", "design")))
+
+
+def test_the_rights_of_each_company_are_the_records():
+    def company(*numbers):
+        patents = [{"app_no": number, "patent_status": "Granted", "applicant": "A"} for number in numbers]
+        return {"name": "A", "status": "OK", "patents": patents}
+
+    assert states(json.dumps([company(7, 8), company(9)])) == ["in-force"] * 3
+
+
+def test_the_status_beside_the_number_is_that_of_the_right():
+    inner = ({"application_no": number, "applicant_name": "A", "status": "Filed"} for number in (7, 8))
+    assert states(json.dumps({"data": [{"id": "x", "properties": one} for one in inner]})) == ["filed"] * 2

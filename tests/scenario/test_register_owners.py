@@ -167,7 +167,7 @@ def test_an_unknown_status_hides_no_unclear_owner_from_the_guess(tmp_path, monke
     monkeypatch.chdir(tmp_path)
     Path("a.csv").write_text("Number,Status,Owner\n7,Xy,Ann Kelvor and Bo Drumil\n")
     assert main(["import", "a.csv", "--write-mapping", "a.yaml"]) == 0
-    assert "[Ann Kelvor, Bo Drumil]" in Path("a.yaml").read_text()
+    assert '["Ann Kelvor", "Bo Drumil"]' in Path("a.yaml").read_text()
 
 
 def test_a_mapping_with_many_unclear_texts_can_be_read_again(tmp_path, monkeypatch):

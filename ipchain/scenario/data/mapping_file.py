@@ -1,5 +1,6 @@
 """A mapping file says how to read a register. It has the keys of `holdings` that do so."""
 
+import json
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import fields, replace
 from importlib.resources import files
@@ -15,7 +16,7 @@ from ipchain.scenario.reading.reader import read
 from ipchain.scenario.reading.repair import repaired_tree
 from ipchain.scenario.sections.holdings import SOURCE, columns_by_field
 from ipchain.scenario.yaml.guard import MOST_BYTES
-from ipchain.scenario.yaml.writing import flow, quoted
+from ipchain.scenario.yaml.writing import quoted
 from ipchain.suggestions import listed
 
 SUFFIX: Final = ".mapping.yaml"
@@ -98,7 +99,7 @@ def _owner_lines(hints: Hints, guesses: Mapping[str, Names]) -> Iterator[str]:
     yield "owners: {"
     left = _MOST_OWNER_BYTES
     for at, (text, names) in enumerate((*hints.owners, *guesses.items())):
-        line = f"  {'# ' * (text in guesses)}{quoted(text, in_flow=True)}: {flow(names)},"
+        line = f"  {'# ' * (text in guesses)}{quoted(text, in_flow=True)}: {json.dumps(names, ensure_ascii=False)},"
         left -= len(line.encode(errors="replace"))
         if (left < 0 or at >= _MOST_OWNERS) and text in guesses:
             yield "  # There is no room for the others: correct them in the register."
