@@ -72,8 +72,6 @@ def guessed_columns(root: Place, hints: Hints) -> tuple[tuple[str, str], ...]:
     lists = (place for place in root.below()[1:] if place.is_list and (place.children or place.repeats))
     listed = {one.path for place in lists for one in place.below()}
     has_application_number = any("application number" in words_of(name) for name in root.children)
-    numbered = {one.steps[:-1] for one in root.below()[1:] if meaning_at(one.steps) == meaning_of("application number")}
-    numbered = numbered if len(numbered) == 1 else set()
     for place in root.below():
         meaning = meaning_at(place.steps) if place.values else None
         if not meaning or is_ignored(place.path, hints) or any(fits(path, place.steps) for path in named):
@@ -84,8 +82,7 @@ def guessed_columns(root: Place, hints: Hints) -> tuple[tuple[str, str], ...]:
             continue  # the last renewal, the next, or a fee
         # Deep in a record, `status` and `number` may be those of anything.
         is_vague = place.steps[1:] and words_of(place.steps[-1]) in {"status", "number", "title"}
-        is_beside_number = meaning.field == "status" and place.steps[:-1] in numbered
-        if is_vague and not is_beside_number and not meaning_of(" ".join(place.steps[-2:])):
+        if is_vague and not meaning_of(" ".join(place.steps[-2:])):
             continue
         if meaning.field == "number" and "id" in words_of(place.steps[-1]).split() and has_application_number:
             continue  # perhaps the key of a database

@@ -175,8 +175,9 @@ def records_in(place: Place, hints: Hints, *, repeats: bool = False) -> Place:
     inside, outside = fields(inner.below(), depth + 1), fields(own, depth)
     if repeats:
         is_wrapping = inner.is_list and "number" in inside and not outside
-        holds_rights = kind_of(words_of(inner.steps[-1]).removesuffix("s")) is not None
-        is_wrapping |= inner.is_list and holds_rights and "number" in inside - outside
+        is_mapped = any(f"{inner.steps[-1]}/" in column for _, column in hints.columns)  # from further out
+        holds_rights = inner.is_list and kind_of(words_of(inner.steps[-1]).removesuffix("s")) is not None
+        is_wrapping |= holds_rights and "number" in inside - outside and not is_mapped
         has_list = inner.is_list or all(one.is_list for one in inner.children.values())
         is_wrapping |= has_list and inside >= {"number", "status"} and outside <= {"owner", "country"}  # by owner
     else:

@@ -11,7 +11,7 @@ from itertools import cycle, islice, product
 from typing import Final
 
 from ipchain.problems import shortened
-from ipchain.register_files.cells import country_in, is_blank, yes_or_no
+from ipchain.register_files.cells import is_blank, yes_or_no
 from ipchain.register_files.columns import folded, meaning_of
 from ipchain.register_files.dates import order_shown
 from ipchain.register_files.guessing import (
@@ -77,6 +77,7 @@ _NUMBER: Final = re.compile(r"[A-Z]{2,3}\W?\d{5,14}\W?(?:[A-Z]\d?)?")
 _OF_ONE_RECORD: Final = ("number", "registration_number", "kind", "office", "status", "filed", "words")
 _KIND_CODES: Final = re.compile(r"(?=.*\d)A\d?(?: [ABCTUY]\d?)+")
 _OF_A_NOTICE: Final = re.compile("publi|gazette|journal|bulletin|notice|status|update|change|as of|^dat[aeum]+$")
+_NO_REGISTER: Final = "addr|lang|desig|publi|origin|receiv|search|prio|first|validat|conflict|client"
 _NO_SALE: Final = re.compile(r"(?i)security (?:interest|agreement)|mortgage|pledge|\blien\b|\blicen[cs]e\b")
 _CONDITION: Final = re.compile(r"(?i)\d+|last(?:\(\))?|[^!<>]+=.*")
 _OF_PARTIES: Final = {
@@ -491,21 +492,21 @@ class Survey:
         if others:
             said = f"not read, but with other statuses than {shortened(read[0], 200)}: {self.samples(others, 4)}"
             is_guess = any("status" in dict(sheet.guessed) for sheet in self.sheets)
-            ends = any(is_ended(state_of(word, self._office)) for name in others for word in self._unused[name])
+            own = (name for name in others if not re.search("(?i)/|prior|simple|group", name))
+            ends = any(is_ended(state_of(word, self._office)) for name in own for word in self._unused[name])
             yield Point(said, "name the one that counts as 'status' in 'columns'", stops=is_guess and ends)
 
     def _other_offices(self) -> Iterator[Point]:
-        """A firm's list has the rights of many registers. No owner lives in EM or WO."""
+        """A firm's list has the rights of many registers. A code that is no country cannot be that of an owner."""
         for name, values in self._unused.items() if self._office and "office" not in self._fields else ():
-            codes = {country_in(text) for text in values if re.fullmatch("[A-Z]{2}", text)}
-            is_own = not (
-                OF_ANOTHER.search(words_of(name)) or re.search(f"{_OWNER}|addr|lang|desig|publi", words_of(name))
-            )
-            is_single = not any(name in sheet.repeating for sheet in self.sheets if sheet.is_xml)
-            if is_own and is_single and self._office in codes and len(codes) == len(values) > 1:
+            codes, words = {text for text in values if re.fullmatch("[A-Z]{2}", text)}, words_of(name)
+            is_of_another = OF_ANOTHER.search(words) or re.search(f"{_OWNER}|{_NO_REGISTER}", words)
+            is_list = any(name in sheet.repeating for sheet in self.sheets if sheet.is_xml)
+            if self._office in codes and len(codes) > max(1, len(values) // 2) and not (is_of_another or is_list):
                 said = f"not read, but perhaps the office of each right: {self.samples([name])}"
+                is_named = re.search("country|ctry|region|office|regist|jurisd", words) is not None
                 point = self._point(said, "office", [name], _or_ignore([name]))
-                yield point._replace(guess=(), stops=not codes.isdisjoint(("EM", "EP", "IB")))
+                yield point._replace(guess=(), stops=is_named and not codes.isdisjoint(("EM", "EP", "WO")))
 
     def _misspelt_words(self) -> Iterator[Point]:
         """After a slip in a key of `statuses` or `kinds`, the usual meaning of the word would count."""

@@ -396,15 +396,15 @@ def test_a_name_that_runs_into_its_address_is_unclear(text):
     ("office", "row", "sign"),
     [
         ("EM", "trade mark,Published,2019-01-02,2020-01-02,", "despite a date of grant"),
-        ("GB", "patent,Filed,1932-01-02,,", "stay applications"),
-        ("AR", "trade mark,Registered,1987-01-02,1988-01-02,1998-01-02", "after their expiry date"),
+        ("GB", "patent,Filed,1932-01-02,,", "an application after"),
+        ("AR", "trade mark,Registered,1987-01-02,1988-01-02,1998-01-02", "after its expiry date"),
         ("CN", "utility model,Registered,2015-01-02,2016-01-02,2036-01-02", "long after the longest term"),
     ],
 )
 def test_a_state_that_does_not_fit_the_dates_is_counted(office, row, sign):
     head, sound = "Number,Owner,Kind,Status,Filed,Registered,Expires\n", "9,A,trade mark,Filed,2025-01-02,,\n"
     (note,) = (note for note in read(f"{head}{sound}7,A,{row}\n8,A,{row}\n", office).notes if sign in note)
-    assert (note[:2], note[-9:]) == ("2 ", "(first 7)")
+    assert "2, first 7" in note
     assert sign not in notes(head + sound, office)
 
 
@@ -441,6 +441,12 @@ def test_the_rights_of_each_company_are_the_records():
     assert states(json.dumps([company(7, 8), company(9)])) == ["in-force"] * 3
 
 
-def test_the_status_beside_the_number_is_that_of_the_right():
-    inner = ({"application_no": number, "applicant_name": "A", "status": "Filed"} for number in (7, 8))
-    assert states(json.dumps({"data": [{"id": "x", "properties": one} for one in inner]})) == ["filed"] * 2
+def test_a_list_of_one_number_holds_no_records():
+    records = [{"owner": "A", "status": "Filed", "marks": [{"number": number}]} for number in (7, 8)]
+    assert states(json.dumps(records), columns=(("number", "marks/number"),)) == ["filed"] * 2
+
+
+@pytest.mark.parametrize("more", [{"goods": [{"status": "Refused"}]}, {"priorStatus": "Expired"}, {"origin": "EM"}])
+def test_the_status_or_office_of_something_else_stops_nothing(more):
+    records = [mark(7, status="Registered", **more), mark(8, status="Registered", origin="DE")]
+    assert states(json.dumps(records), "DE") == ["registered"] * 2
