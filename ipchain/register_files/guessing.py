@@ -25,6 +25,7 @@ _SHOWS_KIND: Final = {
     "design": r"locarno|design (?:number|id)|\bdesigns\b",
     "patent": r"patent(?! (?:att|ag|off))|inventors?\b|invention|発明|发明|专利",
 }
+_IPC: Final = re.compile(r"\b[A-H]\d\d[A-Z] *\d+/\d\d")
 _SURE: Final = frozenset(("number", "registration_number", "kind", "office", "words", "status", *DATES[:5]))
 
 
@@ -110,7 +111,7 @@ def sign_of_patents(sheets: Sequence[Sheet]) -> str:
     named = (
         name for name in columns if re.search(r"inventor(?!y)|invention|locarno|\bipc\b|発明|发明|발명", words_of(name))
     )
-    coded = (name for name, values in columns.items() if re.search(r"\b[A-H]\d\d[A-Z] *\d+/\d\d", values[0]))
+    coded = (name for name, values in columns.items() if _IPC.search(values[0]))
     return next(named, "") or next(coded, "")
 
 
@@ -126,5 +127,6 @@ def kind_shown(sheet: Sheet) -> str:
     others = " ".join(words_of(name) for name in sheet.values if not name.startswith("../")) if sheet.is_xml else ""
     # An unused name with `mark` in it shows least.
     signs = [*((kind, used) for kind in _SHOWS_KIND), *((kind, others) for kind in ("design", "patent"))]
-    otherwise = "trade-mark" if "classes" in sheet.columns.values() else ""
+    classes = (sheet.values.get(name, ()) for name, field in sheet.columns.items() if field == "classes")
+    otherwise = "trade-mark" if any(not any(map(_IPC.search, values)) for values in classes) else ""
     return next((kind for kind, names in signs if re.search(_SHOWS_KIND[kind], names)), otherwise)

@@ -549,7 +549,7 @@ class Survey:
                 yield Point(said, f"{remedy}, or {_say_ignore([name])}")
 
     def _unnamed_dates(self) -> Iterator[Point]:
-        """Without a status, only the dates can show that a right has ended."""
+        """A mark can expire after its status was written. Without a status, only the dates can end any right."""
         wanted = "expires" if Kind.TRADE_MARK in map(self._kind, self._kinds) else "filed"
         dated = self._dated()
         restored = [
@@ -558,7 +558,10 @@ class Survey:
         if restored and "ended" in self._fields and "status" not in self._fields:
             said = f"not read, but a right may live again after its end: {self.samples(restored)}"
             yield Point(said, f"add a column with the status, or {_say_ignore(restored)}")
-        if dated and {"status", "expires", wanted}.isdisjoint((*self.used.values(), *self.choices.keys() - {"status"})):
+        enough = {"expires"} if wanted == "expires" else {"status", "expires", "filed"}
+        named_already = self.likely("expires")
+        dated = [name for name in dated if _field_at(name) in {"", wanted} and name not in named_already]
+        if dated and enough.isdisjoint((*self.used.values(), *self.choices.keys() - {"status"})):
             said = f"not read, but with dates that may show the term: {self.samples(dated, 6)}"
             yield Point(said, f"name '{wanted}' in 'columns' if it is there", stops=False)
 

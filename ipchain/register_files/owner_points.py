@@ -40,6 +40,7 @@ _OF_AN_ORGANISATION: Final = re.compile(
 _CONJUNCTION: Final = re.compile(" (and|&|y|und|et) ", re.IGNORECASE)
 _NEVER_CUT: Final = re.compile(r"[\u4e00-\u9fff()\uff08\uff09]{2,}|[\uac00-\ud7a3]{3}|.*산학협력단")
 """Chinese and Korean names, which have no comma."""
+_KOREAN_FORM: Final = re.compile("주식회사|산학협력단|(?:재단|사단|학교)법인")
 _SHORT: Final = {
     "incorporated": "inc", "corporation": "corp", "company": "co", "limited": "ltd", "aktiengesellschaft": "ag",
     "university": "univ", "institute": "inst",
@@ -190,7 +191,7 @@ def _several_in(names: Collection[str], hints: Hints, *, has_lists: bool) -> dic
     if (separator := hints.owner_separator) == NO_SEPARATOR:
         return several
     if not has_lists and _has_only_spaces_between(names):
-        several |= {name: [name] for name in names if " " in name}
+        several |= {name: [name] for name in names if _KOREAN_FORM.sub("", name).split()[1:]}
     if not has_lists or separator.casefold() in _OFTEN_IN_NAMES:
         several.update(_joined_persons(names))
     if not hints.owner_address:

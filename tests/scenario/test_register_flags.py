@@ -450,3 +450,19 @@ def test_a_list_of_one_number_holds_no_records():
 def test_the_status_or_office_of_something_else_stops_nothing(more):
     records = [mark(7, status="Registered", **more), mark(8, status="Registered", origin="DE")]
     assert states(json.dumps(records), "DE") == ["registered"] * 2
+
+
+def test_unread_dates_of_marks_without_an_expiry_are_named():
+    text = "Number,Mark,Owner,Status,Действует до\n7,X,A,Registered,2020-03-15\n"
+    assert "Действует до" in notes(text)
+    assert "Действует до" not in notes(text, columns=(("expires", "Действует до"),))
+
+
+def test_symbols_of_the_ipc_are_no_classes_of_marks():
+    assert "kind: KIND" in refusal("Number,Owner,Status,Classification\n7,A,Filed,B63B 22/02\n")
+
+
+def test_a_korean_legal_form_is_no_second_owner():
+    alone = [f"{name}대학교 산학협력단" for name in ("가", "나", "다", "라")]
+    reading = read(owned_by("table", *alone, *(f"{name} 주식회사 드루밀" for name in alone)), unclear_owners="refuse")
+    assert [one.owners for one in reading.taken] == [(name,) for name in alone]
