@@ -18,8 +18,7 @@ from unicodedata import combining, normalize
 from ipchain.register_files.delimited import header_words
 
 DATES: Final = ("filed", "published", "registered", "expires", "ended", "licence_start", "licence_end")
-DATED: Final = (*DATES, "extension")
-"""The fields that can hold a date."""
+MAY_BE_DATES: Final = (*DATES, "extension")
 LISTS: Final = frozenset({"owner", "classes", "territory", "licence_territory"})
 """Fields whose columns add up, as `Owner 1` and `Owner 2` do."""
 

@@ -6,16 +6,15 @@ from typing import Final
 
 from ipchain.problems import shortened
 from ipchain.register_files.records import NO_STATE, Taken
+from ipchain.register_files.statuses import GRANTED, PENDING
 from ipchain.register_files.tables import as_value
 from ipchain.rights.law import KindLaw, OfficeLaw
 from ipchain.rights.legal_profile import Kind
 
-PENDING: Final = frozenset(("filed", "examination", "published"))
-GRANTED: Final = frozenset(("registered", "in-force"))
-_CORRECT: Final = "give a status to those that have ended"
+_CORRECT: Final = "correct the status of those that have ended"
 _LONGEST_PENDING: Final = 20
 _LONGEST_EXTENSION: Final = 6
-"""In years: a patent lasts twenty, and a supplementary certificate adds up to five and a half."""
+"""Years after which a note is given. They are no law, and change no state."""
 
 
 def contradictions(taken: Sequence[Taken], law: OfficeLaw, today: date) -> Iterator[str]:

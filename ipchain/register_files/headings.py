@@ -64,13 +64,13 @@ def take_headings(sheets: Sequence[Sheet], hints: Hints) -> list[str]:
 def _take_kinds(sheets: Sequence[Sheet], hints: Hints) -> list[str]:
     """One kind above all records shows little, because a gazette of patents has utility models too."""
     titles = (sheet.name.rpartition("/")[2] for sheet in sheets)  # also of a sheet without records
-    if len({_said_by(heading).kind for heading in (*_by_heading(sheets, "kind", hints), *titles)} - {""}) < 2:
+    if len({said_by(heading).kind for heading in (*_by_heading(sheets, "kind", hints), *titles)} - {""}) < 2:
         return []
     below = _by_heading((sheet for sheet in sheets if "kind" not in sheet.columns.values()), "kind", hints)
     below.pop("", None)
     for heading, rows in below.items():
         for row in rows:
-            row.fields["kind"] = _said_by(heading).kind
+            row.fields["kind"] = said_by(heading).kind
     return [*below]
 
 
@@ -92,7 +92,7 @@ def _take_statuses(sheets: Sequence[Sheet], hints: Hints) -> list[str]:
         if not (heading := latest.get(_contents(row))) or _is_past(row, _phase(heading)):
             continue
         if _phase(heading) is not Phase.PENDING or _number(row) not in not_pending:
-            row.fields["status"] = _said_by(heading).status
+            row.fields["status"] = said_by(heading).status
     return headings
 
 
@@ -104,24 +104,26 @@ def _number(row: Row) -> tuple[str | None, ...]:
     return tuple(map(row.fields.get, ("kind", "office", "number")))
 
 
-class _Said(NamedTuple):
+class Said(NamedTuple):
+    """What a heading says of the records below it."""
+
     status: str = ""
     kind: str = ""
 
 
 @lru_cache(maxsize=1024)
-def _said_by(heading: str) -> _Said:
+def said_by(heading: str) -> Said:
     """The status, the kind, or both, as in `Granted patents`. Neither if the heading says anything else."""
     words = _FILLERS.sub("", words_of(heading)).split()
     if words in (["grace"], ["grant"]):  # the sheet of a client or an attorney
-        return _Said()
+        return Said()
     for at in range(min(len(words), 5) + 1):
         first, last = " ".join(words[:at]), " ".join(words[at:])
         for status, noun in ((first, last), (last, first)):
             kind = kind_of(re.sub("ies$", "y", noun).removesuffix("s"))
             if (kind or not noun) and (not status or state_of(status) or is_dead(status)):
-                return _Said(status, kind.value if kind else "")
-    return _Said()
+                return Said(status, kind.value if kind else "")
+    return Said()
 
 
 def _by_heading(sheets: Iterable[Sheet], field: str, hints: Hints) -> dict[str, list[Row]]:
@@ -130,7 +132,7 @@ def _by_heading(sheets: Iterable[Sheet], field: str, hints: Hints) -> dict[str, 
 
     @lru_cache(maxsize=1)
     def nearest(headings: tuple[str, ...]) -> str:
-        telling = (one for one in reversed(headings) if getattr(_said_by(one), field))
+        telling = (one for one in reversed(headings) if getattr(said_by(one), field))
         return next((one for one in telling if words_of(one) not in ignored), "")
 
     found: dict[str, list[Row]] = {}
@@ -146,7 +148,7 @@ def _has_rights(sheet: Sheet, hints: Hints) -> bool:
 
 @lru_cache(maxsize=1024)
 def _phase(heading: str) -> Phase:
-    status = _said_by(heading).status
+    status = said_by(heading).status
     return Phase.ENDED if is_dead(status) else PHASE[State(state_of(status))]
 
 

@@ -96,9 +96,7 @@ class Joiner:
                 by_key.setdefault((self._kind(row), self._compared(number, row)), []).append(records[-1])
         for sheet in self.joined:
             self._join(sheet, by_key)
-        # Flat JSON is a table.
-        nested = (one for one in self.main if one.is_xml and (not one.records or "/" in "".join(one.columns)))
-        xml = {id(row) for sheet in nested for row in sheet.rows}
+        xml = {id(row) for sheet in self.main if not sheet.is_table for row in sheet.rows}
         by_path = xml & {id(row) for sheet in self.main if sheet.records for row in sheet.rows}
         for same in (same for same in by_key.values() if same[1:]):
             are_notices = id(same[0].first) in by_path and self._are_of_one_right(same)

@@ -11,8 +11,8 @@ from itertools import islice
 from typing import Any, Final, NamedTuple
 
 from ipchain.problems import shortened
-from ipchain.register_files.guessing import guessed_columns, is_ignored, meaning_at, words_of
-from ipchain.register_files.headings import XmlHeadings
+from ipchain.register_files.guessing import guessed_columns, is_ignored, meaning_at
+from ipchain.register_files.headings import XmlHeadings, said_by
 from ipchain.register_files.parties import NO_SEPARATOR, PartyColumn
 from ipchain.register_files.paths import PathReader, Place, Steps, alternatives, children, fits
 from ipchain.register_files.publications import holds_codes
@@ -176,7 +176,7 @@ def records_in(place: Place, hints: Hints, *, repeats: bool = False) -> Place:
     if repeats:
         is_wrapping = inner.is_list and "number" in inside and not outside
         is_mapped = any(f"{inner.steps[-1]}/" in column for _, column in hints.columns)  # from further out
-        holds_rights = inner.is_list and kind_of(words_of(inner.steps[-1]).removesuffix("s")) is not None
+        holds_rights = inner.is_list and bool(said_by(inner.steps[-1]).kind)
         is_wrapping |= holds_rights and "number" in inside - outside and not is_mapped
         has_list = inner.is_list or all(one.is_list for one in inner.children.values())
         is_wrapping |= has_list and inside >= {"number", "status"} and outside <= {"owner", "country"}  # by owner
@@ -239,7 +239,8 @@ def _trim_owners(parts: Sequence[Fields]) -> None:
 
 def _read_rows(sheet: Sheet, files: Sequence[File], hints: Hints) -> None:
     """A field that stands around several records counts for each of them."""
-    reader, outer, probe = (PathReader((*hints.columns, *sheet.guessed), (), hints.owner_separator) for _ in range(3))
+    new_reader = partial(PathReader, (*hints.columns, *sheet.guessed), (), hints.owner_separator)
+    reader, outer, between_reader = new_reader(), new_reader(), new_reader()
     heights: Counter[tuple[str, int]] = Counter()
     second_choices = {field for field, rank, path in outer.paths if rank and path.startswith("../")}
 
@@ -252,7 +253,7 @@ def _read_rows(sheet: Sheet, files: Sequence[File], hints: Hints) -> None:
             return
         heights[name, around.height] += 1
         common = outer.read(name, 0, _below(("..",) * around.height, around.rest))
-        between = probe.read(name, 0, _below(("..",) * around.height, around.between))
+        between = between_reader.read(name, 0, _below(("..",) * around.height, around.between))
         if len(owners := dict.fromkeys(part["owner"] for part in between.more if "owner" in part)) > 1:
             why = "owners stand between the records, and it is unclear which records each has"
             common.fault = InvalidField(

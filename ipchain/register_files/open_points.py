@@ -77,7 +77,7 @@ _NUMBER: Final = re.compile(r"[A-Z]{2,3}\W?\d{5,14}\W?(?:[A-Z]\d?)?")
 _OF_ONE_RECORD: Final = ("number", "registration_number", "kind", "office", "status", "filed", "words")
 _KIND_CODES: Final = re.compile(r"(?=.*\d)A\d?(?: [ABCTUY]\d?)+")
 _OF_A_NOTICE: Final = re.compile("publi|gazette|journal|bulletin|notice|status|update|change|as of|^dat[aeum]+$")
-_NO_REGISTER: Final = "addr|lang|desig|publi|origin|receiv|search|prio|first|validat|conflict|client"
+_OTHER_COUNTRY: Final = "addr|lang|desig|publi|origin|receiv|search|prio|first|validat|conflict|client"
 _NO_SALE: Final = re.compile(r"(?i)security (?:interest|agreement)|mortgage|pledge|\blien\b|\blicen[cs]e\b")
 _CONDITION: Final = re.compile(r"(?i)\d+|last(?:\(\))?|[^!<>]+=.*")
 _OF_PARTIES: Final = {
@@ -307,7 +307,7 @@ class Survey:
     def _missing(self) -> Iterator[Point]:
         rest = f"; not used: {self.samples(self._unused, 30)}" if self._unused else ""
         are_granted = any(one.rows and all("registered" in row.fields for row in one.rows) for one in self.sheets)
-        have_headings = all(one.rows and all("status" in row.fields for row in one.rows) for one in self.sheets)
+        have_statuses = all(one.rows and all("status" in row.fields for row in one.rows) for one in self.sheets)
         shows_grants = "registered" in dict(self.hints.columns) or (
             Kind.TRADE_MARK not in map(self._kind, self._kinds)
             and any(
@@ -319,7 +319,7 @@ class Survey:
             )
         )
         for field, (enough, otherwise) in _NEEDED.items():
-            if field == "status" and (are_granted or shows_grants or have_headings):
+            if field == "status" and (are_granted or shows_grants or have_statuses):
                 continue
             if enough.isdisjoint((*self._fields, *dict(self.hints.columns))) and not getattr(self.hints, field, ""):
                 likely = self.likely(field)
@@ -357,13 +357,15 @@ class Survey:
         yield from self._further_owners()
         yield from self._parties([name for name, field in self.used.items() if field == "owner"])
         yield from self._other_roles()
-        yield from self._other_dealings()
+        yield from self._creditors_as_owners()
         yield from self._later_notices()
         yield from self._other_statuses()
         yield from self._other_offices()
         yield from self._misspelt_words()
+        yield from self._unnamed_kind_codes()
         yield from self._unnamed_codes()
         yield from self._codes_of_families()
+        yield from self._restorations()
         yield from self._unnamed_dates()
         yield from self._repeated_designs()
         cells = (owners_of(row) for sheet in self.sheets if not sheet.is_standard for row in sheet.rows)
@@ -434,16 +436,17 @@ class Survey:
             if 1 < len(values) <= most and not (_DATE.match(values[0]) or _field_at(name))
             if not (OF_ANOTHER.search(words_of(name)) or re.search(_OWNER, words_of(name)))
         ]
-        if "status" in {*self._fields, *self.choices}:
-            return
+        if coded and {"status", "publication"}.isdisjoint(self.choices) and "status" not in self._fields:
+            said = f"not read, but with few values, as a status has: {self.samples(coded, 6)}"
+            yield Point(said, "name the status in 'columns' if it is there", stops=False)
+
+    def _unnamed_kind_codes(self) -> Iterator[Point]:
+        """Under any heading, `A1` beside `B4` tells applications from grants."""
         kind_codes = [name for name, values in self._unused.items() if _KIND_CODES.fullmatch(" ".join(sorted(values)))]
-        is_open = self._fields.isdisjoint(("publication", "registered"))
+        is_open = self._fields.isdisjoint(("status", "publication", "registered")) and "status" not in self.choices
         if kind_codes and is_open and Kind.TRADE_MARK not in map(self._kind, self._kinds):
             said = f"not read, but perhaps the kind code: {self.samples(kind_codes)}"
             yield self._point(said, "publication", kind_codes, _or_ignore(kind_codes))
-        elif coded:
-            said = f"not read, but with few values, as a status has: {self.samples(coded, 6)}"
-            yield Point(said, "name the status in 'columns' if it is there", stops=False)
 
     def _codes_of_families(self) -> Iterator[Point]:
         """No WO application is granted, so a grant among its kind codes is that of another right."""
@@ -456,7 +459,7 @@ class Survey:
             said = f"{shortened(number)} has the kind codes of its whole family in {self.samples(names)}"
             yield Point(said, f"name the right's own code as 'publication' in 'columns', or {_say_ignore(names)}")
 
-    def _dated(self) -> list[str]:
+    def _unused_dates(self) -> list[str]:
         """The unused places with dates of the right itself."""
         dated = (name for name, values in self._unused.items() if all(map(_DATE.match, values[:5])))
         return [name for name in dated if not OF_ANOTHER.search(words_of(name))]
@@ -466,9 +469,10 @@ class Survey:
         if not self._fields.isdisjoint(("published", *_OF_PARTIES)):
             return
         for sheet in self.sheets:
-            is_flat = sheet.records and "/" not in "".join(sheet.columns) if sheet.is_xml else sheet.repeating
-            dated = [name for name in self._dated() if name in (sheet.unused if sheet.is_xml else sheet.repeating)]
-            if not (is_flat and dated) or {"status", "filed"}.isdisjoint(sheet.columns.values()):
+            dated = [
+                name for name in self._unused_dates() if name in (sheet.unused if sheet.is_xml else sheet.repeating)
+            ]
+            if not (sheet.is_table and dated) or {"status", "filed"}.isdisjoint(sheet.columns.values()):
                 continue
             owners = {(tuple(map(row.fields.get, _OF_ONE_RECORD)), owners_of(row)) for row in sheet.rows}
             said = f"records with one number differ, and this may show which is the newest: {self.samples(dated)}"
@@ -500,7 +504,7 @@ class Survey:
         """A firm's list has the rights of many registers. A code that is no country cannot be that of an owner."""
         for name, values in self._unused.items() if self._office and "office" not in self._fields else ():
             codes, words = {text for text in values if re.fullmatch("[A-Z]{2}", text)}, words_of(name)
-            is_of_another = OF_ANOTHER.search(words) or re.search(f"{_OWNER}|{_NO_REGISTER}", words)
+            is_of_another = OF_ANOTHER.search(words) or re.search(f"{_OWNER}|{_OTHER_COUNTRY}", words)
             is_list = any(name in sheet.repeating for sheet in self.sheets if sheet.is_xml)
             if self._office in codes and len(codes) > max(1, len(values) // 2) and not (is_of_another or is_list):
                 said = f"not read, but perhaps the office of each right: {self.samples([name])}"
@@ -533,7 +537,7 @@ class Survey:
                     stops = any(_FURTHER.search(folded(one)) for one in roles)
                     yield Point(said, remedy, tuple(("owner", one) for one in every if stops), stops=stops)
 
-    def _other_dealings(self) -> Iterator[Point]:
+    def _creditors_as_owners(self) -> Iterator[Point]:
         """The USPTO records a security interest as an assignment, with the creditor as the assignee."""
         owners = (name for name, field in self.used.items() if field == "owner")
         assignees = [name for name in owners if re.search("(?<!current )assignee", words_of(name))]
@@ -548,16 +552,20 @@ class Survey:
                 remedy = "leave only the sales in the file, or choose them with [key=value] in the owner's path"
                 yield Point(said, f"{remedy}, or {_say_ignore([name])}")
 
-    def _unnamed_dates(self) -> Iterator[Point]:
-        """A mark can expire after its status was written. Without a status, only the dates can end any right."""
-        wanted = "expires" if Kind.TRADE_MARK in map(self._kind, self._kinds) else "filed"
-        dated = self._dated()
+    def _restorations(self) -> Iterator[Point]:
+        """Without a status, the date of an end would end a right that was restored."""
+        dated = self._unused_dates()
         restored = [
             name for name in dated if re.search("(?:restor|reinstat|reviv)(?!.*(?:deadline|due))", words_of(name))
         ]
         if restored and "ended" in self._fields and "status" not in self._fields:
             said = f"not read, but a right may live again after its end: {self.samples(restored)}"
             yield Point(said, f"add a column with the status, or {_say_ignore(restored)}")
+
+    def _unnamed_dates(self) -> Iterator[Point]:
+        """A mark can expire after its status was written. Without a status, only the dates can end any right."""
+        wanted = "expires" if Kind.TRADE_MARK in map(self._kind, self._kinds) else "filed"
+        dated = self._unused_dates()
         enough = {"expires"} if wanted == "expires" else {"status", "expires", "filed"}
         named_already = self.likely("expires")
         dated = [name for name in dated if _field_at(name) in {"", wanted} and name not in named_already]

@@ -20,8 +20,8 @@ from msgspec.structs import replace
 from ipchain.problems import shortened
 from ipchain.register_files import cells, publications
 from ipchain.register_files.archives import Unpacker
-from ipchain.register_files.columns import DATED, DATES, folded
-from ipchain.register_files.contradictions import GRANTED, PENDING, contradictions
+from ipchain.register_files.columns import DATES, MAY_BE_DATES, folded
+from ipchain.register_files.contradictions import contradictions
 from ipchain.register_files.dates import DateReader, order_shown
 from ipchain.register_files.guessing import kind_shown, words_of
 from ipchain.register_files.headings import take_headings
@@ -55,7 +55,9 @@ from ipchain.register_files.records import (
 )
 from ipchain.register_files.safe_xml import is_xml
 from ipchain.register_files.statuses import (
+    GRANTED,
     NOT_IN_FORCE,
+    PENDING,
     has_no_equal,
     is_dead,
     is_ended,
@@ -292,8 +294,10 @@ def _sheets(files: Sequence[File], hints: Hints, office: str) -> tuple[list[Shee
                     sheets.append(sheet_of_text(title, table, hints))
                 else:
                     assert isinstance(book, Workbook)
-                    own, is_1904 = book.title_of(title), book.counts_from_1904
-                    sheets.append(sheet_of_rows(title, table, hints, title=own, counts_from_1904=is_1904))
+                    sheet = sheet_of_rows(title, table, hints, counts_from_1904=book.counts_from_1904)
+                    for row in sheet.rows:
+                        row.headings = (book.title_of(title),)
+                    sheets.append(sheet)
             except NoHeader as error:
                 others.append(error)
     sheets += sheets_of_xml(xml, hints, office, others) if xml else ()
@@ -334,7 +338,7 @@ class _RecordReader:
         self._dates: dict[str, DateReader] = {}
         for sheet in sheets:
             texts = {
-                part[name] for name in set(sheet.columns.values()).intersection(DATED) for row in sheet.rows
+                part[name] for name in set(sheet.columns.values()).intersection(MAY_BE_DATES) for row in sheet.rows
                 for part in (row.fields, *row.more) if name in part
             }  # fmt: skip
             stated = hints.dates or sheet.date_order
@@ -387,7 +391,9 @@ class _RecordReader:
         days: Days = {name: self._dates[files[name]].read(name, own[name]) for name in DATES[:5] if name in own}
         filed, registered, expires = days.get("filed"), days.get("registered"), days.get("expires")
         if self._has_designations and filed and registered and registered < filed:
-            self._notes["a mark that is designated after its international registration counts from that day"] = None
+            self._notes["a mark that is registered before its designation counts as registered on the designation"] = (
+                None
+            )
             registered = filed
         registration = registration_number(record.first.fields)
         if cells.is_lost(registration):

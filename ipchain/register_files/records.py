@@ -192,12 +192,17 @@ class Sheet(Struct):
     counts: dict[str, int] = {}
     """How many values each place has in all."""
     repeating: set[str] = set()
-    """The places at which one record has different values."""
+    """The places at which one record has different values. In a table, its rows are those with its number."""
     selectors: list[str] = []
     """The places that tell the items of one list apart, such as `names/name/@lang`."""
     is_standard: bool = False
     conflicting_owners: list[str] = []
     """Columns with different owners, whose names do not say whether they add up."""
+
+    @property
+    def is_table(self) -> bool:
+        """True also for JSON or XML whose records are found by a path and have all their fields at the top."""
+        return not self.is_xml or bool(self.records and "/" not in "".join(self.columns))
 
 
 class Point(NamedTuple):

@@ -21,6 +21,10 @@ from ipchain.rights.lifecycle import PHASE, Phase, State
 NOT_IN_FORCE: Final = "not in force"
 """A right has ended, and its file does not say how."""
 
+PENDING: Final = frozenset(("filed", "examination", "published"))
+GRANTED: Final = frozenset(("registered", "in-force"))
+"""The states of a right before and after its grant, while nobody attacks it."""
+
 _WORDS: Final[Mapping[str, str]] = {
     "filed": (
         "application received, application filed, pre-publication, examination, under examination, pending, applied, "

@@ -14,9 +14,10 @@ from typing import Final
 
 from ipchain.problems import ScenarioError, shortened
 from ipchain.register_files.cells import UNSAVED_FORMULA, is_blank, number_in, unescaped, yes_or_no
-from ipchain.register_files.columns import BY_CONTEXT, DATED, DATES, LISTS, Meaning, folded, meaning_of
+from ipchain.register_files.columns import BY_CONTEXT, DATES, LISTS, MAY_BE_DATES, Meaning, folded, meaning_of
 from ipchain.register_files.dates import from_1904
 from ipchain.register_files.delimited import MOST_TITLE_ROWS, Table, TableRow, read_table
+from ipchain.register_files.guessing import may_hold
 from ipchain.register_files.number_formats import as_shown
 from ipchain.register_files.parties import PartyColumn, takes_first_name
 from ipchain.register_files.paths import alternatives
@@ -104,9 +105,7 @@ def sheet_of_text(name: str, raw: bytes, hints: Hints) -> Sheet:
     return sheet
 
 
-def sheet_of_rows(
-    name: str, rows: Sequence[TableRow], hints: Hints, *, title: str = "", counts_from_1904: bool = False
-) -> Sheet:
+def sheet_of_rows(name: str, rows: Sequence[TableRow], hints: Hints, *, counts_from_1904: bool = False) -> Sheet:
     """Read a sheet of a workbook. Raises UnreadableRegister."""
     at = _header_at(rows, hints)
     if at is None:
@@ -120,9 +119,9 @@ def sheet_of_rows(
     sheet.notes[:0] = notes
     for row in sheet.rows:
         # A `Formatted` cell would reach the results, which hold only plain texts.
-        row.fields, row.headings = {field: str(text) for field, text in row.fields.items()}, (title,)
+        row.fields = {field: str(text) for field, text in row.fields.items()}
         if counts_from_1904:
-            row.fields |= {field: from_1904(row.fields[field]) for field in DATED if field in row.fields}
+            row.fields |= {field: from_1904(row.fields[field]) for field in MAY_BE_DATES if field in row.fields}
     return sheet
 
 
@@ -284,7 +283,7 @@ def _sheet(
             sheet.gaps.add(heading)
         sheet.values[heading] = [text[:200] for text in islice(filter(None, texts), MOST_VALUES)]
     if not hints.old_reading:
-        sheet.repeating, faults = columns.changing(rows), faults | columns.below_another_header(rows)
+        sheet.repeating, faults = columns.repeating(rows), faults | columns.below_another_header(rows)
     for row in rows:
         if _is_no_record(row):
             text = shortened(" ".join(row.cells)[:200].strip())
@@ -349,11 +348,8 @@ class _Columns:
         self._design = next((at for at in numbers if numbers[1:] and _ONE_DESIGN.fullmatch(folded(header[at]))), None)
         """The column that tells the designs of one application apart."""
         self._without_counters()
-        for at in [at for at, one in self._meanings.items() if one.field in DATES and not hints.old_reading]:
-            answers = set(map(yes_or_no, self._values(at)))
-            may_contradict = self._meanings[at].field == "ended" and self._has("status")
-            if self._meanings[at].rank >= 0 and True in answers and None not in answers and not may_contradict:
-                del self._meanings[at]  # `Granted: yes` is no date
+        if not hints.old_reading:
+            self._without_yes_or_no()
         self._by_context(hints)
         if not hints.old_reading and not self._has("publication"):
             free = (at for at, one in enumerate(header) if folded(one) not in map(folded, hints.ignore))
@@ -412,7 +408,7 @@ class _Columns:
         return []
 
     def below_another_header(self, rows: Sequence[TableRow]) -> dict[int, InvalidField]:
-        """By row, the faults from a header on that has the same columns in other places."""
+        """A further header may have the columns in other places. Its row and all below it get a fault."""
         used = {self._header[at]: at for at in self._meanings}
         for at, row in enumerate(rows):
             names = used.keys() & row.cells
@@ -423,7 +419,7 @@ class _Columns:
                 return dict.fromkeys((one.number for one in rows[at:]), fault)
         return {}
 
-    def changing(self, rows: Sequence[TableRow]) -> set[str]:
+    def repeating(self, rows: Sequence[TableRow]) -> set[str]:
         """The columns that differ between rows with one number, but another owner or status."""
         numbers = sorted((one.rank, at) for at, one in self._meanings.items() if one.field == "number")
         telling = {at for at, one in self._meanings.items() if one.field in {"owner", "status"}}
@@ -523,6 +519,14 @@ class _Columns:
                 self.notes.append(
                     f"{self._name}: the numbers in '{shortened(self._header[column])}' may count the rows"
                 )
+
+    def _without_yes_or_no(self) -> None:
+        """`Granted: yes` is no date. `Expired: yes` stays beside a status, which it may contradict."""
+        for column, (field, rank) in [*self._meanings.items()]:
+            if field in DATES and rank >= 0 and not (field == "ended" and self._has("status")):
+                values = self._values(column)
+                if any(map(yes_or_no, values)) and not may_hold(field, self._header[column], values):
+                    del self._meanings[column]
 
     def _by_context(self, hints: Hints) -> None:
         open_names = {
