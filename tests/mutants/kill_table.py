@@ -81,6 +81,8 @@ def judged(task: Task) -> Entry:
 
 def all_judged(tasks: list[Task], jobs: int) -> Iterator[Entry]:
     """Yield results as they finish. Separate processes keep a mutant's cached values from the others."""
+    # The fork server of Python 3.11 ignores `sys.path`, so each process would repeat the imports.
+    os.environ["PYTHONPATH"] = os.pathsep.join(sys.path)
     context = get_context("forkserver")
     context.set_forkserver_preload(["judges", "registry"])
     with ProcessPoolExecutor(jobs, mp_context=context, max_tasks_per_child=1) as pool:
@@ -185,6 +187,7 @@ def main() -> int:
     parser.add_argument("--jobs", type=int, default=os.cpu_count())
     parser.add_argument("--go-on", action="store_true", help="begin where the record ends")
     parser.add_argument("--without", default="", help=f"classes of faults to leave out, of: {', '.join(CLASSES)}")
+    parser.add_argument("--no-ablation", action="store_true", help="do not search again without classes of faults")
     parser.add_argument("--record", type=Path)
     parser.add_argument(
         "--reported", type=int, nargs="?", choices=(1, 2), const=1, default=0, help="a list from public bug reports"
@@ -205,7 +208,7 @@ def main() -> int:
         print(*(line(record[key]) for one in asked if (key := " ".join(one)) in record), sep="\n")
         print("{} tested, {} found; median {} schedules, 90th percentile {}".format(*totals(record)))
         return 0
-    classes = [] if chosen.reported else sorted(without)
+    classes = [] if chosen.reported or chosen.no_ablation else sorted(without)
     code = fingerprint((chosen.seeds, chosen.finds, chosen.seconds, classes))
     tasks: list[Task] = []
     for one in asked:

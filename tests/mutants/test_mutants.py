@@ -1,7 +1,10 @@
 """A slice of the kill table: mistakes that are found at once, and harmless changes that nobody may report."""
 
 import json
+import subprocess
+import sys
 
+import kill_table
 import law_mutants
 import pytest
 import settings_mutants
@@ -22,6 +25,22 @@ def test_a_planted_mistake_breaks_a_guarantee_that_forbids_it(mutant):
         mutant.plant(patches)
         # The audit may notice it in an earlier schedule, and must not stand in for the guarantee.
         assert any(set(shown(mutant.judge, mutant.models[0], seed)[0]) & set(mutant.fires) for seed in range(20))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("part", range(3))
+def test_the_search_finds_every_mutant_within_a_thousand_schedules(part, tmp_path):
+    """In three parts, so that workers can share them."""
+    ids = {mutant.id for mutant in ALL[part::3]}
+    record = tmp_path / "record.json"
+    options = ("--only", ",".join(ids), "--no-ablation", "--jobs", "1", "--record", record)
+
+    search = subprocess.run(
+        (sys.executable, kill_table.__file__, *options), capture_output=True, text=True, check=False
+    )
+
+    assert search.returncode == 0, search.stdout + search.stderr
+    assert {entry["mutant"] for entry in json.loads(record.read_bytes()).values()} == ids
 
 
 @pytest.mark.parametrize(
