@@ -3,12 +3,12 @@ repos:
   - repo: local
     hooks:
       - id: lint
-        name: format, style, types, floors
+        name: format, style, types, layers
         entry: make --no-print-directory lint
         language: system
         pass_filenames: false
-      - id: test-fast
+      - id: test
         name: fast tests
-        entry: make --no-print-directory test-fast
+        entry: make --no-print-directory test
         language: system
         pass_filenames: false

@@ -17,8 +17,6 @@ import pytest
 
 ROOT = Path(__file__).resolve().parents[2]
 
-pytestmark = pytest.mark.slow
-
 
 def call(*words, cwd, check=True):
     clean = {name: value for name, value in os.environ.items() if not name.startswith(("PYTHON", "IPCHAIN", "VIRTUAL"))}
