@@ -1,23 +1,8 @@
-"""Three minutes of real offices with load and faults: nothing lost, nothing grown. `make soak` has the hour."""
+"""`make soak` tells a memory leak from a warm-up."""
 
-import pytest
-from soak import MOST_GROWTH_PERCENT, growth_kib, growth_percent, play, scenario_of
+from soak import MOST_GROWTH_PERCENT, growth_kib, growth_percent
 
 LENGTH_US = 180_000_000
-
-
-@pytest.mark.slow
-def test_offices_that_run_for_three_minutes_under_faults_lose_nothing_and_do_not_grow():
-    scenario = scenario_of(3, "raft", a_minute=12)
-
-    outcome, samples, _ = play(scenario)
-
-    assert len(scenario.faults) == 3
-    assert outcome.faults == []
-    assert outcome.taken_in > 0
-    assert sorted(samples) == ["AU", "EM", "JP"]
-    grown = {office: growth_percent(seen, scenario.duration_us) for office, seen in samples.items()}
-    assert all(percent < MOST_GROWTH_PERCENT for percent in grown.values()), grown
 
 
 def test_a_leak_is_growth_and_a_warm_up_is_none():

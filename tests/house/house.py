@@ -1,6 +1,5 @@
 """What the house tests look at: the modules of the package and the files of the repository."""
 
-import ast
 import os
 import subprocess
 from pathlib import Path
@@ -15,10 +14,6 @@ def name_of(path):
     """The dotted name of a module: ipchain.consensus.raft.core; a package is named like its folder."""
     parts = path.relative_to(ROOT).with_suffix("").parts
     return ".".join(parts[:-1] if parts[-1] == "__init__" else parts)
-
-
-def docstring_of(path):
-    return ast.get_docstring(ast.parse(path.read_text(encoding="utf-8"))) or ""
 
 
 def repository_files():

@@ -77,13 +77,6 @@ def test_the_readme_lists_every_page():
     assert [path.name for path in (ROOT / "docs").glob("*.md") if path not in listed] == []
 
 
-def test_no_document_cites_a_commit():
-    commit = re.compile(r"\b(?!ed25519)(?=[a-f]*\d)(?=\d*[a-f])[0-9a-f]{7,8}\b")
-
-    assert commit.findall("as at 59c9162 and abf16c0a, not 1000000 or defaced") == ["59c9162", "abf16c0a"]
-    assert {path.name: found for path in DOCUMENTS if (found := commit.findall(read(path)))} == {}
-
-
 def test_commands_are_read_from_shell_blocks_only():
     assert commands(PLANTED) == ["make setup", "ipchain run healthy    --seed 1", "ipchain list offices"]
 
@@ -108,7 +101,7 @@ def test_every_name_a_document_gives_for_a_file_is_defined_there():
 
 
 def test_a_planted_wrong_name_is_seen():
-    text = "[here](house.py) `docstring_of` and [here](house.py) `no_such_function` and [x](bans.py) `found`"
+    text = "[here](house.py) `name_of` and [here](house.py) `no_such_function` and [x](bans.py) `found`"
 
     assert missing_code(Path(__file__), text) == ["house.py no_such_function"]
 

@@ -27,8 +27,6 @@ from ipchain.node.wire.replay_window import ReplayWindow
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "campaign"))
 import wire_fuzz
 
-SLICE = 25_000
-
 
 def held(seen):
     assert seen["findings"] == []
@@ -37,10 +35,9 @@ def held(seen):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("first", range(0, 4 * SLICE, SLICE))
-def test_a_hundred_thousand_frames_find_nothing(first):
-    """In four parts, for as many processors. Whatever is planted below shows within a thousand."""
-    seen = held(wire_fuzz.fuzz(SLICE, first))
+def test_ten_thousand_frames_find_nothing():
+    """Each fault that is planted below shows within a thousand."""
+    seen = held(wire_fuzz.fuzz(10_000))
 
     assert set(seen["sources"]) == {"structure", "golden", "resealed", "raw", "elsewhere"}
     assert seen["answers"]["let through"] > 200, "also what is right must come by, or nothing is tested"

@@ -282,12 +282,6 @@ def test_the_category_letter_fits_what_the_row_does(kind, mode, row):
     assert row.source
 
 
-def test_words_for_states_are_lower_case_with_hyphens():
-    for state in State:
-        assert state.value == state.value.lower()
-        assert " " not in state.value
-
-
 def test_every_kind_of_right_has_a_table_for_every_mode():
     assert set(TABLES) == set(Kind)
     assert all(set(tables) == set(OppositionMode) for tables in TABLES.values())

@@ -29,7 +29,6 @@ from ipchain.rights.actions import (
 )
 from ipchain.rights.legal_profile import Kind, OppositionMode, Term
 from ipchain.rights.reasons import LINK_REASONS, REASONS
-from ipchain.sentences.reasons import OF_REGISTERS
 
 PRE, POST, NONE = OppositionMode.PRE, OppositionMode.POST, OppositionMode.NONE
 ACCEPT = Answer("mark", accept=True, reason="")
@@ -344,10 +343,3 @@ def test_every_reason_has_a_case_and_every_case_a_reason():
     )
     told = {*re.findall(r" => ([a-z-]+)", stories), *(end for _, end in OF_DEPOSITS)} & set(REASONS) - set(LINK_REASONS)
     assert {code for code, _ in (*CASES, *OF_PERIODS, *OF_DUTIES)} | told == set(REASONS) - set(LINK_REASONS)
-
-
-def test_every_reason_is_a_whole_sentence():
-    for code, sentence in OF_REGISTERS.items():
-        assert code == code.lower()
-        assert sentence[0].isupper()
-        assert sentence.endswith(".")

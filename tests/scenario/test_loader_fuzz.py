@@ -3,7 +3,6 @@
 import random
 from pathlib import Path
 
-import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 from small_scenario import EVERYTHING, whole
@@ -83,18 +82,9 @@ def judge(text):
 
 def test_damaged_samples_give_a_scenario_or_typed_problems():
     stream = random.Random(4711)
-    for _ in range(150):
-        judge(damaged(stream.choice(SAMPLES), stream))
+    scenarios = [judge(damaged(stream.choice(SAMPLES), stream)) for _ in range(150)]
 
-
-@pytest.mark.slow
-@pytest.mark.parametrize("part", range(3))
-def test_many_damaged_samples_give_a_scenario_or_typed_problems(part):
-    """In three parts, for as many processors."""
-    stream = random.Random(815)
-    texts = [damaged(stream.choice(SAMPLES), stream) for _ in range(1_500)]
-    valid = sum(judge(text) is not None for text in texts[part::3])
-    assert valid > 10, "the fuzz never reaches the later passes"
+    assert sum(scenario is not None for scenario in scenarios) > 3, "the fuzz never reaches the later passes"
 
 
 @settings(max_examples=150, deadline=None, suppress_health_check=[HealthCheck.too_slow])

@@ -1,4 +1,7 @@
-"""Drawn fault schedules: never unsafe, always live after healing, with ideal and with real signatures."""
+"""Drawn fault schedules: never unsafe, always live after healing, with ideal and with real signatures.
+
+`tests/campaign/cores.py` runs thousands more.
+"""
 
 from collections import Counter
 
@@ -64,11 +67,3 @@ def test_equal_seeds_give_equal_runs():
     second, _, _ = drawn_run(5)
     assert first.events == second.events
     assert first.sent == second.sent
-
-
-@pytest.mark.slow
-def test_five_hundred_more_drawn_schedules_hold():
-    """Thousands are played by tests/campaign/cores.py."""
-    for seed in range(1_000, 1_500):
-        net, done, _ = drawn_run(seed)
-        assert done, (seed, net.heights())

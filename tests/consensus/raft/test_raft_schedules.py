@@ -1,4 +1,7 @@
-"""Random schedules over 3 and 5 offices, and the planted faults that prove that they see."""
+"""Random schedules over 3 and 5 offices, and the planted faults that prove that they see.
+
+`tests/campaign/cores.py` runs thousands more.
+"""
 
 from collections import Counter
 
@@ -33,18 +36,6 @@ def test_members_come_and_go_and_the_lead_is_handed_over_under_the_same_faults(n
         seen.update(network.guard.probes)
         seen.update({kind: network.counts[kind] for kind in ("StandNow", "ClaimLead")})
     assert min(seen.values()) >= 10, seen
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize(
-    ("seeds", "changes"),
-    [(range(1000, 1667), False), (range(1000, 1333), True)],
-    ids=["same members", "members change"],
-)
-@pytest.mark.parametrize("n", [3, 5])
-def test_a_thousand_more_schedules_break_nothing(n: int, seeds: range, changes: bool):
-    """In a third of them members change. Further thousands are played by tests/campaign/cores.py."""
-    assert hunt(seeds, n, changes=changes) is None
 
 
 def test_a_schedule_is_a_function_of_its_seed():

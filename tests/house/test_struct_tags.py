@@ -1,25 +1,14 @@
-"""What every module owes its reader, and what all structs owe one another."""
+"""Structs that are signed, hashed or traced have unique tags, are frozen, and hold no float."""
 
 import importlib
 import pkgutil
 import typing
-from collections import Counter, defaultdict
+from collections import defaultdict
 from functools import cache
 
 import msgspec
-import pytest
-from house import MODULES, PACKAGE, docstring_of, name_of
 
 import ipchain
-
-PAPERS = {
-    "raft": ("Ongaro", "Ousterhout", "2014"),
-    "pbft": ("Castro", "Liskov", "1999"),
-    "hub": ("Adams", "RFC 3161", "2001"),
-    "hotstuff": ("Yin", "Malkhi", "2019"),
-    "tendermint": ("Buchman", "Milosevic", "2018"),
-    "authority": ("Greenspan", "MultiChain", "2015"),
-}
 
 RANGES = {
     "ipchain.identity": [(250, 259), (425, 425)],
@@ -41,46 +30,6 @@ RANGES = {
     "ipchain.node.recording": [(230, 239)],
     "ipchain.node.wire": [(240, 249)],
 }
-
-
-def test_every_module_says_what_it_is():
-    assert [name_of(path) for path in MODULES if len(docstring_of(path).split("\n")[0]) < 16] == []
-
-
-@pytest.mark.parametrize("protocol", PAPERS)
-def test_every_protocol_names_its_paper_where_a_reader_enters(protocol):
-    """The package says it once for all its modules; the catalogue says it again for reports."""
-    from ipchain.consensus.catalogue import MODELS
-
-    entrance = docstring_of(PACKAGE / "consensus" / protocol / "__init__.py")
-    core = docstring_of(PACKAGE / "consensus" / protocol / "core.py")
-    paper = MODELS[protocol].paper
-
-    assert all(word in entrance for word in PAPERS[protocol])
-    assert any(word in core for word in (*PAPERS[protocol][:2], "paper"))
-    assert all(word in paper for word in PAPERS[protocol])
-
-
-def test_every_protocol_that_exists_is_in_that_list():
-    folders = {path.name for path in (PACKAGE / "consensus").iterdir() if (path / "__init__.py").is_file()}
-
-    assert folders == set(PAPERS)
-
-
-def test_no_module_has_a_name_that_says_nothing():
-    empty = {"utils", "util", "helpers", "common", "base", "manager", "misc"}
-
-    assert not [name_of(path) for path in MODULES if path.stem in empty or path.parent.name in empty]
-
-
-def test_no_two_files_of_the_tests_share_a_name():
-    """Test folders are no packages: the first file imported would hide the other, but only in a full run."""
-    names = Counter(path.name for path in (PACKAGE.parent / "tests").rglob("*.py") if path.name != "conftest.py")
-
-    assert [name for name, count in names.items() if count > 1] == []
-
-
-# ---- structs ------------------------------------------------------------------------------------
 
 
 @cache

@@ -1,9 +1,13 @@
-"""No module imports itself through others. Imports inside functions and for type checkers count."""
+"""No module imports itself through others, and no test module hides another.
+
+Imports inside functions and for type checkers count.
+"""
 
 import ast
+from collections import Counter
 
 import networkx as nx
-from house import MODULES, name_of
+from house import MODULES, ROOT, name_of
 
 
 def statements(node):
@@ -39,3 +43,10 @@ def test_a_planted_cycle_is_found_through_every_kind_of_import():
     }
 
     assert cycles(sources) == [["p.a", "p.b", "p.c"]]
+
+
+def test_no_two_files_of_the_tests_share_a_name():
+    """Test folders are no packages: the first file imported would hide the other, but only in a full run."""
+    names = Counter(path.name for path in (ROOT / "tests").rglob("*.py") if path.name != "conftest.py")
+
+    assert [name for name, count in names.items() if count > 1] == []
