@@ -17,8 +17,8 @@ from ipchain.experiment.runner import run
 from ipchain.scenario.files import shipped_scenarios
 from ipchain.scenario.loader import examine, load
 
-SHIPPED = {name: load(name) for name, _ in shipped_scenarios()}
-STORIES = tuple(name for name, scenario in SHIPPED.items() if scenario.compare is None)
+STORIES = tuple(name for name, file in shipped_scenarios() if b"\ncompare:" not in file.read_bytes())
+"""Found without loading the files: every worker of pytest imports this module."""
 
 _BYZANTINE = ("pbft", "hotstuff", "tendermint")
 

@@ -16,8 +16,6 @@ from itertools import count, islice
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from every_model import SHIPPED
-
 from ipchain.consensus.catalogue import MODELS
 from ipchain.live.in_process.event_loop import RunTimeLoop
 from ipchain.live.in_process.world import InProcessWorld
@@ -26,6 +24,7 @@ from ipchain.names import MINUTE
 from ipchain.node.recording import SUFFIX
 from ipchain.node.replay import Replayed, replay
 from ipchain.problems import ScenarioError
+from ipchain.scenario.files import shipped_scenarios
 from ipchain.scenario.loader import load
 from ipchain.scenario.model import Scenario
 from ipchain.scenario_driver.host import StopRun
@@ -36,7 +35,7 @@ FASTER = Fraction(10)
 
 def plays() -> Iterator[Scenario]:
     """Every shipped scenario that can be played live, under every model that it allows, each time with another seed."""
-    names = [name for name, scenario in SHIPPED.items() if not scenario.ledgers]
+    names = [name for name, _ in shipped_scenarios() if not load(name).ledgers]
     for seed in count(1):
         for place, name in enumerate(names):
             model = tuple(MODELS)[(place + seed) % len(MODELS)]

@@ -1,11 +1,10 @@
 """A slice of `every_model.py`: each shipped scenario under one model besides its own, and each model more than once."""
 
-from itertools import cycle
-
 import pytest
-from every_model import LESS, SHIPPED, STORIES, allowed, broken
+from every_model import LESS, STORIES, allowed, broken
 
 from ipchain.consensus.catalogue import MODELS
+from ipchain.scenario.loader import load
 
 HASTY = """\
 ipchain: 1
@@ -23,18 +22,21 @@ expect:
     within: 1 ms
 """
 
-_TURN = cycle(MODELS)
+
+def choose_other_model(name):
+    """Return a model whose guarantees cover what the scenario expects. Each scenario tries another one first."""
+    models = list(MODELS)
+    first = STORIES.index(name) % len(models)
+    candidates = models[first:] + models[:first]
+    candidates.remove(load(name).consensus.model)
+    return next(model for model in candidates if (name, model) not in LESS and allowed(name, model))
 
 
-def another_model(name):
-    """The next one whose promises cover what the scenario expects."""
-    own = SHIPPED[name].consensus.model
-    return next(model for model in _TURN if model != own and (name, model) not in LESS and allowed(name, model))
+@pytest.mark.parametrize("name", STORIES)
+def test_what_a_scenario_expects_holds_under_other_models_too(name):
+    model = choose_other_model(name)
 
-
-@pytest.mark.parametrize(("name", "model"), [(name, another_model(name)) for name in STORIES])
-def test_what_a_scenario_expects_holds_under_other_models_too(name, model):
-    assert broken(name, model) == []
+    assert broken(name, model) == [], model
 
 
 @pytest.mark.parametrize(("name", "model"), LESS)

@@ -42,32 +42,26 @@ def test_what_is_written_reads_as_the_same_consortium(room):
     assert again.fingerprint == consortium.fingerprint
 
 
-@pytest.mark.parametrize(
-    "name",
-    [
-        name
-        for name, _ in shipped_scenarios()
-        if (one := load(name)).compare is None
-        and not one.ledgers
-        and not one.governance.settings.emergency
-        and not one.governance.constitution.non_validators
-        and not one.witness
-    ],
-)
-def test_every_shipped_scenario_travels_in_the_file(tmp_path, name):
-    scenario = load(name, seed=77)
-    keys = {
-        office.code: PublicKeys(*(bytes([place, role]) * 16 for role in range(4)))
-        for place, office in enumerate(scenario.offices)
-    }
-    consortium = consortium_of(NETWORK, scenario, keys)
+def fits_a_consortium_file(scenario):
+    governance = scenario.governance
+    extras = (scenario.ledgers, scenario.witness, governance.settings.emergency)
+    return scenario.compare is None and not any(extras) and not governance.constitution.non_validators
 
-    assert consortium.scenario.name == scenario.name
-    assert consortium.scenario.seed == 77
-    assert consortium.scenario.offices == scenario.offices
-    assert consortium.scenario.law == scenario.law
-    assert consortium.scenario.network == scenario.network
-    assert consortium.scenario.consensus == scenario.consensus
+
+def test_every_shipped_scenario_travels_in_the_file():
+    scenarios = [load(name, seed=77) for name, _ in shipped_scenarios()]
+    scenarios = list(filter(fits_a_consortium_file, scenarios))
+    assert len(scenarios) > 30
+
+    for scenario in scenarios:
+        keys = {
+            office.code: PublicKeys(*(bytes([index, role]) * 16 for role in range(4)))
+            for index, office in enumerate(scenario.offices)
+        }
+        carried = consortium_of(NETWORK, scenario, keys).scenario
+
+        for field in ("name", "seed", "offices", "law", "network", "consensus"):
+            assert getattr(carried, field) == getattr(scenario, field), (scenario.name, field)
 
 
 def test_offices_are_furnished_from_the_file_alone(room):

@@ -35,10 +35,6 @@ def test_short_names_are_unique():
     assert len(short) == len(set(short))
 
 
-FOR_PBFT = [name for name in NAMES if len((one := load(name, allow_large=True)).offices) >= 4 and one.compare is None]
-"""A comparison says itself which models it is for."""
-
-
 @pytest.mark.parametrize("name", NAMES)
 def test_a_shipped_scenario_is_valid_and_without_advice(name):
     scenario, problems = examine(name, allow_large=True)
@@ -52,11 +48,16 @@ def test_a_shipped_scenario_is_valid_and_without_advice(name):
     assert sum(bool(one.why) for one in expected.values()) >= 2
 
 
-@pytest.mark.parametrize("name", FOR_PBFT)
-def test_a_shipped_scenario_with_four_offices_is_valid_under_pbft_too(name):
-    scenario, problems = examine(name, overrides=("consensus.model=pbft",), allow_large=True)
-    assert problems == ()
-    assert scenario.consensus.model == "pbft"
+def test_every_shipped_scenario_with_four_offices_is_valid_under_pbft_too():
+    """A comparison says itself which models it is for."""
+    scenarios = {name: load(name, allow_large=True) for name in NAMES}
+    names = [name for name, scenario in scenarios.items() if len(scenario.offices) >= 4 and scenario.compare is None]
+    assert len(names) > 20
+
+    for name in names:
+        scenario, problems = examine(name, overrides=("consensus.model=pbft",), allow_large=True)
+        assert problems == (), name
+        assert scenario.consensus.model == "pbft", name
 
 
 @pytest.mark.parametrize("name", NAMES)
