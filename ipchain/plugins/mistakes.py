@@ -15,7 +15,7 @@ from ipchain.errors import UsageError
 from ipchain.version import PACKAGE
 
 _NOT_THE_USERS: Final = (f"{PACKAGE}/", f"{PACKAGE}\\", "ipchain/", "<frozen", "<string>")
-"""Beginnings of file names in a traceback. A compiled module has a relative one."""
+"""Beginnings of file names in a traceback. In the workbench, our modules have relative ones."""
 _LIBRARIES: Final = ("stdlib", "purelib", "platlib")
 _LONGEST: Final = 400
 
