@@ -68,8 +68,8 @@ def difference(root: Path, test: str, digest: str) -> str:
         return f"{what}If that is meant: pytest --ipchain-update-lock"
     return (
         f"{what}The version has changed: ipchain {known.version} wrote this line, and this is {VERSION}.\n"
-        "A version may change the default law or settings. To keep the old run, state the old ones in the scenario:\n"
-        "see 'Upgrading' in CHANGELOG.md. To accept the new run: pytest --ipchain-update-lock"
+        f"Trace hashes repeat only within a version. To keep the old run, pin ipchain=={known.version}.\n"
+        "To accept the new run, review its results and CHANGELOG.md, then: pytest --ipchain-update-lock"
     )
 
 

@@ -162,6 +162,7 @@ def test_lines_of_another_version_keep_its_name_until_they_are_played_again(test
     changed = HEALTHY.replace("at: 5 s", "at: 4 s")
     ran = tests("--ipchain-lock", "healthy.ipchain.yaml", healthy=changed, other=changed)
     assert f"ipchain 0.0.9 wrote this line, and this is {VERSION}" in ran.stdout.str()
+    assert "pin ipchain==0.0.9" in ran.stdout.str()
     ran = tests("--ipchain-lock", "other.ipchain.yaml")
     ran.assert_outcomes(failed=1)
     assert "version has changed" not in ran.stdout.str()
