@@ -76,6 +76,7 @@ class Task:
         return key_of(
             scenario=hashlib.sha256(text.source).hexdigest(),
             beside=[(name, hashlib.sha256(raw).hexdigest()) for name, raw in text.beside],
+            stored_registers=hashlib.sha256(text.stored_registers).hexdigest(),
             overrides=text.overrides,
             cell=self.choice,
             resolved=self.data,

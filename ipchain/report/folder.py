@@ -22,6 +22,7 @@ Contents = Iterable[tuple[str, Iterable[bytes]]]
 
 PAGE: Final = "report.html"
 SUMMARY: Final = "summary.json"
+PARSED_REGISTERS: Final = "data/parsed-registers.jsonl"
 INPUTS: Final = "beside/"
 """Holds a copy of every file that the scenario names."""
 

@@ -13,7 +13,8 @@ import msgspec
 from msgspec import Struct
 
 from ipchain.errors import UsageError
-from ipchain.report.folder import INPUTS, PROVENANCE, SUMMARY
+from ipchain.report.folder import INPUTS, PARSED_REGISTERS, PROVENANCE, SUMMARY
+from ipchain.scenario.data.parsed_registers import decode_registers
 
 Read = TypeVar("Read")
 
@@ -68,6 +69,17 @@ class ResultFolder:
             if name.startswith(INPUTS) and not (name in inputs and self._is_as_written(name, inputs[name])):
                 raise DamagedRun(f"{self.path / name} was changed or removed after the run")
         return tuple((name.removeprefix(INPUTS), raw) for name, raw in inputs.items())
+
+    def stored_registers(self) -> bytes:
+        """Read and validate the parsed records of the register files. Empty without holdings, and before 0.4.0."""
+        if PARSED_REGISTERS not in self.checksums.files_sha256:
+            return b""
+
+        def validate(raw: bytes) -> bytes:
+            decode_registers(raw)
+            return raw
+
+        return self.read(PARSED_REGISTERS, validate)
 
     @cached_property
     def checksums(self) -> Checksums:

@@ -6,7 +6,7 @@ from the file.
 """
 
 import hashlib
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from pathlib import Path, PurePath
 from typing import Any, Final
 
@@ -26,7 +26,7 @@ from ipchain.plugins.plugin import register
 from ipchain.report.answer.causes import Causes, causes_of
 from ipchain.report.data import ledgers
 from ipchain.report.data.run import FILE, collect_run_data
-from ipchain.report.folder import INPUTS, PAGE, SUMMARY, Contents, Outcome, PlaceTaken, write_at
+from ipchain.report.folder import INPUTS, PAGE, PARSED_REGISTERS, SUMMARY, Contents, Outcome, PlaceTaken, write_at
 from ipchain.report.folder_names import RunIdentity, place_for
 from ipchain.report.junit import Suite, junit
 from ipchain.report.markdown import sheet
@@ -34,7 +34,9 @@ from ipchain.report.page.render import page
 from ipchain.report.provenance import Invocation, with_provenance
 from ipchain.report.summary import Summary, made_from, summarise
 from ipchain.report.visible_text import as_json
+from ipchain.scenario.data.parsed_registers import ParsedRegister, encode_registers
 from ipchain.scenario.describing.writer import kept_beside, kept_source, resolved
+from ipchain.scenario.loader import cells_of
 from ipchain.scenario.model import Scenario
 from ipchain.scenario_driver.gc_pause import gc_paused
 from ipchain.sentences.catalogue import ENGLISH, Language, or_english
@@ -218,8 +220,21 @@ def _same_as(office: OfficeId, copies: Mapping[OfficeId, Sequence[BlockRecord]])
 
 
 def scenario_files(scenario: Scenario, resolved_yaml: bytes) -> Contents:
-    """The scenario as it was written, the files that it names, and the scenario with all defaults."""
+    """The scenario as it was written, the files that it names and their records, and the scenario with all defaults."""
     yield "scenario.yaml", (kept_source(scenario),)
-    for name, raw in kept_beside(scenario):
+    inputs = dict(kept_beside(scenario))
+    for name, raw in inputs.items():
         yield INPUTS + name, (raw,)
+    if registers := _collect_registers(scenario, inputs):
+        yield PARSED_REGISTERS, encode_registers(registers)
     yield "scenario.resolved.yaml", (resolved_yaml,)
+
+
+def _collect_registers(scenario: Scenario, stored_files: Container[str]) -> list[ParsedRegister]:
+    """Collect the parsed registers of all cells. Those of a file that may be confidential are withheld with it."""
+    registers = {}
+    for cell in cells_of(scenario, allow_large=True):
+        for parsed in cell.parsed_registers:
+            if all(name in stored_files for name, _ in parsed.source.files_sha256):
+                registers[parsed.source] = parsed
+    return list(registers.values())

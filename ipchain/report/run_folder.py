@@ -74,6 +74,7 @@ def read_scenario(folder: Path, name: str, *, reads_holdings: bool = True) -> Sc
         old_readings(stored),
         allow_large=True,
         reads_holdings=reads_holdings,
+        stored_registers=stored.stored_registers() if reads_holdings else b"",
     )
     try:
         return load_as_played(text)
@@ -110,6 +111,7 @@ def scenario_to_repeat(folder: Path, name: str, overrides: tuple[str, ...], cell
     # Other code may have other defaults, so it gets the resolved file, which states them all.
     if provenance.code_sha256 == code_sha256():
         text = ScenarioText(name, provenance.scenario_path, source, files.inputs(), overrides, allow_large=True)
+        text = replace(text, stored_registers=files.stored_registers())
         try:
             return cell_of(text, cell) if cell else load_text(text)
         except ScenarioError:

@@ -139,6 +139,7 @@ class Found(Struct, frozen=True):
     folder: Callable[[str], tuple[str, ...]] = lambda _: ()
     code: CodeAccess = NO_CODE
     reads_holdings: bool = True
+    stored_registers: bytes = b""
 
 
 def data_files_in(folder: Path) -> tuple[str, ...]:
@@ -227,6 +228,8 @@ class ScenarioText(Struct, frozen=True):
     code: CodeAccess = NO_CODE
     reads_holdings: bool = True
     """False for a reader that takes the rights from the ledger."""
+    stored_registers: bytes = b""
+    """The parsed records that a run has stored (`data.parsed_registers`). They stand in for its register files."""
 
 
 def from_text(text: ScenarioText) -> Found:
@@ -242,7 +245,8 @@ def from_text(text: ScenarioText) -> Found:
     def folder(wanted: str) -> tuple[str, ...]:
         return data_files(name for name in files if name.startswith(f"{wanted}/"))
 
-    return with_code(Found(text.name, text.path, text.source, read, folder, NO_CODE, text.reads_holdings), text.code)
+    found = Found(text.name, text.path, text.source, read, folder, NO_CODE, text.reads_holdings, text.stored_registers)
+    return with_code(found, text.code)
 
 
 def in_memory(name: str, source: bytes, attached: Mapping[str, bytes]) -> Found:

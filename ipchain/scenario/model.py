@@ -15,6 +15,7 @@ from ipchain.names import Micros, OfficeId
 from ipchain.plugins.plugin import Plugin
 from ipchain.rights.clauses import NEWEST_EDITION
 from ipchain.scenario.data.offices import OfficeProfile, Party
+from ipchain.scenario.data.parsed_registers import ParsedRegister
 from ipchain.scenario.files import NO_CODE, CodeAccess
 from ipchain.scenario.sections.comparison import Choice, ComparisonPlan
 from ipchain.scenario.sections.consensus import Consensus
@@ -116,6 +117,10 @@ class Scenario:
     signature_sizes: SignatureSizes | None = None
     skip_quiet: bool = False
     trace: str = "full"
+    parsed_registers: tuple[ParsedRegister, ...] = field(default=(), compare=False, repr=False)
+    """The records that `holdings` were made from, for the folder of a run."""
+    stored_registers: bytes = field(default=b"", compare=False, repr=False)
+    """As in `ScenarioText`, so that the scenario is loaded again from the same records."""
 
     @property
     def whole(self) -> "Scenario":

@@ -14,7 +14,7 @@ from typing import Final
 from ipchain.names import OfficeId, RightId
 from ipchain.problems import InvalidValue, Position, ScenarioError, shortened
 from ipchain.register_files.cells import number_key
-from ipchain.register_files.reading import Reading, read_register
+from ipchain.register_files.reading import read_register
 from ipchain.register_files.records import MOST_BYTES, MOST_FILES, File, Hints, Taken, UnreadableRegister
 from ipchain.rights import clauses
 from ipchain.rights.earlier_marks import comparable
@@ -22,6 +22,7 @@ from ipchain.rights.law import OfficeLaw, office_law
 from ipchain.rights.legal_profile import Kind
 from ipchain.scenario.completing.imported_names import holding_of, particulars_of, party_names, right_name
 from ipchain.scenario.data.mapping_file import with_mapping
+from ipchain.scenario.data.parsed_registers import ParsedRegister, decode_registers, identify_source
 from ipchain.scenario.files import Found, NotReadable
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.binding import Context, read_fields
@@ -32,6 +33,7 @@ from ipchain.scenario.sections.ledgers import check_name
 from ipchain.scenario.sections.steps import Assign, License, Register
 from ipchain.scenario.yaml.values import name as checked_name
 from ipchain.suggestions import did_you_mean, listed
+from ipchain.version import VERSION
 
 _ROWS_SHOWN: Final = 10
 
@@ -96,7 +98,8 @@ def with_holdings(
                 notes=reading.notes,
             )
         )
-    return replace(scenario, holdings=tuple(holdings)), reach
+    parsed = tuple(filter(None, readings.values()))
+    return replace(scenario, holdings=tuple(holdings), parsed_registers=parsed), reach
 
 
 def _ledger_of(source: Holdings, top: ParsedMapping, seats: Seats, report: ProblemReport) -> str:
@@ -150,7 +153,7 @@ def _reading(
     scenario: Scenario,
     found: Found,
     report: ProblemReport,
-) -> Reading | None:
+) -> ParsedRegister | None:
     """None if there are no files, or they cannot be read."""
     block = written.block(source.office)
     named = block.items("files") if block else written.items(source.office)
@@ -161,7 +164,7 @@ def _reading(
     shared = tuple(one.office for one in sources if one is not source and one.files == source.files)
     try:
         files = tuple(dict(_files(source.files, found)).items())
-        reading = _read_once(_Request(files, hints, law, scenario.calendar, shared))
+        reading = _read_once(_Request(files, hints, law, scenario.calendar, shared), found.stored_registers)
     except NotReadable as refused:
         report.add("E103", spot, str(refused), "name a file in this folder or below")
         return None
@@ -202,12 +205,23 @@ class _Request:
 
 
 @lru_cache(maxsize=4)
-def _read_once(request: _Request) -> Reading:
-    """Every cell of a comparison and every try of shrinking loads its scenario again."""
-    return read_register(*request.arguments, office=request.office, shared_with=request.shared)
+def _read_once(request: _Request, stored_registers: bytes) -> ParsedRegister:
+    """Take the stored records, or else parse the files.
+
+    Cached, because every cell of a comparison and every try of shrinking loads its scenario again.
+    """
+    files, hints, law, today = request.arguments
+    source = identify_source(request.office, files, hints, today, law.kinds, request.shared)
+    for register in decode_registers(stored_registers) if stored_registers else ():
+        if register.source == source:
+            return register
+    reading = read_register(files, hints, law, today, office=request.office, shared_with=request.shared)
+    return ParsedRegister(VERSION, source, reading.notes, reading.refused, reading.taken)
 
 
-def _report_refusals(source: Holdings, reading: Reading, today: date, spot: Position, report: ProblemReport) -> None:
+def _report_refusals(
+    source: Holdings, reading: ParsedRegister, today: date, spot: Position, report: ProblemReport
+) -> None:
     refused, records = reading.refused, len(reading.refused) + len(reading.taken)
     said = f"{len(refused):,} of the {records:,} records of {source.office} cannot be read"
     rows = [f"{one}." for one in refused[:_ROWS_SHOWN]]
@@ -228,7 +242,7 @@ def _report_refusals(source: Holdings, reading: Reading, today: date, spot: Posi
 def _spellings(
     wanted: Sequence[Leaf],
     held: Mapping[RightId, tuple[OfficeId, Taken]],
-    readings: Mapping[OfficeId, Reading | None],
+    readings: Mapping[OfficeId, ParsedRegister | None],
     filed: Sequence[str],
     report: ProblemReport,
 ) -> dict[RightId, RightId]:

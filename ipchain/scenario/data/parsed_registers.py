@@ -1,0 +1,74 @@
+"""The records that were parsed from the register files of a scenario, in the form in which a run stores them.
+
+A stored run is loaded from these records, so a later fix of a reader cannot change or break it. That makes `Hints`,
+`Taken` and `Refusal` a stored format: a new field needs a default.
+"""
+
+import hashlib
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from dataclasses import replace
+from datetime import date
+from functools import lru_cache
+from typing import Final
+
+import msgspec
+from msgspec import Struct
+
+from ipchain.register_files.records import STATES, File, Hints, Refusal, Taken
+from ipchain.rights.legal_profile import Kind
+
+_KINDS: Final = frozenset(kind.value for kind in Kind)
+
+
+class RegisterSource(Struct, frozen=True):
+    """Everything but the reader's code that determines the records."""
+
+    office: str
+    files_sha256: tuple[tuple[str, str], ...]
+    hints: Hints
+    calendar: date
+    kinds: tuple[str, ...]
+    """The kinds of right that the office registers."""
+    shared_with: tuple[str, ...]
+
+
+class ParsedRegister(Struct, frozen=True):
+    """The records of one office, as the reader of the version `parsed_by` gave them."""
+
+    parsed_by: str
+    source: RegisterSource
+    notes: tuple[str, ...]
+    refused: tuple[Refusal, ...]
+    taken: tuple[Taken, ...]
+
+
+def identify_source(
+    office: str,
+    files: Sequence[File],
+    hints: Hints,
+    calendar: date,
+    kinds: Collection[Kind],
+    shared_with: Sequence[str],
+) -> RegisterSource:
+    """Return the key under which the records of these files are stored."""
+    checksums = tuple((name, hashlib.sha256(raw).hexdigest()) for name, raw in files)
+    # The resolved scenario groups the columns by field, and must find the same records.
+    hints = replace(hints, columns=tuple(sorted(hints.columns, key=lambda column: column[0])))
+    kind_names = tuple(sorted(kind.value for kind in kinds))
+    return RegisterSource(office, checksums, hints, calendar, kind_names, tuple(shared_with))
+
+
+def encode_registers(registers: Iterable[ParsedRegister]) -> Iterator[bytes]:
+    """Encode each register as one line of JSON."""
+    return (msgspec.json.encode(register) + b"\n" for register in registers)
+
+
+@lru_cache(maxsize=1)
+def decode_registers(raw: bytes) -> tuple[ParsedRegister, ...]:
+    """Decode the lines of `encode_registers`. Raises msgspec.MsgspecError, also for a record that no reader gives."""
+    registers = tuple(msgspec.json.decode(line, type=ParsedRegister) for line in raw.splitlines())
+    for register in registers:
+        for record in register.taken:
+            if record.kind not in _KINDS or record.state not in STATES or not record.owners:
+                raise msgspec.ValidationError(f"the record of row {record.row} lacks a valid kind, state or owner")
+    return registers
