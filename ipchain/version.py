@@ -2,6 +2,7 @@
 
 import hashlib
 import os
+import re
 from collections.abc import Iterator
 from functools import cache
 from pathlib import Path
@@ -11,6 +12,13 @@ VERSION: Final = "0.4.0"
 PACKAGE: Final = Path(__file__).parent
 RECORDED_DIGEST: Final = "code.sha256"
 """A build that has only bytecode records the digest of its sources in this file."""
+
+
+def is_earlier_release(version: str) -> bool:
+    """Return whether a stored version number, such as `0.3.0`, is lower than this one. False for any other text."""
+    if not re.fullmatch(r"[0-9]{1,9}(\.[0-9]{1,9}){2}", version):
+        return False
+    return tuple(map(int, version.split("."))) < tuple(map(int, VERSION.split(".")))
 
 
 @cache

@@ -38,7 +38,7 @@ from ipchain.office.state import SharedExecutions
 from ipchain.report import office_tables, run_tables, tables
 from ipchain.report.answer.asking import Offers, answer_to, kind_of, offers_of, question_from
 from ipchain.report.answer.causes import Causes, causes_of
-from ipchain.report.answer.model import Answer, Asked
+from ipchain.report.answer.model import Answer, Asked, Rerun
 from ipchain.report.answer.what_changed import WhatChanged
 from ipchain.report.answer.what_changed import what_changed as changed_answers
 from ipchain.report.data.ledgers import collect_ledgers_data
@@ -575,10 +575,20 @@ def explain(result: Result, check: str = "") -> Diagram | None:
 def what_changed(before: Result | str | Path, after: Result | str | Path) -> WhatChanged:
     """The answers that differ, the most important first. Print it, or read `changed`, `new`, `gone` and `same`.
 
-    Each run is a result or the folder of a stored run. One that was stored without its events is played again.
-    Raises UsageError.
+    Each run is a result or the folder of a stored run. One that was stored without its events is played again;
+    `reruns` says so if another build made it and the new run differs. Raises UsageError.
     """
-    return changed_answers(facts_of(before), facts_of(after))
+    facts_before, rerun_before = _read_facts(before)
+    facts_after, rerun_after = _read_facts(after)
+    reruns = tuple(filter(None, (rerun_before, rerun_after)))
+    return replace(changed_answers(facts_before, facts_after), reruns=reruns)
+
+
+def _read_facts(run: Result | str | Path) -> tuple[RunFacts, Rerun | None]:
+    if not isinstance(run, str | Path):
+        return facts_of(run), None
+    stored = StoredFacts(Path(run))
+    return stored.facts(), stored.rerun
 
 
 def facts_of(run: object) -> RunFacts:

@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import Annotated, Final
 
 from cyclopts import Parameter
+from msgspec.structs import replace
 
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.json_output import print_json
@@ -17,9 +18,10 @@ from ipchain.cli.printer import Printer
 from ipchain.errors import UsageError
 from ipchain.report.answer.asking import Offers, answer_to, kind_of, offers_of, question_from
 from ipchain.report.answer.compose import warnings_of
-from ipchain.report.answer.model import Asked
+from ipchain.report.answer.model import Asked, Rerun
 from ipchain.report.data.stored import StoredFacts
 from ipchain.report.document.blocks import Paragraph
+from ipchain.report.document.terminal import BLANK
 from ipchain.report.folder import behind_latest
 from ipchain.report.terminal import question_lines
 from ipchain.report.visible_text import as_json
@@ -80,6 +82,7 @@ def ask(
     told: Asked | Offers
     if word is None or is_list:
         told = offers_of(stored.facts(), partial(_command, command), word or "")
+        told = replace(told, rerun=stored.rerun)
         lines = _offer_lines(told, language, command, is_whole=bool(word or output.verbose))
     else:
         try:
@@ -87,18 +90,29 @@ def ask(
         except UsageError as error:
             raise UsageError(f"{error}{more}") from None
         facts = stored.played() if but_for or why else stored.facts()
-        told = answer_to(facts, question, searches=why)
+        told = replace(answer_to(facts, question, searches=why), rerun=stored.rerun)
         # The folder lacks the sizes of the stores, and has what a checker observed only in English.
         lacks = told.value == "unknown" if question.name in PAID else word == "always" and language != ENGLISH
         if lacks and told.value != "yes" and not (but_for or why) and stored.repeats():
-            told = answer_to(facts := stored.played(), question)
+            # A translation is no reason to answer for a run that ended differently.
+            has_other_outcomes = stored.rerun is not None and bool(stored.rerun.differences)
+            if question.name in PAID or not has_other_outcomes:
+                facts = stored.played()
+                told = replace(answer_to(facts, question), rerun=stored.rerun)
         terminal.draw(Paragraph(one.in_language(language), "bad") for one in warnings_of(facts))
         lines = question_lines(told, language, verbose=1)
     if output.json:
         print_json(as_json(told))
     elif not output.quiet:
+        terminal.draw(_rerun_lines(told.rerun, language))
         terminal.draw(lines)
     return Exit.HELD
+
+
+def _rerun_lines(rerun: Rerun | None, language: Language) -> Iterator[Paragraph]:
+    if rerun is not None:
+        yield from map(Paragraph, rerun.lines(language))
+        yield BLANK
 
 
 def _folder(run: Path, runs: Path) -> Path:

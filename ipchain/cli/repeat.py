@@ -3,6 +3,7 @@
 import sys
 from collections.abc import Iterator
 from fractions import Fraction
+from functools import cached_property
 from itertools import zip_longest
 from pathlib import Path
 
@@ -15,10 +16,12 @@ from ipchain.experiment.advice.replays import is_replay
 from ipchain.experiment.plan import PlannedComparison, PlannedRun, Selection
 from ipchain.register_files.records import OLD_READING
 from ipchain.report.advice.sheet import ADVICE, advice_page
+from ipchain.report.answer.model import OutcomeDifference
 from ipchain.report.comparison.folder import SHOWN, is_comparison
 from ipchain.report.comparison.summary import ComparisonSummary
 from ipchain.report.data import ledgers
 from ipchain.report.data.run import FILE
+from ipchain.report.outcomes import compare_advice, compare_outcomes, encode_cell_verdicts
 from ipchain.report.provenance import Provenance
 from ipchain.report.result_folder import DamagedRun, ResultFolder
 from ipchain.report.run_folder import EVENTS, read_summary, scenario_to_repeat
@@ -73,11 +76,13 @@ class StoredRun:
         command = self._files.read(SHOWN, msgspec.json.decode)["command"]
         selection = Selection(overrides=origin.overrides, allow_large=True)
         comparison = PlannedComparison(self._name, scenario, scenario.compare, cells, seeds, selection, command)
-        if ADVICE in files:
-            comparison = replace(comparison, advice={summary.runs_sha256: self._advice()})
+        if self._has_advice:
+            keys = (summary.runs_sha256, encode_cell_verdicts(summary))
+            comparison = replace(comparison, advice=dict.fromkeys(keys, self._stored_advice))
         return Batch((), (comparison,), settings, self.compare)
 
-    def _advice(self) -> Advice:
+    @cached_property
+    def _stored_advice(self) -> Advice:
         """The stored advice, without files that advice never writes. Raises DamagedRun if it cannot be shown."""
         advice = self._files.json(ADVICE, Advice)
         try:
@@ -105,17 +110,33 @@ class StoredRun:
         else:
             yield f"Repeated {self._name}: the trace hash differs; was {was.trace_sha256}, is {now.trace_sha256}."
             yield from _first_different_event(self._folder, folder)
-        before, after = self._facts(), new._facts()
+        differences = self._find_differences(folder)
+        yield from (f"  {difference.text()}" for difference in differences)
+        if not differences and was.trace_sha256 != now.trace_sha256:
+            compared = "step outcomes and verdicts" if isinstance(self._summary, Summary) else "verdicts of all cells"
+            yield f"  The {compared} are the same."
+        if was.trace_sha256 != now.trace_sha256 and self._has_advice and new._has_advice:
+            yield "  Where this version would ask for other trials, the advice and its metrics are the stored ones."
+        before, after = self._environment(), new._environment()
         for name in before | after:
             if before.get(name) != after.get(name):
                 yield f"  {name}: was {before.get(name, 'absent')}, is {after.get(name, 'absent')}"
 
-    def _facts(self) -> dict[str, str]:
-        summary, provenance = self._summary, self._provenance
+    def _find_differences(self, folder: Path) -> tuple[OutcomeDifference, ...]:
+        """Return the outcomes in which the repetition in `folder` differs."""
+        new = StoredRun(folder)
+        differences = compare_outcomes(self._summary, new._summary)
+        if self._has_advice:
+            differences += compare_advice(self._stored_advice, new._stored_advice if new._has_advice else None)
+        return differences
+
+    @property
+    def _has_advice(self) -> bool:
+        return isinstance(self._summary, ComparisonSummary) and ADVICE in self._provenance.files_sha256
+
+    def _environment(self) -> dict[str, str]:
+        provenance = self._provenance
         return {
-            "verdict": summary.verdict,
-            "ended": summary.ended,
-            **{f"check {check.id}": check.verdict for check in summary.checks},
             "Python": provenance.python,
             **{f"package {name}": version for name, version in provenance.dependencies.items()},
         }

@@ -5,6 +5,7 @@ none of its text is offered as a command.
 """
 
 import shlex
+import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
 from functools import partial
@@ -25,15 +26,18 @@ from ipchain.report.archive.reading import unpack
 from ipchain.report.comparison.folder import SHOWN
 from ipchain.report.data import ledgers
 from ipchain.report.data.run import FILE
-from ipchain.report.result_folder import DamagedRun
+from ipchain.report.provenance import Provenance
+from ipchain.report.result_folder import DamagedRun, ResultFolder
 from ipchain.report.run_folder import old_readings
 from ipchain.report.summary import Summary
+from ipchain.report.visible_text import visible_text
+from ipchain.scenario.data.parsed_registers import decode_registers
 from ipchain.scenario.files import ScenarioText
-from ipchain.scenario.loader import load_text
+from ipchain.scenario.loader import cell_of, cells_of, load_text, text_of
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.comparison import MOST_RUNS
 from ipchain.sentences.catalogue import language_of
-from ipchain.version import VERSION, code_sha256
+from ipchain.version import VERSION, code_sha256, is_earlier_release
 
 _MOST_NAMED: Final = 5
 _TOO_LARGE: Final = frozenset({"E107", "E604"})
@@ -85,11 +89,34 @@ class ArchivedRun(StoredRun):
             fits = bool(cells) and set(cells) <= known and min(seeds, default=-1) >= 0 and len(set(seeds)) == len(seeds)
         if not fits:
             raise DamagedRun(f"{self._folder} is damaged: its summary does not fit its scenario")
+        if scenario.stored_registers:
+            self._check_records(scenario)
         return scenario
+
+    def _check_records(self, scenario: Scenario) -> None:
+        """Parse the register files again, so that stored records that do not follow from them are noticed.
+
+        Records of another version may differ because a reader has been fixed since; they only get a warning.
+        """
+        text = replace(text_of(scenario, allow_large=True), stored_registers=b"")
+        try:
+            cells = cells_of(cell_of(text, scenario.cell) if scenario.cell else load_text(text), allow_large=True)
+        except ScenarioError:
+            cells = ()
+        parsed = {register.source: register.taken for cell in cells for register in cell.parsed_registers}
+        for register in decode_registers(scenario.stored_registers):
+            if parsed.get(register.source) == register.taken:
+                continue
+            office = register.source.office
+            if not self.other_build and register.parsed_by == VERSION:
+                raise DamagedRun(f"{self._folder} is damaged: its records of {office} are not those of its files")
+            warning = f"this version parses the register files of {office} differently ('ipchain import' shows how)"
+            print(visible_text(f"warning: {warning}; {self._name} keeps its stored records"), file=sys.stderr)
 
     def _check_size(self) -> None:
         """Check both texts that may be played."""
         summary, inputs = self._summary, self._files.inputs()
+        registers = self._files.stored_registers()
         runs = 1 if isinstance(summary, Summary) else len(summary.made_from.cells) * len(summary.made_from.seeds)
         if runs > MOST_RUNS:
             raise UsageError(f"{self._folder} has {runs:,} runs; more than {MOST_RUNS:,} need --allow-large")
@@ -97,24 +124,50 @@ class ArchivedRun(StoredRun):
             ("scenario.yaml", summary.made_from.overrides),
             ("scenario.resolved.yaml", old_readings(self._files)),
         ):
+            source = self._files.read(file, bytes)
             try:
-                load_text(ScenarioText("archived", file, self._files.read(file, bytes), inputs, overrides))
+                load_text(ScenarioText("archived", file, source, inputs, overrides, stored_registers=registers))
             except ScenarioError as error:
                 for problem in (one for one in error.problems if one.code in _TOO_LARGE):
                     raise UsageError(f"{self._folder / file}: {problem.message}; add --allow-large") from None
 
     def outcome(self, folder: Path) -> tuple[Exit, list[str]]:
-        """Whether the repetition confirms this run, contradicts it or neither; and the result files that differ."""
+        """Judge whether the repetition confirms this run, contradicts it or neither, and name what differs."""
         new = ArchivedRun(folder)
-        was, now = self._provenance.files_sha256, new._provenance.files_sha256
-        data = (name for name in sorted(was.keys() & now.keys()) if name.endswith((".csv", ".jsonl")))
-        files = [] if self._findings() == new._findings() else ["summary.json"]
+        differences = [difference.text() for difference in self._find_differences(folder)]
         # Other code may write the same run in other words.
-        files = [] if self.other_build else files + [name for name in data if was[name] != now[name]]
-        if self._provenance.trace_sha256 == new._provenance.trace_sha256 and not files:
-            return Exit.HELD, files
+        if not self.other_build:
+            was, now = self._provenance.files_sha256, new._provenance.files_sha256
+            data = (name for name in sorted(was.keys() & now.keys()) if name.endswith((".csv", ".jsonl")))
+            files = [] if self._findings() == new._findings() else ["summary.json"]
+            files += [name for name in data if was[name] != now[name]]
+            if files:
+                differences.append(f"results differ from the new ones: {', '.join(files[:_MOST_NAMED])}")
+        if not self._is_consistent:
+            differences.append("its summary belongs to another scenario or trace than its other files")
+
+        is_complete = {self._summary.ended, new._summary.ended} <= {"completed", "halted"}
+        if not differences and (self.has_trace_of(folder) or (is_complete and self._is_of_earlier_release)):
+            return Exit.HELD, differences
         is_open = self.other_build or {self._summary.ended, new._summary.ended} != {"completed"}
-        return Exit.NOT_TESTED if is_open else Exit.NOT_HELD, files
+        return Exit.NOT_TESTED if is_open else Exit.NOT_HELD, differences
+
+    def has_trace_of(self, folder: Path) -> bool:
+        """Return whether the run in this folder has the same trace hash."""
+        return self._provenance.trace_sha256 == ResultFolder(folder).provenance(Provenance).trace_sha256
+
+    @property
+    def _is_of_earlier_release(self) -> bool:
+        version = self._provenance.ipchain
+        return bool(self.other_build) and version == self._summary.made_from.ipchain and is_earlier_release(version)
+
+    @property
+    def _is_consistent(self) -> bool:
+        """True if summary and provenance agree. Across releases, no repeated trace hash would reveal such an edit."""
+        summary, provenance = self._summary, self._provenance
+        trace_sha256 = summary.trace_sha256 if isinstance(summary, Summary) else summary.runs_sha256
+        resolved_sha256 = provenance.files_sha256.get("scenario.resolved.yaml")
+        return trace_sha256 == provenance.trace_sha256 and resolved_sha256 == summary.made_from.resolved_sha256
 
     def _findings(self) -> msgspec.Struct:
         """The summary without its neighbours in the folder of runs, and without the form its scenario was read in."""
@@ -133,6 +186,8 @@ class Reproduction:
         self._other_builds = sorted({one.other_build for one in runs.values() if one.other_build and not one.is_live})
         self._outcomes: list[Exit] = []
         self._differences: list[str] = []
+        self._changed_traces = 0
+        """How many runs were reproduced by their outcomes alone."""
         self._shows_advice = False
         self.batches = [self._batch(run, stored, settings) for run, stored in runs.items() if not stored.is_live]
         if not self.batches:
@@ -155,18 +210,27 @@ class Reproduction:
 
     def _compare(self, run: str, stored: ArchivedRun, folder: Path) -> list[str]:
         lines = list(stored.compare(folder))
-        outcome, files = stored.outcome(folder)
+        outcome, differences = stored.outcome(folder)
         self._outcomes.append(outcome)
         if outcome is not Exit.HELD:
             self._differences += [line for line in lines if line.startswith("Repeated")]
-        if files:
-            self._differences.append(f"  {run}: results differ from the new ones: {', '.join(files[:_MOST_NAMED])}")
+            self._differences += [f"  {run}: {difference}" for difference in differences]
+        elif not stored.has_trace_of(folder):
+            self._changed_traces += 1
         return lines
 
     @property
     def code(self) -> Exit:
         """Whether the runs repeated so far were reproduced."""
         return strongest([Exit.HELD, *self._outcomes])
+
+    @property
+    def _criterion(self) -> str:
+        if not self._other_builds:
+            return "trace hash and results"
+        if self._changed_traces:
+            return "outcomes and verdicts"
+        return "trace hash" if set(self._outcomes) <= {Exit.HELD} else "trace hash and outcomes"
 
     def conclusion(self) -> Iterator[str]:
         """The last lines."""
@@ -178,7 +242,12 @@ class Reproduction:
         if self._shows_advice:
             yield "The advice may be the archive's own word; 'ipchain advise' with its needs file works it out anew."
         same, count = self._outcomes.count(Exit.HELD), len(self.batches)
-        what = "trace hash" if self._other_builds else "trace hash and results"
+        if self._changed_traces:
+            yield (
+                f"The trace has changed since that release in {self._changed_traces} of {count}, so times and metrics "
+                "are not confirmed; to confirm them, run the archive with that release."
+            )
+        what = self._criterion
         yield f"{'Reproduced' if same == count else 'NOT reproduced'} {self._name}: same {what} in {same} of {count}."
 
 

@@ -59,7 +59,7 @@ class PlannedComparison(Struct, frozen=True):
     command: str = ""
     """For a repeated comparison: the command that first made it."""
     advice: Mapping[str, "Advice"] = {}
-    """For repeated advice: what it said, by the hash of its runs."""
+    """For repeated advice: what it said, by the hash of its runs and by the verdicts of its cells."""
 
     @property
     def runs(self) -> int:

@@ -258,7 +258,9 @@ def test_the_runs_of_every_release_answer(release, tmp_path):
         right = answer(f"{run} owner", tmp_path)["questions"][0]["slots"]["right"]
         with_events = answer(f"{run} owner {right} --as-of 2040-01-01", tmp_path)
         (tmp_path / "runs" / run / "data/events.jsonl").unlink()
-        assert answer(f"{run} owner {right} --as-of 2040-01-01", tmp_path) == with_events
+        without_events = answer(f"{run} owner {right} --as-of 2040-01-01", tmp_path)
+        assert without_events["value"] == with_events["value"]
+        assert without_events["rerun"] is None or without_events["rerun"]["differences"] == []
     assert "is a comparison, and a question is put to one run" in refusal("two", tmp_path)
 
 

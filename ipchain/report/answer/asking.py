@@ -12,7 +12,7 @@ from ipchain.experiment.run_facts import RunFacts
 from ipchain.experiment.standard_questions import further_questions, standard_questions
 from ipchain.problems import ScenarioError, shortened
 from ipchain.report.answer import causes
-from ipchain.report.answer.model import Asked, Cause
+from ipchain.report.answer.model import Asked, Cause, Rerun
 from ipchain.report.answer.replies import asked, reply_to
 from ipchain.report.visible_text import visible_text
 from ipchain.scenario.completing.questions import questions_of
@@ -45,6 +45,7 @@ class Offers(Struct, frozen=True):
     """The questions that a run can answer: those of its file, then the others by kind."""
 
     questions: tuple[Offer, ...]
+    rerun: Rerun | None = None
 
     def __iter__(self) -> Iterator[Offer]:
         return iter(self.questions)

@@ -1,12 +1,12 @@
 """The answer of a run as a value, in every language. `summary.json` and the page's data store it."""
 
-from typing import Annotated, Any, Literal
+from typing import Annotated, Any, Final, Literal
 
 from msgspec import Meta, Struct
 
 from ipchain.sentences.catalogue import ENGLISH, Language, template
 from ipchain.sentences.localized import LocalizedText
-from ipchain.sentences.sentence import Sentence
+from ipchain.sentences.sentence import Section, Sentence
 
 RegisterState = Literal["whole", "split", "broken", "stalled"]
 Topic = Literal[
@@ -16,6 +16,8 @@ Topic = Literal[
 
 
 Tone = Literal["done", "doubt", "refused", "open"]
+
+_say: Final = Section("rerun")
 
 
 class Statement(Struct, frozen=True):
@@ -57,6 +59,32 @@ class Cause(Struct, frozen=True, kw_only=True):
     said: LocalizedText
 
 
+class OutcomeDifference(Struct, frozen=True):
+    """A step outcome or verdict that differs between a stored run and its repetition."""
+
+    kind: Annotated[str, Meta(description="verdict, ended, step, check, ledger, cell or advice")]
+    name: Annotated[str, Meta(description="which one; empty for verdict and ended")]
+    before: str
+    now: str
+
+    def text(self, language: Language = ENGLISH) -> str:
+        """Format the difference as one line."""
+        subject = f"{_say(self.kind).text(language)} {self.name}".strip()
+        return _say("difference", subject=subject, before=self.before, now=self.now).text(language)
+
+
+class Rerun(Struct, frozen=True, kw_only=True):
+    """Says that an answer comes from a new run, which differs from the one that another build stored."""
+
+    made_by: Annotated[str, Meta(description="the version of ipchain that stored the run")]
+    note: LocalizedText
+    differences: Annotated[tuple[OutcomeDifference, ...], Meta(description="empty if outcomes and verdicts repeat")]
+
+    def lines(self, language: Language = ENGLISH) -> list[str]:
+        """Format the note, and each difference below it."""
+        return [self.note.in_language(language), *(f"  {change.text(language)}" for change in self.differences)]
+
+
 class Asked(Struct, frozen=True, kw_only=True):
     """One question with its answer, its grounds and its causes."""
 
@@ -68,6 +96,7 @@ class Asked(Struct, frozen=True, kw_only=True):
     because: Annotated[tuple[LocalizedText, ...], Meta(description="the deciding ground first")]
     steps: Annotated[tuple[str, ...], Meta(description="the steps on which the answer rests")]
     but_for: tuple[Cause, ...] = ()
+    rerun: Annotated[Rerun | None, Meta(description="null unless 'ipchain ask' answered for a new run")] = None
 
     def __str__(self) -> str:
         return self.text()

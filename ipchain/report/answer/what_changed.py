@@ -8,7 +8,7 @@ from msgspec.structs import replace
 
 from ipchain.experiment.run_facts import RunFacts
 from ipchain.experiment.standard_questions import ON_RIGHTS, rights_of, same_steps, standard_questions
-from ipchain.report.answer.model import Asked, Reply
+from ipchain.report.answer.model import Asked, Reply, Rerun
 from ipchain.report.answer.replies import asked, reply_to
 from ipchain.report.visible_text import visible_text
 from ipchain.scenario.completing.questions import questions_of
@@ -37,6 +37,7 @@ class WhatChanged(Struct, frozen=True, kw_only=True):
     new: Annotated[tuple[Asked, ...], Meta(description="how the steps ended that only the second run has")]
     gone: Annotated[tuple[Asked, ...], Meta(description="how the steps ended that only the first run has")]
     same: Annotated[int, Meta(description="how many answers are the same")]
+    reruns: Annotated[tuple[Rerun, ...], Meta(description="stored runs that a new run stands in for")] = ()
 
     def __str__(self) -> str:
         return self.text()
@@ -47,6 +48,8 @@ class WhatChanged(Struct, frozen=True, kw_only=True):
 
     def lines(self, language: Language = ENGLISH, most: int | None = None) -> Iterator[str]:
         """The changed answers, the new steps and those that are gone, at `most` so many of each; then the count."""
+        for rerun in self.reruns:
+            yield from rerun.lines(language)
         for one in self.changed[:most]:
             is_alike = one.before.question == one.now.question  # it names a day, and what a step does
             yield one.now.question.in_language(language)

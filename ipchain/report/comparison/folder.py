@@ -38,6 +38,7 @@ from ipchain.report.comparison.summary import ComparedFrom, ComparisonSummary
 from ipchain.report.comparison.tables import comparison_tables
 from ipchain.report.folder import PAGE, SUMMARY, Contents, Outcome, PlaceTaken, write_at, write_new
 from ipchain.report.folder_names import place_for
+from ipchain.report.outcomes import encode_cell_verdicts
 from ipchain.report.page.sheet import sheet_figures, sheet_page
 from ipchain.report.provenance import Invocation, with_provenance
 from ipchain.report.result_folder import ResultFolder, peek, pieces
@@ -77,11 +78,12 @@ def file_comparison(
     """Write the comparison's folder below `runs`, whole or not at all.
 
     `kept` holds the folders of single runs that belong into it, as `<cell>/seed-<seed>`. `language` is that of the
-    page; None: the scenario's. `stored` is advice by the hash of its runs; it stands if this version would ask for
-    other runs. Raises ComputerError.
+    page; None: the scenario's. `stored` is advice by the hash of its runs or by `encode_cell_verdicts`; it stands if
+    this version would ask for other runs. Raises ComputerError.
     """
     first = comparison_summary(comparison)
-    advice = advice_in(comparison) or (stored or {}).get(first.runs_sha256)
+    stored = stored or {}
+    advice = advice_in(comparison) or stored.get(first.runs_sha256) or stored.get(encode_cell_verdicts(first))
     if advice is not None:
         first = advised_summary(first, advice)
     while True:
@@ -133,6 +135,7 @@ def read_comparison(folder: Path) -> Comparison:
     origin = summary.made_from
     overrides = (*origin.overrides, *old_readings(stored))
     text = ScenarioText(origin.scenario, origin.scenario, source, stored.inputs(), overrides, allow_large=True)
+    text = msgspec.structs.replace(text, stored_registers=stored.stored_registers())
     return again(
         load_stored(text, resolved_yaml),
         runs,

@@ -1,0 +1,92 @@
+"""Compare the step outcomes and verdicts of a stored run or comparison with those of its repetition.
+
+A fix may change traces, so a trace hash repeats only under the build that made it. Across builds, these outcomes
+decide whether a run has repeated. Times, metrics and wording are not compared.
+"""
+
+from collections.abc import Iterator
+from typing import Final, NamedTuple
+
+from ipchain.experiment.advice.advice import Advice
+from ipchain.report.answer.model import OutcomeDifference
+from ipchain.report.comparison.summary import ComparisonSummary
+from ipchain.report.summary import Summary
+
+_ABSENT: Final = "absent"
+
+
+class _Outcome(NamedTuple):
+    kind: str
+    name: str
+    value: str
+    is_built_in: bool = False
+    is_idle: bool = False
+    """True for a built-in check that found nothing to check."""
+
+
+def compare_outcomes(
+    stored: Summary | ComparisonSummary, repeated: Summary | ComparisonSummary
+) -> tuple[OutcomeDifference, ...]:
+    """Return the outcomes that differ, the overall verdict first.
+
+    Later builds add and refine built-in checks. So it is no difference if only the repetition has one (its failure
+    changes the overall verdict), or if one holds in one run and is idle in the other.
+    """
+    unmatched = {(outcome.kind, outcome.name): outcome for outcome in _list_outcomes(repeated)}
+    differences = []
+    for before in _list_outcomes(stored):
+        now = unmatched.pop((before.kind, before.name), None)
+        if now is None:
+            differences.append(OutcomeDifference(before.kind, before.name, before.value, _ABSENT))
+        elif not _is_equivalent(before, now):
+            differences.append(OutcomeDifference(before.kind, before.name, before.value, now.value))
+
+    added = (outcome for outcome in unmatched.values() if not outcome.is_built_in)
+    differences += (OutcomeDifference(outcome.kind, outcome.name, _ABSENT, outcome.value) for outcome in added)
+    return tuple(differences)
+
+
+def compare_advice(stored: Advice, repeated: Advice | None) -> tuple[OutcomeDifference, ...]:
+    """Return the choices that differ. `repeated` is None if the repetition gives no advice."""
+    differences = []
+    for name in ("register", "decisions"):
+        before = getattr(stored, name).choice or "none"
+        now = _ABSENT if repeated is None else (getattr(repeated, name).choice or "none")
+        if now != before:
+            differences.append(OutcomeDifference("advice", name, before, now))
+    return tuple(differences)
+
+
+def encode_cell_verdicts(summary: ComparisonSummary) -> str:
+    """Return a key that is equal for comparisons whose cells have the same verdicts."""
+    return " ".join(f"{cell.name}={cell.verdict}" for cell in summary.cells)
+
+
+def _is_equivalent(before: _Outcome, now: _Outcome) -> bool:
+    return before.value == now.value or all(outcome.is_idle or outcome.value == "holds" for outcome in (before, now))
+
+
+def _list_outcomes(summary: Summary | ComparisonSummary) -> Iterator[_Outcome]:
+    yield _Outcome("verdict", "", summary.verdict)
+    yield _Outcome("ended", "", summary.ended)
+    yield from _list_run_outcomes(summary) if isinstance(summary, Summary) else _list_cell_outcomes(summary)
+
+
+def _list_run_outcomes(summary: Summary) -> Iterator[_Outcome]:
+    for ledger in summary.ledgers:
+        yield _Outcome("ledger", ledger.name, ledger.verdict)
+    for step in summary.steps:
+        outcome = step.outcome or "undecided"
+        yield _Outcome("step", step.id, f"{outcome} ({step.reason})" if step.reason else outcome)
+    for check in summary.checks:
+        yield _Outcome("check", check.id, check.verdict, check.built_in, check.is_idle)
+
+
+def _list_cell_outcomes(summary: ComparisonSummary) -> Iterator[_Outcome]:
+    """List the verdicts by cell. A comparison stores no step outcomes."""
+    for cell in summary.cells:
+        yield _Outcome("cell", cell.name, cell.verdict)
+    for check in summary.checks:
+        for result in check.cells:
+            is_idle = check.built_in and result.verdict == "not-tested" and not (result.untested or result.left_over)
+            yield _Outcome("check", f"{check.id} [{result.cell}]", result.verdict, check.built_in, is_idle)
