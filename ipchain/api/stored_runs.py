@@ -16,6 +16,7 @@ from ipchain.report.folder import PROVENANCE
 from ipchain.report.result_folder import ResultFolder
 from ipchain.report.run_folder import read_summary
 from ipchain.report.tables import Column, Value
+from ipchain.scenario.files import names_a_folder
 
 _RUN: Final = Column("run", "text", "the folder of the run; of a comparison: folder/cell/seed")
 _HEAD: Final = (
@@ -33,7 +34,7 @@ def load_runs(runs: str | Path = "runs") -> Table:
     Raises UsageError where there is no such folder, DamagedRun for a run that is not what a run writes.
     """
     below = Path(runs)
-    if not below.is_dir():
+    if not names_a_folder(below):
         raise UsageError(f"there is no folder {below}; 'ipchain run' and r.save() make one")
     return _together([one for folder in _folders(below) for one in _runs_of(folder)])
 

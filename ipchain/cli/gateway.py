@@ -11,6 +11,7 @@ from ipchain.cli.running_office import Data, Folder, Running, data_of, office_co
 from ipchain.errors import ComputerError, UsageError, require_linux
 from ipchain.node.local_network.gateways import LOOPBACK, TOKEN, publish_address, token_in
 from ipchain.report.visible_text import visible_text
+from ipchain.scenario.files import names_a_folder
 
 
 def gateway(
@@ -40,7 +41,7 @@ def gateway(
         raise UsageError("--rate is the number of requests in a second; write 1 or more")
     link = OfficeLink(office_code(office), data_of(office, folder, data))
     home = folder or data or link.data.parent
-    if not home.is_dir():
+    if not names_a_folder(home):
         raise UsageError(f"there is no folder {home}; name the folder of {office} with --folder")
     token_file = token_file or home / TOKEN
     token = token_in(token_file)

@@ -13,7 +13,7 @@ from msgspec import Struct
 
 from ipchain.errors import NothingToRun, UsageError
 from ipchain.problems import InvalidValue, Problem, ScenarioError, has_errors
-from ipchain.scenario.files import EXCLUSIONS, SUFFIX, short_name
+from ipchain.scenario.files import EXCLUSIONS, SUFFIX, names_a_folder, short_name
 from ipchain.scenario.loader import examine
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.scalars import seeds
@@ -166,7 +166,7 @@ def found(named: Sequence[str], suffixes: Sequence[str] = (SUFFIX,)) -> Iterator
         if "\0" in name:
             raise UsageError("a path holds no zero byte")
         paths = [name]
-        if Path(name).is_dir():
+        if names_a_folder(Path(name)):
             below = sorted(path for suffix in suffixes for path in Path(name).rglob(f"*{suffix}"))
             wanted = (path for path in below if path.parent == Path(name) or not _is_exclusion(path))
             paths = [str(path) for path in wanted if path.is_file() and not is_stored_input(path)]

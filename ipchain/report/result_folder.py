@@ -15,6 +15,7 @@ from msgspec import Struct
 from ipchain.errors import UsageError
 from ipchain.report.folder import INPUTS, PARSED_REGISTERS, PROVENANCE, SUMMARY
 from ipchain.scenario.data.parsed_registers import decode_registers
+from ipchain.scenario.files import names_a_folder
 
 Read = TypeVar("Read")
 
@@ -100,7 +101,7 @@ class ResultFolder:
 
     def _content(self, file: str) -> bytes:
         folder = self.path
-        if not folder.is_dir():
+        if not names_a_folder(folder):
             raise DamagedRun(f"there is no run folder {folder}; 'ipchain run' makes one below runs/")
         try:
             return (folder / file).read_bytes()

@@ -8,8 +8,10 @@ A wheel holds `cases/`, `nodes/` and `scenarios/` inside the package; a checkout
 `importlib.resources` reads both, and zipped wheels too.
 """
 
+import errno
 import os
 import re
+import stat
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from importlib.resources import files
 from importlib.resources.abc import Traversable
@@ -334,6 +336,21 @@ def _shipped_beside(full: str) -> Neighbour:
         return file.read_bytes()
 
     return read
+
+
+def names_a_folder(path: Path) -> bool:
+    """Return whether a user's path is a folder. Raises OSError if access is denied or the name is too long.
+
+    `Path.is_dir` hides these causes since Python 3.14, and the user would be told that the path does not exist.
+    """
+    try:
+        return stat.S_ISDIR(path.stat().st_mode)
+    except OSError as error:
+        if error.errno in {errno.EACCES, errno.ENAMETOOLONG}:
+            raise
+        return False
+    except ValueError:
+        return False
 
 
 def _is_file(path: Path) -> bool:

@@ -64,7 +64,9 @@ def edited(function: Callable, right: str, wrong: str) -> Plant:
         source = textwrap.dedent(inspect.getsource(function))
         assert right in source, f"{function.__qualname__} no longer has: {right}"
         module = compile(source.replace(right, wrong, 1), function.__qualname__, "exec")
-        patches.setattr(function, "__code__", next(filter(inspect.iscode, module.co_consts)))
+        # Since Python 3.14 the annotations are a code object too, which comes first.
+        *_, code = filter(inspect.iscode, module.co_consts)
+        patches.setattr(function, "__code__", code)
 
     return plant
 

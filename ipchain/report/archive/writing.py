@@ -21,13 +21,14 @@ from ipchain.report.folder import PROVENANCE, on_this_computer
 from ipchain.report.provenance import Provenance
 from ipchain.report.result_folder import DamagedRun, ResultFolder, pieces
 from ipchain.report.run_folder import read_scenario
+from ipchain.scenario.files import names_a_folder
 
 
 def run_folders(named: Sequence[Path]) -> dict[str, Path]:
     """The runs in or directly below these folders, by their names in an archive. Raises UsageError, NothingToRun."""
     found: list[Path] = []
     for folder in named:
-        if not folder.is_dir():
+        if not names_a_folder(folder):
             raise UsageError(f"there is no folder {folder}; 'ipchain run' makes one below runs/")
         inside = [folder] if is_stored_run(folder) else sorted(one for one in folder.iterdir() if _is_listed(one))
         if not inside:
