@@ -396,10 +396,6 @@ class Recovery:
             self._hosts[office].crash(now)
         return self._disks[office].end_fault(how)
 
-    def struck(self, office: OfficeId, how: DiskTrouble) -> int:
-        """How often the current disk fault has had an effect."""
-        return self._disks[office].struck(how)
-
     def all_hits(self, office: OfficeId, how: DiskTrouble) -> int:
         """How often disk faults of this kind have had an effect since the run began."""
         return self._disks[office].hits[how]
