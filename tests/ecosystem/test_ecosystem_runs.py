@@ -144,6 +144,25 @@ def test_every_forged_and_every_repeated_proof_is_refused_with_its_reason():
     }
 
 
+@pytest.mark.parametrize("law", ["2026-12", "2027-02"])
+def test_a_relayer_tries_the_key_of_an_expelled_office_under_every_edition(law):
+    result = played(
+        f"law: {law}",
+        "offices: {EM: {}, MT: {}, EE: {}, QR: {name: Rivana, near: KR}, JP: {}, KR: {}, SG: {}}",
+        "ledgers: {west: {offices: [EM, MT, EE, QR]}, east: {offices: [JP, KR, SG]}}",
+        steps(
+            FILED,
+            "{id: expel, propose: {at_office: EM, decision: expel-office, office: QR}}",
+            "{vote: {proposal: expel, ballots: {EM: yes, MT: yes, EE: yes}}}",
+            EXTENDED.replace("id: extend", "id: extend, at: 20 s"),
+        ),
+        relay("lying", ", signers: [QR]", lasts="35 s"),
+    )
+
+    assert result.ok
+    assert "non-members" in {event.how for _, event in result.trace if type(event) is ProofCarried}
+
+
 def test_a_late_packet_gets_the_answer_too_late_and_silence_gets_none():
     link = "links: [{id: bridge, between: [west, east], expires: 5 s}]"
     late, silent = played(link, relay("silent")), played(link, relay("silent", lasts="40 s"))
