@@ -4,7 +4,7 @@ IEEE 754 fixes those five operations to the last bit, so what is computed here i
 and Python version; `math.log`, `math.exp` and `math.erf` are whatever the platform's library makes of them.
 Every such value in a trace, a distribution table or an interval comes from here.
 
-Sources: the normal quantile by Wichura's algorithm AS 241 (Applied Statistics 37, 1988), both routines; the normal
+Sources: the normal quantile by Wichura's algorithm AS 241 (Applied Statistics 37, 1988); the normal
 probability by the series of Marsaglia (Journal of Statistical Software 11, 2004) and, in the tails, by
 Laplace's continued fraction; the logarithm by its series in (x - 1) / (x + 1).
 
@@ -68,24 +68,8 @@ def normal_quantile(p: float) -> float:
     return -z if q < 0.0 else z
 
 
-def normal_quantile_short(p: float) -> float:
-    """AS 241, routine PPND7, for 0.5 <= p < 1: accurate to about 1 part in 10**7.
-
-    The simulator's tables are made with it, so every trace hash depends on its last bit.
-    """
-    q = p - 0.5
-    if q <= 0.425:
-        r = 0.180625 - q * q
-        top = ((59.109374720 * r + 159.29113202) * r + 50.434271938) * r + 3.3871327179
-        return q * top / (((67.187563600 * r + 78.757757664) * r + 17.895169469) * r + 1.0)
-    r = sqrt(-ln(1.0 - p))
-    if r <= 5.0:
-        r -= 1.6
-        top = ((0.17023821103 * r + 1.3067284816) * r + 2.7568153900) * r + 1.4234372777
-        return top / ((0.12021132975 * r + 0.73700164250) * r + 1.0)
-    r -= 5.0
-    top = ((0.017337203997 * r + 0.42868294337) * r + 3.0812263860) * r + 6.6579051150
-    return top / ((0.012258202635 * r + 0.24197894225) * r + 1.0)
+normal_quantile_short: Final = normal_quantile
+"""The released name of a less accurate routine."""
 
 
 def normal_probability(z: float) -> float:
@@ -150,7 +134,6 @@ def _ratio(polynomials: tuple[Sequence[float], Sequence[float]], r: float) -> fl
 
 
 def _polynomial(coefficients: Sequence[float], r: float) -> float:
-    total = 0.0
-    for coefficient in reversed(coefficients):
-        total = total * r + coefficient
-    return total
+    """Evaluate a polynomial of degree 7 by Horner's rule, unrolled because a table needs 65,536 evaluations."""
+    c0, c1, c2, c3, c4, c5, c6, c7 = coefficients
+    return ((((((c7 * r + c6) * r + c5) * r + c4) * r + c3) * r + c2) * r + c1) * r + c0

@@ -4,7 +4,7 @@ import math
 
 import pytest
 
-from ipchain.portable_math import artanh, exp, ln, normal_probability, normal_quantile, normal_quantile_short
+from ipchain.portable_math import artanh, exp, ln, normal_probability, normal_quantile
 
 # scipy.special.ndtri(p), scipy 1.17.1
 NORMAL_QUANTILES = {
@@ -45,12 +45,6 @@ def test_the_normal_quantile_and_probability_undo_one_another():
     for thousandth in range(1, 1000):
         p = thousandth / 1000
         assert normal_probability(normal_quantile(p)) == pytest.approx(p, rel=1e-13)
-
-
-def test_the_short_quantile_keeps_seven_digits_of_the_long_one():
-    worst = max(abs(normal_quantile_short(p / 1000) - normal_quantile(p / 1000)) for p in range(500, 1000))
-
-    assert 1e-10 < worst < 1e-6
 
 
 def test_logarithm_exponential_and_artanh_are_the_platforms_to_the_last_digits():

@@ -8,7 +8,7 @@ from array import array
 from functools import cache
 from itertools import accumulate
 
-from ipchain.portable_math import artanh, ln, normal_quantile_short
+from ipchain.portable_math import artanh, ln, normal_quantile
 
 UNIT = 65_536
 """One whole standard deviation (normal), half-width (uniform) or mean (exponential) in the tables."""
@@ -17,7 +17,7 @@ UNIT = 65_536
 @cache
 def normal() -> "array[int]":
     """Standard normal: mean 0, deviation UNIT; truncated by the table at about 4.3 deviations."""
-    half = [round(UNIT * normal_quantile_short((UNIT // 2 + i + 0.5) / UNIT)) for i in range(UNIT // 2)]
+    half = [round(UNIT * normal_quantile((UNIT // 2 + i + 0.5) / UNIT)) for i in range(UNIT // 2)]
     return array("i", [-value for value in reversed(half)] + half)
 
 

@@ -9,9 +9,8 @@ from ipchain.scenario_driver.distributions import UNIT, exponential, exponential
 
 def test_the_normal_table_is_the_normal_quantile():
     reference = statistics.NormalDist()
-    worst = max(abs(normal()[i] / UNIT - reference.inv_cdf((i + 0.5) / UNIT)) for i in range(UNIT))
 
-    assert worst < 1e-5
+    assert list(normal()) == [round(UNIT * reference.inv_cdf((i + 0.5) / UNIT)) for i in range(UNIT)]
     assert sum(normal()) == 0
 
 
