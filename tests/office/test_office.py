@@ -8,11 +8,14 @@ from ipchain.errors import EncodingError, InvariantViolation
 from ipchain.ledger.chain import replay
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.office.config import RETRANSMIT_AFTER_US
+from ipchain.office.executed_block import BlockExecuted
 from ipchain.office.messages import BlockRecord, Relay, SubmissionRecord
+from ipchain.office.obligations import answer_reference, obligations
 from ipchain.office.office import REVIEW_TIMER
 from ipchain.office.relay import RELAY_AT_MOST, RELAY_TIMER
 from ipchain.rights.actions import Answer, decode_action
 from ipchain.rights.register import Registers
+from ipchain.rights.ruling import Refused
 from ipchain.trace import AdmissionRefused, BlockCommitted, EntryExecuted
 
 
@@ -248,6 +251,63 @@ def test_an_answer_owed_before_a_crash_is_still_owed_after_it():
     harness.reopen([*extended, *records(answered)])
     timers = [effect.timer for effect in of_kind(harness.office.start(0), SetTimer)]
     assert timers == [RELAY_TIMER], "the answer is on the disk: it is told again, not given again"
+
+
+def test_an_answer_that_a_full_mempool_turns_away_stays_owed(monkeypatch):
+    harness = OfficeHarness(me=B)
+    (timer,) = of_kind(extend_to_b(harness), SetTimer)
+    monkeypatch.setattr("ipchain.office.mempool.Mempool.admit_own", lambda *_: "mempool-full")
+    (retry,) = of_kind(harness.office.timeout(90, timer.timer), SetTimer)
+    monkeypatch.undo()
+
+    assert submitted(harness.office.timeout(95, retry.timer)).content.kind == "answer"
+
+
+def test_an_acceptance_that_the_law_has_come_to_forbid_is_followed_by_a_refusal(monkeypatch):
+    harness = OfficeHarness(me=B)
+    (timer,) = of_kind(extend_to_b(harness), SetTimer)
+    acceptance = submitted(harness.office.timeout(90, timer.timer))
+    for module in ("filing", "register"):
+        monkeypatch.setattr(f"ipchain.rights.{module}.obstacle", lambda *_: Refused("route-closed"))
+    (timer,) = of_kind(harness.decide(batch(acceptance)), SetTimer)
+    refusal = submitted(harness.office.timeout(95, timer.timer))
+
+    assert decode_action(refusal.content.kind, refusal.content.payload) == Answer("mark", False, "route-closed")
+    assert of_kind(harness.decide(batch(refusal)), SetTimer) == []
+    assert harness.office.registers.awaiting(B) == ()
+
+
+def test_a_store_with_the_repeated_answers_of_version_0_3_owes_none():
+    harness = OfficeHarness(me=B)
+    extensions = (harness.signed(A, 2, extension()), harness.signed(A, 3, extension(to=(C,))))
+    stored = records(harness.decide(batch(harness.signed(A, 1, filing()), *extensions)))
+    answers = [
+        harness.signed(B, number, Answer("mark", True, ""), answer_reference(entry.digest, B))
+        for number, entry in enumerate(extensions, 1)
+    ]
+    stored += [*map(SubmissionRecord, answers), *records(harness.decide(batch(*answers)))]
+    harness.reopen(stored)
+
+    assert [harness.office.outcome(entry.content.reference) for entry in answers] == ["", "not-designated"]
+    assert of_kind(harness.office.start(0), SetTimer) == []
+
+
+def test_a_designation_that_was_settled_meanwhile_gets_no_answer():
+    harness = OfficeHarness(me=B)
+    (timer,) = of_kind(extend_to_b(harness), SetTimer)
+    harness.decide(batch(harness.signed(B, 1, Answer("mark", True, ""))))
+
+    assert harness.office.timeout(90, timer.timer) == NOTHING
+
+
+def test_obligations_are_found_from_the_receipts_alone():
+    harness = OfficeHarness(me=B, reports_blocks=True)
+    events = [effect.event for effect in of_kind(extend_to_b(harness), Observe)]
+    (receipts,) = [event.receipts for event in events if isinstance(event, BlockExecuted)]
+
+    assert obligations(B, receipts, harness.office.registers) == [
+        (answer_reference(receipts[0].entry, B), Answer("mark", True, ""))
+    ]
 
 
 # ---- recovery -----------------------------------------------------------------------------------
