@@ -28,7 +28,7 @@ from ipchain.experiment.fuzz.hash_seeds import SAME_TRACE, Process, begin, diffe
 from ipchain.experiment.fuzz.law import LAW, smallest
 from ipchain.experiment.fuzz.ledgers import LEDGERS
 from ipchain.experiment.fuzz.overlay import not_judged
-from ipchain.experiment.fuzz.schedule import NEWEST, Draw, preload
+from ipchain.experiment.fuzz.schedule import NEWEST, Draw, is_at_least, preload
 from ipchain.experiment.plan import cells_where
 from ipchain.experiment.processes import Processes
 from ipchain.experiment.runner import Signatures
@@ -78,9 +78,10 @@ class Search:
     guided: Annotated[
         bool, flag("--guided", help="Replace half of the schedules by variants of those that reached something rare.")
     ] = False
-    draw: Annotated[Draw, flag("--draw", help="The version of the generator; a seed's schedule depends on it.")] = (
-        NEWEST
-    )
+    draw: Annotated[
+        Draw,
+        flag("--draw", help="The version of the generator. Only a numbered one keeps its schedules in later releases."),
+    ] = NEWEST
     shard: Annotated[str, flag("--shard", help="Only this part of them: 1/4, 2/4, ... on four computers.")] = ""
     time_budget: Annotated[str, flag("--time-budget", help="Start no more schedules after this real time: 8min.")] = ""
     jobs: Annotated[int | None, flag("--jobs", help="Processes; one for each processor by default.", whole=True)] = None
@@ -118,11 +119,12 @@ def fuzz(
     if not seeds:
         print(f"no seed of {search.seeds or 'these'} is in the shard {search.shard}", file=sys.stderr)
         return Exit.NOTHING
-    if target == LAW and (search.guided or search.draw < 3):
+    if target == LAW and (search.guided or not is_at_least(search.draw, 3)):
         option = "--guided varies faults" if search.guided else f"--draw {search.draw} has no legal stories"
         raise UsageError(f"{option}, and '{LAW}' plays stories without faults; take it away")
     cells = _cells(target, search.where)
-    first = schedule_of(target, seeds[0], cells)  # report an invalid scenario before the first run
+    # Report an invalid scenario before the first run.
+    first = schedule_of(target, seeds[0], cells, draw=search.draw)
     if search.liars and (not is_model(target) or first.ledgers or MODELS[first.consensus.model].trust != "may lie"):
         able = ", ".join(name for name, model in MODELS.items() if model.trust == "may lie")
         raise UsageError(f"--liars is for a model that tolerates them ({able}), not for '{shortened(target)}'")
@@ -309,13 +311,16 @@ def _repeat(
         has_code = schedules[place].has_code
         why = not_repeatable(seed) if has_code else "the trace depends on the order of a set"
         print(f"seed {seed}: {SAME_TRACE}: {why}", flush=True)
-        _keep(campaign.target, schedules[place], seed, (SAME_TRACE,), file)
+        _keep(campaign.target, schedules[place], seed, (SAME_TRACE,), file, search)
         again = f"ipchain run {shlex.quote(str(file))}{' --allow-code' * has_code}"
         print(f"  Reproduce: PYTHONHASHSEED=1 {again}, and again with 2", flush=True)
 
 
-def _keep(target: str, schedule: Scenario, seed: int, broken: tuple[str, ...], file: Path) -> None:
-    head = f"# Written by ipchain fuzz {target}, seed {seed}. Breaks {', '.join(broken)}.\n"
+def _keep(target: str, schedule: Scenario, seed: int, broken: tuple[str, ...], file: Path, search: Search) -> None:
+    options = f" --draw {search.draw}" if is_model(target) else ""
+    if search.liars:
+        options += " --liars"
+    head = f"# Written by ipchain fuzz {target}{options}, seed {seed}. Breaks {', '.join(broken)}.\n"
     write_whole(file, head + resolved(replace(schedule, ask=())), "another folder with --found DIR")
     for name, raw in files_beside(schedule):
         write_whole(file.parent / name, raw, "another folder with --found DIR")
@@ -340,7 +345,7 @@ def _tell(target: str, cells: tuple[Choice, ...], lineage: Lineage, played: Play
     if target == LAW and not has_crashed:
         schedule = smallest(schedule, partial(_fails_alike, played, search))
     file = search.found / f"{schedule.name}{SUFFIX}"
-    _keep(target, schedule, played.seed, played.broken, file)
+    _keep(target, schedule, played.seed, played.broken, file, search)
     allowed = " --allow-code" * schedule.has_code
     print(f"  Reproduce: ipchain run {shlex.quote(str(file))}{allowed}", flush=True)
     print(f"  Keep the smallest case for pytest: ipchain shrink {shlex.quote(str(file))}{allowed}", flush=True)

@@ -30,6 +30,7 @@ from ipchain.experiment.fuzz.schedule import (
     Draw,
     drawn,
     drawn_story,
+    is_at_least,
     law_of,
     sometimes_with_history,
     sometimes_with_leader_changes,
@@ -131,12 +132,12 @@ def schedule_of(
 def _drawn(name: str, seed: int, *, liars: bool, draw: Draw) -> Scenario:
     """Settings change only under the built-in protocols, whose time bounds are known, and their variants."""
     model = cast("ModelName", name)
-    may_change = draw > 2 and not liars and name in get_args(ModelName)
+    may_change = is_at_least(draw, 3) and not liars and name in get_args(ModelName)
     return (
         (sometimes_with_settings(model, seed, law_of(draw)) if may_change else None)
-        or (sometimes_with_history(model, seed, liars=liars) if draw > 2 else None)
-        or (sometimes_with_non_validators(model, seed, liars=liars, draw=draw) if draw > 4 else None)
-        or (sometimes_with_leader_changes(model, seed) if draw > 5 and not liars else None)
+        or (sometimes_with_history(model, seed, liars=liars, draw=draw) if is_at_least(draw, 3) else None)
+        or (sometimes_with_non_validators(model, seed, liars=liars, draw=draw) if is_at_least(draw, 5) else None)
+        or (sometimes_with_leader_changes(model, seed, draw) if is_at_least(draw, 6) and not liars else None)
         or drawn(model, seed, liars=liars, draw=draw)
     )
 
@@ -240,7 +241,7 @@ def find_violations(
         try:
             played = play_for(target, schedule_of(target, seed, cells, liars=liars, draw=draw), signatures)
         except Exception as error:
-            error.add_note(f"In the schedule of seed {seed} for {target}{', with liars' * liars}.")
+            error.add_note(f"In the schedule of seed {seed} for {target}{', with liars' * liars}, draw {draw}.")
             raise
         yield played
         if stop_at_first and played.breaches:
@@ -256,7 +257,7 @@ class Campaign:
 
     def __init__(self, target: str, draw: Draw = NEWEST) -> None:
         self.target = target
-        self._situations = [name for name in PROBES.get(target, ()) if draw > 3 or name not in SINCE_DRAW_4]
+        self._situations = [name for name in PROBES.get(target, ()) if is_at_least(draw, 4) or name not in SINCE_DRAW_4]
         self.seeds: list[int] = []
         self.violating: list[int] = []
         self.tested: Counter[str] = Counter()

@@ -17,7 +17,8 @@ quarter of the schedules, none of them with legal acts, under the edition 2027-0
 liars make false certificates. Draw 4 has the edition 2027-02 in place of 2027-01, and its acts in the stories. Draw 5
 has `sometimes_with_non_validators`. Draw 6 has `sometimes_with_leader_changes`, misplaced acts in the stories, and for
 every protocol of a user a storm that lasts several of its timeouts.
-A released draw never changes, so a recorded seed keeps its schedule.
+A numbered draw never changes, so a recorded seed keeps its schedule. The default, `latest`, is not pinned: it has all
+of draw 6, under the newest law.
 
 Since draw 3 a user's Byzantine protocol has a storm of 8 to 16 of its own timeouts, no legal acts, and `own_liars`.
 `sometimes_with_history` gives some seeds of draw 3 another schedule, with one of the `histories` in place of the storm.
@@ -56,7 +57,7 @@ from ipchain.experiment.fuzz.votes import (
 from ipchain.experiment.generated_scenarios import filings, generated_scenario, uniform_network
 from ipchain.names import MILLISECOND, SECOND, Micros, OfficeId, PartyId, RightId
 from ipchain.random_streams import RandomStream
-from ipchain.rights.clauses import EDITION_2026, EDITION_2027, EDITION_2027_02
+from ipchain.rights.clauses import EDITION_2026, EDITION_2027, EDITION_2027_02, NEWEST_EDITION
 from ipchain.rights.legal_profile import Kind
 from ipchain.scenario.completing.guarantees import AUDITED, byzantine_offices
 from ipchain.scenario.data.law_editions import profiles_under
@@ -78,15 +79,27 @@ from ipchain.scenario.sections.faults import (
 from ipchain.scenario.sections.steps import Assign, Extend, Query, Register, Step, StepAction, Verb
 from ipchain.scenario_driver.distributions import exponential, normal, uniform
 
-Draw = Literal[1, 2, 3, 4, 5, 6]
-"""A version of the generator."""
+Draw = Literal[1, 2, 3, 4, 5, 6, "latest"]
+"""A version of the generator. The numbered ones are pinned; `latest` may change in any release."""
 
-NEWEST: Final[Draw] = 6
+NEWEST: Final[Draw] = "latest"
+
+
+def is_at_least(draw: Draw, number: int) -> bool:
+    """True if this version of the generator has what the numbered draw introduced."""
+    return draw == "latest" or draw >= number
 
 
 def law_of(draw: Draw) -> str:
     """The edition of the schedules with a legal story, changed settings or several ledgers."""
-    return EDITION_2027_02 if draw > 3 else EDITION_2027
+    if draw == "latest":
+        return NEWEST_EDITION
+    return EDITION_2027_02 if draw >= 4 else EDITION_2027
+
+
+def _base_law_of(draw: Draw) -> str:
+    """The edition of all other schedules."""
+    return NEWEST_EDITION if draw == "latest" else EDITION_2026
 
 
 CONTESTED: Final = RightId("contested")
@@ -226,14 +239,20 @@ def preload(model: str) -> None:
     for table in (normal, uniform, exponential):
         table()
     for code in _IN_STORIES if MODELS[model].trust != "may lie" else ():
-        _office(code, _CITIES[0])
-        profiles_under(law_of(NEWEST), (code,))
+        _office(code, _CITIES[0], NEWEST_EDITION)
 
 
-def _office(code: OfficeId, city: OfficeId) -> OfficeProfile:
-    """A real office, or an invented one in this city, under the law of the draws 1 and 2."""
+def _office(code: OfficeId, city: OfficeId, law: str) -> OfficeProfile:
+    """A real office, or an invented one in this city, under this law."""
     office = invented_profile(code, f"Place {code}", city) if code in INVENTED_CODES else load_profile(code)
-    return replace(office, legal=profiles_under(EDITION_2026, (code,))[code])
+    return replace(office, legal=profiles_under(law, (code,))[code])
+
+
+def _with_offices(scenario: Scenario, codes: tuple[OfficeId, ...], draw: Draw) -> Scenario:
+    """Give the schedule these offices, under the draw's law."""
+    law = _base_law_of(draw)
+    offices = tuple(_office(code, city, law) for code, city in zip(codes, cycle(_CITIES)))
+    return replace(scenario, law=law, offices=offices)
 
 
 def drawn(
@@ -245,15 +264,15 @@ def drawn(
     """
     chance = RandomStream(seed, f"fuzz:{model}")
     size = chance.choose((3, 3, 3, 5, 5, 7) if MODELS[model].smallest < 4 else (4, 4, 4, 5, 7))
-    is_own = draw > 2 and MODELS[model].trust == "may lie" and not MODELS[model].message_table.kinds
+    is_own = is_at_least(draw, 3) and MODELS[model].trust == "may lie" and not MODELS[model].message_table.kinds
     size = max(chance.choose(_OWN_SIZES) if is_own else size, MODELS[model].smallest) + non_validators
     legal = RandomStream(seed, f"fuzz:{model}:acts")
-    has_acts = draw > 1 and not is_own and legal.happens(1, 3)
+    has_acts = is_at_least(draw, 2) and not is_own and legal.happens(1, 3)
     # Real offices are never shown lying.
     is_real = has_acts and MODELS[model].trust != "may lie" and legal.happens(1, 2)
     offices = tuple(sorted(legal.sample(_REAL, size))) if is_real else INVENTED_CODES[:size]
     telling = RandomStream(seed, f"fuzz:{model}:story")
-    has_story = draw > 2 and not (has_acts or is_own) and telling.happens(3, 8)
+    has_story = is_at_least(draw, 3) and not (has_acts or is_own) and telling.happens(3, 8)
     if has_story and MODELS[model].trust != "may lie" and telling.happens(3, 4):
         offices = _offices_of_story(telling, size)
     quick = own_pace(model, pace(chance))
@@ -264,7 +283,7 @@ def drawn(
     # Liveness is not guaranteed under more load than small blocks can take.
     rate = Fraction(chance.between(1, 6) if quick.block_size >= 500 else 1)
     rate = Fraction(max(1, 3 * SECOND // quick.timeout_us)) if is_own else rate
-    if draw > 5 and not is_own and model not in get_args(ModelName):
+    if is_at_least(draw, 6) and not is_own and model not in get_args(ModelName):
         storm_us = max(storm_us, quick.timeout_us * chance.between(8, 16))
         rate = min(rate, Fraction(max(1, 3 * SECOND // quick.timeout_us)))
     loss = Fraction(chance.choose((0, 0, 0, 1, 3, 8)), 100)
@@ -293,8 +312,7 @@ def drawn(
     )
     window_us = 0 if draw == 1 else RandomStream(seed, f"fuzz:{model}:relay").choose(_RELAY_WINDOWS_US)
     scenario = replace(
-        scenario,
-        offices=tuple(map(_office, offices, cycle(_CITIES))),
+        _with_offices(scenario, offices, draw),
         parties=(Party(_OWNER, "Ann", offices[0]),),
         consensus=replace(scenario.consensus, relay_window_us=window_us),
     )
@@ -323,7 +341,7 @@ def drawn(
     if has_story:
         away = {one.id.removeprefix(OUT_OF_THE_CORE) for one in scenario.faults}
         core = [office for office in offices if office not in away]
-        scenario = with_story(scenario, telling, speaker, core, law_of(draw), misplaces=draw > 5)
+        scenario = with_story(scenario, telling, speaker, core, law_of(draw), misplaces=is_at_least(draw, 6))
     asked = ("honest-proofs-hold", *[AUDITED] * (model != "hub"), *["due-dates"] * (has_acts or has_story))
     scenario = replace(scenario, expect=(*scenario.expect, *map(_always, asked)))
     if any(one.id == STEADY for one in scenario.expect) and not liars:
@@ -335,7 +353,7 @@ def drawn(
         lied = _with_changed_messages(scenario, RandomStream(seed, f"fuzz:{model}:certificates"), always=liars)
     if is_own:
         return with_own_liars(lied, fault_targets, storm_us)
-    return _with_false_certificates(lied, RandomStream(seed, f"fuzz:{model}:false")) if draw > 2 else lied
+    return _with_false_certificates(lied, RandomStream(seed, f"fuzz:{model}:false")) if is_at_least(draw, 3) else lied
 
 
 def _offices_of_story(chance: RandomStream, size: int) -> tuple[OfficeId, ...]:
@@ -357,8 +375,8 @@ def drawn_story(seed: int, draw: Draw = NEWEST) -> Scenario:
         expect=(_always("due-dates"),),
     )
     consensus = replace(scenario.consensus, relay_window_us=0)
-    scenario = replace(scenario, offices=tuple(map(_office, offices, _CITIES)), consensus=consensus)
-    return with_story(scenario, chance, chance.choose(offices), offices, law_of(draw), misplaces=draw > 5)
+    scenario = replace(_with_offices(scenario, offices, draw), consensus=consensus)
+    return with_story(scenario, chance, chance.choose(offices), offices, law_of(draw), misplaces=is_at_least(draw, 6))
 
 
 def sometimes_with_non_validators(model: ModelName, seed: int, *, liars: bool, draw: Draw) -> Scenario | None:
@@ -378,12 +396,12 @@ def sometimes_with_non_validators(model: ModelName, seed: int, *, liars: bool, d
     return replace(scenario, faults=(*scenario.faults, _lie(chance, model, office, 0, asked.at_us or 0)))
 
 
-def sometimes_with_history(model: ModelName, seed: int, *, liars: bool) -> Scenario | None:
+def sometimes_with_history(model: ModelName, seed: int, *, liars: bool, draw: Draw = NEWEST) -> Scenario | None:
     """Since draw 3, one seed in ten has one of the `histories`. With `liars`, only under a user's protocol."""
     is_drawn = RandomStream(seed, f"fuzz:{model}:has-history").happens(1, 10) and histories_of(model)
     if not is_drawn or (liars and model in get_args(ModelName)):
         return None
-    scenario, chance = drawn_history(model, seed), RandomStream(seed, f"fuzz:{model}:history-liar")
+    scenario, chance = drawn_history(model, seed, draw), RandomStream(seed, f"fuzz:{model}:history-liar")
     if not liars:
         return scenario
     # With one behaviour it often takes part in every step, as the history needs.
@@ -393,24 +411,26 @@ def sometimes_with_history(model: ModelName, seed: int, *, liars: bool) -> Scena
     return replace(scenario, name=f"{scenario.name}-with-liars", faults=(*scenario.faults, lies))
 
 
-def drawn_history(model: ModelName, seed: int) -> Scenario:
+def drawn_history(model: ModelName, seed: int, draw: Draw = NEWEST) -> Scenario:
     """A schedule with one of the `histories` in place of the storm. All offices recover."""
     chance = RandomStream(seed, f"fuzz:{model}:history")
     history = chance.choose(histories_of(model))
     spare = chance.choose((1, 2) if history is with_interrupted_changes else (0, 0, 0, 1))
-    return _with_history(model, seed, chance, history, spare)
+    return _with_history(model, seed, chance, history, spare, draw)
 
 
-def sometimes_with_leader_changes(model: ModelName, seed: int) -> Scenario | None:
+def sometimes_with_leader_changes(model: ModelName, seed: int, draw: Draw = NEWEST) -> Scenario | None:
     """Since draw 6, one seed in five has `leader_changes`; every second where the protocol has no other history."""
     chance = RandomStream(seed, f"fuzz:{model}:leader-changes")
     if model == "hub" or not chance.happens(1, 5 if histories_of(model) else 2):
         return None
     spare = chance.choose((0, 0, 0, 0, 1, 2, 2) if MODELS[model].smallest < 4 else (0, 0, 0, 1))
-    return _with_history(model, seed, chance, with_leader_changes, spare)
+    return _with_history(model, seed, chance, with_leader_changes, spare, draw)
 
 
-def _with_history(model: ModelName, seed: int, chance: RandomStream, history: History, spare: int) -> Scenario:
+def _with_history(
+    model: ModelName, seed: int, chance: RandomStream, history: History, spare: int, draw: Draw
+) -> Scenario:
     offices = INVENTED_CODES[: max(3, MODELS[model].smallest) + spare]
     quick = own_pace(model, structs.replace(pace(chance), block_interval_us=0, block_size=WHOLE_BLOCKS))
     scenario = generated_scenario(
@@ -422,8 +442,7 @@ def _with_history(model: ModelName, seed: int, chance: RandomStream, history: Hi
         name=f"drawn-{model}-{seed}",
     )
     scenario = replace(
-        scenario,
-        offices=tuple(map(_office, offices, _CITIES)),
+        _with_offices(scenario, offices, draw),
         parties=(Party(_OWNER, "Ann", offices[0]),),
         consensus=replace(scenario.consensus, relay_window_us=0),
     )

@@ -1,0 +1,39 @@
+"""The default generator, `latest`: its law, and how a find names it."""
+
+import json
+from dataclasses import replace
+
+import pytest
+
+from ipchain.cli import fuzz as command
+from ipchain.cli.app import main
+from ipchain.experiment.fuzz.campaign import Breach, play_for, schedule_of
+from ipchain.experiment.fuzz.schedule import drawn_history
+from ipchain.rights.clauses import EDITION_2026, NEWEST_EDITION
+from ipchain.scenario.data.law_editions import profiles_under
+
+
+@pytest.mark.parametrize("model", ["hub", "raft", "pbft"])
+def test_the_default_draw_is_under_the_newest_law(model):
+    assert {schedule_of(model, seed).law for seed in range(12)} == {NEWEST_EDITION}
+
+
+def test_the_offices_of_a_schedule_have_its_law():
+    for draw, law in (("latest", NEWEST_EDITION), (6, EDITION_2026)):
+        schedule = drawn_history("raft", 1, draw)
+        profiles = {office.code: office.legal for office in schedule.offices}
+
+        assert schedule.law == law
+        assert profiles == profiles_under(law, profiles)
+
+
+@pytest.mark.parametrize(("options", "draw"), [([], "latest"), (["--draw", "latest"], "latest"), (["--draw", "2"], 2)])
+def test_a_find_and_the_record_name_their_draw(options, draw, tmp_path, monkeypatch):
+    breach = Breach("same-ledger", "planted")
+    monkeypatch.setattr(command, "play_for", lambda *arguments: replace(play_for(*arguments), breaches=(breach,)))
+    monkeypatch.chdir(tmp_path)
+
+    assert main(["fuzz", "hub", "--seeds", "1", "--jobs", "1", "--record", "record.json", *options]) == 1
+    assert json.loads((tmp_path / "record.json").read_text())["draw"] == draw
+    (find,) = (tmp_path / "found").iterdir()
+    assert find.read_text().startswith(f"# Written by ipchain fuzz hub --draw {draw}, seed 1.")
