@@ -99,8 +99,6 @@ class Known(Struct, frozen=True):
     by_class_alone: bool
     inherited: Mapping[RightId, Collection[Digest]]
     """For a shared right that was split off another, the entries that it inherits, those of other ledgers included."""
-    by_any_division: bool
-    """As in the traces before 2027-02: a division without a part at an office keeps a dealing alive there."""
     _licences: dict[RightId, dict[Digest, Licence]] = {}
 
     def licence(self, right: Right, entry: Digest) -> Licence | None:
@@ -274,7 +272,7 @@ def _end(
         has_it = has_it or act.entry in known.inherited.get(one.id, ())
         if not has_it or not goods_overlap(goods, one.scope):
             continue
-        if one is not right and not known.by_any_division:
+        if one is not right:
             asked = one.designation(office)
             if not asked and not one.part(office, known.on):
                 continue

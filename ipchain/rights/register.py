@@ -313,8 +313,8 @@ class Registers:
         inherited = {
             name: record.value(FILING).inherits for name, record in self.records.items() if name in self._rights
         }
-        lacks_rank, lacks_own_end = (flaws is None and not profile.has(one) for one in (clauses.RANK, clauses.OWN_END))
-        known = Known(rights, day, found, ranked, lacks_rank, inherited, lacks_own_end)
+        lacks_rank = flaws is None and not profile.has(clauses.RANK)
+        known = Known(rights, day, found, ranked, lacks_rank, inherited)
         return effects_at(office, self._by_office, law_of, known)
 
     def _sold_at(self, office: OfficeId, names: Sequence[RightId]) -> dict[RightId, Right]:
