@@ -19,7 +19,6 @@ from tempfile import TemporaryDirectory, mkdtemp
 from typing import NamedTuple
 
 from ipchain.experiment.fuzz.campaign import play, schedule_of
-from ipchain.experiment.fuzz.schedule import NEWEST
 from ipchain.experiment.shrinking.reproduction import PLUGIN_CRASH
 from ipchain.experiment.shrinking.shrink import shrink
 from ipchain.experiment.workers import WorkerPool
@@ -134,7 +133,7 @@ def main():
     parser.add_argument("--undeclared", action="store_true", help="ignore the checks that need declarations")
     parser.add_argument("--seeds", type=int, help="how many, from 0")
     parser.add_argument("--shrink", type=int, default=60, metavar="SECONDS", help="for each bug; 0: do not shrink")
-    parser.add_argument("--draw", type=int, default=NEWEST)
+    parser.add_argument("--draw", type=int, default=6)
     chosen = parser.parse_args()
     if not set(chosen.bugs) <= set(BUGS):
         parser.error(f"the bugs are {', '.join(BUGS)}")

@@ -17,4 +17,4 @@ SEEDS = {
 
 @pytest.mark.parametrize("seed", SEEDS.values(), ids=SEEDS)
 def test_the_story_raises_no_alarm(seed):
-    assert play_alone(drawn_story(seed)).broken == ()
+    assert play_alone(drawn_story(seed, 6)).broken == ()

@@ -203,7 +203,7 @@ def test_an_entry_that_arrives_before_its_key_is_admitted_with_the_key(monkeypat
 
 @pytest.mark.parametrize("seed", [2553, 2680])
 def test_a_held_entry_that_its_office_has_proposed_itself_holds_no_later_one_back(seed):
-    played = play(drawn("authority", seed))
+    played = play(drawn("authority", seed, draw=6))
 
     assert "steady-leader" in played.tested
     assert played.broken == ()

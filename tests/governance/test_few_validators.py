@@ -338,13 +338,13 @@ def test_the_certificate_of_a_liar_raises_no_alarm(model, seed):
 
 @pytest.mark.parametrize(("seed", "reason"), [(770090, "issuer-signature-wrong"), (771086, "issuer-not-a-member")])
 def test_a_certificate_under_a_replaced_key_or_of_an_observer_is_refused_without_an_alarm(seed, reason):
-    result = run_scenario(schedule_of("pbft", seed))
+    result = run_scenario(schedule_of("pbft", seed, draw=6))
     assert [event.reason for _, event in result.trace if type(event) is CertificateChecked] == [reason]
     assert [one.id for one in result.verdicts if one.finding is Finding.DOES_NOT_HOLD] == []
 
 
 @pytest.mark.parametrize("seed", [780003, 780114])
 def test_a_certificate_is_signed_again_if_the_key_changes_while_vouchers_are_gathered(seed):
-    result = run_scenario(schedule_of("hotstuff", seed))
+    result = run_scenario(schedule_of("hotstuff", seed, draw=6))
     assert [event.valid for _, event in result.trace if type(event) is CertificateChecked] == [True]
     assert [one.id for one in result.verdicts if one.finding is Finding.DOES_NOT_HOLD] == []

@@ -77,7 +77,7 @@ def test_a_history_written_as_a_file_leaves_the_same_trace(tmp_path):
 
 @pytest.mark.parametrize("seed", [37, 41])
 def test_a_new_store_needs_no_block_where_every_office_must_sign_in_turn(seed):
-    schedule = drawn_history("authority", seed)
+    schedule = drawn_history("authority", seed, draw=6)
 
     assert (schedule.consensus.settings.spacing, schedule.steps[0].verb) == (1, "new-store")
     assert play(schedule).broken == ()
