@@ -11,6 +11,8 @@ from ipchain.experiment.fuzz.campaign import Breach, play_for, schedule_of
 from ipchain.experiment.fuzz.schedule import drawn_history
 from ipchain.rights.clauses import EDITION_2026, NEWEST_EDITION
 from ipchain.scenario.data.law_editions import profiles_under
+from ipchain.scenario.describing.writer import resolved
+from ipchain.scenario.loader import parse
 
 
 @pytest.mark.parametrize("model", ["hub", "raft", "pbft"])
@@ -37,3 +39,12 @@ def test_a_find_and_the_record_name_their_draw(options, draw, tmp_path, monkeypa
     assert json.loads((tmp_path / "record.json").read_text())["draw"] == draw
     (find,) = (tmp_path / "found").iterdir()
     assert find.read_text().startswith(f"# Written by ipchain fuzz hub --draw {draw}, seed 1.")
+
+
+def test_a_schedule_states_the_facts_that_the_loader_adds_to_its_file():
+    for seed in range(4):
+        schedule = schedule_of("authority", seed)
+        written, problems = parse(resolved(schedule), schedule.name)
+
+        assert written is not None, problems
+        assert [step.act for step in written.steps] == [step.act for step in schedule.steps]

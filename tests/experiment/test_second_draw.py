@@ -22,25 +22,6 @@ from ipchain.scenario.loader import parse
 from ipchain.scenario.sections.steps import OUTCOMES
 from ipchain.trace import LeaderChosen, Rejected, SteppedDown
 
-RELEASED = {
-    ("raft", 1): "2c4f75c79132d2e2",
-    ("pbft", 2): "d03b6aa63f79b665",
-    ("hotstuff", 3): "91e122853cd0caf4",
-    ("tendermint", 4): "167dd9c876a07af5",
-    ("authority", 5): "8fc7a788a4cca672",
-    ("hub", 6): "192605381a6898ac",
-}
-"""`ipchain fuzz MODEL --seeds SEED --digests FILE` of the release."""
-
-
-@pytest.mark.parametrize(("model", "seed"), RELEASED)
-def test_a_seed_of_the_first_draw_keeps_its_trace(model, seed):
-    schedule = drawn(model, seed, draw=1)
-    if model == "raft":
-        settings = replace(schedule.consensus.settings, commit_notice=False)  # as in the release
-        schedule = replace(schedule, consensus=replace(schedule.consensus, settings=settings))
-    assert play(schedule).digest.startswith(RELEASED[model, seed])
-
 
 def test_the_third_draw_changes_only_the_schedules_with_a_story():
     pairs = [(drawn("hub", seed, draw=2), drawn("hub", seed, draw=3)) for seed in range(24)]

@@ -62,6 +62,7 @@ from ipchain.rights.legal_profile import Kind
 from ipchain.scenario.completing.guarantees import AUDITED, byzantine_offices
 from ipchain.scenario.data.law_editions import profiles_under
 from ipchain.scenario.data.offices import INVENTED_CODES, OfficeProfile, Party, invented_profile, load_profile
+from ipchain.scenario.loader import complete_steps
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.consensus import RELAY_WINDOW_US
 from ipchain.scenario.sections.expectations import Always, Eventually, Expectation, Outcome
@@ -342,6 +343,9 @@ def drawn(
         away = {one.id.removeprefix(OUT_OF_THE_CORE) for one in scenario.faults}
         core = [office for office in offices if office not in away]
         scenario = with_story(scenario, telling, speaker, core, law_of(draw), misplaces=is_at_least(draw, 6))
+    if draw == "latest":
+        # The loader does the same, and a find must leave the same trace when it is read from its file.
+        scenario = replace(scenario, steps=complete_steps(scenario.steps, scenario))
     asked = ("honest-proofs-hold", *[AUDITED] * (model != "hub"), *["due-dates"] * (has_acts or has_story))
     scenario = replace(scenario, expect=(*scenario.expect, *map(_always, asked)))
     if any(one.id == STEADY for one in scenario.expect) and not liars:
