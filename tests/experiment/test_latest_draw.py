@@ -41,10 +41,10 @@ def test_a_find_and_the_record_name_their_draw(options, draw, tmp_path, monkeypa
     assert find.read_text().startswith(f"# Written by ipchain fuzz hub --draw {draw}, seed 1.")
 
 
-def test_a_schedule_states_the_facts_that_the_loader_adds_to_its_file():
-    for seed in range(4):
-        schedule = schedule_of("authority", seed)
-        written, problems = parse(resolved(schedule), schedule.name)
+@pytest.mark.parametrize(("model", "seed"), [("authority", 1), ("hub", 37)], ids=["stated homes", "a term of decades"])
+def test_a_schedule_has_the_same_steps_as_its_file(model, seed):
+    schedule = schedule_of(model, seed)
+    written, problems = parse(resolved(schedule), schedule.name)
 
-        assert written is not None, problems
-        assert [step.act for step in written.steps] == [step.act for step in schedule.steps]
+    assert written is not None, problems
+    assert [step.act for step in written.steps] == [step.act for step in schedule.steps]

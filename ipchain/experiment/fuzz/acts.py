@@ -12,7 +12,8 @@ from typing import Final
 
 from ipchain.names import OfficeId, PartyId, RightId
 from ipchain.random_streams import RandomStream
-from ipchain.rights.calendar import add_term
+from ipchain.rights.calendar import LONGEST_TERM, add_term
+from ipchain.rights.clauses import EDITION_2026
 from ipchain.rights.law import office_law
 from ipchain.rights.legal_profile import Kind, Term, TermStart
 from ipchain.rights.periods import to_claim_priority
@@ -46,6 +47,9 @@ _LICENCE_TERMS: Final = (Term(days=1), Term(months=1), Term(months=18), Term(yea
 
 _MOST_ENTRIES: Final = 20
 
+_MAX_DAYS_IN_FILE: Final = 10_000
+"""The longest term in days that a scenario file can state."""
+
 
 def with_acts(scenario: Scenario, chance: RandomStream, home: OfficeId) -> Scenario:
     """Add a right at `home`, and about twenty acts on it."""
@@ -71,6 +75,8 @@ class _History:
         self._ends: list[tuple[date, str]] = []
         """The first day after each period, and the period's name."""
         self._entries = 0
+        # The numbered draws have these acts under 2026-12, and keep their schedules.
+        self._max_days = LONGEST_TERM.days if scenario.law == EDITION_2026 else _MAX_DAYS_IN_FILE
         self.today = self._expires = chance.choose(_STARTS)
         self.steps: list[Step] = []
 
@@ -97,9 +103,10 @@ class _History:
             self._ends.sort()
             end, period = self._ends.pop(0)
             for day in chance.choose(((end - _DAY,), (end,), (end,), (end - _DAY, end), ())):
-                if day > self.today:
-                    self._add("jump", Jump(Term(days=(day - self.today).days)))
-                    self.today = day
+                while day > self.today:
+                    days = min((day - self.today).days, self._max_days)
+                    self._add("jump", Jump(Term(days=days)))
+                    self.today += days * _DAY
                 self._ask(period)
         self._any_act()
 
@@ -140,7 +147,8 @@ class _History:
             self._add("license", License(RIGHT, office, _OWNER, _LICENSEE, (office,), exclusive, term, power, goods))
         elif roll < 8:
             # As long as the paid term, or a day longer.
-            term = Term(days=max(1, (self._expires - self.today).days + chance.below(2)))
+            days = max(1, (self._expires - self.today).days + chance.below(2))
+            term = Term(days=min(days, self._max_days))
             self._add("license", License(RIGHT, office, _OWNER, _BUYER, (office,), term=term, signed=signed))
         elif roll < 13:
             seller, buyer = chance.choose(((_OWNER, _BUYER), (_OWNER, _BUYER), (_BUYER, _OWNER), (_BUYER, _RIVAL)))
