@@ -17,14 +17,10 @@ from ipchain.api.arguments import native, whole_number
 from ipchain.api.errors import NoSuchName
 from ipchain.api.right import owners_told
 from ipchain.api.table import Table
-from ipchain.ecosystem.ends import links_of
-from ipchain.ecosystem.setup import setups_of
+from ipchain.ecosystem.setup import build_genesis_state
 from ipchain.errors import UsageError, invariant
 from ipchain.experiment.runner import Result
-from ipchain.identity.key_history import KeyHistory
-from ipchain.identity.keys import SigningVerifier
 from ipchain.ledger.block import Block
-from ipchain.ledger.key_registry import KeyRegistry
 from ipchain.metrics.leadership import Leadership
 from ipchain.metrics.legal_calendar import legal_calendar
 from ipchain.names import Micros, OfficeId, RightId
@@ -37,7 +33,6 @@ from ipchain.report.moments import clock
 from ipchain.report.tables import Column
 from ipchain.rights.view import RightView
 from ipchain.scenario.yaml.values import duration
-from ipchain.scenario_driver.office_setup import office_configs
 from ipchain.sentences.amounts import counted
 from ipchain.trace import BlockCommitted, Event, OfficeHalted, OfficePaused, OfficeResumed, OfficeStarted, OfficeStopped
 
@@ -230,23 +225,9 @@ class Moment:
         )
 
     def _replayed(self, result: Result, office: OfficeId, blocks: Sequence[BlockRecord]) -> State:
-        ledger, setups = result.scenario.ledger, setups_of(result.scenario.whole, result.signatures)
-        config = office_configs(setups[ledger].scenario, *setups[ledger].keys, None)[office]
-        parts = {name: setup.scenario for name, setup in setups.items()}
-        verifiers = {name: SigningVerifier(setup.keys[0]) for name, setup in setups.items()}
-        state = State(
-            config.profiles,
-            config.constitution,
-            self._memory.setdefault(ledger, SharedExecutions()),
-            KeyRegistry(config.keys or KeyHistory("", {}), config.renewals, config.next_epoch if config.keys else None),
-            config.start,
-            config.read_law,
-            links_of(ledger, parts, verifiers),
-            config.courts,
-            unique_references=config.unique_references,
-            settings=config.settings,
-            verifier=verifiers[ledger],
-        )
+        ledger = result.scenario.ledger
+        memory = self._memory.setdefault(ledger, SharedExecutions())
+        state = build_genesis_state(result.scenario.whole, result.signatures, ledger, office, memory)
         decisions = DecidedBlocks()
         for block in blocks:
             state.apply(block.header.height, block.batch, decisions)

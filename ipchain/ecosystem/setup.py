@@ -4,13 +4,16 @@ from collections.abc import Mapping
 from dataclasses import dataclass, replace
 
 from ipchain.ecosystem.ends import links_of
-from ipchain.identity.keys import Signer, Verifier
+from ipchain.identity.key_history import KeyHistory
+from ipchain.identity.keys import Signer, SigningVerifier, Verifier
 from ipchain.interop.link import Link
+from ipchain.ledger.key_registry import KeyRegistry
 from ipchain.names import OfficeId
+from ipchain.office.state import SharedExecutions, State
 from ipchain.random_streams import RandomStream
 from ipchain.scenario.model import Budget, Scenario
 from ipchain.scenario.parts import ledgers_of
-from ipchain.scenario_driver.office_setup import Signatures, signers_and_verifier
+from ipchain.scenario_driver.office_setup import Signatures, office_configs, signers_and_verifier
 
 
 @dataclass(frozen=True, slots=True)
@@ -42,3 +45,26 @@ def setups_of(scenario: Scenario, signatures: Signatures) -> dict[str, LedgerSet
         )
         for name, part in parts.items()
     }
+
+
+def build_genesis_state(
+    scenario: Scenario, signatures: Signatures, ledger: str, office: OfficeId, memory: SharedExecutions
+) -> State:
+    """Build an office's state before the first block of a ledger, for executing the blocks of a finished run again."""
+    setups = setups_of(scenario, signatures)
+    config = office_configs(setups[ledger].scenario, *setups[ledger].keys, None)[office]
+    parts = {name: setup.scenario for name, setup in setups.items()}
+    verifiers = {name: SigningVerifier(setup.keys[0]) for name, setup in setups.items()}
+    return State(
+        config.profiles,
+        config.constitution,
+        memory,
+        KeyRegistry(config.keys or KeyHistory("", {}), config.renewals, config.next_epoch if config.keys else None),
+        config.start,
+        config.read_law,
+        links_of(ledger, parts, verifiers),
+        config.courts,
+        unique_references=config.unique_references,
+        settings=config.settings,
+        verifier=verifiers[ledger],
+    )
