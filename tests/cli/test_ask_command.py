@@ -7,7 +7,7 @@ import shutil
 
 import pytest
 from commands import HEALTHY, ipchain, write
-from trace_hashes import RELEASED, unpack
+from releases import RELEASED, unpack
 
 import ipchain as api
 from ipchain.report.visible_text import as_json

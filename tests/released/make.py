@@ -1,16 +1,16 @@
 """Write the folder of a release, with the code of that release: `PYTHONPATH=CHECKOUT python make.py COMMIT [PART...]`.
 
-Add the commit to `LAWS` in `trace_hashes.py` first. This needs Mosquitto, and Node.js with the workbench's packages.
+Add the commit to `LAWS` in `releases.py` first. This needs Mosquitto, and Node.js with the workbench's packages.
 
 - `scenarios`: `scenarios.tar.xz`, the shipped scenarios and cases.
-- `hashes`: `hashes.txt`, their trace hashes and those of drawn schedules.
-- `names`: `names.json`, the public names, as far as no earlier release has the same row.
+- `names`: `names.json`, the public names and gateway routes, as far as no earlier release has the same row.
 - `pickles`: `pickles.json.xz`, what users can pickle.
-- `samples`: `samples.tar.xz`, one small sample of everything else that users store.
+- `samples`: `samples.tar.xz`, one small sample of everything else that users store or write.
 - `link`: `link.json`, a link of the workbench.
+- `draws`, only if named: `draws.json.xz`, the schedules of the numbered draws of `ipchain fuzz`.
 
-An edition that is frozen before its release is added to `PINNED`, and has only `scenarios` and `hashes`. Its cases
-include drawn stories as files, since the newest draw may still change.
+Then put a scenario into the folder's `clauses/` for each new clause that no case exercises, run `make_ledgers.py`, and
+add the outcomes with `pytest tests/released/test_released_outcomes.py --rewrite`.
 
 A folder is never written again. An earlier one has the samples that its release could write.
 """
@@ -22,31 +22,37 @@ import pickle
 import shutil
 import subprocess
 import sys
-import tarfile
 from base64 import b64encode
-from contextlib import chdir, suppress
-from itertools import count, islice, takewhile
+from contextlib import chdir
+from itertools import takewhile
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from unittest import mock
 
+import draws
 import pickled
 import public_names
-from trace_hashes import LAWS, RELEASED, played, scenario_files
+from releases import LAWS, RELEASED, pack
 
-import ipchain
 from ipchain.cli.app import main
-from ipchain.errors import IpchainError
-from ipchain.experiment.fuzz.campaign import schedule_of
-from ipchain.experiment.fuzz.schedule import drawn_story
 from ipchain.node.broker.server import running_broker
 from ipchain.node.control_client import connect
-from ipchain.scenario.describing.writer import resolved
 from ipchain.version import PACKAGE
-from ipchain.workbench.calls import Workbench
 
 CHECKOUT = PACKAGE.parent
-MODELS = ("raft", "pbft", "hotstuff", "tendermint", "authority", "hub")
+LEFT_OUT = (
+    "authority",
+    "credentials",
+    "operator",
+    "broker",
+    "reserve",
+    "latest",
+    "report.html",
+    "README.md",
+    "__pycache__",
+)
+"""Certificates expire, broker settings hold paths, `reserve` has 16 MiB, and pages can be written again."""
+
 OFFICES = ("EM", "JP", "PL", "US")
 BASE = """\
 ipchain: 1
@@ -102,6 +108,92 @@ title: Do three offices need a ledger?
 filings: {EM: 3000000, EP: 900000, MT: 0}
 needs: {down: 1, wait_in_trouble: 10 s}
 """
+REGISTER = """\
+<gazette>
+  <entry serial="30100001">
+    <sign>KELVOR</sign><stage>In force</stage><lodged>03/02/2020</lodged><until>03/02/2030</until>
+    <goods><class>9</class><class>42</class></goods>
+    <party role="holder"><name>Aurora Foods</name></party><party role="agent"><name>Fenbre</name></party>
+  </entry>
+  <entry serial="30100002">
+    <sign>LUNJOR</sign><stage>With the examiner</stage><lodged>01/02/2026</lodged>
+    <goods><class>25</class></goods>
+    <party role="holder"><name>Drumil GmbH + Aurora Foods</name></party>
+  </entry>
+</gazette>
+"""
+MAPPING = """\
+records: entry
+kind: trade-mark
+dates: day-first
+owner_separator: +
+columns:
+  number: ./@serial
+  words: sign
+  status: stage
+  filed: lodged
+  expires: until
+  classes: goods/class
+  owner: party[@role=holder]/name
+statuses: {In force: registered, With the examiner: examination}
+"""
+IMPORT = "import gazette.xml --office DE --calendar 2026-03-02 --mapping gazette.mapping.yaml --json"
+BRIDGE_PLUGIN = """\
+import sys
+
+from ipchain.extend import ReadingBridge
+
+
+class Own(ReadingBridge):
+    command = (sys.executable, "-S", "version_1.py")
+    patience_s = 300
+"""
+BRIDGE_PROGRAM = """\
+# Speaks version 1 of the bridge protocol only, and requires every documented field.
+import json
+import sys
+
+from bridge_child import Node
+
+FIELDS = {
+    "start": {"me", "members", "first", "records", "forget"},
+    "receive": {"sender", "data"},
+    "timeout": {"name"},
+    "propose": {"data"},
+    "read": {"name"},
+}
+nodes = {}
+for line in map(json.loads, sys.stdin):
+    answer = {"n": line["n"]}
+    if line["do"] == "hello":
+        assert line["version"] == 1, line
+    else:
+        assert FIELDS[line["do"]] | {"node", "now", "seed"} <= line.keys(), line
+        if line["do"] == "start":
+            nodes[line["node"]] = Node(line)
+        node = nodes[line["node"]]
+        leads = node.me == node.leader
+        answer |= {"effects": list(node.handle(line)), "leader": node.leader, "accepts": leads}
+        answer |= {"role": "leader" if leads else "follower", "round": 1}
+    print(json.dumps(answer), flush=True)
+"""
+BRIDGE_SCENARIO = """\
+ipchain: 1
+title: A program behind the bridge orders a filing, answers a read and survives a crash
+duration: 12 s
+offices: [EM, JP, PL]
+consensus: own.py:Own
+parties:
+  ann: {name: Ann (invented), home: PL}
+steps:
+  - {id: filing, at: 2 s, register: {right: chair, kind: design, at_office: PL, owner: ann}}
+  - {id: read, at: 8 s, query: {right: chair, at_office: EM, latest: yes}}
+faults:
+  - {at: 4 s, for: 2 s, crash: PL}
+expect:
+  - {id: filed, outcome: {step: filing, is: final}}
+  - {id: found, outcome: {step: read, is: answered}}
+"""
 COMMANDS = (
     "node file PL register right=chair kind=design owner=ann --folder pbft/offices/PL",
     "node file JP register right=mark kind=trade-mark owner=ann words=AURORA nice_classes=29 --folder pbft/offices/JP",
@@ -117,63 +209,8 @@ def run(command):
     assert main() == 0, command
 
 
-def portable(member):
-    """Leave out certificates, which expire, broker settings, which hold paths, the 16 MiB of `reserve`, and pages."""
-    left_out = {"authority", "credentials", "operator", "broker", "reserve", "latest", "report.html", "README.md"}
-    if set(Path(member.name).parts[1:]) & left_out:
-        return None
-    member.uid = member.gid = member.mtime = 0
-    member.uname = member.gname = ""
-    return member
-
-
-def pack(target, paths):
-    with tarfile.open(target, "w:xz") as archive:
-        for path in sorted(paths):
-            archive.add(path, path.name, filter=portable)
-
-
 def write_scenarios(folder):
-    cases = Path(shutil.copytree(CHECKOUT / "cases", "cases"))
-    if folder.name not in LAWS:
-        (cases / "drawn").mkdir()
-        for story in map(drawn_story, range(1, 101)):
-            (cases / f"drawn/{story.name}.ipchain.yaml").write_text(resolved(story))
-    pack(folder / "scenarios.tar.xz", [cases, CHECKOUT / "scenarios"])
-
-
-def runs_of(file):
-    """A case as it is written; a comparison cell by cell; any other scenario under each model that it allows."""
-    scenario = ipchain.load(file)
-    if file.parts[-3] == "cases":
-        yield scenario.value.consensus.model, scenario.value.seed
-    elif scenario.compares:
-        yield from ((cell, 1) for cell in scenario.cells)
-    else:
-        for model in MODELS:
-            with suppress(IpchainError):
-                scenario.set("consensus.model", model)
-                yield model, 1
-
-
-def has_story(model, seed):
-    return any(party.id == "holder" for party in schedule_of(model, seed, draw=3).parties)
-
-
-def drawn_runs():
-    for model in MODELS:
-        seeds = (seed for seed in count(1) if has_story(model, seed))
-        yield from (("story", model, seed) for seed in islice(seeds, 200 if model == "hub" else 10))
-    for draw, models, last in ((1, MODELS, 3), (2, MODELS, 3), (3, (*MODELS, "ledgers"), 10)):
-        yield from ((f"draw-{draw}", model, seed) for model in models for seed in range(1, last + 1))
-
-
-def write_hashes(folder):
-    files = scenario_files(folder.name, Path.cwd())
-    runs = [(name, *run) for name, file in files.items() for run in runs_of(file)]
-    runs += drawn_runs() if folder.name in LAWS else ()
-    lines = [" ".join(map(str, (*run, found))) for run, found in played(runs, files, folder.name, processes=2)]
-    (folder / "hashes.txt").write_text("\n".join((f"# Trace hashes of {folder.name}.", *lines, "")))
+    pack(folder / "scenarios.tar.xz", [CHECKOUT / "cases", CHECKOUT / "scenarios"], LEFT_OUT)
 
 
 def write_names(folder):
@@ -197,6 +234,23 @@ def write_runs():
     run("archive runs/holdings-1 --out study.zip --author Nobody")
     Path("three.needs.yaml").write_text(NEEDS)
     run("advise three.needs.yaml --jobs 1 --runs advice")
+
+
+def write_mapping():
+    """Write a register with invented records, its mapping file, and what `ipchain import` reads from them."""
+    Path("gazette.xml").write_text(REGISTER)
+    Path("gazette.mapping.yaml").write_text(MAPPING)
+    reading = public_names.printed(*IMPORT.split())
+    Path("gazette.reading.json").write_text(json.dumps({"command": IMPORT, "reading": reading}, indent=1))
+
+
+def write_bridge():
+    shutil.copy(CHECKOUT / "tests/plugins/bridge_child.py", ".")
+    Path("version_1.py").write_text(BRIDGE_PROGRAM)
+    Path("own.py").write_text(BRIDGE_PLUGIN)
+    Path("bridge.ipchain.yaml").write_text(BRIDGE_SCENARIO)
+    with TemporaryDirectory() as runs:
+        run(f"run bridge.ipchain.yaml --allow-code --runs {runs}")
 
 
 def write_columns():
@@ -247,10 +301,12 @@ def write_network():
 def write_samples(folder):
     with mock.patch("platform.platform", return_value="Linux"):
         write_runs()
+    write_mapping()
+    write_bridge()
     write_columns()
     write_lock()
     write_network()
-    pack(folder / "samples.tar.xz", Path().iterdir())
+    pack(folder / "samples.tar.xz", Path().iterdir(), LEFT_OUT)
 
 
 def write_link(folder):
@@ -264,22 +320,31 @@ def write_link(folder):
         console.log(await linkTo(...{json.dumps([name, text])}));
     """
     link = subprocess.check_output(["node", "--input-type=module", "--eval", script], text=True).strip()
-    stored = {"link": link, "name": name, "text": text, "hash": Workbench().play(name, text, {}).answer.trace_hash}
+    stored = {"link": link, "name": name, "text": text}
     (folder / "link.json").write_text(json.dumps(stored, indent=2) + "\n")
+
+
+def write_draws(folder):
+    schedules = {}
+    for draw in draws.DRAWS:
+        schedules |= {name: draws.generate(*arguments) for name, arguments in draws.list_schedules(draw).items()}
+    (folder / "draws.json.xz").write_bytes(
+        lzma.compress(json.dumps(schedules).encode(), preset=9 | lzma.PRESET_EXTREME)
+    )
 
 
 PARTS = {
     "scenarios": write_scenarios,
-    "hashes": write_hashes,
     "names": write_names,
     "pickles": write_pickles,
     "samples": write_samples,
     "link": write_link,
+    "draws": write_draws,
 }
 
 if __name__ == "__main__":
     release, *parts = sys.argv[1:]
     (RELEASED / release).mkdir(exist_ok=True)
-    for part in parts or PARTS:
+    for part in parts or [part for part in PARTS if part != "draws"]:
         with TemporaryDirectory() as scratch, chdir(scratch):
             PARTS[part](RELEASED / release)

@@ -66,7 +66,7 @@ KINDS = {
     "ledger": (lambda r, _: r.ledger("JP"), lambda one: list(one.entries())),
     "governance": (lambda r, _: r.governance, lambda one: (one.veto_players, list(one.power()))),
     "view": (lambda r, _: r.at("10 s").office("JP").state.right("mark"), fields("owners kind licensees")),
-    "scenario": (lambda r, _: r.scenario, lambda one: (one.name, ipchain.run(one).trace_hash)),
+    "scenario": (lambda r, _: r.scenario, lambda one: (one.name, ipchain.run(one).ok)),
     "answer": (lambda r, _: r.answer, answer),
     "comparison answer": (lambda _, c: c.answer, answer),
 }

@@ -21,6 +21,8 @@ from cyclopts import App
 import ipchain
 from ipchain import extend
 from ipchain.cli.app import main
+from ipchain.gateway.openapi import openapi
+from ipchain.gateway.server import Gateway
 from ipchain.sentences.catalogue import section
 
 DOCUMENTED = (
@@ -255,6 +257,48 @@ def vocabulary():
     return {name: sorted(words) for name, words in found.items()}
 
 
+def gateway_operations():
+    """Each operation of the OpenAPI file by method and path, with the document that its references point into."""
+    document = openapi(("AU", "EM"), reads_need_token=False)
+    for path, methods in document["paths"].items():
+        for method, operation in methods.items():
+            yield f"{method.upper()} {path}", operation, document
+
+
+def body_words(body, document):
+    """The media types of a request or response, and the fields and listed values of each."""
+    words = set()
+    for media_type, content in body.get("content", {}).items():
+        words.add(media_type)
+        words.update(f"{path}.{word}" for path, word in schema_words(content["schema"], within=(document,)))
+    return sorted(words)
+
+
+def gateway_offers():
+    """The routes that a gateway serves, and the parameters, request fields and response fields of its operations."""
+    routes = Gateway(None, "token", 1, reads_need_token=False)._app.routes
+    found = {"routes": sorted(f"{method} {route.path}" for route in routes for method in route.methods)}
+    for name, operation, document in gateway_operations():
+        found[f"{name} parameters"] = sorted(f"{item['in']} {item['name']}" for item in operation["parameters"])
+        found[f"{name} request"] = body_words(operation.get("requestBody", {}), document)
+        for status, response in operation["responses"].items():
+            found[f"{name} response {status}"] = body_words(response, document)
+    return found
+
+
+def gateway_requirements():
+    """The parameters and top-level fields that a client must send, and whether it needs the token."""
+    found = {}
+    for name, operation, document in gateway_operations():
+        required = [item["name"] for item in operation["parameters"] if item["required"]]
+        required += (scheme for alternative in operation["security"] for scheme in alternative)
+        for content in operation.get("requestBody", {}).get("content", {}).values():
+            form = content["schema"].get("$ref", "").rpartition("/")[2]
+            required += document["components"]["schemas"].get(form, {}).get("required", ())
+        found[name] = sorted(required)
+    return found
+
+
 def released(release):
     """Rows of part, name and value. A release need not repeat a row of an earlier one."""
     return json.loads((Path(__file__).parent / release / "names.json").read_bytes())
@@ -271,5 +315,7 @@ def rows():
         "forms": written_forms(),
         "words": written_words(),
         "sentences": verdict_facts(),
+        "gateway": gateway_offers(),
+        "gateway requirements": gateway_requirements(),
     }
     return [[part, name, value] for part, found in parts.items() for name, value in sorted(found.items())]

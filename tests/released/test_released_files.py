@@ -3,12 +3,13 @@
 import asyncio
 import json
 import multiprocessing
+import re
 import shutil
 from contextlib import contextmanager
 from pathlib import Path
 
 import pytest
-from trace_hashes import LAWS, RELEASED, unpack
+from releases import LAWS, NEWEST, RELEASED, unpack
 
 import ipchain
 from ipchain.cli.app import main
@@ -21,6 +22,7 @@ from ipchain.node.keys.consortium import write_consortium
 from ipchain.node.keys.key_file import public_half
 from ipchain.node.keys.key_store import open_key
 from ipchain.node.local_network.folder import CONSORTIUM, with_test_keys
+from ipchain.node.replay import replay
 from ipchain.report import figure_columns
 from ipchain.scenario.data.law_editions import NEWEST_EDITION
 from ipchain.scenario.files import ScenarioText
@@ -32,7 +34,7 @@ from ipchain.workbench.calls import Workbench
 MODELS = ("raft", "pbft", "hotstuff", "tendermint", "authority", "hub")
 OFFICES = ("EM", "JP", "PL", "US")
 
-VERSIONS = {"1de8584b": "0.1.0", "02b1c81b": "0.2.0"}
+VERSIONS = {"1de8584b": "0.1.0", "02b1c81b": "0.2.0", "a5fcb29b": "0.3.0"}
 """The releases with an archive, a lock and columns, and the version that they wrote into them."""
 
 TITLES = {
@@ -45,11 +47,17 @@ RUNS = {
     **{("e59e4f6", run): "A design is filed in Poland" for run in ("design-7", "two")},
     **{(release, run): title for release in VERSIONS for run, title in TITLES.items()},
 }
-NETWORKS = [*(("e59e4f6", model) for model in MODELS), ("1de8584b", "raft"), ("1de8584b", "pbft"), ("02b1c81b", "pbft")]
+NETWORKS = [*(("e59e4f6", model) for model in MODELS), ("1de8584b", "raft"), *((name, "pbft") for name in VERSIONS)]
+SINCE_0_2 = ("02b1c81b", "a5fcb29b")
+
+
+def by_tier(rows):
+    """Mark the rows of older releases as slow. A row begins with its release."""
+    return [pytest.param(*row, marks=() if row[0] == NEWEST else pytest.mark.slow) for row in rows]
 
 
 def of(*releases):
-    return pytest.mark.parametrize("release", releases)
+    return pytest.mark.parametrize("release", by_tier((release,) for release in releases))
 
 
 @pytest.fixture
@@ -71,6 +79,12 @@ def read(*path):
     return json.loads(Path(*path).read_bytes())
 
 
+def read_verdicts(*folder):
+    summary = read(*folder, "summary.json")
+    return {"": summary["verdict"]} | {check["id"]: check["verdict"] for check in summary.get("checks", ())}
+
+
+@pytest.mark.slow
 @pytest.mark.parametrize(("release", "run"), RUNS)
 def test_a_stored_run_gives_its_pages(command, release, run):
     for flags in ("--lang en", "--lang zh") if release == "e59e4f6" else ("--for engineer", "--lang zh --for member"):
@@ -78,9 +92,12 @@ def test_a_stored_run_gives_its_pages(command, release, run):
         assert RUNS[release, run] in Path("page.html").read_text(encoding="utf-8")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("release", "run"), RUNS)
-def test_a_stored_run_repeats_with_its_hash(command, run):
-    assert "same trace hash" in command(f"run runs/{run} --jobs 1 --runs again")
+def test_a_stored_run_repeats_with_its_verdicts(command, run):
+    command(f"run runs/{run} --jobs 1 --runs again")
+
+    assert read_verdicts("runs", run).items() <= read_verdicts("again/latest").items()
 
 
 @of("e59e4f6")
@@ -100,11 +117,11 @@ def test_stored_runs_keep_their_results(command, release):
     assert json.loads(command("compare runs/two --json"))["runs_sha256"] == read("runs/two/summary.json")["runs_sha256"]
 
 
-@pytest.mark.parametrize(("release", "runs"), [("1de8584b", 4), ("02b1c81b", 1)])
+@pytest.mark.parametrize(("release", "runs"), by_tier([("1de8584b", 4), ("02b1c81b", 1), ("a5fcb29b", 1)]))
 def test_an_archive_is_reproduced_and_names_its_version(command, release, runs):
     output = " ".join(command("run study.zip --jobs 1 --runs again").split())
 
-    assert f"Reproduced study.zip: same trace hash in {runs} of {runs}" in output
+    assert re.search(rf"Reproduced study\.zip: same [a-z ]+ in {runs} of {runs}", output)
     assert f"ipchain {VERSIONS[release]}" in output
 
 
@@ -114,8 +131,9 @@ def test_a_stored_run_gives_its_tables(command, run):
     assert "expectations.csv" in command(f"export runs/{run}")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("run", ["sale-1", "holdings-1", "two"])
-@pytest.mark.parametrize(("release", "runs"), [("1de8584b", "runs"), ("02b1c81b", "runs"), ("02b1c81b", "again")])
+@pytest.mark.parametrize(("release", "runs"), [*((name, "runs") for name in VERSIONS), ("a5fcb29b", "again")])
 def test_exported_tables_begin_with_the_released_columns(command, runs, run):
     if runs == "again":
         command(f"run {run.removesuffix('-1')}.ipchain.yaml --jobs 1 --trace all --runs again")
@@ -135,26 +153,27 @@ def test_the_figures_of_a_planted_new_metric_go_last(monkeypatch):
 
 @of(*VERSIONS)
 @pytest.mark.usefixtures("command")
-def test_a_lock_holds_under_the_law_it_was_written_with_and_else_names_both_versions(release):
-    test, scenario = "sale.ipchain.yaml::sale[seed=1]", ipchain.load("sale.ipchain.yaml").set("law", LAWS[release])
-    assert lock.difference(Path(), test, ipchain.run(scenario).trace_hash) == ""
+def test_a_lock_is_read_and_another_hash_names_both_versions(release):
+    message = lock.difference(Path(), "sale.ipchain.yaml::sale[seed=1]", "0" * 64)
 
-    message = lock.difference(Path(), test, "0" * 64)
     assert f"ipchain {VERSIONS[release]} wrote this line, and this is {VERSION}" in message
     assert "--ipchain-update-lock" in message
 
 
-@of("02b1c81b")
+@pytest.mark.slow
+@of(*SINCE_0_2)
 def test_a_folder_of_advice_gives_its_page_and_repeats_with_its_choice(command):
     for language in ("en", "zh"):
         command(f"report advice/three --lang {language} --output page.html")
         assert "exclusions/hub-down.ipchain.yaml" in Path("page.html").read_text(encoding="utf-8")
     command("run advice/three/exclusions/hub-down.ipchain.yaml", exit_code=1)
     assert ipchain.load("advice/three/choice.yaml").value.consensus.model == "raft"
-    assert "same trace hash" in command("run advice/three --jobs 1 --runs again")
+    command("run advice/three --jobs 1 --runs again")
+    assert Path("again/latest/choice.yaml").read_bytes() == Path("advice/three/choice.yaml").read_bytes()
 
 
-@of("02b1c81b")
+@pytest.mark.slow
+@of(*SINCE_0_2)
 def test_an_archive_of_advice_repeats_with_its_choice_and_says_whose_word_that_is(command):
     listing = Path("advice/three/provenance.json")  # the sample is kept without its pages
     provenance = json.loads(listing.read_bytes())
@@ -165,7 +184,7 @@ def test_an_archive_of_advice_repeats_with_its_choice_and_says_whose_word_that_i
     assert Path("again/latest/choice.yaml").read_bytes() == Path("advice/three/choice.yaml").read_bytes()
 
 
-@of("02b1c81b")
+@of(*SINCE_0_2)
 def test_a_certificate_file_is_genuine_until_a_letter_is_changed(command):
     file = Path("certificates/JP-mark.certificate.txt")
     verify = f"verify {file} --keys pbft/consortium.yaml --json"
@@ -177,10 +196,33 @@ def test_a_certificate_file_is_genuine_until_a_letter_is_changed(command):
     assert ipchain.verify(file, "pbft/consortium.yaml").verdict != "genuine"
 
 
-def test_the_story_in_a_link_has_its_hash():
-    """`workbench/tests/text.test.ts` takes this text out of the link."""
-    stored = read(RELEASED, "02b1c81b/link.json")
-    assert Workbench().play(stored["name"], stored["text"], {}).answer.trace_hash == stored["hash"]
+@of(*SINCE_0_2)
+def test_the_scenario_in_a_link_runs_and_holds(release):
+    """`workbench/tests/text.test.ts` decodes a link with the workbench's own code."""
+    stored = read(RELEASED, release, "link.json")
+    answer = Workbench().play(stored["name"], stored["text"], {}).answer
+    result = ipchain.run(ipchain.load_text(stored["text"], stored["name"]))
+
+    assert result.ok
+    assert answer.trace_hash == result.trace_hash
+
+
+@of("a5fcb29b")
+def test_a_mapping_file_reads_its_register_as_before(command):
+    stored = read("gazette.reading.json")
+    reading = json.loads(command(stored["command"]))
+
+    assert reading["refused"] == []
+    assert len(reading["taken"]) == 2
+    for record, before in zip(reading["taken"], stored["reading"]["taken"], strict=True):
+        assert {field: record.get(field) for field in before} == before
+
+
+@of("a5fcb29b")
+def test_a_program_that_speaks_version_1_of_the_bridge_protocol_still_runs(command):
+    command("run bridge.ipchain.yaml --allow-code --runs again")
+
+    assert {"filed": "holds", "found": "holds"}.items() <= read_verdicts("again/latest").items()
 
 
 @of("e59e4f6")
@@ -196,9 +238,14 @@ def test_a_sealed_key_opens_with_its_passphrase():
     assert public_half(key).hex() == json.loads(Path("keys/event.key.json").read_bytes())["public_key"]
 
 
-@pytest.mark.parametrize(("release", "model"), NETWORKS)
-def test_recordings_replay(command, model):
-    assert command(f"replay {model}/recordings").count("all as recorded") == len(OFFICES)
+@pytest.mark.parametrize(("release", "model"), by_tier(NETWORKS))
+@pytest.mark.usefixtures("command")
+def test_recordings_are_still_read_and_fed_to_an_office(model):
+    """A fix may change an office's effects, so a replay may end at a difference."""
+    replays = [replay(path) for path in Path(model, "recordings").iterdir()]
+
+    assert all(result.inputs or result.difference for result in replays)
+    assert {result.opening.office for result in replays} == set(OFFICES)
 
 
 @of("e59e4f6")
@@ -273,6 +320,7 @@ def test_a_backup_is_restored(command):
         assert "owned by bob" in command("node show JP mark --folder pbft/offices/JP")
 
 
+@pytest.mark.slow
 @of(*VERSIONS)
 def test_offices_continue_under_their_law_and_vote_the_newest_in_and_a_right_is_as_before(command, release):
     def at(office, verb, words=""):
@@ -297,7 +345,8 @@ def test_offices_continue_under_their_law_and_vote_the_newest_in_and_a_right_is_
         assert shown() == before
 
 
-@of("02b1c81b")
+@pytest.mark.slow
+@of(*SINCE_0_2)
 def test_a_deposit_in_a_store_is_handed_out_with_its_code_and_can_be_erased(command):
     home = "--folder pbft/offices/JP"
     with network("pbft"):

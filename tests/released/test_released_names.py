@@ -1,12 +1,13 @@
-"""Commands, flags, Python names and written forms of all releases still exist. Additions are allowed."""
+"""Commands, flags, Python names, gateway routes and written forms of all releases still exist. Additions are fine."""
 
 import re
 from contextlib import suppress
 
 import public_names
 import pytest
-from trace_hashes import LAWS
+from releases import LAWS
 
+from ipchain.gateway.routes import ROUTES
 from ipchain.rights.law import laws_of
 from ipchain.rights.register import Registers
 from ipchain.scenario.data.law_editions import profiles_under
@@ -64,6 +65,8 @@ PARTS = {
     "forms": (public_names.written_forms, starts_with),
     "sentences": (public_names.verdict_facts, lambda old, new: contains(new, old)),
     "words": (public_names.written_words, contains),
+    "gateway": (public_names.gateway_offers, contains),
+    "gateway requirements": (public_names.gateway_requirements, lambda old, new: contains(new, old)),
 }
 """How each part is read today, and when a value of today keeps a released one."""
 
@@ -73,6 +76,21 @@ def test_the_released_names_remain(part):
     read, is_compatible = PARTS[part]
     assert released(part)
     assert not (problems := broken(released(part), read(), is_compatible)), "\n".join(problems)
+
+
+@pytest.mark.parametrize("loss", ["route", "parameter"])
+def test_a_planted_loss_in_the_gateway_is_caught(monkeypatch, loss):
+    route = next(route for route in ROUTES if route.parameters and not route.takes)
+    routes = [other for other in ROUTES if other is not route]
+    if loss == "parameter":
+        routes.append(route._replace(parameters=route.parameters[1:]))
+    monkeypatch.setattr("ipchain.gateway.openapi.ROUTES", routes)
+    monkeypatch.setattr(public_names, "openapi", public_names.openapi.__wrapped__)  # without its cache
+
+    problems = broken(released("gateway"), public_names.gateway_offers(), contains)
+
+    assert problems
+    assert all(problem.startswith(f"GET {route.path.replace(':path', '')} ") for problem in problems)
 
 
 @pytest.mark.parametrize(("law", "is_new"), [("2026-12", False), ("2027-01", True), ("2027-02", True)])

@@ -7,7 +7,7 @@ from base64 import b64decode
 
 import pickled
 import pytest
-from trace_hashes import LAWS, RELEASED
+from releases import LAWS, RELEASED
 
 NOT_LOADED = {("e59e4f6", "scenario")}
 """Its parts were dataclasses, and pickle cannot fill a struct that way. docs/python.md says so."""
@@ -37,6 +37,8 @@ def again(value):
 @pytest.mark.parametrize(("release", "kind"), STORED)
 def test_a_pickle_of_a_release_loads_whole(release, kind):
     raw, facts = STORED[release, kind]
+    if kind == "scenario":
+        facts = [facts[0], True]  # releases before 0.3.0 stored a trace hash in place of the verdict
     now = pickled.facts(kind, again(pickle.loads(b64decode(raw))))
 
     assert covers(now, facts), (now, facts)
@@ -49,6 +51,7 @@ def test_a_verdict_of_the_first_release_is_still_translated():
     assert "要求低于10 秒" in observed.text("zh")
 
 
+@pytest.mark.slow
 def test_what_is_pickled_today_loads_whole():
     for kind, value in pickled.objects().items():
         assert pickled.facts(kind, again(value)) == pickled.facts(kind, value), kind

@@ -1,0 +1,86 @@
+"""Write `ledgers.tar.xz` of a release, with its code: `PYTHONPATH=CHECKOUT python make_ledgers.py COMMIT`.
+
+Run this once, after `make.py`. It imports only what every release has, and `stored_ledgers.py` describes the format.
+"""
+
+import sys
+from importlib import import_module
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+import msgspec
+from releases import RELEASED, SUFFIX, find_scenarios, pack, select_runs, unpack_scenarios
+
+from ipchain.experiment.runner import run
+from ipchain.scenario.loader import load
+
+MODELS = ("raft", "pbft", "hotstuff", "tendermint", "authority", "hub")
+FAULT_SCHEDULES = dict.fromkeys(MODELS, 3)
+SCHEDULES = {
+    "e59e4f6": FAULT_SCHEDULES,
+    "1de8584b": FAULT_SCHEDULES,
+    "02b1c81b": FAULT_SCHEDULES | {"hub": 20, "ledgers": 6},  # its legal stories are part of the fault schedules
+}
+NEWER_SCHEDULES = FAULT_SCHEDULES | {"ledgers": 6, "law": 30}
+"""How many seeds of each target of `ipchain fuzz` are stored."""
+
+WRITERS = {"e59e4f6": "ipchain.scenario.resolved", "1de8584b": "ipchain.scenario.writer"}
+MAX_ENTRIES = 350
+MAX_ENTRIES_OF_LOAD = 60
+LOAD_SCENARIOS = ("scenarios/basics/", "scenarios/comparisons/", "scenarios/rights/")
+"""Ledgers are cut to keep the archive small, and these earlier, since they mostly repeat generated filings."""
+
+
+def write_schedules(release, folder):
+    """Write generated schedules as files, so that their ledgers do not depend on the generator."""
+    resolved = import_module(WRITERS.get(release, "ipchain.scenario.describing.writer")).resolved
+    if release == "e59e4f6":
+        generate = import_module("ipchain.experiment.fuzz.schedule").drawn
+    else:
+        generate = import_module("ipchain.experiment.fuzz.campaign").schedule_of
+
+    folder.mkdir()
+    for target, seeds in SCHEDULES.get(release, NEWER_SCHEDULES).items():
+        for seed in range(1, seeds + 1):
+            schedule = generate(target, seed)
+            subfolder = folder / f"{target}-{seed}"
+            subfolder.mkdir()
+            (subfolder / f"schedule{SUFFIX}").write_text(resolved(schedule), encoding="utf-8")
+            for name, content in getattr(schedule, "beside", ()):
+                (subfolder / name).write_bytes(content)
+
+
+def describe_longest_copy(result, max_entries):
+    office, records = max(result.ledgers.items(), key=lambda copy: len(copy[1]))
+    blocks, entries, head = [], 0, b""
+    for record in records:
+        entries += len(record.batch.entries)
+        if entries > max_entries:
+            break
+        blocks.append((record.batch, record.header.state_root))
+        head = record.header.digest
+    return {"office": office, "blocks": blocks, "head": head}
+
+
+def describe_ledgers(scenario, max_entries):
+    result = run(scenario, keep_messages=False, measured=False)
+    parts = getattr(result, "parts", None) or {"": result}
+    return {name: describe_longest_copy(part, max_entries) for name, part in parts.items()}
+
+
+def write_ledgers(release, scenarios, output):
+    unpack_scenarios(release, scenarios)
+    write_schedules(release, output / "drawn")
+    for name, file in (find_scenarios(scenarios) | find_scenarios(output)).items():
+        if not name.startswith("scenarios/large/"):
+            target = output / f"{name}.ledgers"
+            target.parent.mkdir(parents=True, exist_ok=True)
+            max_entries = MAX_ENTRIES_OF_LOAD if name.startswith(LOAD_SCENARIOS) else MAX_ENTRIES
+            runs = [describe_ledgers(scenario, max_entries) for scenario in select_runs(load(file))]
+            target.write_bytes(msgspec.msgpack.encode(runs))
+    pack(RELEASED / release / "ledgers.tar.xz", output.iterdir())
+
+
+if __name__ == "__main__":
+    with TemporaryDirectory() as scenarios, TemporaryDirectory() as output:
+        write_ledgers(sys.argv[1], Path(scenarios), Path(output))

@@ -1,0 +1,101 @@
+"""Planted bugs: without any one clause of a released edition, a stored ledger or an outcome differs."""
+
+from contextlib import contextmanager
+
+import pytest
+from msgspec.structs import force_setattr
+from outcomes import describe_outcome, read_snapshot
+from releases import LAWS
+from stored_ledgers import find_divergences
+
+from ipchain.rights import clauses
+
+RELEASE = "a5fcb29b"
+CLAUSES = {clause.name: clause for clause in vars(clauses).values() if isinstance(clause, clauses.Clause)}
+
+DETECTED_BY_LEDGER = {
+    # 2027-01
+    "certificates": "drawn/law-13/schedule",
+    "challenges": "cases/challenges/br-invalidity-five-years",
+    "consent": "cases/challenges/gb-order-to-transfer",
+    "deposits": "cases/deposits/ch-deferment-lifted",
+    "duties": "cases/deposits/de-deferment-extended",
+    "end-of-licence": "drawn/law-12/schedule",
+    "examination": "cases/challenges/de-nullity-during-opposition-period",
+    "interests": "cases/deposits/de-work-pledged",
+    "last-day-counts": "cases/challenges/br-invalidity-five-years",
+    "orders": "cases/challenges/fr-title-claimed",
+    "partial-refusal": "cases/challenges/gb-partial-surrender",
+    "rank": "cases/deposits/de-work-inherited",
+    "receipt": "cases/periods/ch-renewal-received",
+    "routes": "cases/challenges/gb-use-abroad",
+    "settings": "scenarios/governance/more-signatures",
+    "shared-records": "clauses/restoration-of-priority",
+    "term-from-death": "cases/deposits/cn-work-fifty-years",
+    "transformation": "cases/routes/gb-transformation-last-day",
+    "use": "cases/challenges/de-non-use-one-class",
+    # 2027-02
+    "entitlement": "cases/interests/madrid-buyer-not-entitled",
+    "first-application": "cases/routes/not-the-first-application",
+    "fresh-part": "clauses/fresh-part",
+    "joint-renewal": "clauses/joint-renewal",
+    "ledger-day": "clauses/ledger-day",
+    "no-basic-design": "cases/routes/hague-falls-with-national-design",
+    "own-end": "clauses/own-end",
+    "restoration": "cases/periods/gb-mark-restored",
+    "restoration-of-priority": "clauses/restoration-of-priority",
+    "stated-days": "cases/duties/us-declaration-lapse-day",
+    "transitional-law": "cases/periods/ca-mark-registered-in-2010",
+}
+DETECTED_BY_OUTCOME = {
+    "forged-sale": "cases/challenges/de-forged-sale-undone",
+    "lapse-day": "cases/duties/gb-lapse-day",
+}
+NOT_PLANTED = {
+    "dependency": "only names the grounds of a ruling",
+    "earlier-marks": "only names the grounds of a ruling",
+    "international-term": "only names the grounds of a ruling",
+    "lapse": "only names the grounds of a ruling",
+    "national-phase": "only names the grounds of a ruling",
+    "particulars": "decides what an import submits, not how it is executed",
+    "time-to-refuse": "decides what a client submits, not how it is executed",
+    "unique-references": "no stored ledger repeats a reference",
+}
+
+
+@contextmanager
+def disabled(name):
+    clause = CLAUSES[name]
+    edition = clause.since
+    force_setattr(clause, "since", "9999-12")
+    try:
+        yield
+    finally:
+        force_setattr(clause, "since", edition)
+
+
+def test_every_clause_that_a_released_edition_added_is_listed():
+    later_editions = set(LAWS.values()) - {clauses.FIRST_EDITION}
+    added = [name for name, clause in CLAUSES.items() if clause.since in later_editions]
+
+    assert sorted([*DETECTED_BY_LEDGER, *DETECTED_BY_OUTCOME, *NOT_PLANTED]) == sorted(added)
+    assert all(CLAUSES[name].since < clauses.EDITION_2027_02 for name in NOT_PLANTED)
+
+
+@pytest.mark.parametrize(("clause", "name"), DETECTED_BY_LEDGER.items(), ids=DETECTED_BY_LEDGER)
+def test_a_stored_ledger_needs_the_clause(scenarios_of, clause, name):
+    witness = {name: scenarios_of(RELEASE)[name]}
+    assert list(find_divergences(witness)) == []
+
+    with disabled(clause):
+        assert list(find_divergences(witness))
+
+
+@pytest.mark.parametrize(("clause", "name"), DETECTED_BY_OUTCOME.items(), ids=DETECTED_BY_OUTCOME)
+def test_an_outcome_needs_the_clause(scenarios_of, clause, name):
+    witness = scenarios_of(RELEASE)[name]
+    expected = read_snapshot()[RELEASE][name]
+    assert describe_outcome(witness) == expected
+
+    with disabled(clause):
+        assert describe_outcome(witness) != expected

@@ -1,0 +1,36 @@
+"""Ledgers of every edition of the law replay to the state roots that their release computed."""
+
+import pytest
+from releases import LAWS
+from stored_ledgers import find_divergences
+
+from ipchain.random_streams import RandomStream
+
+
+def select_stored(scenarios, every):
+    names = [name for name, released in scenarios.items() if released.ledgers_file.exists()]
+    return {name: scenarios[name] for name in names[::-every]}
+
+
+SELECTIONS = pytest.mark.parametrize("every", [20, pytest.param(1, marks=pytest.mark.slow)], ids=["sample", "all"])
+
+
+@SELECTIONS
+@pytest.mark.parametrize("release", LAWS)
+def test_stored_ledgers_replay_to_their_state_roots(scenarios_of, release, every):
+    scenarios = select_stored(scenarios_of(release), every)
+
+    assert scenarios
+    assert list(find_divergences(scenarios)) == []
+
+
+@SELECTIONS
+@pytest.mark.parametrize("release", LAWS)
+def test_other_random_streams_fail_no_stored_ledger(scenarios_of, monkeypatch, release, every):
+    scenarios = select_stored(scenarios_of(release), every)
+    unsalted_number = RandomStream(1, "network").one32()
+    initialise = RandomStream.__init__
+    monkeypatch.setattr(RandomStream, "__init__", lambda self, seed, name: initialise(self, seed, f"{name}/salt"))
+
+    assert RandomStream(1, "network").one32() != unsalted_number
+    assert list(find_divergences(scenarios)) == []

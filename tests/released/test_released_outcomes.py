@@ -1,0 +1,54 @@
+"""The scenarios of each release give, under its law, the outcomes in `outcomes.txt`.
+
+The tiers run samples of the older releases. `--rewrite` runs every scenario, and `git diff` then shows what changed.
+"""
+
+from difflib import unified_diff
+
+import pytest
+from outcomes import REWRITE, describe_outcome, read_snapshot, write_snapshot
+from releases import LAWS, NEWEST
+
+NOT_RUN = ("drawn/", "scenarios/large/")
+"""Generated schedules belong to the stored ledgers, and a large scenario takes minutes."""
+
+QUICK_EVERY = 40
+QUICK = [(release, QUICK_EVERY) for release in LAWS]
+SLOW = [pytest.param(release, 1 if release == NEWEST else 5, marks=pytest.mark.slow) for release in LAWS]
+"""Each release with the step between the scenarios that are run."""
+
+
+def find_differences(release, scenarios, *, rewrite=False):
+    """Return the diff against the snapshot; with `rewrite`, update the snapshot first."""
+    outcomes = {name: describe_outcome(released) for name, released in scenarios.items()}
+    snapshot = read_snapshot()
+    if rewrite:
+        snapshot[release] |= outcomes
+        write_snapshot(snapshot)
+
+    lines = []
+    for name, outcome in outcomes.items():
+        expected = snapshot[release].get(name, "")
+        lines += unified_diff(expected.splitlines(), outcome.splitlines(), name, "now", lineterm="")
+    return "\n".join(lines)
+
+
+@pytest.mark.parametrize(("release", "every"), [*QUICK, *SLOW])
+def test_released_scenarios_keep_their_outcomes(scenarios_of, pytestconfig, release, every):
+    rewrite = pytestconfig.getoption("--rewrite")
+    if rewrite and every != QUICK_EVERY:
+        every = 1
+    scenarios = scenarios_of(release)
+    names = [name for name in scenarios if not name.startswith(NOT_RUN)]
+    selected = {name: scenarios[name] for name in names[::-every]}
+
+    differences = find_differences(release, selected, rewrite=rewrite)
+
+    assert selected
+    assert not differences, f"{differences}\nIf this is intended: {REWRITE}"
+
+
+@pytest.mark.slow
+def test_the_large_scenarios_still_load(scenarios_of):
+    large = [released for name, released in scenarios_of("a5fcb29b").items() if name.startswith("scenarios/large/")]
+    assert [len(released.runs) for released in large] == [1, 1]
