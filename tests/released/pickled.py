@@ -1,6 +1,7 @@
 """What users can pickle, and what they read from it afterwards. `make.py` stores both."""
 
 import json
+from contextlib import chdir
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
@@ -78,9 +79,9 @@ def facts(kind, value):
 
 
 def objects():
-    with TemporaryDirectory() as folder:
-        Path(folder, "sale.ipchain.yaml").write_text(SCENARIO)
-        Path(folder, "two.ipchain.yaml").write_text(SCENARIO + COMPARED)
-        result = ipchain.run(Path(folder, "sale.ipchain.yaml"))
-        comparison = ipchain.compare(ipchain.load(Path(folder, "two.ipchain.yaml")), jobs=1)
+    with TemporaryDirectory() as folder, chdir(folder):  # pickles keep the paths as given
+        Path("sale.ipchain.yaml").write_text(SCENARIO)
+        Path("two.ipchain.yaml").write_text(SCENARIO + COMPARED)
+        result = ipchain.run(Path("sale.ipchain.yaml"))
+        comparison = ipchain.compare(ipchain.load(Path("two.ipchain.yaml")), jobs=1)
         return {kind: take(result, comparison) for kind, (take, _) in KINDS.items()}

@@ -80,8 +80,10 @@ def read(*path):
 
 
 def read_verdicts(*folder):
+    """The overall verdict and those of the scenario's own checks; a built-in check may change its scope."""
     summary = read(*folder, "summary.json")
-    return {"": summary["verdict"]} | {check["id"]: check["verdict"] for check in summary.get("checks", ())}
+    own_checks = (check for check in summary.get("checks", ()) if not check.get("built_in"))
+    return {"": summary["verdict"]} | {check["id"]: check["verdict"] for check in own_checks}
 
 
 @pytest.mark.slow
@@ -97,7 +99,7 @@ def test_a_stored_run_gives_its_pages(command, release, run):
 def test_a_stored_run_repeats_with_its_verdicts(command, run):
     command(f"run runs/{run} --jobs 1 --runs again")
 
-    assert read_verdicts("runs", run).items() <= read_verdicts("again/latest").items()
+    assert read_verdicts("again/latest") == read_verdicts("runs", run)
 
 
 @of("e59e4f6")
@@ -117,7 +119,8 @@ def test_stored_runs_keep_their_results(command, release):
     assert json.loads(command("compare runs/two --json"))["runs_sha256"] == read("runs/two/summary.json")["runs_sha256"]
 
 
-@pytest.mark.parametrize(("release", "runs"), by_tier([("1de8584b", 4), ("02b1c81b", 1), ("a5fcb29b", 1)]))
+@pytest.mark.slow
+@pytest.mark.parametrize(("release", "runs"), [("1de8584b", 4), ("02b1c81b", 1), ("a5fcb29b", 1)])
 def test_an_archive_is_reproduced_and_names_its_version(command, release, runs):
     output = " ".join(command("run study.zip --jobs 1 --runs again").split())
 
