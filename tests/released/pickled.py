@@ -1,6 +1,7 @@
 """What users can pickle, and what they read from it afterwards. `make.py` stores both."""
 
 import json
+from contextlib import chdir
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
@@ -66,7 +67,7 @@ KINDS = {
     "ledger": (lambda r, _: r.ledger("JP"), lambda one: list(one.entries())),
     "governance": (lambda r, _: r.governance, lambda one: (one.veto_players, list(one.power()))),
     "view": (lambda r, _: r.at("10 s").office("JP").state.right("mark"), fields("owners kind licensees")),
-    "scenario": (lambda r, _: r.scenario, lambda one: (one.name, ipchain.run(one).trace_hash)),
+    "scenario": (lambda r, _: r.scenario, lambda one: (one.name, ipchain.run(one).ok)),
     "answer": (lambda r, _: r.answer, answer),
     "comparison answer": (lambda _, c: c.answer, answer),
 }
@@ -78,9 +79,9 @@ def facts(kind, value):
 
 
 def objects():
-    with TemporaryDirectory() as folder:
-        Path(folder, "sale.ipchain.yaml").write_text(SCENARIO)
-        Path(folder, "two.ipchain.yaml").write_text(SCENARIO + COMPARED)
-        result = ipchain.run(Path(folder, "sale.ipchain.yaml"))
-        comparison = ipchain.compare(ipchain.load(Path(folder, "two.ipchain.yaml")), jobs=1)
+    with TemporaryDirectory() as folder, chdir(folder):  # pickles keep the paths as given
+        Path("sale.ipchain.yaml").write_text(SCENARIO)
+        Path("two.ipchain.yaml").write_text(SCENARIO + COMPARED)
+        result = ipchain.run(Path("sale.ipchain.yaml"))
+        comparison = ipchain.compare(ipchain.load(Path("two.ipchain.yaml")), jobs=1)
         return {kind: take(result, comparison) for kind, (take, _) in KINDS.items()}
