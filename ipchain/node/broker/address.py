@@ -9,8 +9,9 @@ Not here: issuing credentials (`certificates`).
 import os
 import ssl
 import stat
+import threading
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from ipaddress import ip_address
 from pathlib import Path
@@ -124,13 +125,28 @@ def pem_in(path: Path) -> bytes:
 
 @contextmanager
 def _as_pem(path: Path) -> Iterator[str]:
-    """The name of the file, or of its `pem_in` in memory, since `ssl` takes a key from a file only."""
+    """Yield the name of the file, or of a pipe with its `pem_in`, which can be read once.
+
+    `ssl` takes a key from a file only, and a temporary file would leave a copy of the key on the disk.
+    """
     if (pem := pem_in(path)) == path.read_bytes():
         yield str(path)
         return
-    with os.fdopen(os.memfd_create(path.name), "wb", buffering=0) as file:
-        file.write(pem)
-        yield f"/proc/self/fd/{file.fileno()}"
+    read_end, write_end = os.pipe()
+    # A thread, because the content may exceed the pipe's buffer.
+    writer = threading.Thread(target=_write_and_close, args=(write_end, pem))
+    writer.start()
+    try:
+        yield f"/dev/fd/{read_end}"
+    finally:
+        os.close(read_end)
+        writer.join()
+
+
+def _write_and_close(descriptor: int, content: bytes) -> None:
+    # The reader stops early at a damaged file, and reports that itself.
+    with suppress(BrokenPipeError), os.fdopen(descriptor, "wb") as pipe:
+        pipe.write(content)
 
 
 def write_private(path: Path, content: bytes) -> None:

@@ -30,19 +30,14 @@ class Process:
 
 def start(arguments: Sequence[str | Path], log: Path) -> Process:
     """Start a program in its own session, and append its output to the log."""
-    flags = os.O_WRONLY | os.O_CREAT | os.O_APPEND
-    pid = os.posix_spawn(
-        arguments[0],
-        [str(argument) for argument in arguments],
-        os.environ,
-        file_actions=(
-            (os.POSIX_SPAWN_OPEN, 0, os.devnull, os.O_RDONLY, 0),
-            (os.POSIX_SPAWN_OPEN, 1, str(log), flags, 0o600),
-            (os.POSIX_SPAWN_DUP2, 1, 2),
-        ),
-        setsid=True,
-    )
-    return Process(pid, _state_and_start(pid)[1])
+    with os.fdopen(os.open(log, os.O_WRONLY | os.O_CREAT | os.O_APPEND, 0o600), "ab") as output:
+        # Not `os.posix_spawn`: conda's builds of Python lack its `setsid` option.
+        child = subprocess.Popen(  # noqa: S603 - the arguments are ours
+            arguments, stdin=subprocess.DEVNULL, stdout=output, stderr=output, start_new_session=True
+        )
+    # `is_running` reaps the child. Without a return code, Popen would warn that it still runs, and reap it too.
+    child.returncode = 0
+    return Process(child.pid, _state_and_start(child.pid)[1])
 
 
 def started_for(folder: Path) -> tuple[tuple[Process, tuple[str, ...]], ...]:
