@@ -22,10 +22,9 @@ from ipchain.names import OfficeId
 from ipchain.node.broker.address import AUTHORITY, CERTIFICATE
 from ipchain.node.broker.errors import BrokerProblem, ConnectFailed
 from ipchain.node.broker.expiry import Expiry, expiry_of
-from ipchain.node.broker.plan import OPERATOR
+from ipchain.node.broker.plan import OPERATOR, credentials_of
 from ipchain.node.broker.probe import NOT_LISTENING, SLOW_US
 from ipchain.node.broker.program import Make
-from ipchain.node.broker.server import credentials_of
 from ipchain.node.control_messages import NodeStatus
 from ipchain.node.keys import ConsortiumFile, read_consortium
 from ipchain.node.local_network.brokers import bring_up, prepare, round_us, runs, take_down, take_down_unlisted

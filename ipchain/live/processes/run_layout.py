@@ -8,7 +8,7 @@ from msgspec.structs import replace
 
 from ipchain.names import Height, OfficeId
 from ipchain.node.broker.address import Credentials
-from ipchain.node.broker.server import credentials_of
+from ipchain.node.broker.plan import credentials_of
 from ipchain.scenario.describing.writer import self_contained
 from ipchain.scenario.files import CodeAccess, ScenarioText
 from ipchain.scenario.loader import load_text

@@ -208,8 +208,27 @@ class Authority:
 
 def subject_of(authority: Path, office: str) -> str:
     """The subject of the office's current certificate, in the NATS server's notation."""
-    subject = _read(_copy(authority, office))[0].subject
-    (number,) = subject.get_attributes_for_oid(NameOID.SERIAL_NUMBER)
+    return _format_subject(_read(_copy(authority, office))[0], office)
+
+
+def subject_in(folder: Path, office: str, *, broker: Path) -> str:
+    """Return the subject of the certificate in an office's folder, as `subject_of` does without the authority.
+
+    Raises BrokerProblem if it is on the broker's revocation list, which the NATS server itself does not read.
+    """
+    certificate = _read(folder / CERTIFICATE)[0]
+    remedy = "bring the network's authority back, and start the network again"
+    try:
+        revoked = x509.load_pem_x509_crl(pem_in(broker / REVOKED))
+    except (OSError, ValueError) as error:
+        raise BrokerProblem(f"cannot read the revocation list {broker / REVOKED}; {remedy}") from error
+    if revoked.get_revoked_certificate_by_serial_number(certificate.serial_number) is not None:
+        raise BrokerProblem(f"the certificate in {folder} is revoked; {remedy}")
+    return _format_subject(certificate, office)
+
+
+def _format_subject(certificate: x509.Certificate, office: str) -> str:
+    (number,) = certificate.subject.get_attributes_for_oid(NameOID.SERIAL_NUMBER)
     return f"CN={office},SERIALNUMBER={number.value!s}"
 
 

@@ -13,7 +13,7 @@ from typing import Final
 from ipchain.errors import UsageError
 from ipchain.names import OfficeId
 from ipchain.node.broker.address import AUTHORITY, CERTIFICATE, KEY, write_private
-from ipchain.node.broker.plan import Plan, in_one_line
+from ipchain.node.broker.plan import Plan, credentials_of, in_one_line
 from ipchain.node.broker.program import Program
 from ipchain.scenario.files import shipped
 
@@ -35,7 +35,7 @@ def configure(program: Program, plan: Plan, folder: Path, port: int) -> tuple[st
         store=json.dumps(in_one_line(folder / "store")),
         listen=json.dumps(f"[{plan.address}]:{port}" if ":" in plan.address else f"{plan.address}:{port}"),
         tls=_certificates(folder) if plan.secured else "",
-        users="\n".join(_users(plan, folder.parent / "authority")) if plan.secured else "",
+        users="\n".join(_users(plan, folder)) if plan.secured else "",
     )
     write_private(folder / _CONFIGURATION, filled.encode())
     return program.path, "-c", folder / _CONFIGURATION
@@ -48,11 +48,16 @@ def _certificates(folder: Path) -> str:
     return f"tls {{ {named}, verify_and_map: true }}"
 
 
-def _users(plan: Plan, authority: Path) -> Iterator[str]:
-    from ipchain.node.broker.certificates import subject_of  # noqa: PLC0415 - 0.3 s that open brokers do not need
+def _users(plan: Plan, folder: Path) -> Iterator[str]:
+    from ipchain.node.broker.certificates import subject_in, subject_of  # noqa: PLC0415 - slow; only for TLS
 
+    authority = folder.parent / "authority"
     for office in plan.clients:
-        yield _user(plan.network, office, subject_of(authority, office))
+        if authority.exists():
+            subject = subject_of(authority, office)
+        else:  # It is stored offline.
+            subject = subject_in(credentials_of(folder.parent, office).folder, office, broker=folder)
+        yield _user(plan.network, office, subject)
 
 
 def _user(network: str, office: OfficeId, name: str) -> str:

@@ -9,7 +9,7 @@ from typing import Final
 from ipchain.errors import UsageError, invariant
 from ipchain.identity.did import NETWORK_NAME
 from ipchain.names import OfficeId
-from ipchain.node.broker.address import is_loopback
+from ipchain.node.broker.address import Credentials, is_loopback
 
 LOOPBACK: Final = "127.0.0.1"
 EVERYWHERE: Final = ("0.0.0.0", "::")  # noqa: S104 - named so that it can be told apart
@@ -75,3 +75,8 @@ def in_one_line(path: Path) -> str:
     if not text.isprintable() or '"' in text:
         raise UsageError(f"the folder {text!r} has characters in its name that no broker's configuration can hold")
     return text
+
+
+def credentials_of(folder: Path, office: OfficeId) -> Credentials:
+    """An office's credentials in a network's folder."""
+    return Credentials(folder / OPERATOR if office == OPERATOR else folder / "offices" / office / "credentials")

@@ -21,7 +21,7 @@ from ipchain.node.broker import mosquitto, nats, process
 from ipchain.node.broker.address import CERTIFICATE, BrokerAddress, Credentials
 from ipchain.node.broker.errors import BrokerRefused, PortTaken
 from ipchain.node.broker.held_port import ReservedPort
-from ipchain.node.broker.plan import LOOPBACK, OPERATOR, Plan
+from ipchain.node.broker.plan import LOOPBACK, Plan, credentials_of
 from ipchain.node.broker.process import Process
 from ipchain.node.broker.program import Make, Program, find_program
 
@@ -84,11 +84,6 @@ def issue_credentials(
         authority.for_broker(folder / home, (known_as or plan.reached_here, plan.reached_here, LOOPBACK, "localhost"))
     for place, name in wanted.items():
         authority.for_office(place, name)
-
-
-def credentials_of(folder: Path, office: OfficeId) -> Credentials:
-    """An office's credentials in a network's folder."""
-    return Credentials(folder / OPERATOR if office == OPERATOR else folder / "offices" / office / "credentials")
 
 
 class RunningBroker:

@@ -14,10 +14,10 @@ from ipchain.names import OfficeId
 from ipchain.node.broker import process
 from ipchain.node.broker.certificates import Authority
 from ipchain.node.broker.held_port import ReservedPort
-from ipchain.node.broker.plan import OPERATOR
+from ipchain.node.broker.plan import OPERATOR, credentials_of
 from ipchain.node.broker.probe import ProbeConnection, probe
 from ipchain.node.broker.program import Make, find_program
-from ipchain.node.broker.server import configure_broker, credentials_of, guarded, start_broker
+from ipchain.node.broker.server import configure_broker, guarded, start_broker
 from ipchain.node.local_network.state import BROKER, NetworkState, Region, folder_option, write_state
 
 

@@ -12,9 +12,8 @@ from typing import Final
 from ipchain.node.broker import process
 from ipchain.node.broker.certificates import Authority
 from ipchain.node.broker.expiry import Expiry, expiry_of
-from ipchain.node.broker.plan import OPERATOR
+from ipchain.node.broker.plan import OPERATOR, credentials_of
 from ipchain.node.broker.program import Make
-from ipchain.node.broker.server import credentials_of
 from ipchain.node.local_network.brokers import connect_as_operator
 from ipchain.node.local_network.state import NetworkState, Region
 
