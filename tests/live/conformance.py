@@ -1,10 +1,11 @@
 """One scenario simulated and live: what must be the same in both, and what is not."""
 
-from collections import Counter
+from collections import Counter, defaultdict
 from pathlib import Path
 
 from ipchain.experiment.runner import run
 from ipchain.ledger.transaction import transaction_of
+from ipchain.office.new_day import NEW_DAY
 from ipchain.rights.confidential_action import confidential_action_in
 from ipchain.trace import (
     NEVER,
@@ -41,10 +42,18 @@ def committed(trace):
     """What is on the ledgers, by author and content: the set of all transactions that took effect somewhere.
 
     Not their numbers: an office answers its colleagues between its own filings, and in real time that is never the
-    same moment.
+    same moment. Not the `new-day` note of a block with an older entry either: whether an entry is still waiting when
+    the day changes depends on timing. Any other note counts.
     """
-    executed = (event for _, event in trace if type(event) is EntryExecuted)
-    contents = {(event.signer, event.body): transaction_of(event.body) for event in executed}.values()
+    blocks = defaultdict(set)
+    for _, event in trace:
+        if type(event) is EntryExecuted:
+            blocks[event.height].add(event.body)
+    contents = []
+    for bodies in blocks.values():
+        entries = list(map(transaction_of, bodies))
+        first_day = min(entry.legal_date for entry in entries)
+        contents += [entry for entry in entries if entry.kind != NEW_DAY or entry.legal_date == first_day]
     return {(one.office, one.reference, one.legal_date, one.kind, _asked(one.kind, one.payload)) for one in contents}
 
 

@@ -24,9 +24,11 @@ from ipchain.experiment.runner import run
 from ipchain.live.processes.ecosystem import ProcessEcosystem
 from ipchain.live.processes.run_layout import RelayerRequest, RunLayout
 from ipchain.names import SECOND
+from ipchain.office.new_day import NEW_DAY
 from ipchain.scenario.loader import cells_of, load, parse
 from ipchain.scenario_driver.host import StopRun
 from ipchain.trace import (
+    EntryExecuted,
     FaultEnded,
     OfficeResumed,
     OnLedger,
@@ -53,6 +55,21 @@ def test_ledgers_in_one_process_have_the_verdicts_and_entries_of_simulated_ones(
     assert facts_of_ledgers(live)
     assert {live.digest, *(part.digest for part in live.parts.values())} == {""}
     assert [now for now, _ in live.trace] == sorted(now for now, _ in live.trace)
+
+
+def test_a_new_day_note_that_depends_on_timing_is_no_difference():
+    """While its office is cut off, the filing is still waiting after the jump."""
+    filing = "register: {right: mark, kind: trade-mark, at_office: QM, owner: aurora, nice_classes: [9]}"
+    changes = (f"steps=[{{at: 5 s, {filing}}}, {{at: 8 s, jump: 7 days}}]", "dated_by=order", "duration=30 s")
+    cut = "{at: 4 s, for: 6 s, partition: {isolate: QM}, ledger: west}"
+    on_time = run(load(STOLEN_KEYS, overrides=(*changes, "faults=[]")))
+    delayed = run(load(STOLEN_KEYS, overrides=(*changes, f"faults=[{cut}]")))
+
+    def count_notes(result):
+        return sum(event.verb == NEW_DAY for part in result.parts.values() for event in events(part, EntryExecuted))
+
+    assert count_notes(delayed) > count_notes(on_time)
+    assert facts_of_ledgers(delayed) == facts_of_ledgers(on_time)
 
 
 def test_the_comparison_with_a_simulation_notices_relayers_that_do_nothing(monkeypatch):

@@ -44,14 +44,14 @@ steps:
     license: {right: aurora-mark, at_office: GB, from: aurora, to: atlas, territory: [MA], term: 3 years}
   - id: licence-in-morocco
     recognise: {entry_of: licence, at_office: MA}
-  - id: order
-    freeze: {right: aurora-mark, at_office: QP, grounds: the origin of the goods is disputed}
   - id: second-licence
     license: {right: aurora-mark, at_office: GB, from: aurora, to: volga, territory: [MA], term: 1 year}
-  - id: second-in-morocco
-    recognise: {entry_of: second-licence, at_office: MA}
   - id: sale
     assign: {right: aurora-mark, at_office: GB, from: aurora, to: atlas}
+  - id: order                      # after the dealings at GB, whose outcomes would race with its copy
+    freeze: {right: aurora-mark, at_office: QP, grounds: the origin of the goods is disputed}
+  - id: second-in-morocco
+    recognise: {entry_of: second-licence, at_office: MA}
 
 faults:
   - {id: forger,     at: 2 s,               for: 12 s, relay: {link: first, what: forging, relayers: 1}}
