@@ -7,6 +7,8 @@ import pytest
 from nbclient import NotebookClient
 from own_code import EXAMPLE, ROOT, command, example_in
 
+from ipchain.names import DAY
+
 GUIDE = (ROOT / "docs" / "own-protocol.md").read_text(encoding="utf-8").partition("## 8.")[0]
 """Without QBFT, which test_qbft.py plays."""
 
@@ -25,7 +27,9 @@ def test_the_guide_shows_the_whole_protocol_in_under_100_lines_and_nothing_else(
 
 
 @pytest.mark.slow
-def test_the_commands_find_the_fault_mend_it_compare_fuzz_and_play_over_mqtt(tmp_path):
+def test_the_commands_find_the_fault_mend_it_compare_fuzz_and_play_over_mqtt(tmp_path, monkeypatch):
+    # A run that is 0.1 s late leaves its checks untested, and exits with 3. Here they must hold however late it is.
+    monkeypatch.setattr("ipchain.live.lateness.LEAST_ALLOWED_US", DAY)
     lines = re.findall(r"^ipchain (.*?) +# exit (\d)$", "".join(blocks("sh")), re.MULTILINE)
     assert len(lines) == "".join(blocks("sh")).count("\n")
     told = ""
