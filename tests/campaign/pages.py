@@ -14,7 +14,7 @@ import tempfile
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-sys.path.insert(0, str(ROOT / "tests/report"))
+sys.path[:0] = [str(ROOT / "tests" / folder) for folder in ("report", "house")]
 
 from page_reader import (  # noqa: E402
     BROKEN_WORDS,
@@ -83,7 +83,7 @@ def measured(browser, path):
 
 def main(others):
     missed = False
-    with opened_browser() as browser:
+    with opened_browser(system_fonts=True) as browser:
         for checkout in (*(Path(other).resolve() for other in others), ROOT):
             print(f"\n{checkout}\n{ROW.format(*HEAD)}")
             with tempfile.TemporaryDirectory() as folder:

@@ -11,6 +11,7 @@ import sys
 from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "report"))
+sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "house"))
 
 from page_reader import PHONE, Reading, opened_browser
 from paper import printed
@@ -40,7 +41,7 @@ def main(arguments):
         return __doc__
     out, *paths = (Path(one).resolve() for one in arguments)
     out.mkdir(parents=True, exist_ok=True)
-    with opened_browser() as browser:
+    with opened_browser(system_fonts=True) as browser:
         missed = [path for path in paths if not look(browser, path / "report.html" if path.is_dir() else path, out)]
     return f"missed a limit: {', '.join(map(str, missed))}" if missed else 0
 

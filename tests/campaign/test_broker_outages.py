@@ -5,11 +5,13 @@ import sys
 from pathlib import Path
 
 import pytest
+from tools import require
 
 
 @pytest.mark.slow
-@pytest.mark.skipif(sys.platform != "linux", reason="needs network namespaces")
 def test_offices_that_start_before_their_broker_is_reachable_join_by_themselves():
+    for tool in ("mosquitto", "ip", "mount", "namespaces"):
+        require(tool)
     script = Path(__file__).with_name("broker_outages.py")
     command = [sys.executable, script, "5", "--outage", "0", "--within", "inf"]
     done = subprocess.run(command, capture_output=True, text=True, check=False)

@@ -9,6 +9,8 @@ from pathlib import Path
 from typing import NamedTuple
 from unittest import mock
 
+from tools import default_environment
+
 from ipchain.cli.app import main
 
 HEALTHY = """\
@@ -86,7 +88,7 @@ class Said(NamedTuple):
 
 
 def environment(**changes):
-    ours = {name: value for name, value in os.environ.items() if not name.startswith(("IPCHAIN_", "GITHUB_"))}
+    ours = default_environment()
     for name in ("CI", "NO_COLOR", "FORCE_COLOR"):
         ours.pop(name, None)
     return ours | {"PYTHONUTF8": "1"} | changes

@@ -6,6 +6,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 from commands import HEALTHY, ipchain, write
+from tools import require
 
 from ipchain.node.broker import certificates
 from ipchain.node.broker.address import Credentials
@@ -16,7 +17,12 @@ from ipchain.node.local_network.state import read_state
 
 EM = "network/offices/EM/credentials"
 NO_START = ("--no-start", "--port", "18883")
-BROKERS = pytest.mark.parametrize("program", ["mosquitto", "nats"])
+
+
+@pytest.fixture(params=["mosquitto", "nats"])
+def program(request):
+    require(request.param)
+    return request.param
 
 
 @pytest.fixture
@@ -49,7 +55,6 @@ def test_the_warning_begins_sixty_days_ahead(network, days, warns):
     assert (status.code, "ipchain network renew" in status.out) == (0, warns)
 
 
-@BROKERS
 @pytest.mark.parametrize("ending", ["CERTIFICATE_LASTS", "AUTHORITY_LASTS"])
 def test_renewal_breaks_no_connection_and_revocation_covers_old_and_new(network, tmp_path, program, ending):
     up(network, "--program", program, **{ending: timedelta(days=10)})
@@ -75,7 +80,6 @@ def test_renewal_breaks_no_connection_and_revocation_covers_old_and_new(network,
             connect(tmp_path, credentials)
 
 
-@BROKERS
 @pytest.mark.parametrize("ending", ["CERTIFICATE_LASTS", "AUTHORITY_LASTS"])
 def test_expired_certificates_are_named_and_can_still_be_renewed(network, tmp_path, program, ending):
     up(network, "--program", program, **{ending: timedelta(minutes=-1)})
@@ -89,7 +93,8 @@ def test_expired_certificates_are_named_and_can_still_be_renewed(network, tmp_pa
 
 
 def test_bridged_brokers_find_each_other_with_renewed_certificates(network, tmp_path):
-    up(network, "--region", "AU", CERTIFICATE_LASTS=timedelta(minutes=-1))
+    require("mosquitto")
+    up(network, "--region", "AU", "--program", "mosquitto", CERTIFICATE_LASTS=timedelta(minutes=-1))
     assert network("renew").code == 0
     far = read_state(tmp_path / "network").broker_of("AU")
     with (
@@ -113,13 +118,12 @@ def reaches(sender, office, receiver):
     return False
 
 
-def test_a_clock_that_is_behind_is_named_and_waited_for(network, tmp_path):
-    up(network, _CLOCKS_DIFFER=timedelta(days=-1))
+def test_a_clock_that_is_behind_is_named_and_waited_for(network, tmp_path, program):
+    up(network, "--program", program, _CLOCKS_DIFFER=timedelta(days=-1))
     with pytest.raises(BrokerUnreachable, match=r"not valid yet.*set the clock"):
         connect(tmp_path)
 
 
-@BROKERS
 def test_certificates_made_under_a_clock_that_was_ahead_work_after_a_renewal(network, tmp_path, program):
     up(network, "--program", program, _CLOCKS_DIFFER=timedelta(days=-30))
 
@@ -128,8 +132,8 @@ def test_certificates_made_under_a_clock_that_was_ahead_work_after_a_renewal(net
 
 
 @pytest.mark.parametrize("home", ["broker", "operator"])
-def test_a_renewal_whose_result_would_not_work_fails_and_names_the_folder(network, tmp_path, home):
-    up(network)
+def test_a_renewal_whose_result_would_not_work_fails_and_names_the_folder(network, tmp_path, program, home):
+    up(network, "--program", program)
     (key,) = (path for path in (tmp_path / "network").rglob("key.pem") if home in path.parts[-3:])
     key.write_bytes((tmp_path / "network/authority/key.pem").read_bytes())
 
@@ -182,7 +186,6 @@ def test_a_name_that_the_certificate_lacks_is_not_called_another_network(network
         connect(tmp_path, host="127.1")
 
 
-@BROKERS
 def test_only_the_owner_can_read_the_files_of_a_broker(network, tmp_path, program):
     up(network, "--program", program)
     modes = {path.name: path.stat().st_mode & 0o777 for path in (tmp_path / "network/broker").glob("*.*")}

@@ -10,6 +10,7 @@ from pathlib import Path
 
 import pytest
 from commands import environment, ipchain
+from tools import require
 
 from ipchain.node.local_network.gateways import token_in
 
@@ -19,6 +20,7 @@ GUIDE = re.findall(r"```sh\n(.*?)```", (ROOT / "docs" / "gateway.md").read_text(
 
 @pytest.mark.slow
 def test_the_guide_runs_as_printed(tmp_path):
+    require("curl")
     (tmp_path / "examples").symlink_to(ROOT / "examples")
     known = environment(PATH=f"{Path(sys.executable).parent}{os.pathsep}{os.environ['PATH']}")
     try:

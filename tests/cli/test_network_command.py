@@ -13,6 +13,10 @@ from itertools import count
 
 import pytest
 from commands import HEALTHY, ipchain, write
+from tools import (
+    each_broker,  # noqa: F401 - a fixture
+    require,
+)
 
 from ipchain.identity.secret import Secret
 from ipchain.node.broker import process
@@ -54,6 +58,7 @@ def lets_in(cwd, credentials, office="EM"):
 
 @pytest.mark.parametrize("broker", ["mosquitto", "nats"])
 def test_a_network_comes_up_is_well_and_goes_down(cwd, broker):
+    require(broker)
     up = ipchain("network", "up", "small.ipchain.yaml", "--program", broker, cwd=cwd)
     assert up.code == 0, up
     assert f"small is up: {broker}" in up.out
@@ -80,6 +85,7 @@ def test_a_network_comes_up_is_well_and_goes_down(cwd, broker):
     assert "nothing ran" in ipchain("network", "down", cwd=cwd).out
 
 
+@pytest.mark.usefixtures("each_broker")
 def test_a_network_comes_up_again_where_its_offices_look_for_it(cwd):
     ipchain("network", "up", "small.ipchain.yaml", cwd=cwd)
     before = read_state(cwd / "network")
@@ -94,6 +100,7 @@ def test_a_network_comes_up_again_where_its_offices_look_for_it(cwd):
     assert lets_in(cwd, cwd / "network/offices/EM/credentials") is True
 
 
+@pytest.mark.usefixtures("each_broker")
 def test_a_broker_that_died_is_seen_and_started_again(cwd):
     ipchain("network", "up", "small.ipchain.yaml", cwd=cwd)
     process.kill(broker_of(cwd))
@@ -112,6 +119,7 @@ def test_a_broker_that_died_is_seen_and_started_again(cwd):
 
 @pytest.mark.parametrize("broker", ["mosquitto", "nats"])
 def test_a_stolen_certificate_is_ended_and_the_office_gets_another(cwd, broker):
+    require(broker)
     ipchain("network", "up", "small.ipchain.yaml", "--program", broker, cwd=cwd)
     own = cwd / "network/offices/EM/credentials"
     stolen = shutil.copytree(own, cwd / "stolen")
@@ -129,6 +137,7 @@ def test_a_stolen_certificate_is_ended_and_the_office_gets_another(cwd, broker):
     assert "is not a member of this network; it has AU, EM, RU" in ipchain("network", "revoke", "JP", cwd=cwd).err
 
 
+@pytest.mark.usefixtures("each_broker")
 def test_a_damaged_state_says_how_to_go_on(cwd, monkeypatch):
     started, start = [], process.start
     monkeypatch.setattr(process, "start", lambda words, log: started.append(words) or start(words, log))
@@ -151,6 +160,7 @@ def test_a_damaged_state_says_how_to_go_on(cwd, monkeypatch):
     assert ipchain("network", "up", "small.ipchain.yaml", cwd=cwd).code == 0
 
 
+@pytest.mark.usefixtures("each_broker")
 def test_a_port_that_is_taken_is_named_and_nothing_is_left_running(cwd):
     ipchain("network", "up", "small.ipchain.yaml", cwd=cwd)
     port = read_state(cwd / "network").regions[0].port
@@ -198,6 +208,7 @@ def test_what_cannot_be_is_explained_before_anything_starts(cwd, words, said):
     assert not list(cwd.rglob("network.json"))
 
 
+@pytest.mark.usefixtures("each_broker")
 def test_a_broker_does_not_move_while_it_runs(cwd):
     ipchain("network", "up", "small.ipchain.yaml", cwd=cwd)
 
@@ -247,8 +258,12 @@ def test_an_office_that_lost_its_disk_is_given_no_second_store(cwd, monkeypatch)
     assert "--new" not in shown
 
 
-def test_an_office_that_was_started_by_hand_is_left_alone_and_named(cwd):
-    assert ipchain("network", "up", "small.ipchain.yaml", cwd=cwd).code == 0
+@pytest.mark.parametrize(
+    ("broker", "refusal"), [("mosquitto", "this certificate was revoked"), ("nats", "Not authorized")]
+)
+def test_an_office_that_was_started_by_hand_is_left_alone_and_named(cwd, broker, refusal):
+    require(broker)
+    assert ipchain("network", "up", "small.ipchain.yaml", "--program", broker, cwd=cwd).code == 0
     home = cwd / "network/offices/EM"
     stolen = shutil.copytree(home / "credentials", cwd / "stolen")
     words = (
@@ -274,7 +289,7 @@ def test_an_office_that_was_started_by_hand_is_left_alone_and_named(cwd):
 
             # Its certificate ends while it runs: the office says what the broker does not let its library know.
             assert ipchain("network", "revoke", "EM", cwd=cwd).code == 0
-            until(lambda: "this certificate was revoked" in (cwd / "EM.log").read_text())
+            until(lambda: refusal in (cwd / "EM.log").read_text())
 
             down = ipchain("network", "down", cwd=cwd)
             assert "ended: AU, RU, broker" in down.out
@@ -303,6 +318,7 @@ def until(holds):
 )
 def test_a_broker_with_a_name_is_heard_at_every_address(cwd, address, listener):
     """On many computers their own name stands for loopback, where no other office gets."""
+    require("mosquitto")
     members = {one: make_keys(cwd / one / "keys", "pacific", one, None).keys for one in ("AU", "EM", "RU")}
     write_consortium(cwd / "consortium.yaml", consortium_of("pacific", load(cwd / "small.ipchain.yaml"), members))
     words = ("--consortium", "consortium.yaml", "--address", address, "--port", "8883", "--no-start")
@@ -319,7 +335,8 @@ def one_that_ended(*_):
 
 
 def test_offices_of_two_regions_hear_one_another_and_survive_the_loss_of_a_broker(cwd):
-    up = ipchain("network", "up", "small.ipchain.yaml", "--region", "AU", cwd=cwd)
+    require("mosquitto")
+    up = ipchain("network", "up", "small.ipchain.yaml", "--region", "AU", "--program", "mosquitto", cwd=cwd)
     assert up.code == 0, up
     assert up.out.count("small is up") == 2
 
@@ -419,6 +436,7 @@ def test_a_consortium_takes_its_renewed_form_and_never_goes_back(cwd, monkeypatc
     assert "has another consortium already" in back.err
 
 
+@pytest.mark.usefixtures("each_broker")
 def test_the_authority_may_be_elsewhere_until_it_is_needed(cwd):
     ipchain("network", "up", "small.ipchain.yaml", cwd=cwd)
     ipchain("network", "down", cwd=cwd)
@@ -429,6 +447,24 @@ def test_the_authority_may_be_elsewhere_until_it_is_needed(cwd):
     assert said.code == 4, said
     assert "cannot read the network's authority" in said.err
     assert not (cwd / "network/authority").exists(), "no second authority takes its place"
+
+
+def test_nats_without_its_authority_does_not_let_a_revoked_certificate_back_in(cwd):
+    ipchain("network", "up", "small.ipchain.yaml", "--program", "nats", cwd=cwd)
+    own = cwd / "network/offices/EM/credentials"
+    stolen = shutil.copytree(own, cwd / "stolen")
+    ipchain("network", "down", cwd=cwd)
+    assert ipchain("network", "revoke", "EM", cwd=cwd).code == 0
+    (cwd / "network/authority").rename(cwd / "safe")
+
+    assert ipchain("network", "up", cwd=cwd).code == 0
+    assert lets_in(cwd, own) is True
+    assert "does not know this office" in lets_in(cwd, stolen)
+
+    ipchain("network", "down", cwd=cwd)
+    shutil.copytree(stolen, own, dirs_exist_ok=True)
+    restored = ipchain("network", "up", cwd=cwd)
+    assert (restored.code, "is revoked" in " ".join(restored.err.split())) == (4, True), restored
 
 
 def test_another_scenario_wants_another_folder(cwd):

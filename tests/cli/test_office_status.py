@@ -10,6 +10,7 @@ from datetime import timedelta
 
 import pytest
 from commands import HEALTHY, ipchain, write
+from tools import require
 
 from ipchain.cli import filing, law, running_office
 from ipchain.node.local_network.state import read_state
@@ -43,6 +44,7 @@ def status_with(code, cwd):
     ("folder", "program"), [("network/offices/EM", "mosquitto"), ("elsewhere", "mosquitto"), ("elsewhere", "nats")]
 )
 def test_status_follows_an_office_that_was_started_by_hand(tmp_path, monkeypatch, folder, program):
+    require(program)
     write(tmp_path, small=HEALTHY.replace("[EM, RU, AU]", "[EM]"))
     with monkeypatch.context() as patch:
         patch.setattr("ipchain.node.broker.certificates.CERTIFICATE_LASTS", timedelta(days=30))

@@ -16,9 +16,10 @@ from pathlib import Path
 import pytest
 import yaml
 from commands import ipchain
+from tools import require
 
 from ipchain.node.broker.held_port import ReservedPort
-from ipchain.node.broker.program import Make, find_program
+from ipchain.node.broker.program import PREFERENCE
 from ipchain.node.keys.key_file import LEAST
 
 ROOT = Path(__file__).parents[2]
@@ -89,6 +90,8 @@ def test_three_offices_and_their_broker_come_up_by_one_command_and_go_by_another
 
 @pytest.mark.slow
 def test_the_guide_leads_to_a_connected_office_and_through_renewal_and_restore(tmp_path, start, monkeypatch):
+    mosquitto = require("mosquitto")  # the guide's systemd unit starts it
+    monkeypatch.delenv(PREFERENCE, raising=False)
     monkeypatch.setattr("ipchain.cli.node.MODERATE", LEAST)
     monkeypatch.setattr("ipchain.cli.key_changes.MODERATE", LEAST)
     keygen, make, up, first_start, _, status, renew, backup, restore, rotate, change = TYPED[3:]
@@ -115,7 +118,7 @@ def test_the_guide_leads_to_a_connected_office_and_through_renewal_and_restore(t
             said = ipchain(*here(line), cwd=tmp_path)
             assert said.code == 0, said
         words = here(shlex.join(started_by("ipchain-broker.service")))[1:]
-        broker, log = start([find_program(Make.MOSQUITTO).path, *words], "/")
+        broker, log = start([mosquitto, *words], "/")
         wait_for(" running", broker, log)
         said = ipchain(*here(status), cwd=tmp_path)
         assert said.code == 0, said

@@ -7,6 +7,7 @@ import pytest
 from commands import BROKEN, HEALTHY, WRONG, ipchain, write
 
 from ipchain.consensus.catalogue import MODELS
+from ipchain.node.broker.program import find_program
 from ipchain.report import build
 from ipchain.scenario.data.offices import known_codes, names_of
 from ipchain.scenario.describing.lexicon import lexicon
@@ -251,7 +252,7 @@ def test_doctor_finds_a_fit_computer_fit(tmp_path):
         "terminal",
         "runs folder",
         "processors",
-        "mosquitto",
+        str(find_program().path),
         "settings",
     ):
         assert subject in said.out

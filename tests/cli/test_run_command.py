@@ -12,6 +12,7 @@ from xml.etree import ElementTree as ET
 
 import pytest
 from commands import BROKEN, HEALTHY, LONG, UNTESTED, WISH, WRONG, environment, ipchain, process, write
+from tools import require
 from wording import pattern, wording
 
 from ipchain.cli.play import play
@@ -407,7 +408,13 @@ def test_a_variable_holds_several_values(here):
 def test_a_disk_that_fills_up_during_the_run_is_exit_4_with_the_path_and_nothing_half_written(here):
     command = f"ulimit -f 8; exec {sys.executable} -m ipchain run healthy.ipchain.yaml"
     done = subprocess.run(
-        ["bash", "-c", command], cwd=here, env=environment(), capture_output=True, text=True, timeout=60, check=False
+        [require("bash"), "-c", command],
+        cwd=here,
+        env=environment(),
+        capture_output=True,
+        text=True,
+        timeout=60,
+        check=False,
     )
     assert done.returncode == 4, done
     assert "cannot write runs/healthy-5: File too large" in done.stderr

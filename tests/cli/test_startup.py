@@ -5,6 +5,7 @@ import sys
 
 import pytest
 from commands import environment, ipchain, process
+from tools import require
 
 import ipchain as package
 
@@ -79,7 +80,7 @@ def test_options_may_stand_before_the_verb(tmp_path):
 def test_a_reader_that_goes_away_causes_no_traceback(tmp_path):
     command = f"{sys.executable} -m ipchain list offices | head -n 1; exit ${{PIPESTATUS[0]}}"
     done = subprocess.run(
-        ["bash", "-c", command],
+        [require("bash"), "-c", command],
         env=environment(),
         capture_output=True,
         text=True,
@@ -95,7 +96,7 @@ def test_closed_streams_leave_the_exit_code(tmp_path):
     command = f"{sys.executable} -m ipchain run cable-cut --dry-run"
     for closed, code in ((">&-", 0), ("2>&-", 0), ("<&- >&- 2>&-", 0), ("--frobnicate >&- 2>&-", 2)):
         done = subprocess.run(
-            ["bash", "-c", f"{command} {closed}"],
+            [require("bash"), "-c", f"{command} {closed}"],
             env=environment(),
             capture_output=True,
             text=True,

@@ -2,6 +2,7 @@
 
 import ast
 import os
+import shutil
 import subprocess
 from pathlib import Path
 
@@ -23,7 +24,7 @@ def docstring_of(path):
 
 def repository_files():
     """Every file under version control, or about to be; all files where there is no version control."""
-    if (ROOT / ".git").exists():
+    if (ROOT / ".git").exists() and shutil.which("git"):
         listed = subprocess.run(
             ["git", "ls-files", "--cached", "--others", "--exclude-standard", "-z"],
             cwd=ROOT,
@@ -32,7 +33,7 @@ def repository_files():
         ).stdout.decode()
         paths = [ROOT / name for name in listed.split("\0") if name]
         return sorted(path for path in paths if path.is_file())
-    hidden = {".venv", "__pycache__", "runs", "dist", "build"}
+    hidden = {".git", ".hypothesis", ".venv", "node_modules", "__pycache__", "runs", "dist", "build"}
     found = []
     for folder, folders, files in os.walk(ROOT):
         folders[:] = [name for name in folders if name not in hidden and not name.endswith("_cache")]

@@ -3,12 +3,17 @@
 import asyncio
 
 import pytest
+from tools import (
+    each_broker,  # noqa: F401 - a fixture
+    require,
+)
 from wire_harness import INSTANCE, WireHarness
 
 from ipchain.consensus.raft.messages import PreVote
 from ipchain.live.processes.broker_proxy import LOOPBACK, BrokerEndpoint, BrokerProxy, endpoint_of
 from ipchain.node.broker.errors import BrokerProblem
 from ipchain.node.broker.probe import ProbeConnection
+from ipchain.node.broker.program import Make
 from ipchain.node.broker.server import running_broker
 from ipchain.node.wire.sealing import Sealer
 
@@ -26,9 +31,10 @@ class Crossing:
         self.went.append(("came", *what))
 
 
-@pytest.fixture(scope="module")
-def broker(tmp_path_factory):
-    with running_broker(tmp_path_factory.mktemp("broker"), "run", ("AU", "US")) as running:
+@pytest.fixture(scope="module", params=Make)
+def broker(request, tmp_path_factory):
+    require(request.param)
+    with running_broker(tmp_path_factory.mktemp("broker"), "run", ("AU", "US"), make=request.param) as running:
         yield running
 
 
@@ -66,6 +72,7 @@ def test_what_an_office_says_goes_to_the_broker_and_waits_for_its_moment_at_the_
     assert ("came", "US", "run/from/AU/all", said) in emulator.went
 
 
+@pytest.mark.usefixtures("each_broker")
 def test_a_proxy_refuses_the_certificate_of_another_office(tmp_path):
     def comes_in(port, credentials):
         try:

@@ -4,19 +4,21 @@ import time
 
 import pytest
 from broker_outsiders import OUTSIDERS
+from tools import require
 
 from ipchain.node.broker import process
 from ipchain.node.broker.address import Credentials
 from ipchain.node.broker.certificates import Authority
 from ipchain.node.broker.errors import BrokerProblem, ConnectFailed
 from ipchain.node.broker.probe import SLOW_US, probe
-from ipchain.node.broker.program import Make, find_program
+from ipchain.node.broker.program import Make
 from ipchain.node.broker.server import running_broker
 
 
 @pytest.fixture(scope="module", params=Make)
 def network(request, tmp_path_factory):
     """A secured broker with its folder."""
+    require(request.param)
     folder = tmp_path_factory.mktemp("network")
     with running_broker(folder, "demo", ("EM", "RU"), secured=True, make=request.param) as broker:
         yield folder, broker
@@ -82,12 +84,13 @@ def test_an_office_that_the_broker_passes_nothing_on_for_is_told(network):
 
 def test_a_broker_that_holds_small_packets_back_is_seen(tmp_path):
     """Only the planted fault is timed: a slow computer cannot make it faster."""
-    with running_broker(tmp_path, "demo", ("EM",)) as broker:
+    mosquitto = require("mosquitto")
+    with running_broker(tmp_path, "demo", ("EM",), make=Make.MOSQUITTO) as broker:
         broker.stop()
         configuration = tmp_path / "broker" / "mosquitto.conf"
         planted = configuration.read_text().replace("set_tcp_nodelay true", "set_tcp_nodelay false")
         configuration.write_text(planted)
-        slow = process.start([find_program(Make.MOSQUITTO).path, "-c", configuration], tmp_path / "log")
+        slow = process.start([mosquitto, "-c", configuration], tmp_path / "log")
         while " running" not in (tmp_path / "log").read_text():
             time.sleep(0.01)
         try:

@@ -5,6 +5,7 @@ that has come, whatever went before it has come or never will.
 """
 
 import pytest
+from tools import require
 
 from ipchain.node.broker.probe import HungUp, ProbeConnection
 from ipchain.node.broker.program import Make
@@ -16,6 +17,7 @@ LARGEST_FRAME_BYTES = 262_144
 
 @pytest.fixture(scope="module", params=Make)
 def broker(request, tmp_path_factory):
+    require(request.param)
     with running_broker(tmp_path_factory.mktemp("net"), "demo", OFFICES, secured=True, make=request.param) as broker:
         yield broker
 

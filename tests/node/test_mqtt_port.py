@@ -9,6 +9,10 @@ from functools import partial
 import pytest
 from aiomqtt import MqttError
 from node_network import PATIENCE_S, until
+from tools import (
+    each_broker,  # noqa: F401 - a fixture
+    require,
+)
 
 from ipchain.consensus.raft.messages import AppendEntries, Entry, Heartbeat, HeartbeatReply
 from ipchain.identity.keys import Ed25519Signer, Ed25519Verifier
@@ -72,9 +76,10 @@ class Notes:
         self.notes[reason] += 1
 
 
-@pytest.fixture
-def broker(tmp_path):
-    with running_broker(tmp_path, NETWORK, OFFICES) as running:
+@pytest.fixture(params=Make)
+def broker(request, tmp_path):
+    require(request.param)
+    with running_broker(tmp_path, NETWORK, OFFICES, make=request.param) as running:
         yield running
 
 
@@ -169,6 +174,7 @@ def test_the_older_of_two_processes_with_one_key_stops(broker):
     asyncio.run(play())
 
 
+@pytest.mark.usefixtures("each_broker")
 def test_a_forbidden_topic_is_found_by_its_silence(tmp_path, monkeypatch):
     """The broker says nothing of it: no error for the subscription, none for the publish."""
     monkeypatch.setattr(echo, "TIMEOUT_S", 0.02)
@@ -213,6 +219,7 @@ def test_an_office_that_hears_its_own_words_late_is_not_taken_for_a_forbidden_on
 
 def test_two_processes_with_one_certificate_throw_each_other_out_and_say_so(tmp_path, monkeypatch):
     """The broker binds the name of a connection to the certificate, so the newer one always wins."""
+    require("mosquitto")
     monkeypatch.setattr(port_module, "LONGEST_WAIT_S", port_module.SHORTEST_WAIT_S)
 
     async def play(broker):

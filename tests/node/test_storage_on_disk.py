@@ -15,6 +15,7 @@ from pathlib import Path
 
 import pytest
 from storage_cases import bodies, made_records, real_records
+from tools import require
 
 from ipchain.errors import InvariantViolation
 from ipchain.node.storage import disk as disk_module
@@ -257,8 +258,8 @@ def test_a_folder_reached_by_a_link_is_refused(node):
     assert refusal(node.parent / "link").case is StoreState.EXPOSED
 
 
-@pytest.mark.skipif(os.geteuid() != 0, reason="only root can give a file away")
 def test_somebody_elses_file_is_refused(node):
+    require("root")
     os.chown(node / "ledger.db", 12345, -1)
     found = refusal(node)
 
@@ -462,15 +463,10 @@ def test_a_killed_process_loses_nothing_it_has_acknowledged(node):
 @pytest.fixture
 def small_disk(tmp_path):
     """A file system of two megabytes."""
-    if os.geteuid() != 0:
-        pytest.skip("only root can mount a file system")
+    require("tmpfs")
     place = tmp_path / "small"
     place.mkdir()
-    mounted = subprocess.run(
-        ["mount", "-t", "tmpfs", "-o", "size=2m", "tmpfs", str(place)], capture_output=True, text=True, check=False
-    )
-    if mounted.returncode:
-        pytest.skip(f"cannot mount a file system here: {mounted.stderr.strip()}")
+    subprocess.run(["mount", "-t", "tmpfs", "-o", "size=2m", "tmpfs", str(place)], check=True)
     yield place
     subprocess.run(["umount", "--lazy", str(place)], check=True)
 

@@ -8,6 +8,8 @@ from contextlib import chdir, redirect_stderr, redirect_stdout
 from pathlib import Path
 from unittest import mock
 
+from tools import default_environment
+
 from ipchain.cli.app import main
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -39,10 +41,9 @@ def small_in(folder, more="", code=None):
 def command(line, folder):
     """The exit code and the output of `ipchain LINE`, in this process."""
     words, said = line.split() if isinstance(line, str) else line, io.StringIO()
-    environment = {name: value for name, value in os.environ.items() if not name.startswith(("IPCHAIN_", "GITHUB_"))}
     with (
         chdir(folder),
-        mock.patch.dict(os.environ, environment | {"CI": "", "COLUMNS": "400"}, clear=True),
+        mock.patch.dict(os.environ, default_environment() | {"CI": "", "COLUMNS": "400"}, clear=True),
         mock.patch.object(sys, "argv", ["ipchain", *words]),
         redirect_stdout(said),
         redirect_stderr(said),

@@ -1,14 +1,13 @@
 """What the tests of the page share: runs worth showing, their pages as files, and the browser of the system."""
 
-import os
 import re
-import shutil
 from contextlib import contextmanager
 from functools import cache
 from html.parser import HTMLParser
 from xml.etree.ElementTree import TreeBuilder
 
-import pytest
+from fonts import fixed_fonts
+from tools import require
 
 from ipchain.experiment.runner import run
 from ipchain.report.data.run import collect_run_data
@@ -138,33 +137,16 @@ def tables_of(section):
     return [TableRead(section, one.get("id").removesuffix("-caption")) for one in section.iter("caption")]
 
 
-BROWSERS = ("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome")
-"""The first is the same engine without the windows around it, and opens a page in less than half the time."""
-
-
-def chromium():
-    """Where the browser is."""
-    path = next(filter(None, map(shutil.which, BROWSERS)), None)
-    if path is None:
-        missing_program("no chromium here: the page was not looked at (apt-get install chromium-headless-shell)")
-    return path
-
-
-def missing_program(message):
-    """Build servers must have it; elsewhere its tests are left out, and say so."""
-    if os.environ.get("CI", "").lower() not in {"", "0", "false"}:
-        pytest.fail(message)
-    pytest.skip(message)
-
-
 @contextmanager
-def opened_browser():
-    """One browser for a whole module."""
-    path = chromium()
+def opened_browser(*, system_fonts=False):
+    """One browser for a whole module. The system's fonts are for screenshots, which need Chinese and Arabic glyphs."""
+    path = require("chromium")
     from playwright.sync_api import sync_playwright
 
-    with sync_playwright() as playwright:
-        browser = playwright.chromium.launch(executable_path=path, args=["--no-sandbox", "--disable-gpu"])
+    with sync_playwright() as playwright, fixed_fonts() as environment:
+        browser = playwright.chromium.launch(
+            executable_path=path, args=["--no-sandbox", "--disable-gpu"], env=None if system_fonts else environment
+        )
         yield browser
         browser.close()
 

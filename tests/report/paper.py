@@ -1,13 +1,12 @@
 """Prints an open page, and reads the sheets back with Poppler."""
 
 import re
-import shutil
 import subprocess
 from dataclasses import dataclass
 from html import unescape
 from unicodedata import normalize
 
-from page_reader import missing_program
+from tools import require
 
 
 @dataclass(frozen=True)
@@ -27,10 +26,9 @@ def squeezed(text):
 
 def printed(page, path, size="A4"):
     """Print to `path`. What is too wide makes the browser shrink everything, which shows in the size of the letters."""
-    if not shutil.which("pdftohtml"):
-        missing_program("no pdftohtml on this computer: the sheets were not read (apt-get install poppler-utils)")
+    pdftohtml = require("pdftohtml")
     page.pdf(path=path, format=size, print_background=True)
-    command = ["pdftohtml", "-xml", "-stdout", "-i", "-zoom", "3", "-noroundcoord", str(path)]
+    command = [pdftohtml, "-xml", "-stdout", "-i", "-zoom", "3", "-noroundcoord", str(path)]
     xml = subprocess.run(command, capture_output=True, text=True, check=True).stdout
     sheets = tuple(squeezed(unescape(re.sub(r"<[^>]*>", "", one))) for one in re.findall(r"(?s)<page .*?</page>", xml))
     # Only embedded fonts count: for letters that the browser made bold itself, Poppler guesses a size.

@@ -9,6 +9,7 @@ from pathlib import Path
 
 import pytest
 from results import MAKING, NASTY, result, scenario
+from tools import require
 
 from ipchain.encoding import decode
 from ipchain.errors import ComputerError, InvariantViolation
@@ -131,18 +132,11 @@ def test_texts_of_a_user_stay_texts_in_every_file(tmp_path):
     assert json.loads(left["summary.json"])["title"] == NASTY
 
 
-def tiny_disk(path):
-    path.mkdir()
-    done = subprocess.run(
-        ["mount", "-t", "tmpfs", "-o", "size=64k", "tmpfs", str(path)], capture_output=True, check=False
-    )
-    return done.returncode == 0
-
-
 def test_a_really_full_disk_is_told_with_the_path_and_leaves_nothing_half_written(tmp_path):
+    require("tmpfs")
     disk = tmp_path / "disk"
-    if not tiny_disk(disk):
-        pytest.skip("this test mounts a small disk, which needs rights we do not have here")
+    disk.mkdir()
+    subprocess.run(["mount", "-t", "tmpfs", "-o", "size=64k", "tmpfs", str(disk)], check=True)
     try:
         with pytest.raises(ComputerError, match=r"story-7: No space left on device"):
             filed(result(), disk)

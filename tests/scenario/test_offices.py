@@ -9,6 +9,7 @@ from pathlib import Path
 from zoneinfo import available_timezones
 
 import pytest
+from tools import require
 
 from ipchain.errors import UsageError
 from ipchain.names import OfficeId
@@ -126,8 +127,7 @@ class TestEachFile:
         assert re.search("[\u4e00-\u9fff]", names["zh"])
 
     def test_its_time_zone_exists(self, code):
-        if not available_timezones():
-            pytest.skip("this computer has no table of time zones")
+        require("time zones")
         assert load_profile(code).time_zone in available_timezones()
 
     def test_it_says_first_that_it_is_a_model(self, code):

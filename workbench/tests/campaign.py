@@ -18,6 +18,8 @@ from pathlib import Path
 from statistics import median
 from tempfile import TemporaryDirectory
 
+sys.path.append(str(Path(__file__).resolve().parents[2] / "tests" / "house"))
+
 from checks import (
     acts_and_faults,
     add_from_the_menu,

@@ -1,13 +1,15 @@
 """Users of the workbench: each finds a control by its name, as a person does, and counts what using it costs."""
 
 import os
-import shutil
 import time
 from contextlib import contextmanager
 from functools import partial
 from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 from threading import Thread
+
+from fonts import fixed_fonts
+from tools import require
 
 ROOT = Path(__file__).parents[2]
 SITE = ROOT / "dist" / "workbench"
@@ -77,11 +79,9 @@ def chromium():
     """`CHROMIUM` names the program; else it is looked for on the PATH."""
     from playwright.sync_api import sync_playwright
 
-    names = ("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome")
-    path = os.environ.get("CHROMIUM") or next(filter(None, map(shutil.which, names)), None)
-    assert path, "no Chromium on the PATH (apt-get install chromium-headless-shell)"
-    with sync_playwright() as playwright:
-        yield playwright.chromium.launch(executable_path=path, args=["--disable-gpu"])
+    path = os.environ.get("CHROMIUM") or require("chromium")
+    with sync_playwright() as playwright, fixed_fonts() as environment:
+        yield playwright.chromium.launch(executable_path=path, args=["--disable-gpu"], env=environment)
 
 
 def resize(page, screen):
@@ -285,9 +285,8 @@ def firefox(address):
 
     options = webdriver.FirefoxOptions()
     options.add_argument("--headless")
-    options.binary_location = shutil.which("firefox-esr") or shutil.which("firefox")
-    geckodriver = shutil.which("geckodriver")
-    assert geckodriver, "no geckodriver on the PATH"
+    options.binary_location = require("firefox")
+    geckodriver = require("geckodriver")
     with webdriver.Firefox(options, webdriver.FirefoxService(geckodriver)) as driver:
         driver.set_window_size(DESK["width"], DESK["height"] + 90)
         driver.get(address)

@@ -1,0 +1,96 @@
+"""What a test may need besides Python: programs, and privileges.
+
+`require("mosquitto")` skips the test where that is missing. With IPCHAIN_REQUIRE_TOOLS=1 it fails the test instead.
+"""
+
+import os
+import shutil
+import subprocess
+import sysconfig
+import tempfile
+from functools import cache
+from zoneinfo import available_timezones
+
+import pytest
+
+from ipchain.node.broker.program import PREFERENCE, Make
+
+STRICT = "IPCHAIN_REQUIRE_TOOLS"
+
+_ALIASES = {
+    "chromium": ("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome"),  # the fastest first
+    "firefox": ("firefox-esr", "firefox"),
+    "nats": ("nats-server",),
+}
+
+
+def require(name):
+    """Return the path of this program, or check one of `_CAPABILITIES`. Skip or fail the test if it is missing."""
+    __tracebackhide__ = True  # the summary then names the test
+    if name in _CAPABILITIES:
+        description, is_available = _CAPABILITIES[name]
+        if not is_available():
+            _skip_or_fail(f"needs {description}")
+        return None
+    path = find_tool(name)
+    if path is None:
+        _skip_or_fail(f"needs {name}, which is not installed")
+    return path
+
+
+def find_tool(name):
+    """Return the path of a program on PATH, in the virtual environment or in an sbin folder; None if there is none."""
+    folders = (
+        os.environ.get("PATH", os.defpath),
+        sysconfig.get_path("scripts"),
+        "/usr/sbin",
+        "/usr/local/sbin",
+        "/sbin",
+    )
+    for program in _ALIASES.get(name, (name,)):
+        if path := shutil.which(program, path=os.pathsep.join(folders)):
+            return path
+    return None
+
+
+@pytest.fixture(params=Make)
+def each_broker(request, monkeypatch):
+    """Run a test once with each broker program, as the choice of every command and run that names none."""
+    require(request.param)
+    monkeypatch.setenv(PREFERENCE, request.param)
+    return request.param
+
+
+def default_environment():
+    """Return the environment without settings of ipchain and GitHub, but with the suite's choice of broker."""
+    return {
+        name: value
+        for name, value in os.environ.items()
+        if name == PREFERENCE or not name.startswith(("IPCHAIN_", "GITHUB_"))
+    }
+
+
+def _skip_or_fail(reason):
+    __tracebackhide__ = True
+    if os.environ.get(STRICT) == "1":
+        pytest.fail(f"{reason} ({STRICT}=1)", pytrace=False)
+    pytest.skip(reason)
+
+
+def _succeeds(program, *arguments):
+    path = find_tool(program)
+    return path is not None and subprocess.run([path, *arguments], capture_output=True, check=False).returncode == 0
+
+
+@cache
+def _can_mount():
+    with tempfile.TemporaryDirectory() as folder:
+        return _succeeds("mount", "-t", "tmpfs", "tmpfs", folder) and _succeeds("umount", folder)
+
+
+_CAPABILITIES = {
+    "root": ("root", lambda: os.geteuid() == 0),
+    "tmpfs": ("the privilege to mount a tmpfs", _can_mount),
+    "namespaces": ("user, network and mount namespaces (unshare -rnm)", lambda: _succeeds("unshare", "-rnm", "true")),
+    "time zones": ("the time zone database", available_timezones),
+}
