@@ -11,9 +11,10 @@ import signal
 import sys
 import time
 from concurrent.futures import Future, ThreadPoolExecutor
-from contextlib import ExitStack, contextmanager
+from contextlib import ExitStack, contextmanager, suppress
 from contextvars import ContextVar
 from hashlib import blake2b
+from pathlib import Path
 from random import Random
 from unittest.mock import patch
 
@@ -62,9 +63,19 @@ class RealProcess:
     @contextmanager
     def suspended(self):
         os.kill(self._process.pid, signal.SIGSTOP)
-        time.sleep(0.05)  # for a write that is under way
+        while not _is_stopped(self._process.pid):  # a write may be under way
+            time.sleep(0.001)
         yield
         os.kill(self._process.pid, signal.SIGCONT)
+
+
+def _is_stopped(pid):
+    """Return True once every thread of the process has stopped or ended."""
+    states = set()
+    for stat in Path(f"/proc/{pid}/task").glob("*/stat"):
+        with suppress(OSError):
+            states.add(stat.read_text().rpartition(")")[2].split()[0])
+    return states <= {"T", "Z"}
 
 
 def _run_command(office, home, options):

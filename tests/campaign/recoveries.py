@@ -136,11 +136,19 @@ class Schedule:
             right=name, kind="trade-mark", owner="ann", words="", nice_classes=(), ipc=(), number="", documents=(),
             priority_of="",
         )  # fmt: skip
-        with suppress(OfficeGone, RequestRefused):
-            async with connect(self.data(home), patience_s=3) as client:
-                if (await client.hand_in(DAY, name, mark)).is_in:
-                    self.counts["repeated" if name in self.acknowledged else "acknowledged"] += 1
-                    self.acknowledged[name] = home[:2]
+        client = None
+        # A client gives up on an office that is down, but waits for one that is starting: that depends on the load.
+        deadline = time.monotonic() + TIMEOUT_S
+        while True:
+            with suppress(OfficeGone, RequestRefused):
+                async with connect(self.data(home), patience_s=3) as client:
+                    if (await client.hand_in(DAY, name, mark)).is_in:
+                        self.counts["repeated" if name in self.acknowledged else "acknowledged"] += 1
+                        self.acknowledged[name] = home[:2]
+            is_starting = client is None and home in self.processes and self.processes[home].runs
+            if not is_starting:
+                return
+            assert time.monotonic() < deadline, f"never: {home} listens"
 
     async def status(self, home):
         async with connect(self.data(home), patience_s=TIMEOUT_S if self.processes[home].runs else 0) as client:

@@ -7,7 +7,9 @@ from unittest.mock import patch
 
 import pytest
 import recoveries
+from computers import VirtualProcess
 from recoveries import Schedule, mosquitto, play_for_real, simulate
+from tools import require
 
 from ipchain.cli.filing import action_of
 from ipchain.names import DAY
@@ -25,20 +27,41 @@ FIRST_NUMBER = "ipchain.node.config.NodeConfig.first_number"
 RESTART = "ipchain.recovery.restart.Restart."
 
 
+@pytest.fixture
+def broker(tmp_path):
+    """Mosquitto, because it disconnects an office when a copy connects with the same certificate."""
+    require("mosquitto")
+    with mosquitto(tmp_path) as running:
+        yield running
+
+
+def test_a_filing_waits_for_an_office_that_starts_slowly(monkeypatch):
+    real_run = VirtualProcess._run
+
+    async def run_late(*arguments):
+        await asyncio.sleep(5)
+        await real_run(*arguments)
+
+    async def incidents(schedule):
+        assert sorted(schedule.acknowledged.values()) == sorted(schedule.offices)
+
+    monkeypatch.setattr(VirtualProcess, "_run", run_late)
+    simulate(0, incidents, "raft")
+
+
 @pytest.mark.parametrize("seed", range(0, 36, 7))
 def test_every_model_and_every_order_of_incidents_loses_nothing(seed):
     assert simulate(seed).counts["repeated"]
 
 
 @pytest.mark.slow
-def test_real_processes_survive_a_copy_a_restore_and_a_lost_disk(tmp_path):
+def test_real_processes_survive_a_copy_a_restore_and_a_lost_disk(broker):
     async def incidents(schedule):
         for incident in (COPY, RESTORE, partial(LOSE_DISK, office="EM")):
             await incident(schedule)
             await schedule.settle()
 
-    with mosquitto(tmp_path) as broker:
-        assert asyncio.run(play_for_real(1, broker, incidents, "raft")).counts["repeated"]
+    assert asyncio.run(play_for_real(1, broker, incidents, "raft")).counts["repeated"]
 
 
 async def lose_disk_after_two_filings(schedule):
@@ -60,9 +83,8 @@ async def restore_after_many_starts(schedule):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("incident", [lose_disk_after_two_filings, restore_after_many_starts])
-def test_a_real_office_continues_above_the_numbers_that_it_lost(tmp_path, incident):
-    with mosquitto(tmp_path) as broker:
-        assert asyncio.run(play_for_real(1, broker, incident, "raft")).counts["repeated"]
+def test_a_real_office_continues_above_the_numbers_that_it_lost(broker, incident):
+    assert asyncio.run(play_for_real(1, broker, incident, "raft")).counts["repeated"]
 
 
 async def roll_back(schedule, *, power_cut=True):
