@@ -56,7 +56,8 @@ def blocks(language):
 
 
 @pytest.fixture
-def folder(tmp_path):
+def folder(tmp_path, monkeypatch):
+    monkeypatch.setenv("IPYTHONDIR", str(tmp_path))  # HOME may not be writable
     (tmp_path / "two.ipchain.yaml").write_text(blocks("yaml")[0], encoding="utf-8")
     source = ROOT / "scenarios" / "rights" / "cable-cut.ipchain.yaml"
     (tmp_path / "cable-cut.ipchain.yaml").write_bytes(source.read_bytes())

@@ -2,6 +2,9 @@
 
 import pytest
 from office_costs import FORECAST_BOUND, REAL_BOUNDS, REAL_LOADS, forecast_errors, real_errors
+from tools import require
+
+from ipchain.node.broker.program import PREFERENCE
 
 
 def test_a_forecast_agrees_with_an_hour_at_the_real_rate():
@@ -12,7 +15,9 @@ def test_a_forecast_agrees_with_an_hour_at_the_real_rate():
 
 
 @pytest.mark.slow
-def test_real_offices_send_and_store_what_simulated_ones_do():
+def test_real_offices_send_and_store_what_simulated_ones_do(monkeypatch):
+    require("mosquitto")  # the bounds were measured with it
+    monkeypatch.setenv(PREFERENCE, "mosquitto")
     errors = real_errors("pbft", 1, REAL_LOADS["filings of 2 KB"], seconds=15)
 
     assert all(abs(errors[name][1]) <= bound for name, bound in REAL_BOUNDS.items()), errors

@@ -7,11 +7,9 @@ Type 3 fonts, for which Poppler reports no usable size.
 import os
 import tempfile
 from contextlib import contextmanager
-from importlib.util import find_spec
 from pathlib import Path
 
-FILES = ("Sans", "Sans-Bold", "Sans-Oblique", "Sans-BoldOblique", "SansMono", "SansMono-Bold")
-"""Of DejaVu, which matplotlib ships."""
+from tools import find_dejavu_fonts, require
 
 CONFIGURATION = """\
 <fontconfig>
@@ -26,11 +24,11 @@ CONFIGURATION = """\
 
 @contextmanager
 def fixed_fonts():
-    """Yield an environment in which fontconfig finds only DejaVu Sans and DejaVu Sans Mono."""
-    source = Path(find_spec("matplotlib").origin).parent / "mpl-data" / "fonts" / "ttf"
+    """Yield an environment in which fontconfig finds only the DejaVu Sans families."""
+    require("dejavu")
     with tempfile.TemporaryDirectory() as folder:
-        for name in FILES:
-            Path(folder, f"DejaVu{name}.ttf").symlink_to(source / f"DejaVu{name}.ttf")
+        for name, path in find_dejavu_fonts().items():
+            Path(folder, name).symlink_to(path)
         configuration = Path(folder, "fonts.conf")
         configuration.write_text(CONFIGURATION.format(folder=folder), encoding="utf-8")
         yield {**os.environ, "FONTCONFIG_FILE": str(configuration)}

@@ -1,4 +1,4 @@
-"""What a test may need besides Python: programs, and privileges.
+"""What a test may need besides Python: programs, fonts and privileges.
 
 `require("mosquitto")` skips the test where that is missing. With IPCHAIN_REQUIRE_TOOLS=1 it fails the test instead.
 """
@@ -9,6 +9,7 @@ import subprocess
 import sysconfig
 import tempfile
 from functools import cache
+from pathlib import Path
 from zoneinfo import available_timezones
 
 import pytest
@@ -53,6 +54,12 @@ def find_tool(name):
     return None
 
 
+@cache
+def find_dejavu_fonts():
+    """Return the system's files of the DejaVu Sans families, by name."""
+    return {path.name: path for path in Path("/usr/share/fonts").rglob("DejaVuSans*.ttf")}
+
+
 @pytest.fixture(params=Make)
 def each_broker(request, monkeypatch):
     """Run a test once with each broker program, as the choice of every command and run that names none."""
@@ -89,6 +96,10 @@ def _can_mount():
 
 
 _CAPABILITIES = {
+    "dejavu": (
+        "the DejaVu fonts with their condensed faces (Debian: fonts-dejavu-extra)",
+        lambda: find_dejavu_fonts().keys() >= {"DejaVuSans.ttf", "DejaVuSansCondensed.ttf", "DejaVuSansMono.ttf"},
+    ),
     "root": ("root", lambda: os.geteuid() == 0),
     "tmpfs": ("the privilege to mount a tmpfs", _can_mount),
     "namespaces": ("user, network and mount namespaces (unshare -rnm)", lambda: _succeeds("unshare", "-rnm", "true")),
