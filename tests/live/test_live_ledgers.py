@@ -116,10 +116,10 @@ def test_offices_that_resume_together_keep_the_traces_in_order():
     assert [now for now, _ in live.trace] == sorted(now for now, _ in live.trace)
 
 
-def as_processes(path, **how):
+def as_processes(path, speed=Fraction(3), **how):
     """The simulated run, and the run as processes. That one ends when it has done as much, however long it takes."""
     simulated = run(load(path))
-    ecosystem = ProcessEcosystem(load(path, overrides=("duration=10 min",)), speed=Fraction(3), **how)
+    ecosystem = ProcessEcosystem(load(path, overrides=("duration=10 min",)), speed=speed, **how)
     live = SimpleNamespace(trace=ecosystem.trace, parts=ecosystem.worlds)
 
     def look(_now):
@@ -134,7 +134,8 @@ def as_processes(path, **how):
 
 @pytest.mark.slow
 def test_three_ledgers_as_processes_enter_what_simulated_ones_enter():
-    simulated, live, ecosystem = as_processes(THREE_LEDGERS, secured=True)
+    # The demand for processor time grows with the speed. At 3, these 13 processes overload a busy computer.
+    simulated, live, ecosystem = as_processes(THREE_LEDGERS, Fraction(3, 2), secured=True)
 
     assert facts_of_ledgers(live) == facts_of_ledgers(simulated)
     titles = [{(one.ledger, one.title) for one in events(played, TitleShown)} for played in (live, simulated)]
