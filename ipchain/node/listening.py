@@ -7,13 +7,15 @@ free a place.
 
 import asyncio
 import os
-import socket
 from collections.abc import Callable
 from itertools import islice
 from typing import Final
 
 ACCEPTS_A_TURN: Final = 4
 """The `backlog` for asyncio, which opens so many connections before any of them is counted."""
+
+_BACKLOG: Final = 4096
+"""Linux's default limit. `socket.SOMAXCONN` is fixed when Python is built, and is 128 in conda's builds."""
 
 
 class Connections:
@@ -44,7 +46,7 @@ def let_many_wait(server: asyncio.Server) -> None:
     """Lengthen the kernel's queue, which asyncio makes as short as `ACCEPTS_A_TURN`. Who waits there costs nothing."""
     for listening in server.sockets:
         with listening.dup() as same:
-            same.listen(socket.SOMAXCONN)
+            same.listen(_BACKLOG)
 
 
 def stop_listening(server: asyncio.Server) -> None:

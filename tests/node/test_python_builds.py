@@ -1,8 +1,12 @@
 """Real networks need none of the features that some builds of CPython lack. conda's builds lack all of these."""
 
+import asyncio
 import os
+import socket
 import ssl
 import stat
+from contextlib import ExitStack
+from pathlib import Path
 
 import pytest
 
@@ -12,8 +16,10 @@ from ipchain.node.broker.errors import BrokerProblem
 from ipchain.node.broker.probe import probe
 from ipchain.node.broker.program import Make
 from ipchain.node.broker.server import running_broker
+from ipchain.node.listening import ACCEPTS_A_TURN, let_many_wait
 
 PIPE_BUFFER_BYTES = 65_536
+NON_BLOCKING = socket.SOCK_STREAM | socket.SOCK_NONBLOCK
 
 
 @pytest.fixture(autouse=True)
@@ -26,6 +32,7 @@ def without_optional_features(monkeypatch):
         return real_spawn(*arguments, **options)
 
     monkeypatch.setattr(os, "posix_spawn", spawn)
+    monkeypatch.setattr(socket, "SOMAXCONN", 128)
     for name in ("memfd_create", "pidfd_open", "copy_file_range"):
         monkeypatch.delattr(os, name, raising=False)
 
@@ -78,3 +85,16 @@ def test_a_long_key_that_is_never_read_does_not_block(broker):
 
     with pytest.raises(BrokerProblem, match="damaged or do not belong together"):
         Credentials(folder).context()
+
+
+@pytest.mark.asyncio
+async def test_as_many_clients_may_wait_as_the_kernel_allows():
+    address = f"\0ipchain-test-{os.getpid()}"
+    count = min(200, int(Path("/proc/sys/net/core/somaxconn").read_text()))  # noqa: ASYNC240
+    server = await asyncio.get_running_loop().create_unix_server(asyncio.Protocol, address, backlog=ACCEPTS_A_TURN)
+    let_many_wait(server)
+
+    with ExitStack() as stack:
+        stack.callback(server.close)
+        clients = [stack.enter_context(socket.socket(socket.AF_UNIX, NON_BLOCKING)) for _ in range(count)]
+        assert [client.connect_ex(address) for client in clients] == [0] * count
