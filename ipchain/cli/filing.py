@@ -10,6 +10,7 @@ import asyncio
 import shlex
 import sys
 from collections.abc import Callable, Collection, Mapping
+from contextlib import suppress
 from datetime import UTC, date, datetime
 from fractions import Fraction
 from functools import partial
@@ -37,7 +38,7 @@ from ipchain.cli.running_office import (
 )
 from ipchain.cli.showing import share
 from ipchain.encoding import digest
-from ipchain.errors import ComputerError, UsageError
+from ipchain.errors import ComputerError, IpchainError, UsageError
 from ipchain.ledger.key_registry import KEY_FAULTS
 from ipchain.names import OfficeId, PartyId, RightId
 from ipchain.node.control_client import ControlClient, OfficeGone
@@ -218,7 +219,7 @@ def file(
     /,
     *details: Annotated[str, Parameter(help="Such as right=mark-1 kind=trade-mark owner=ann nice_classes=9,35.")],
     on: Annotated[
-        date | None, flag("--on", help="The legal date, today when left out; the registers' own where that is later.")
+        date | None, flag("--on", help="The legal date; today when left out. The reply names the day that counted.")
     ] = None,
     reference: Annotated[
         str | None, flag("--reference", help="A name for the request; each name is entered once.")
@@ -257,7 +258,13 @@ def enter(
     async def exchange() -> Exit:
         async with connect_when_ready(place, outcome) as client:
             _check_registers(action, (await check_office(client, office, place)).registers)
-            result = await _entered(client, office, place, action, on or datetime.now(UTC).date(), outcome)
+            day = on or datetime.now(UTC).date()
+            result = await _entered(client, office, place, action, day, outcome)
+            if result.block:
+                result = result._replace(on=await _read_counted_day(client, name))
+                is_unexpected = result.on not in {None, day}
+                if on is not None or is_unexpected:
+                    result = result._replace(message=(*result.message, _describe_day(office, day, result.on)))
         if json:
             shown = {"message": " ".join(result.message), "block": result.block or None}
             print_json(msgspec.json.encode({"reference": name, **result._asdict(), **shown}))
@@ -309,13 +316,17 @@ class _Outcome:
 
 
 class _Result(NamedTuple):
-    """What became of a request, in a word and in lines of text. `is_new` is False for a repeated reference."""
+    """What became of a request, in a word and in lines of text. `is_new` is False for a repeated reference.
+
+    `on` is the legal date that counted; None if the entry is in no block, or the office does not report it.
+    """
 
     state: str
     message: tuple[str, ...]
     reason: str = ""
     block: int = 0
     is_new: bool = True
+    on: date | None = None
 
 
 _EXITS: Final = {"final": Exit.HELD, "refused": Exit.NOT_HELD, "pending": Exit.NOT_TESTED}
@@ -357,6 +368,24 @@ async def _entered(
         return conflict
     state = "refused" if done.outcome == "refused" else "final"
     return _Result(state, (*lines, _told(office, done)), done.reason, done.height, is_new)
+
+
+async def _read_counted_day(client: ControlClient, reference: str) -> date | None:
+    """Read the day on which an entry was judged. None from an office before version 0.4, or one that has stopped."""
+    # The entry is decided, so a failure here must not hide its outcome.
+    with suppress(IpchainError, TimeoutError):
+        async with asyncio.timeout(TIMEOUT_S):
+            listed = await client.read_filing(reference)
+        return listed.counted_on if listed else None
+    return None
+
+
+def _describe_day(office: str, requested: date, counted: date | None) -> str:
+    if counted is None:
+        return f"{office} did not report the legal date that counted; it may be later than {requested}."
+    if counted == requested:
+        return f"The legal date that counted is {counted}."
+    return f"The legal date that counted is {counted}, not {requested}."
 
 
 def _told(office: str, done: EntryExecuted) -> str:

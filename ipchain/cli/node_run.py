@@ -114,6 +114,7 @@ def run(
             store_height=file.store_height(me),
             keys=event_keys(keys, file, me, signer, secret, test_keys=test_keys),
             failpoint=Failpoint(place) if test_keys and (place := os.environ.get(FAILPOINT)) else None,
+            notes_day=not test_keys,
         )
         identity = StoreIdentity(file.network, me, file.store_key(me))
         if new:

@@ -18,7 +18,8 @@ class Entry(Struct, frozen=True):
     """A request of an office, and what became of it. `reference` is the idempotency key of a filing.
 
     `reason` and `message` say why it was refused, or why the claim of priority of a final filing failed.
-    `block` and the digest `entry` are null while it is pending.
+    `block` and the digest `entry` are null while it is pending. `on` is the legal date that counted for an act on a
+    right, which can be later than the one asked for; it is null while pending, and for other entries.
     """
 
     office: str
@@ -30,6 +31,7 @@ class Entry(Struct, frozen=True):
     message: str
     block: int | None
     entry: str | None
+    on: date | None = None
 
     @classmethod
     def of(cls, listed: ListedEntry) -> Self:
@@ -37,7 +39,8 @@ class Entry(Struct, frozen=True):
         one, reason = read(SignedTransaction(listed.body, b"")), listed.reason
         message = str(OF_REGISTERS.get(reason) or OF_VOTES.get(reason) or "") if reason else ""
         place = (listed.height, one.entry.hex()) if listed.height else (None, None)
-        return cls(one.signer, one.reference, one.verb, one.right, listed.outcome, reason, message, *place)
+        on = None if one.action is None else listed.counted_on
+        return cls(one.signer, one.reference, one.verb, one.right, listed.outcome, reason, message, *place, on)
 
 
 class Block(Struct, frozen=True):

@@ -56,6 +56,8 @@ class NodeConfig:
     """The height of the ledger when this store replaced a lost one."""
     links: tuple[Link, ...] = ()
     """The links of its ledger to others."""
+    notes_day: bool = True
+    """False with test keys: the office proposes no note of the day, so that a tester can file on past days."""
 
     @property
     def me(self) -> OfficeId:

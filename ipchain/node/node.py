@@ -568,6 +568,8 @@ class Node:
 
     def _tell_day(self) -> None:
         """Tell the office a new date. A peer's report comes before its entries, so the date does too."""
+        if not self._config.notes_day:
+            return
         if self.host is not None and self._found.may_promise and (today := self._today()) != self._told_day:
             self._told_day = today
             self.host.submit(Submitted(today.toordinal(), "", NewDay()), lambda _: None)

@@ -4,6 +4,7 @@ An office ignores a reference that it knows. A copy of its folder, or a new stor
 way. Such starts number their entries from `OWN_RANGE` on; an office that counts from 1 knows all its entries.
 """
 
+from datetime import date
 from typing import Final, Literal
 
 from msgspec import Struct
@@ -13,6 +14,7 @@ from ipchain.ledger.digest_set import DigestSet
 from ipchain.ledger.key_registry import KEY_FAULTS
 from ipchain.ledger.transaction import Transaction
 from ipchain.names import Height
+from ipchain.rights.calendar import is_ordinal
 from ipchain.rights.receipt import Receipt
 
 OWN_RANGE: Final = 1 << 32
@@ -24,7 +26,8 @@ REFERENCE_USED: Final = "reference-used"
 class ListedEntry(Struct, frozen=True, array_like=True):
     """The body of an entry and what became of it. A pending one is in no block yet.
 
-    `reason` is the code of a refusal; a final filing has one if its claim of priority failed.
+    `reason` is the code of a refusal; a final filing has one if its claim of priority failed. `counted_day` is the
+    ordinal of the day from which it counts; 0 while it is pending, and from an office of version 0.3.
     """
 
     body: bytes
@@ -32,6 +35,12 @@ class ListedEntry(Struct, frozen=True, array_like=True):
     reason: str = ""
     height: Height = 0
     index: int = 0
+    counted_day: int = 0
+
+    @property
+    def counted_on(self) -> date | None:
+        """The day from which it counts; None if that is not known."""
+        return date.fromordinal(self.counted_day) if is_ordinal(self.counted_day) else None
 
 
 def is_last_try(receipt: Receipt | ListedEntry) -> bool:

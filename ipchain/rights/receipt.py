@@ -4,6 +4,7 @@ Outcomes: `final`, accepted; `refused`, with a code of `reasons`; `pending`, acc
 `repeated`, executed before and ignored now. A final filing has a code if its claim of priority failed.
 """
 
+from datetime import date
 from typing import Literal
 
 from msgspec import Struct
@@ -21,7 +22,8 @@ class Receipt(Struct, frozen=True):
     `owners` are the owners of record afterwards as (party, numerator, denominator). `changed` names the
     registers this entry wrote: one, or none. `divided` is the right that a partial assignment split off.
     `grounds` are those of a refusal or a failed claim, or else the period that the entry kept. `lacking_consent` are
-    the parties who had to consent, and did not.
+    the parties who had to consent, and did not. `counted_on` is the day on which an act was judged, if that is not the
+    date of its entry.
     """
 
     entry: Digest
@@ -39,3 +41,4 @@ class Receipt(Struct, frozen=True):
     divided: str = ""
     grounds: Grounds | None = None
     lacking_consent: frozenset[PartyId] = frozenset()
+    counted_on: date | None = None

@@ -779,6 +779,9 @@ class Registers:
         if indexed and indexed.act and before and office in self._laws and self._laws[office].has(clauses.RANK):
             act = replace(indexed.act, register=office, owners=before.title.owners(), divided=receipt.divided)
             indexed = replace(indexed, act=act)
+        counted_on = self._earlier or self._today
+        if counted_on.toordinal() != parsed.legal_date:
+            receipt = replace(receipt, counted_on=counted_on)
         self._earlier = None
         if indexed is not None:
             self._index(parsed, indexed)
