@@ -262,14 +262,14 @@ def enter(
             result = await _entered(client, office, place, action, day, outcome)
             if result.block:
                 result = result._replace(on=await _read_counted_day(client, name))
-                is_unexpected = result.on not in {None, day}
-                if on is not None or is_unexpected:
-                    result = result._replace(message=(*result.message, _describe_day(office, day, result.on)))
         if json:
             shown = {"message": " ".join(result.message), "block": result.block or None}
             print_json(msgspec.json.encode({"reference": name, **result._asdict(), **shown}))
         else:
             print(*map(visible_text, result.message), sep="\n")
+            is_unexpected = result.on not in {None, day}
+            if result.block and (on is not None or is_unexpected):
+                print(_describe_day(office, day, result.on))
         return _EXITS[result.state]
 
     try:

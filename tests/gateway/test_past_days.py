@@ -109,7 +109,6 @@ def test_an_office_that_notes_the_day_names_today(tmp_path):
         reply = asyncio.run(file_in_the_past(network))
 
     assert before <= date.fromisoformat(reply["on"]) <= datetime.now(UTC).date()
-    assert reply["message"].endswith(f"is {reply['on']}, not 2020-03-02.")
 
 
 def test_version_0_3_and_this_one_read_each_others_entries():
