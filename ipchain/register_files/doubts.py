@@ -1,6 +1,7 @@
 """The checks before a register is read.
 
 A field that every right needs is missing, a name fits no place or several, or an unused place may change the reading.
+`evidence` decides which doubts about unused places stop the import.
 """
 
 import re
@@ -14,6 +15,7 @@ from typing import Final
 from ipchain.problems import shortened
 from ipchain.register_files.columns import folded
 from ipchain.register_files.dates import DateReader
+from ipchain.register_files.evidence import is_evident, values_say, weigh
 from ipchain.register_files.guessing import OF_ANOTHER, sign_of_patents, words_of
 from ipchain.register_files.owner_places import doubts_about_owners
 from ipchain.register_files.owner_points import owner_points, owners_of
@@ -21,7 +23,7 @@ from ipchain.register_files.paths import alternatives, conditions_in
 from ipchain.register_files.places import DATE, NAMES, NOUNS, OWNER, Places, field_at, or_ignore, say_ignore
 from ipchain.register_files.publications import code_of
 from ipchain.register_files.records import DAY_FIRST, MONTH_FIRST, NO_STATE, InvalidField, Point
-from ipchain.register_files.statuses import is_dead, is_ended, is_live, state_for, state_of
+from ipchain.register_files.statuses import is_ended, is_live, state_for, state_of
 from ipchain.register_files.tables import as_value
 from ipchain.rights.legal_profile import Kind
 from ipchain.suggestions import did_you_mean, listed
@@ -30,6 +32,8 @@ _KIND_CODES: Final = re.compile(r"(?=.*\d)A\d?(?: [ABCTUY]\d?)+")
 _OTHER_COUNTRY: Final = "addr|lang|desig|publi|origin|receiv|search|prio|first|validat|conflict|client"
 _CONDITION: Final = re.compile(r"(?i)\d+|last(?:\(\))?|[^!<>]+=.*")
 _DEADLINE: Final = re.compile(r"\b(?:due|deadline|sec(?:tion)?|use)\b|declar|affid|grace")
+_BY_VALUES: Final = frozenset({"status", "kind", "owner"})
+"""The fields for which a place is not guessed by its name alone."""
 _MOST_CODES: Final = 12
 SAY_KIND: Final = f"say 'kind: KIND' with {listed(kind.value for kind in Kind)}"
 _NEEDED: Final = {
@@ -81,12 +85,15 @@ def doubts(places: Places) -> Iterator[Point]:
     fields |= places.choices.keys() & {"expires"}
     for field in (field for field in NAMES if field not in fields and (field != "number" or field in empty)):
         if likely := [name for name in places.likely(field) if not _agrees(places, field, places.unused[name])]:
+            likely.sort(key=lambda name: not is_evident(places, field, name))  # a long list is cut off
             said = f"not read, but perhaps the {NOUNS.get(field, field)}: {places.samples(likely)}"
             point = places.ask_for(said, field, likely, or_ignore(likely))
+            if field != "number":  # no record has one, so nothing could be read
+                point = weigh(point, places, field, likely)
             texts = [text for name in likely for text in places.unused[name]]
             is_length = field == "extension" and not any(map(DATE.match, texts))
             settled_by = "expires" if is_length else "status" if field in NOUNS else ""
-            is_vague = field == "kind" and not any(len(text) < 4 or places.kind(text) for text in texts)
+            is_vague = field in _BY_VALUES and not any(values_say(places, field, name) for name in likely)
             decides = field == "registered" and NO_STATE in dict(places.hints.statuses).values()
             if (settled_by in fields and not decides) or field == "licensee" or is_vague:
                 del places.choices[field]
@@ -112,7 +119,8 @@ def doubts(places: Places) -> Iterator[Point]:
     has_items = any(sum("owner" in part for part in row.more) > 1 for sheet in places.sheets for row in sheet.rows)
     yield from owner_points(dict.fromkeys(filter(None, cells)), places.hints, has_items=has_items)
     if places.kinds == {"mark"} and "kind" not in places.choices and (sign := sign_of_patents(places.sheets)):
-        yield Point(f"the rights may be no trade marks, since the file has {places.samples([sign])}", SAY_KIND)
+        said = f"the rights may be no trade marks, since the file has {places.samples([sign])}"
+        yield Point(said, SAY_KIND, stops=sign not in places.unused or is_evident(places, "patent", sign))
 
 
 def _agrees(places: Places, field: str, values: Sequence[str]) -> bool:
@@ -155,7 +163,8 @@ def _unnamed_kind_codes(places: Places) -> Iterator[Point]:
     is_open = places.fields.isdisjoint(("status", "publication", "registered")) and "status" not in places.choices
     if kind_codes and is_open and Kind.TRADE_MARK not in map(places.kind, places.kinds):
         said = f"not read, but perhaps the kind code: {places.samples(kind_codes)}"
-        yield places.ask_for(said, "publication", kind_codes, or_ignore(kind_codes))
+        point = places.ask_for(said, "publication", kind_codes, or_ignore(kind_codes))
+        yield weigh(point, places, "publication", kind_codes)
 
 
 def _codes_of_families(places: Places) -> Iterator[Point]:
@@ -183,8 +192,9 @@ def _other_statuses(places: Places) -> Iterator[Point]:
         said = f"not read, but with other statuses than {shortened(read[0], 200)}: {places.samples(others, 4)}"
         is_guess = any("status" in dict(sheet.guessed) for sheet in places.sheets)
         own = (name for name in others if not re.search("(?i)/|prior|simple|group", name))
-        ends = any(is_ended(state_of(word, places.office)) for name in own for word in places.unused[name])
-        yield Point(said, "name the one that counts as 'status' in 'columns'", stops=is_guess and ends)
+        ending = [name for name in own if any(is_ended(state_of(word, places.office)) for word in places.unused[name])]
+        point = Point(said, "name the one that counts as 'status' in 'columns'", stops=is_guess)
+        yield weigh(point, places, "status", ending)
 
 
 def _other_offices(places: Places) -> Iterator[Point]:
@@ -195,9 +205,8 @@ def _other_offices(places: Places) -> Iterator[Point]:
         is_list = any(name in sheet.repeating for sheet in places.sheets if sheet.is_xml)
         if places.office in codes and len(codes) > max(1, len(values) // 2) and not (is_of_another or is_list):
             said = f"not read, but perhaps the office of each right: {places.samples([name])}"
-            is_named = re.search("country|ctry|region|office|regist|jurisd", words) is not None
             point = places.ask_for(said, "office", [name], or_ignore([name]))
-            yield point._replace(guess=(), stops=is_named and not codes.isdisjoint(("EM", "EP", "WO")))
+            yield point._replace(guess=(), stops=False)
 
 
 def _restorations(places: Places) -> Iterator[Point]:
@@ -206,7 +215,8 @@ def _restorations(places: Places) -> Iterator[Point]:
     restored = [name for name in dated if re.search("(?:restor|reinstat|reviv)(?!.*(?:deadline|due))", words_of(name))]
     if restored and "ended" in places.fields and "status" not in places.fields:
         said = f"not read, but a right may live again after its end: {places.samples(restored)}"
-        yield Point(said, f"add a column with the status, or {say_ignore(restored)}")
+        point = Point(said, f"add a column with the status, or {say_ignore(restored)}")
+        yield weigh(point, places, "restored", restored)
 
 
 def _unnamed_dates(places: Places) -> Iterator[Point]:
@@ -222,7 +232,7 @@ def _unnamed_dates(places: Places) -> Iterator[Point]:
 
 
 def _expiry_by_values(places: Places) -> Iterator[Point]:
-    """In any language, expiry dates lie years ahead. They matter if more have passed than marks have ended."""
+    """In any language, expiry dates lie years ahead."""
     has_expiry = "expires" in places.fields or "expires" in dict(places.hints.columns)
     if has_expiry or Kind.TRADE_MARK not in map(places.kind, places.kinds):
         return
@@ -230,13 +240,9 @@ def _expiry_by_values(places: Places) -> Iterator[Point]:
     days = {name: [day for text in places.unused[name] if (day := _day(text, places.today))] for name in names}
     ahead = [name for name in names if any(day.year > places.today.year + 3 for day in days[name])]
     if len(ahead) == 1:
-        rows = (row.fields for sheet in places.sheets for row in sheet.rows)
-        words = Counter("dead" if "ended" in row else row.get("status", "") for row in rows)
-        ended = sum(count for word, count in words.items() if is_ended(places.state(word)) or is_dead(word))
-        passed = sum(day < places.today for day in days[ahead[0]])
         said = f"not read, but perhaps the expiry date: {places.samples(ahead)}"
         point = places.ask_for(said, "expires", ahead, or_ignore(ahead))
-        yield point._replace(stops=passed > ended)
+        yield point._replace(stops=False)
 
 
 def _day(text: str, today: date) -> date | None:
@@ -254,7 +260,8 @@ def _further_grants(places: Places) -> Iterator[Point]:
         path = " | ".join(map(places.exact, (*read, *likely[:1])))
         said = f"not read, but perhaps a further date of grant: {places.samples(likely)}"
         remedy = f"say 'columns: {{registered: {as_value(path)}}}'{or_ignore(likely)}"
-        yield Point(said, remedy, () if likely[1:] else (("registered", path),), "further grant")
+        point = Point(said, remedy, () if likely[1:] else (("registered", path),), "further grant")
+        yield weigh(point, places, "registered", likely)
 
 
 def _repeated_designs(places: Places) -> Iterator[Point]:
@@ -269,7 +276,7 @@ def _repeated_designs(places: Places) -> Iterator[Point]:
     ]
     if longer and Kind.DESIGN in map(places.kind, places.kinds):
         said = f"not read, but perhaps the number of each design: {places.samples(longer)}"
-        yield places.ask_for(said, "number", longer, or_ignore(longer))
+        yield places.ask_for(said, "number", longer, or_ignore(longer))._replace(stops=False)
 
 
 def misnamed(places: Places) -> Iterator[Point]:

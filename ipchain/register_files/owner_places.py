@@ -8,6 +8,7 @@ from typing import Final
 from ipchain.problems import shortened
 from ipchain.register_files.cells import is_blank, yes_or_no
 from ipchain.register_files.columns import folded, meaning_of
+from ipchain.register_files.evidence import is_evident, values_say, weigh
 from ipchain.register_files.guessing import (
     OF_ANOTHER,
     words_of,
@@ -59,7 +60,12 @@ def _further_owners(places: Places) -> Iterator[Point]:
         every = [*([name for field, name in places.hints.columns if field == "owner"] or owners), *further]
         remedy = f"say 'columns: {{owner: [{', '.join(map(as_value, every))}]}}'{or_ignore(further)}"
         said = f"not read, but perhaps a further owner: {places.samples(further)}"
-        yield Point(said, remedy, tuple(("owner", name) for name in every))
+        # `Partner 2` is named as an owner if the owner stands in `Partner`.
+        stops = any(
+            values_say(places, "owner", name) if _stem(name) in stems else is_evident(places, "owner", name)
+            for name in further
+        )
+        yield Point(said, remedy, tuple(("owner", name) for name in every if stops), stops=stops)
     yield from _later_owners(places, owners, [name for name in others if name not in further])
     for names in (sheet.conflicting_owners for sheet in places.sheets if sheet.conflicting_owners):
         remedy = f"say 'columns: {{owner: {as_value(' | '.join(names))}}}', or write [A, B] if they add up"
@@ -99,11 +105,12 @@ def _later_owners(places: Places, owners: Sequence[str], others: Sequence[str]) 
         holders = clear or present
         paths = _holders_before_applicants(holders, owners)
         said = f"the applicants count as owners, and '{shortened(holders[0], 200)}' is not read"
+        suspects = present if places.sheets[0].records else clear
         yield Point(
             f"{said}; see {places.samples(later)}",
             f"say 'columns: {{owner: [{', '.join(map(as_value, paths))}]}}'{or_ignore(later)}",
             tuple(("owner", path) for path in paths if clear),
-            stops=any(name in new for name in (present if places.sheets[0].records else clear)),
+            stops=any(name in new and is_evident(places, "owner", name) for name in suspects),
         )
     elif new and any(sheet.is_xml for sheet in plain):
         said = f"not read, but perhaps an owner: {places.samples(new)}"
@@ -175,7 +182,8 @@ def parties(places: Places, names: Sequence[str]) -> Iterator[Point]:
             continue  # the name is whole already
         said = f"not read, but it may say which parties own the right: {places.samples([name])}"
         needs_records = field == "owner_rank" and not places.sheets[0].records
-        yield places.ask_for(said, field, [name], " and 'records: PATH'" * needs_records + or_ignore([name]))
+        point = places.ask_for(said, field, [name], " and 'records: PATH'" * needs_records + or_ignore([name]))
+        yield weigh(point, places, field, [name])
 
 
 def _later_notices(places: Places) -> Iterator[Point]:
@@ -190,7 +198,7 @@ def _later_notices(places: Places) -> Iterator[Point]:
         said = f"records with one number differ, and this may show which is the newest: {places.samples(dated)}"
         adds_owners = len(owners) > len(dict(owners))
         if adds_owners and (likely := [name for name in dated if _OF_A_NOTICE.search(words_of(name))]):
-            yield places.ask_for(said, "published", likely, or_ignore(likely))
+            yield weigh(places.ask_for(said, "published", likely, or_ignore(likely)), places, "published", likely)
         elif adds_owners or not sheet.is_xml:
             yield Point(said, "name it as 'published' in 'columns' if it does", stops=False)
 

@@ -52,7 +52,7 @@ _NO_NAME: Final = re.compile(
 )
 DATE: Final = re.compile(r"\d{1,4}[-/.年 ]\w{1,9}[-/.月 ]\d|(?:19|20)\d\d[01]\d[0-3]\d$|\w{3,9} \d\d?, \d{4}")
 _NUMBER: Final = re.compile(r"[A-Z]{2,3}\W?\d{5,14}\W?(?:[A-Z]\d?)?")
-_DOCUMENTS: Final = frozenset({"granted patent", "patent application"})
+DOCUMENTS: Final = frozenset({"granted patent", "patent application"})
 _ANY_ID: Final = re.compile(r"\bid\b|(?:figure|claim|page|\bp) (?:num|number|no)$")
 
 
@@ -102,7 +102,7 @@ class Places:
             says_end = is_flag and yes_or_no(values[0]) is not None
             known = sum(any(map(str.isalpha, text)) and bool(self.state(text) or is_dead(text)) for text in values)
             return not (are_dates or (holds_codes(name, values) and "publication" in self.fields)) and bool(
-                is_named or _DOCUMENTS.issubset(map(folded, values)) or says_end or known * 3 >= len(values)
+                is_named or DOCUMENTS.issubset(map(folded, values)) or says_end or known * 3 >= len(values)
             )
         are_marks = set(map(self.kind, self.kinds)) == {Kind.TRADE_MARK}
         if field == "kind":

@@ -166,10 +166,10 @@ def test_the_flag_says_what_a_live_right_is():
     assert states(text, status="registered") == ["registered", "expired"]
 
 
-def test_kind_codes_under_any_heading_are_asked_for():
+def test_kind_codes_under_any_heading_are_noted():
     text = "Number,Owner,Filed,Schriftenart\n7,A,2012-01-15,B4\n8,A,2012-01-15,A1\n"
     hints = {"kind": "patent", "status": "registered"}
-    assert 'publication: "Schriftenart"' in refusal(text, **hints)
+    assert 'publication: "Schriftenart"' in notes(text, **hints)
     assert states(text, columns=(("publication", "Schriftenart"),), **hints) == ["in-force", "examination"]
     assert states(text.replace("A1", "B3"), **hints) == ["in-force"] * 2
 
@@ -224,9 +224,9 @@ PATENT = "Patent number,Assignee,Filing date,Grant date,Status,{}\n9990001,A,200
         ("Anticipated expiration,Adjusted expiration", "2026-06-05,05/25/2028", "2028-05-25"),
     ],
 )
-def test_an_extension_is_asked_for_and_is_a_length_or_a_last_day(headings, cells, expires):
+def test_an_extension_is_noted_and_is_a_length_or_a_last_day(headings, cells, expires):
     text, name = PATENT.format(headings, cells), headings.rpartition(",")[2]
-    assert f'extension: "{name}"' in refusal(text, "US")
+    assert f'extension: "{name}"' in notes(text, "US")
     assert str(read(text, "US", columns=(("extension", name),)).taken[0].expires) == expires
 
 
@@ -409,11 +409,11 @@ def test_a_state_that_does_not_fit_the_dates_is_counted(office, row, sign):
     assert sign not in notes(head + sound, office)
 
 
-def test_an_unread_column_of_offices_is_asked_for():
+def test_an_unread_column_of_offices_is_noted():
     def listing(*codes):
         return json.dumps([mark(at, status="Filed", region=code) for at, code in enumerate(codes, 7)])
 
-    assert 'office: "region"' in refusal(listing("EM", "US"), "EM")
+    assert 'office: "region"' in notes(listing("EM", "US"), "EM")
     assert "region" in notes(listing("DE", "US"), "DE")
     assert [one.number for one in read(listing("EM", "US"), "EM", columns=(("office", "region"),)).taken] == ["7"]
 
@@ -478,7 +478,7 @@ def test_dates_that_lie_years_ahead_are_guessed_to_be_the_expiry(form):
         days = enumerate((first, "2033-01-02"), 700)
         return written(form, [mark(str(number), status="Registered", gildir=day) for number, day in days])
 
-    assert "expires: " in refusal(register("2026-01-02"))
+    assert "expires: " in notes(register("2026-01-02"))
     assert "gildir" in notes(register("2031-01-02"))
     assert "useDue" in notes(register("2026-01-02").replace("gildir", "useDue"))
     law = office_law(load_profile("DE").legal)
@@ -542,11 +542,11 @@ def test_only_a_renewal_outdates_the_expiry_date(word):
     assert (right.expires is None) is (word != "Not renewed")
 
 
-def test_a_next_renewal_in_json_is_asked_for_if_some_have_passed():
+def test_a_next_renewal_in_json_is_noted():
     text = json.dumps(
         [mark("7", status="Registered", renewal_date=1719187200), mark("8", status="Expired", renewal_date=1939939200)]
     )
-    assert "expires: " in refusal(text.replace("Expired", "Registered"))
+    assert "expires: " in notes(text.replace("Expired", "Registered"))
     assert "renewal_date" in notes(text)
 
 
@@ -581,7 +581,7 @@ def test_a_notice_without_a_state_needs_every_date_of_grant():
         {"number": "703", "status": "56", "owner": "A"},
     ]
     hints = {"kind": "design", "statuses": (("39", "registered"), ("56", "none"))}
-    assert "grantDate | registeredOrExtended" in refusal(json.dumps(notices), **hints)
+    assert "grantDate | registeredOrExtended" in notes(json.dumps(notices), **hints)
     reading = read(json.dumps(notices), columns=(("registered", "grantDate | registeredOrExtended"),), **hints)
     assert ([one.state for one in reading.taken], [one.number for one in reading.refused]) == (
         ["registered"] * 2,

@@ -131,10 +131,8 @@ def test_a_grant_needs_no_flag_and_has_its_extension(attribute):
 @pytest.mark.parametrize("form", ["table", "xml", "json"])
 @pytest.mark.parametrize(
     ("name", "value"),
-    [("Lage", "Withdrawn"), ("OfficeStatus", "W7"), ("despacho_codigo", "9.2"),
-     ("Sorte", "Utility model"), ("SealedAndGranted", "2020-01-01"),
-     ("CoOwner", "Drumil"), ("TermExtension", "700")],
-)  # fmt: skip
+    [("OfficeStatus", "Withdrawn"), ("AssetType", "Utility model"), ("CoOwner", "Drumil")],
+)
 def test_an_unused_place_that_may_contradict_the_flags_stops_the_import(form, name, value):
     text, flags = written(form, [{"Number": "7", "Owner": "A", name: value}]), {"status": "filed", "kind": "patent"}
     assert f"{name} ('{value}')" in refusal(text, **flags)
@@ -154,10 +152,10 @@ def test_a_status_beside_the_element_of_a_right_counts():
 
 
 def test_an_own_status_element_in_a_standard_is_asked_for():
-    mark = {"ApplicationNumber": "7", "ExpiryDate": "", "Applicant": {"Name": "A"}, "Own": {"Lage": "Withdrawn"}}
+    mark = {"ApplicationNumber": "7", "ExpiryDate": "", "Applicant": {"Name": "A"}, "Own": {"Stage": "Withdrawn"}}
     text = xml("TrademarkBag", {"Trademark": mark})
-    assert "Own/Lage" in refusal(text)
-    assert read(text, columns=(("status", "Own/Lage"),)).taken[0].state == "withdrawn"
+    assert "Own/Stage" in refusal(text)
+    assert read(text, columns=(("status", "Own/Stage"),)).taken[0].state == "withdrawn"
 
 
 @pytest.mark.parametrize(
@@ -502,9 +500,9 @@ def test_documents_with_one_number_and_filing_date_are_one_right(first, second, 
     assert (len(reading.taken), reading.refused) == (rights, ())
 
 
-def test_an_unread_date_of_grant_stops_the_import_if_a_status_leaves_the_state_to_it():
+def test_an_unread_date_of_grant_is_noted_if_a_status_leaves_the_state_to_it():
     text = "Number,Owner,Status,Registro e prorrogacao\n7,A,56,2020-01-02\n"
-    assert "{registered: " in refusal(text, statuses=(("56", "none"),))
+    assert "{registered: " in " ".join(read(text, statuses=(("56", "none"),)).notes)
 
 
 def test_legal_forms_stay_with_their_name():
@@ -640,7 +638,7 @@ def test_the_first_refusal_names_what_the_second_would():
 def test_designs_with_one_registration_number_stay_apart():
     designs = [{"Muster": f"M91-{at}", "RegistrationNumber": "M91", "Owner": "A", "Status": "filed"} for at in "12"]
     text = written("xml", designs)
-    taken = read(text, kind="design", **answers(refusal(text, kind="design"))).taken
+    taken = read(text, kind="design", **answers(" ".join(read(text, kind="design").notes))).taken
     assert [one.number for one in taken] == ["M91-1", "M91-2"]
 
 
@@ -726,7 +724,8 @@ def test_a_design_patent_shows_in_its_number_and_runs_from_its_grant():
 
 
 def test_an_unknown_status_hides_no_kind_code_from_the_first_refusal():
-    assert "MX A" in refusal("Publication number,Owner,Qa stage\nMX2019999001A,A,Xy\n", kind="patent")
+    text = "Publication number,Owner,Qa stage\nMX2019999001A,A,Xy\nMX2019999002B,A,Lapsed\n"
+    assert "MX A" in refusal(text, kind="patent")
 
 
 def test_a_us_publication_is_one_right_with_and_without_its_zero():
