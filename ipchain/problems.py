@@ -24,6 +24,9 @@ _SHOWN_BEFORE_MARK: Final = 60
 OPTION: Final = "--set"
 """The name of the source of an override."""
 
+IGNORED: Final = "W621"
+"""The code of the advice that an option or change has no effect. Whoever loads a scenario for a user shows it."""
+
 Severity = Literal["error", "advice"]
 
 

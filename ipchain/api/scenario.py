@@ -6,6 +6,7 @@
 It is immutable: `set`, `sweep` and `with_seeds` return a copy. `set` takes the keys and values of `--set`.
 """
 
+import logging
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from numbers import Number
@@ -22,7 +23,7 @@ from ipchain.api.scenario_data import data_of, yaml_of
 from ipchain.api.sweep import sweep_overrides
 from ipchain.errors import UsageError
 from ipchain.names import Micros
-from ipchain.problems import ScenarioError
+from ipchain.problems import IGNORED, Problem, ScenarioError
 from ipchain.scenario import model
 from ipchain.scenario.describing.explain import explain_scenario
 from ipchain.scenario.describing.writer import resolved
@@ -252,7 +253,7 @@ def load(
     handover = Handover(Handed(models, checks, metrics, governance, loads, delays, liars, voters))
     code = handover.access(CodeAccess(allows_all=allow_code is True))
     path, overrides = _found(name_or_path), [*handover.overrides, *overrides]
-    value = load_value(path, seed=seed, overrides=overrides, allow_large=allow_large, code=code)
+    value = load_value(path, seed=seed, overrides=overrides, allow_large=allow_large, code=code, on_advice=_log_ignored)
     return _with_overrides(Scenario(value, allow_large=allow_large), handover.replacements(value), code)
 
 
@@ -278,6 +279,7 @@ def load_text(
         overrides=[overrides] if isinstance(overrides, str) else overrides,
         allow_large=allow_large,
         code=found.code,
+        on_advice=_log_ignored,
     )
     return Scenario(value, allow_large=allow_large)
 
@@ -333,12 +335,21 @@ def _read(text: ScenarioText) -> model.Scenario:
     The disk is read only if an override names a new neighbouring file and the scenario file is unchanged.
     """
     try:
-        return load_again(text)
+        return load_again(text, _log_ignored)
     except ScenarioError:
         if not text.code.reads_disk or (text.path != IN_CODE and not _is_unchanged(text)):
             raise
         found = in_code(text.source) if text.path == IN_CODE else text.path
-        return load_value(found, overrides=text.overrides, allow_large=text.allow_large, code=text.code)
+        return load_value(
+            found, overrides=text.overrides, allow_large=text.allow_large, code=text.code, on_advice=_log_ignored
+        )
+
+
+def _log_ignored(advice: Sequence[Problem]) -> None:
+    """Log what has no effect. `warnings.warn` would stop a program that treats warnings as errors."""
+    for problem in advice:
+        if problem.code == IGNORED:
+            logging.getLogger("ipchain").warning("%s", problem.text())
 
 
 def _is_unchanged(text: ScenarioText) -> bool:

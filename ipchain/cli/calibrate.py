@@ -12,6 +12,7 @@ from typing import Annotated, Final, Literal
 
 import msgspec
 
+from ipchain.cli.diagnostics import print_ignored
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.json_output import print_json
 from ipchain.cli.options import PLAIN, Force, Output, flag
@@ -59,7 +60,7 @@ def calibrate(
     """Measure what signing, the disk and the broker cost here, for simulations."""
     if not disk.is_dir():
         raise UsageError(f"--disk {disk} is no folder; name one on the disk whose speed you want to know")
-    scenarios = [load(name, overrides=overrides) for name in against]
+    scenarios = [load(name, overrides=overrides, on_advice=print_ignored) for name in against]
     with _scratch(disk) as folder:
         costs = measure_costs(Path(folder))
     if costs_file is not None:

@@ -13,7 +13,7 @@ from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import PLAIN, AllowLarge, Output, flag
 from ipchain.errors import NothingToRun
 from ipchain.experiment.plan import found
-from ipchain.problems import Problem, has_errors, in_order
+from ipchain.problems import IGNORED, Problem, has_errors, in_order
 from ipchain.report.folder import writable, write_whole
 from ipchain.report.github import is_github
 from ipchain.report.visible_text import visible_text
@@ -75,7 +75,7 @@ def check(
             omissions = (as_sentence(one).en for one in left_out(scenario))
             for sentence in (*describe_votes(scenario), *omissions, *describe_law_changes(scenario), cost(scenario)):
                 print(visible_text(f"  {sentence}"))
-    wrong = has_errors(problems) or (strict and bool(problems))
+    wrong = has_errors(problems) or (strict and any(problem.code != IGNORED for problem in problems))
     return Exit.USAGE if wrong else Exit.HELD
 
 

@@ -7,10 +7,15 @@ from typing import Literal
 import msgspec
 
 from ipchain.cli.json_output import print_json
-from ipchain.problems import Problem, render
+from ipchain.problems import IGNORED, Problem, render
 from ipchain.report.visible_text import visible_text
 
 Format = Literal["text", "json", "github"]
+
+
+def print_ignored(advice: Sequence[Problem]) -> None:
+    """Print only the advice on options and changes that have no effect."""
+    print_problems([problem for problem in advice if problem.code == IGNORED], "text")
 
 
 def print_problems(problems: Sequence[Problem], form: Format) -> None:

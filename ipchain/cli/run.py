@@ -329,7 +329,11 @@ def _batches(named: Sequence[str], choice: Choice, settings: RunSettings) -> Ite
     if others or not stored:
         yield Batch(
             *plan(
-                others, _selection(choice), strict=settings.strict, on_corrections=partial(print_problems, form="text")
+                others,
+                _selection(choice),
+                strict=settings.strict,
+                is_live=settings.transport != "simulated",
+                on_corrections=partial(print_problems, form="text"),
             ),
             settings,
         )

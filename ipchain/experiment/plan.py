@@ -12,7 +12,8 @@ from typing import TYPE_CHECKING, Final
 from msgspec import Struct
 
 from ipchain.errors import NothingToRun, UsageError
-from ipchain.problems import InvalidValue, Problem, ScenarioError, has_errors
+from ipchain.problems import IGNORED, InvalidValue, Problem, ScenarioError, has_errors
+from ipchain.scenario.checking.ignored import asks_for_changes, ignored_override, keys_of
 from ipchain.scenario.files import EXCLUSIONS, SUFFIX, short_name
 from ipchain.scenario.loader import examine
 from ipchain.scenario.model import Scenario
@@ -76,16 +77,19 @@ def plan(
     selection: Selection,
     *,
     strict: bool = False,
+    is_live: bool = False,
     on_corrections: Callable[[Sequence[Problem]], None] | None = None,
 ) -> tuple[Plan, tuple[PlannedComparison, ...]]:
-    """Every run and every comparison asked for, in order. `on_corrections` gets the advice on spellings and budget.
+    """Every run and every comparison asked for, in order.
 
+    `on_corrections` gets the advice on spellings, on the budget, and on what has no effect.
     Raises ScenarioError with the problems of all files (under `strict`, also when there is only advice),
     NothingToRun when nothing is left.
     """
     scenarios, advice = _loaded(found(named), selection, strict=strict)
     if on_corrections is not None:
-        on_corrections([problem for problem in advice if problem.code in {"W607", "W660"}])
+        advice += _find_overruled(selection, is_live=is_live)
+        on_corrections([problem for problem in dict.fromkeys(advice) if problem.code in {"W607", "W660", IGNORED}])
     chosen = [(where, scenario) for where, scenario in scenarios if _is_chosen(scenario, selection)]
     if not chosen:
         raise NothingToRun(_nothing(named, selection))
@@ -113,6 +117,15 @@ def plan(
     if count > MOST_RUNS and not selection.allow_large:
         raise UsageError(f"{count} runs are too many for one command; at most {MOST_RUNS}. Split the seeds.")
     return runs, comparisons
+
+
+def _find_overruled(selection: Selection, *, is_live: bool) -> Iterator[Problem]:
+    """Find the overrides that another option of the command leaves without effect."""
+    for override in selection.overrides:
+        if selection.seeds and keys_of(override) in (["seed"], ["compare", "seeds"]):
+            yield ignored_override(override, "--seed or --seeds takes precedence")
+        elif is_live and asks_for_changes(override):
+            yield ignored_override(override, "a live run is not repeated with a change or a central database")
 
 
 def cells_where(comparing: ComparisonPlan, where: Sequence[str]) -> tuple[Cell, ...]:
@@ -201,8 +214,11 @@ def _is_exclusion(file: Path) -> bool:
     return file.parent.name == EXCLUSIONS and is_stored_run(file.parent.parent)
 
 
-_ANSWERED_BY_STRICT: Final = frozenset({"W601", "W660"})
-"""Advice that stops no run under `strict`: guarantees are then enforced, and the run shows whether its budget holds."""
+_ANSWERED_BY_STRICT: Final = frozenset({"W601", "W660", IGNORED})
+"""Advice that stops no run under `strict`.
+
+Guarantees are then enforced, the run shows whether its budget holds, and what has no effect changes no verdict.
+"""
 
 
 def _loaded(

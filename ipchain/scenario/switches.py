@@ -46,8 +46,15 @@ def switched_tree(tree: MapNode) -> MapNode:
         return tree
     checks = (one for one in _items(tree.get("expect")) if isinstance(one, MapNode))
     kept = ListNode(tree.spot, tuple(one for one in checks if not _SERVES_A_QUESTION.isdisjoint(one.keys())))
-    entries = (one for one in tree.entries if one.key.text != "answers")
-    return MapNode(tree.spot, tuple(Entry(one.key, kept) if one.key.text == "expect" else one for one in entries))
+    entries = []
+    for entry in tree.entries:
+        if entry.key.text == "expect":
+            entries.append(Entry(entry.key, kept))
+        elif entry.key.text != "answers":
+            entries.append(entry)
+        elif isinstance(entry.value, MapNode) and (central := entry.value.entry("central")):
+            entries.append(Entry(entry.key, MapNode(entry.value.spot, (central,))))
+    return MapNode(tree.spot, tuple(entries))
 
 
 def _items(node: Node | None) -> Sequence[Node]:

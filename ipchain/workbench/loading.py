@@ -9,7 +9,7 @@ from contextlib import suppress
 from typing import Final, NamedTuple
 
 from ipchain.api.scenario import Scenario, load_text
-from ipchain.problems import OPTION, Position, Problem, ScenarioError
+from ipchain.problems import IGNORED, OPTION, Position, Problem, ScenarioError
 from ipchain.scenario import model
 from ipchain.scenario.files import SUFFIX, Found, in_memory, is_needs
 from ipchain.scenario.loader import with_fitting_questions
@@ -49,9 +49,9 @@ def load_edited(name: str, text: str, files: Files, switches: Sequence[str] | No
     lists = _Lists(found, switches)
     story, unfit = _loaded(found, lists)
     remarks = [_remark("not-switched", one, found) for one in lists.left_out[_SWITCHES].values()]
-    remarks += [_remark("not-asked", one, found) for one in unfit if one.severity == "error"]
+    remarks += [_remark("not-asked", one, found) for one in unfit if one.severity == "error" or one.code == IGNORED]
     aside = {place: _remark("set-aside", one, found) for place, one in lists.left_out[_EXPECT].items()}
-    if not unfit:
+    if all(problem.code == IGNORED for problem in unfit):
         return Loaded(Scenario(story), tuple(remarks), aside)
     overrides = (*story.overrides, f"ask={one_line([question_data(one) for one in story.ask])}")
     return Loaded(load_text(text, found.path, files, overrides=overrides), tuple(remarks), aside)

@@ -284,6 +284,12 @@ CASES = [
         "will be refused",
     ),
     (
+        "W621",
+        ("faults:\n  - {id: stop, at: 1 s, for: 2 s, crash: EM}\nswitched_off: [stop]\n"
+        "ask: {always: same-ledger, but_for: ⟦stop⟧}"),
+        "the change 'stop' is not run",
+    ),
+    (
         "W640",
         ("steps:\n  - register: {right: p, kind: patent, at_office: RU, owner: aurora}\n"
         "  - decide: {right: p, at_office: RU, upheld: ⟦yes⟧}"),

@@ -24,11 +24,12 @@ def questions_of(scenario: Scenario) -> tuple[Question, ...]:
     if scenario.ask:
         return scenario.ask
     named = next((one for one in scenario.expect if one.answers), None)
-    question = (named and _of_check(named, scenario)) or _of_story(scenario)
+    question = (named and question_of_check(named, scenario)) or _of_story(scenario)
     return (replace(question, but_for=(f"central={named.central}",)) if named and named.central else question,)
 
 
-def _of_check(expectation: Expectation, scenario: Scenario) -> Question | None:
+def question_of_check(expectation: Expectation, scenario: Scenario) -> Question | None:
+    """Derive the question that an expectation answers; None for a kind of check that has none."""
     question = None
     match check := expectation.check:
         case Always():

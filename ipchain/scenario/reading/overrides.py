@@ -10,7 +10,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Final
 
-from ipchain.problems import OPTION, Position, Source, shortened
+from ipchain.problems import IGNORED, OPTION, Position, Source, shortened
 from ipchain.scenario.reading.binding import Group
 from ipchain.scenario.reading.corrections import same_word
 from ipchain.scenario.reading.parsed import ProblemReport
@@ -22,20 +22,63 @@ from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNod
 ONLY_OF_THE_FILE = frozenset({"extends"})
 
 
-def extended(base: MapNode, own: MapNode) -> MapNode:
+def extended(base: MapNode, own: MapNode, report: ProblemReport | None = None) -> MapNode:
     """Merge a file over its base: groups by key, and lists by id if all entries have one. Other values are replaced."""
     kept = tuple(entry for entry in own.entries if entry.key.text not in ONLY_OF_THE_FILE)
-    if own.entry("ask") or _names_a_check(own.get("answers")):
-        base = _without_question(base)  # merged, two questions would be one with two kinds
-    return _joined(base, MapNode(own.spot, kept))
+    own = MapNode(own.spot, kept)
+    if own.entry("ask"):
+        return _joined(_without(base, "ask"), own)  # merged, two questions would be one with two kinds
+    if _names_a_check(own.get("answers")):
+        return _replace_question(_joined(base, own), report or ProblemReport())
+    return _joined(base, own)
 
 
 def _names_a_check(answers: Node | None) -> bool:
     return answers.get("check") is not None if isinstance(answers, MapNode) else answers is not None
 
 
-def _without_question(tree: MapNode) -> MapNode:
-    return MapNode(tree.spot, tuple(entry for entry in tree.entries if entry.key.text != "ask"))
+def _without(tree: MapNode, key: str) -> MapNode:
+    return MapNode(tree.spot, tuple(entry for entry in tree.entries if entry.key.text != key))
+
+
+def _replace_question(tree: MapNode, report: ProblemReport) -> MapNode:
+    """Remove `ask`, which would take precedence over the check that `answers` now names.
+
+    The central database of the first question moves to `answers.central`. What else is lost is reported.
+    """
+    ask = tree.entry("ask")
+    answers = tree.entry("answers")
+    if ask is None or answers is None:
+        return tree
+    tree = _without(tree, "ask")
+    questions = _as_items(ask.value)
+    if questions[1:] or ask.value.spot.source.name == OPTION:
+        report.add(IGNORED, ask.key.spot, "nothing under 'ask' is asked: 'answers' now gives the question")
+
+    group = answers.value
+    if not isinstance(group, MapNode):
+        group = MapNode(group.spot, (Entry(ScalarNode(group.spot, "check"), group),))
+    for change in _changes_of(questions[0]) if questions else ():
+        key, _, office = (part.strip() for part in change.text.partition("="))
+        if key != "central":
+            message = f"the change '{shortened(change.text)}' is not run: 'answers' replaces its question"
+            report.add(IGNORED, change.spot, message, "", "To keep it, write the new question under 'ask'.")
+        elif (central := group.get("central")) is None:
+            moved = Entry(ScalarNode(change.spot, "central"), replace(change, text=office))
+            group = MapNode(group.spot, (*group.entries, moved))
+        elif isinstance(central, ScalarNode) and central.text != office:
+            message = f"the change '{shortened(change.text)}' is not run: 'answers' names another central database"
+            report.add(IGNORED, change.spot, message)
+    return MapNode(tree.spot, tuple(Entry(entry.key, group) if entry is answers else entry for entry in tree.entries))
+
+
+def _as_items(node: Node) -> tuple[Node, ...]:
+    return node.items if isinstance(node, ListNode) else (node,)
+
+
+def _changes_of(question: Node) -> list[ScalarNode]:
+    changes = _at(question, ["but_for"])
+    return [] if changes is None else [change for change in _as_items(changes) if isinstance(change, ScalarNode)]
 
 
 def _joined(base: MapNode, own: MapNode) -> MapNode:
@@ -88,14 +131,14 @@ def _one(tree: Node, text: str, report: ProblemReport) -> Node:
     if value is None:
         return tree
     place = ScalarNode(Position(source, 1, 1, len(path)), path)
-    if isinstance(tree, MapNode) and (keys == ["answers", "check"] or (keys == ["answers"] and _names_a_check(value))):
-        tree = _without_question(tree)  # it would take precedence
     for meant in _paths(tree, keys):
         tree = _set(tree, meant, value, place, report)
         ledger = meant[:2] if meant[0] == "ledgers" else []
         key, *below = meant[len(ledger) :] or [""]
         if key in _OF_MODELS and below == ["model"] and (owner := _at(tree, ledger)) is not None:
-            tree = _set(tree, ledger, _without_foreign_settings(owner, key, value), place, report)
+            tree = _set(tree, ledger, _without_foreign_settings(owner, key, value, report), place, report)
+    if isinstance(tree, MapNode) and (keys == ["answers", "check"] or (keys == ["answers"] and _names_a_check(value))):
+        return _replace_question(tree, report)
     return tree
 
 
@@ -181,8 +224,8 @@ def _is_meant(item: Node, number: int, wanted: str) -> bool:
     return isinstance(name, ScalarNode) and name.text == wanted
 
 
-def _without_foreign_settings(tree: Node, key: str, model: Node) -> Node:
-    """Remove the settings under a key that the new model does not have."""
+def _without_foreign_settings(tree: Node, key: str, model: Node, report: ProblemReport) -> Node:
+    """Remove the settings under a key that the new model does not have, and report those of earlier overrides."""
     chosen = tree.entry(key) if isinstance(tree, MapNode) else None
     if not isinstance(tree, MapNode) or chosen is None or not isinstance(chosen.value, MapNode):
         return tree
@@ -191,6 +234,10 @@ def _without_foreign_settings(tree: Node, key: str, model: Node) -> Node:
     foreign = {
         field.key for field in _OF_MODELS[key].fields if field.models and not same_word(model.text, field.models)
     }
+    for entry in chosen.value.entries:
+        if entry.key.text in foreign and entry.value.spot.source.name == OPTION:
+            message = f"'{key}.{entry.key.text}' has no effect: {shortened(model.text)} has no such setting"
+            report.add(IGNORED, entry.value.spot, message)
     kept = tuple(entry for entry in chosen.value.entries if entry.key.text not in foreign)
     group = Entry(chosen.key, MapNode(chosen.value.spot, kept))
     return MapNode(tree.spot, tuple(group if one is chosen else one for one in tree.entries))

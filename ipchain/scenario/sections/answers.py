@@ -57,14 +57,15 @@ _OPEN_QUESTION: Final = re.compile(
 )
 
 
-def _named(top: ParsedMapping) -> Leaf | None:
+def named_check(top: ParsedMapping) -> Leaf | None:
+    """Find the id of the expectation that `answers` names, in either form of the key."""
     block = top.block("answers")
     return top.leaf("answers") if block is None else block.leaf("check")
 
 
 def with_answer(expect: Sequence[Expectation], top: ParsedMapping) -> tuple[Expectation, ...]:
     """The expectations, with the mark on the one that `answers` names."""
-    named, block = _named(top), top.block("answers")
+    named, block = named_check(top), top.block("answers")
     usual = "neither" if _OPEN_QUESTION.search(top.get("title", str) or "") else "yes"
     meaning = cast("Meaning", (block and block.get("if_holds", str)) or usual)
     central = (block and block.get("central", str)) or ""
@@ -84,7 +85,7 @@ def with_central(questions: tuple[Question, ...], top: ParsedMapping) -> tuple[Q
 
 def check_answers(top: ParsedMapping, report: ProblemReport) -> None:
     """Report a name that no expectation has, unless an override or an extending file replaced the expectations."""
-    named, written, variants = _named(top), top.fields.get("expect"), top.block("variants")
+    named, written, variants = named_check(top), top.fields.get("expect"), top.block("variants")
     if (block := top.block("answers")) and "check" not in block.key_positions and "ask" not in top.key_positions:
         report.add(
             "E203", block.spot, "'answers' needs the key 'check': the id of an expectation", "write 'check: ...'"

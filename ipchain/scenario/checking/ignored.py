@@ -1,0 +1,145 @@
+"""Report each override, question or change that is valid but has no effect on the run (W621).
+
+These are advice, because released versions accepted them. Not here: what an override itself removes from the tree
+(`reading.overrides`).
+"""
+
+from collections.abc import Iterable, Iterator, Sequence
+
+from msgspec.structs import replace
+
+from ipchain.problems import IGNORED, OPTION, Position, Problem, Source, shortened
+from ipchain.scenario.completing.questions import question_of_check, questions_of
+from ipchain.scenario.model import Scenario
+from ipchain.scenario.reading.parsed import Leaf, ParsedMapping
+from ipchain.scenario.sections.answers import named_check
+from ipchain.scenario.sections.comparison import ComparisonPlan
+from ipchain.scenario.sections.questions import parse_question, written_questions
+from ipchain.scenario.switches import row_ids
+
+
+def find_ignored(top: ParsedMapping, scenario: Scenario) -> Iterator[Problem]:
+    """Find the overrides, changes and keys of `answers` that the loaded scenario does not apply."""
+    yield from _ignored_answers(top, scenario)
+    yield from _switched_off_changes(top, scenario)
+    for index, override in enumerate(scenario.overrides):
+        reason = _reason_in_switches(override, scenario)
+        if scenario.compare is not None:
+            reason = reason or _reason_in_comparison(override, scenario.compare, scenario.overrides[index + 1 :])
+        if reason:
+            yield ignored_override(override, reason)
+
+
+def ignored_override(override: str, reason: str) -> Problem:
+    """Build the advice on one `path=value`."""
+    position = Position(Source(OPTION, (override,)), 1, 1, max(1, len(override.partition("=")[0])))
+    return Problem(IGNORED, position, f"'{shortened(override)}' has no effect: {reason}")
+
+
+def keys_of(override: str) -> list[str]:
+    """Split the path of a `path=value` into its keys."""
+    return override.partition("=")[0].strip().split(".")
+
+
+def asks_for_changes(override: str) -> bool:
+    """Tell whether an override lists changes under `but_for`, or names a central database."""
+    key = keys_of(override)[0]
+    return (key == "ask" and "but_for" in override) or (key == "answers" and "central" in override)
+
+
+def as_left_out(errors: Iterable[Problem]) -> list[Problem]:
+    """Turn the errors of questions that an override, a switch or an extending file made invalid into advice."""
+    return [Problem(IGNORED, error.spot, f"a part of 'ask' is left out: {error.message}") for error in errors]
+
+
+def switched_off_questions(top: ParsedMapping, scenario: Scenario) -> Iterator[Problem]:
+    """Find the questions whose subject is switched off."""
+    if scenario.written is None:
+        return
+    lost = {replace(question, but_for=()) for question in scenario.written.ask}
+    lost -= {replace(question, but_for=()) for question in scenario.ask}
+    for block in written_questions(top):
+        if parse_question(block) in lost:
+            yield Problem(IGNORED, block.spot, "this question is not asked: its step is switched off")
+
+
+def _switched_off_changes(top: ParsedMapping, scenario: Scenario) -> Iterator[Problem]:
+    if scenario.written is None:
+        return
+    lost = {change for question in scenario.written.ask for change in question.but_for}
+    lost -= {change for question in scenario.ask for change in question.but_for}
+    for block in written_questions(top):
+        for leaf in block.items("but_for"):
+            if isinstance(leaf, Leaf) and leaf.text in lost:
+                message = f"the change '{shortened(leaf.text)}' is not run: what it needs is switched off"
+                yield Problem(IGNORED, leaf.spot, message)
+
+
+def _ignored_answers(top: ParsedMapping, scenario: Scenario) -> Iterator[Problem]:
+    written = scenario.written or scenario
+    check = named_check(top)
+    # A resolved file repeats `answers` beside `ask`, and cells may have the expectation that the baseline lacks.
+    may_be_unused = bool(written.ask or scenario.compare)
+    is_requested = check is not None and (check.spot.source.name == OPTION or not may_be_unused)
+    if check and is_requested and (reason := _reason_for_check(check.text, written)):
+        yield Problem(IGNORED, check.spot, f"'{shortened(check.text)}' does not give the question: {reason}")
+
+    block = top.block("answers")
+    if block is None:
+        return
+    # Every resolved file states `if_holds`, so only an override of it is a request.
+    if (meaning := block.leaf("if_holds")) and meaning.spot.source.name == OPTION:
+        yield Problem(IGNORED, meaning.spot, "'if_holds' has no effect: the question decides what 'Yes' means")
+    if (central := block.leaf("central")) and scenario.compare is None:
+        change = f"central={central.value}"
+        if change not in questions_of(scenario)[0].but_for:
+            message = f"the story is not run with a central database at {central.value}: its question is left out"
+            yield Problem(IGNORED, central.spot, message, "", (f"Write 'but_for: {change}' under 'ask'.",))
+
+
+def _reason_for_check(check_id: str, scenario: Scenario) -> str:
+    """Say why this expectation does not give the question; empty if it does."""
+    if scenario.ask:
+        return "'ask' takes precedence"
+    expectation = next((expectation for expectation in scenario.expect if expectation.id == check_id), None)
+    if expectation is None:
+        return "the scenario no longer has this expectation"
+    if question_of_check(expectation, scenario) is None:
+        return f"no question corresponds to '{expectation.kind}'"
+    return ""
+
+
+def _reason_in_switches(override: str, scenario: Scenario) -> str:
+    if scenario.written is None:
+        return ""
+    keys = keys_of(override)
+    if keys[0] == "expect":
+        return "expectations are not checked while a switch is off"
+    removed_rows = set(row_ids(scenario.written)) - set(row_ids(scenario))
+    if keys[0] in {"steps", "faults", "load"} and keys[1:] and keys[1] in removed_rows:
+        return f"'{keys[1]}' is switched off"
+    for name in scenario.switched_off:
+        if name not in removed_rows and f"{'.'.join(keys)}.".startswith(f"{name}."):
+            return f"'{name}' is switched off"
+    return ""
+
+
+def _reason_in_comparison(override: str, plan: ComparisonPlan, later_overrides: Sequence[str]) -> str:
+    keys = keys_of(override)
+    if keys == ["seed"]:
+        return "a comparison takes its seeds from 'compare.seeds' or --seeds"
+    if asks_for_changes(override):
+        return "the runs of a comparison are not repeated with a change or a central database"
+
+    variants = {axis.key: axis.variants for axis in plan.axes}
+    if keys[0] == "variants" and keys[1:] and keys[1] not in variants:
+        return f"'{keys[1]}' is no axis of the comparison"
+    if keys[0] == "variants" and keys[2:] and keys[2] not in variants[keys[1]]:
+        return f"no cell has the variant '{keys[2]}'"
+
+    # A sweep makes its variants from what was set before it.
+    swept = {keys_of(later)[1] for later in later_overrides if later.startswith("variants.")}
+    for axis in plan.axes:
+        if keys[0] in axis.sets and axis.key not in swept:
+            return f"a variant of '{axis.key}' that sets '{keys[0]}' replaces it"
+    return ""
