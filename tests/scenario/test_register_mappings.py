@@ -992,9 +992,13 @@ def test_the_printed_remedy_gives_the_register_or_a_refusal(register, flags):
     (text, rights), reading = register, None
     try:
         reading, outcome = read(text, **flags), "read at once"
+        remedies = "\n".join(note for note in reading.notes if note.startswith("not read, but perhaps the"))
     except UnreadableRegister as error:
+        remedies = lines_of(error)
+    if remedies:
+        reading = None
         with suppress(UnreadableRegister):
-            reading, outcome = read(text, **answers(lines_of(error)), **flags), "read after one round"
+            reading, outcome = read(text, **answers(remedies), **flags), "read after one round"
     event(outcome if reading and not reading.refused else "refused")
     if reading:
         taken = [(one.number, one.state == "filed", one.kind, one.owners) for one in reading.taken]
