@@ -38,9 +38,9 @@ class Entry(Struct, frozen=True):
         """From the office's reply."""
         one, reason = read(SignedTransaction(listed.body, b"")), listed.reason
         message = str(OF_REGISTERS.get(reason) or OF_VOTES.get(reason) or "") if reason else ""
-        place = (listed.height, one.entry.hex()) if listed.height else (None, None)
+        block, entry = (listed.height, one.entry.hex()) if listed.height else (None, None)
         on = None if one.action is None else listed.counted_on
-        return cls(one.signer, one.reference, one.verb, one.right, listed.outcome, reason, message, *place, on)
+        return cls(one.signer, one.reference, one.verb, one.right, listed.outcome, reason, message, block, entry, on)
 
 
 class Block(Struct, frozen=True):
