@@ -13,10 +13,7 @@ from itertools import count
 
 import pytest
 from commands import HEALTHY, ipchain, write
-from tools import (
-    each_broker,  # noqa: F401 - a fixture
-    require,
-)
+from tools import require
 
 from ipchain.identity.secret import Secret
 from ipchain.node.broker import process

@@ -14,7 +14,7 @@ from zoneinfo import available_timezones
 
 import pytest
 
-from ipchain.node.broker.program import PREFERENCE, Make
+from ipchain.node.broker.program import PREFERENCE
 
 STRICT = "IPCHAIN_REQUIRE_TOOLS"
 
@@ -58,14 +58,6 @@ def find_tool(name):
 def find_dejavu_fonts():
     """Return the system's files of the DejaVu Sans families, by name."""
     return {path.name: path for path in Path("/usr/share/fonts").rglob("DejaVuSans*.ttf")}
-
-
-@pytest.fixture(params=Make)
-def each_broker(request, monkeypatch):
-    """Run a test once with each broker program, as the choice of every command and run that names none."""
-    require(request.param)
-    monkeypatch.setenv(PREFERENCE, request.param)
-    return request.param
 
 
 def default_environment():

@@ -3,10 +3,7 @@
 import asyncio
 
 import pytest
-from tools import (
-    each_broker,  # noqa: F401 - a fixture
-    require,
-)
+from tools import require
 from wire_harness import INSTANCE, WireHarness
 
 from ipchain.consensus.raft.messages import PreVote

@@ -9,10 +9,7 @@ from functools import partial
 import pytest
 from aiomqtt import MqttError
 from node_network import PATIENCE_S, until
-from tools import (
-    each_broker,  # noqa: F401 - a fixture
-    require,
-)
+from tools import require
 
 from ipchain.consensus.raft.messages import AppendEntries, Entry, Heartbeat, HeartbeatReply
 from ipchain.identity.keys import Ed25519Signer, Ed25519Verifier

@@ -14,6 +14,7 @@ import zipfile
 from pathlib import Path
 
 import pytest
+from tools import require
 
 ROOT = Path(__file__).resolve().parents[2]
 
@@ -126,5 +127,6 @@ def test_the_command_is_also_a_module(installed, tmp_path):
 
 
 def test_an_installation_knows_the_commit_it_was_built_from(installed, tmp_path):
-    commit = call("git", "rev-parse", "HEAD", cwd=ROOT).stdout.strip() if (ROOT / ".git").exists() else ""
+    git = require("git")
+    commit = call(git, "rev-parse", "HEAD", cwd=ROOT).stdout.strip() if (ROOT / ".git").exists() else ""
     assert f"(commit {commit}" in call(installed / "ipchain", "--version", cwd=tmp_path).stdout
