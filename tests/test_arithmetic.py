@@ -47,6 +47,7 @@ def test_the_normal_quantile_and_probability_undo_one_another():
         assert normal_probability(normal_quantile(p)) == pytest.approx(p, rel=1e-13)
 
 
+@pytest.mark.slow
 def test_logarithm_exponential_and_artanh_are_the_platforms_to_the_last_digits():
     for step in range(1, 2000):
         x = step / 2000

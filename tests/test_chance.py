@@ -46,6 +46,7 @@ def test_what_is_drawn_from_the_numbers_never_changes_either():
     assert stream.sample(range(10), 4) == (5, 4, 9, 0)
 
 
+@pytest.mark.slow
 @given(st.integers(-(10**9), 10**9), st.lists(st.integers(0, 9_000), max_size=6))
 def test_taking_in_portions_gives_the_same_numbers_as_one_long_draw(seed, portions):
     stream = RandomStream(seed, "portions")
@@ -84,6 +85,7 @@ def test_a_draw_from_one_stream_does_not_move_another():
     assert beside == alone
 
 
+@pytest.mark.slow
 def test_other_names_and_other_seeds_share_no_run_of_numbers():
     streams = [RandomStream(seed, name) for seed in (0, 1, 11) for name in ("a", "b", "1/a", "a/0")]
     runs = [tuple(stream.take16(4096)[at : at + 4]) for stream in streams for at in range(0, 4092, 4)]

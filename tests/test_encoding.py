@@ -93,6 +93,7 @@ TRANSACTIONS = st.builds(Transaction, st.text(), NUMBERS, NUMBERS, st.text(), st
 HEADERS = st.builds(Header, NUMBERS, st.binary(), st.binary(), st.binary(), NUMBERS, NUMBERS, st.binary())
 
 
+@pytest.mark.slow
 @given(st.one_of(TRANSACTIONS, HEADERS, st.builds(SignedTransaction, st.binary(), st.binary())))
 def test_every_value_comes_back_and_is_plain_messagepack_to_an_independent_decoder(value):
     raw = encode(value)
@@ -104,6 +105,7 @@ def test_every_value_comes_back_and_is_plain_messagepack_to_an_independent_decod
     assert msgpack.packb([kind.__struct_config__.tag, *fields]) == raw, "both choose the shortest form"
 
 
+@pytest.mark.slow
 @given(TRANSACTIONS, st.data())
 def test_whatever_decodes_encodes_to_the_very_same_bytes(value, data):
     """The other direction: no two byte strings are one message, whatever is done to the bytes."""

@@ -50,14 +50,17 @@ def python(program):
     assert (run.returncode, run.stderr) == (0, "")
 
 
+@pytest.mark.slow
 def test_the_documented_imports_work_where_warnings_are_errors():
     python(DOCUMENTED_IMPORTS)
 
 
+@pytest.mark.slow
 def test_every_old_module_is_an_attribute_of_its_package_before_it_is_imported():
     python(BY_ATTRIBUTES)
 
 
+@pytest.mark.slow
 def test_a_folder_that_an_old_package_left_behind_does_not_hide_it(tmp_path):
     (tmp_path / "study" / "__pycache__").mkdir(parents=True)
     python(f"import ipchain; ipchain.__path__.append({str(tmp_path)!r}); import ipchain.study; ipchain.study.result")

@@ -19,6 +19,7 @@ def held(result):
     return {(event.office, event.against) for _, event in result.trace if type(event) is EvidenceHeld}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", [*BEAR_LIARS, "authority"])
 def test_every_honest_office_gets_the_proof_of_an_equivocation(model):
     result = play(story(model, "equivocate", falls=False, first="QX"), keep_messages=False)
@@ -28,6 +29,7 @@ def test_every_honest_office_gets_the_proof_of_an_equivocation(model):
     assert verdict.finding.name == "HOLDS"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", BEAR_LIARS)
 def test_a_lie_is_proved_after_the_oldest_statements_are_forgotten(model, monkeypatch):
     monkeypatch.setattr(equivocation_detector, "MOST_NOTES", 600)  # enough for the five seconds between two comparisons
@@ -36,6 +38,7 @@ def test_a_lie_is_proved_after_the_oldest_statements_are_forgotten(model, monkey
     assert held(result) == {(office, "QX") for office in HONEST}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", BEAR_LIARS)
 def test_with_one_liar_too_many_the_ledger_forks_and_the_evidence_names_them_all(model):
     """Four offices bear one liar. That two can part the ledger shows that the checks would see it."""
@@ -48,6 +51,7 @@ def test_with_one_liar_too_many_the_ledger_forks_and_the_evidence_names_them_all
     assert {against for _, against in held(result)} == {"QT", "QX"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", BEAR_LIARS)
 def test_false_evidence_convinces_nobody(model):
     result = play(story(model, "accuse", falls=False, seconds=50), keep_messages=False)
@@ -56,6 +60,7 @@ def test_false_evidence_convinces_nobody(model):
     assert broken(result) == []
 
 
+@pytest.mark.slow
 def test_an_expectation_can_ask_for_the_proof():
     more = (
         "expect:\n"

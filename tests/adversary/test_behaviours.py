@@ -74,6 +74,7 @@ CASES = [
 ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("model", "how"), CASES)
 def test_a_liar_does_what_is_said_of_it_and_breaks_nothing(model, how):
     result = play(story(model, how), keep_messages=False)
@@ -91,10 +92,12 @@ def test_every_model_that_bears_liars_has_two_dozen_ways_to_lie():
     assert all(sum(is_possible_under(how, model) for how in DECEITS) >= 24 for model in BEAR_LIARS)
 
 
+@pytest.mark.slow
 def test_an_honest_office_leaves_no_lie():
     assert lies(play(story("pbft", "equivocate").replace("at: 10 s, for: 25 s", "at: 99 s, for: 1 s"))) == []
 
 
+@pytest.mark.slow
 def test_only_honest_offices_are_judged_and_too_many_liars_are_not_held_against_the_model():
     result = play(story("raft", "equivocate", first="QX", falls=False), keep_messages=False)
     same_ledger = next(one for one in result.verdicts if one.id == "same-ledger")
@@ -103,6 +106,7 @@ def test_only_honest_offices_are_judged_and_too_many_liars_are_not_held_against_
     assert result.ok is False or result.finding.name == "HOLDS"
 
 
+@pytest.mark.slow
 def test_the_same_seed_gives_the_same_lies():
     text = story("hotstuff", "[nudge, stale, twins]", seconds=40)
     assert play(text, keep_messages=False).digest == play(text, keep_messages=False).digest

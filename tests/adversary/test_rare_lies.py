@@ -11,6 +11,8 @@ from ipchain.scenario.completing.guarantees import byzantine_offices
 from ipchain.scenario.loader import parse
 from ipchain.scenario.sections.faults import Byzantine, Fault
 
+pytestmark = pytest.mark.slow
+
 SEEDS = (24, 27, 109, 316, *range(10))
 """In the storms of the first ones a value comes back under Tendermint, or an office catches up under PBFT."""
 

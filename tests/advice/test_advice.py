@@ -47,6 +47,7 @@ def advised(name):
     return ipchain.advise(FILES[name], jobs=1)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", FILES)
 def test_advice_agrees_with_arithmetic_and_every_exclusion_fails_for_its_reason(name):
     advice = advised(name).data
@@ -77,6 +78,7 @@ def test_a_second_chance_keeps_a_default_from_excluding():
     assert ipchain.run(ipchain.load_text(advice.data.replays["choice.yaml"])).ok
 
 
+@pytest.mark.slow
 def test_the_slowest_trial_of_the_choice_has_ten_seeds():
     runs = [row for row in advised("down").comparison.runs if row["cell"].startswith("raft-quiet-down")]
 
@@ -103,6 +105,7 @@ def test_when_nothing_fits_only_the_needs_in_conflict_are_named():
     assert "1 %" not in advised("votes").answer
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "verdict", "failed"), [("down", "holds", []), ("votes", "does-not-hold", ["decisions"])]
 )
@@ -115,6 +118,7 @@ def test_scripts_and_build_servers_see_a_failure_only_if_nothing_fits(name, verd
     assert [case.get("name") for case in junit.findall("testsuite/testcase[failure]")] == failed
 
 
+@pytest.mark.slow
 def test_a_central_database_that_fails_only_by_its_place_is_said_to():
     advice = ipchain.advise({"filings": THREE, "needs": {"cut_off": ["EM"], "wait_in_trouble": "10 s"}}, jobs=1).data
 
@@ -128,6 +132,7 @@ def test_the_sheet_claims_no_lies_and_no_seeds_that_were_not_tried():
     assert "unknown-faults" not in [one.key for one in wording.unknown(advised("down").data)]
 
 
+@pytest.mark.slow
 def test_a_choice_near_its_bound_is_called_close():
     stored = advised("votes").data.register.rows[0].year["MT"]["storage"].total
     near, far = (
@@ -140,6 +145,7 @@ def test_a_choice_near_its_bound_is_called_close():
     assert far.register.close == ()
 
 
+@pytest.mark.slow
 def test_interrupted_advice_goes_on_where_it_stopped(tmp_path):
     needs, seen = {"filings": {"EM": 9_000_000}}, []
 
@@ -158,6 +164,7 @@ def test_a_rounded_figure_stays_on_its_side_of_the_bound():
     assert wording.rounded(2_534_000, "bytes", 2_000_000).value == 2_500_000
 
 
+@pytest.mark.slow
 def test_every_office_files_what_it_registers():
     needs, _ = parse_needs(json.dumps({"filings": dict.fromkeys(list(known_codes())[:40], 1_000_000)}), "x")
     (run,) = compare(load_text(comparison_text(needs, {Trial("hub", "", "busy"): ()})), where=WorkerPool(1)).runs
@@ -181,6 +188,7 @@ def test_the_sheet_is_written_in_both_languages_and_a_title_stays_text(name):
         assert "<b>ours" not in page
 
 
+@pytest.mark.slow
 def test_advice_is_a_comparison_that_workers_play_and_an_archive_reproduces(tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
     text = "title: A confidential question\nfilings: {EM: 9000000, IT: 5}\nneeds: {wait: 2 s, fewest_to_block: 2}\n"

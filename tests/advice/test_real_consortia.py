@@ -61,6 +61,7 @@ def outcome(text, model, need, remedies=()):
     return asked(text, lambda judge, needs: judge.outcome(needs, Candidate(model), frozenset(remedies), NEEDS[need]))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", FILES)
 def test_every_exclusion_fails_and_the_choice_holds(name):
     advice = advised(name).data
@@ -103,12 +104,14 @@ def test_the_largest_filing_is_played(model):
     assert outcome(text, model, "wait").reason == ""
 
 
+@pytest.mark.slow
 def test_a_filing_of_several_entries_costs_its_whole_size():
     stored = outcome("filings: {EM: 3000000, IT: 0}\nentry: 100 KB", "hub", "storage").value
 
     assert 1 < stored / (3_000_000 * 100_000) < 1.3
 
 
+@pytest.mark.slow
 def test_a_wait_grows_with_the_size_of_a_filing_on_a_slow_line():
     """The leader must send the filing to two others: 100 KB take 0.8 s each at 1 Mbit/s."""
     waits = {
@@ -120,6 +123,7 @@ def test_a_wait_grows_with_the_size_of_a_filing_on_a_slow_line():
     assert slow > 1_600_000 > max(others)
 
 
+@pytest.mark.slow
 def test_a_budget_holds_if_the_smallest_office_leads():
     """As a follower, EE pays 9.8 GB."""
     text = "filings: {EM: 1000, IT: 900, PL: 800, PT: 700, LT: 600, LV: 500, EE: 400}\nneeds: {traffic: 20 GB}"
@@ -128,6 +132,7 @@ def test_a_budget_holds_if_the_smallest_office_leads():
     assert (paid.reason, round(paid.value / 10**9)) == ("misses", 32)
 
 
+@pytest.mark.slow
 def test_a_change_below_the_limit_of_theory_is_found():
     """PBFT doubles its timeout for each primary that is down. Theory allows five of sixteen."""
     codes = ["EM", "IT", "PL", "PT", "LT", "LV", "EE", "MT", "FR", "DE", "ES", "SE", "FI", "DK", "AT", "BE"]

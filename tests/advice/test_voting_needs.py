@@ -26,6 +26,8 @@ from ipchain.scenario.yaml.writing import yaml_text
 sys.path.insert(0, str(Path(__file__).parents[1] / "campaign"))
 from drawn_quotas import against_quotas, drawn_votes
 
+pytestmark = pytest.mark.slow
+
 NEEDS = """
 filings: {EM: 9000, KE: 500, AP: 400}
 voters: {turnout: 2/3, support: 100 %, delay: 1 day}

@@ -31,6 +31,7 @@ def codes(text):
     return [one.code for one in parse(text, "x")[1] if one.code.startswith("E")]
 
 
+@pytest.mark.slow
 def test_a_trial_sets_several_keys_and_its_resolved_text_gives_the_same_runs():
     first = ipchain.compare(ipchain.load_text(TRIALS, "x"), jobs=1)
     again = ipchain.compare(ipchain.load_text(resolved(first.scenario.value), "x"), jobs=1)
@@ -41,6 +42,7 @@ def test_a_trial_sets_several_keys_and_its_resolved_text_gives_the_same_runs():
     assert [[one.id for one in cell.expect] for cell in cells_of(again.scenario.value)] == [["fast"], []]
 
 
+@pytest.mark.slow
 def test_the_heading_counts_further_seeds_and_a_file_that_is_no_needs_file_loses_no_run(tmp_path, capsys):
     (tmp_path / "x.yaml").write_text(f"{TRIALS}  needs: other.yaml\n")
     (tmp_path / "other.yaml").write_text("ipchain: 1\ntitle: A scenario\noffices: 3\n")
@@ -120,6 +122,7 @@ expect: [{limit: {metric: crossing_time, stat: min, above: 18 s}}]
 """
 
 
+@pytest.mark.slow
 def test_a_partition_between_ledgers_stops_their_relayers_and_one_within_a_ledger_does_not():
     between, within = (CUT.replace("GROUPS", one) for one in ("[[EM, IT], [PL], [JP]]", "[[EM, IT], [PL]]"))
 

@@ -9,6 +9,7 @@ import ipchain
 from ipchain.errors import UsageError
 
 
+@pytest.mark.slow
 def test_an_answer_has_its_value_grounds_steps_and_causes():
     told = played("double-sale").ask("owner", "drill", but_for="first-sale.received_on")
 
@@ -20,6 +21,7 @@ def test_an_answer_has_its_value_grounds_steps_and_causes():
     assert told.text("zh") != str(told)
 
 
+@pytest.mark.slow
 def test_a_day_is_a_date_or_its_text():
     r = played("cable-cut")
 
@@ -29,6 +31,7 @@ def test_a_day_is_a_date_or_its_text():
     assert told == r.ask("status", right="aurora-mark", at_office="EM", as_of="2046-03-01")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["double-sale", "cross-office-transfer", "who-may-join", "two-registers"])
 def test_every_listed_call_asks_its_question(name):
     r = played(name)

@@ -21,6 +21,7 @@ def c(tmp_path_factory):
     return compared(tmp_path_factory.mktemp("compared"))
 
 
+@pytest.mark.slow
 def test_it_says_what_it_is(c):
     assert (c.cells, c.seeds, c.baseline) == (CELLS, (1, 2, 3, 4), "raft+equal")
     assert (c.verdict, c.ok, c.ended, c.left_over, c.made) == ("holds", True, "completed", 0, 16)
@@ -52,6 +53,7 @@ def test_there_is_one_row_for_each_check_of_each_run(c):
     assert {row["id"] for row in written} == {"one-ledger", "quick"}
 
 
+@pytest.mark.slow
 def test_estimates_are_those_of_the_summary_file(c):
     told = {figure.name: figure for figure in comparison_summary(c._made).figures}
 
@@ -93,6 +95,7 @@ def test_variants_of_one_axis_compare_cells_that_differ_in_it_alone(c):
         assert (row["low"], row["high"], row["p"]) == (change.mean.low, change.mean.high, change.p)
 
 
+@pytest.mark.slow
 def test_a_cell_as_baseline_gives_the_differences_of_the_summary_file(c):
     (figure,) = [one for one in comparison_summary(c._made).figures if one.name == "messages_per_final.mean"]
     rows = list(c.difference("messages_per_final"))
@@ -167,6 +170,7 @@ def test_a_notebook_shows_every_cell_with_its_verdict(c):
     assert "<script" not in shown
 
 
+@pytest.mark.slow
 def test_finished_runs_are_not_played_again_and_more_seeds_play_only_what_is_new(tmp_path, c):
     file = tmp_path / "finished.jsonl"
     s = two(tmp_path)
@@ -179,12 +183,14 @@ def test_finished_runs_are_not_played_again_and_more_seeds_play_only_what_is_new
     assert more.runs == c.runs
 
 
+@pytest.mark.slow
 def test_it_is_the_comparison_that_the_command_makes(tmp_path, c):
     plain = experiment.compare(two(tmp_path).value, where=WorkerPool(1), cache=RunCache(None))
 
     assert plain.runs == c._made.runs
 
 
+@pytest.mark.slow
 def test_it_works_inside_a_running_loop_and_over_several_processes(tmp_path, c):
     s = two(tmp_path)
 

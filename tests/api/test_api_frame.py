@@ -63,6 +63,7 @@ def test_rows_are_plain_and_can_be_asked_for_by_place_and_by_column():
         table[5]
 
 
+@pytest.mark.slow
 def test_every_view_has_the_same_values_as_the_rows():
     table = Table(WHOLE)
 
@@ -95,6 +96,7 @@ VALUES = st.tuples(
 )
 
 
+@pytest.mark.slow
 @settings(max_examples=40, deadline=None)
 @given(rows=st.lists(VALUES, max_size=6))
 def test_whatever_is_in_a_table_every_view_has_it(rows):

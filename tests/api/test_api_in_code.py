@@ -44,6 +44,7 @@ def test_a_scenario_in_code_reads_files_of_the_working_folder_only(tmp_path, mon
         ipchain.load({"offices": object()})
 
 
+@pytest.mark.slow
 def test_each_cell_of_a_sweep_is_the_scenario_with_those_values_set():
     base = ipchain.load("cable-cut").set("network.jitter", "3 %")
     cells = base.sweep({"network.loss": ["1 %", "1.5 %"], "load.0.rate": ["1 / s"], "consensus.model": ["hub"]}).cells
@@ -69,6 +70,7 @@ def test_a_wrong_sweep_is_refused(values, error):
         ipchain.load(BASE).sweep(values)
 
 
+@pytest.mark.slow
 def test_the_lines_of_a_plot_are_the_means_and_intervals_of_the_summary():
     rows = {row["cell"]: row for row in swept().summary("time_to_final.max")}
     figure = swept().plot("time_to_final.max", x="offices")

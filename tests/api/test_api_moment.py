@@ -28,6 +28,7 @@ def owners_seen(r, office, until):
     return seen
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("scenario", SCENARIOS)
 @pytest.mark.parametrize("part", [0, 13, 41, 77, 100])
 def test_a_replayed_copy_says_what_the_events_said(scenario, part):
@@ -46,6 +47,7 @@ def test_a_replayed_copy_says_what_the_events_said(scenario, part):
             assert office.state.right(right).owners == owners
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("scenario", SCENARIOS)
 def test_at_the_end_every_copy_is_the_one_that_was_shown_at_the_end(scenario):
     r = played(scenario)

@@ -37,6 +37,7 @@ def runs(filed, tmp_path):
     return tmp_path / "runs"
 
 
+@pytest.mark.slow
 def test_every_run_stands_in_one_table(filed):
     runs, c = filed
     table = ipchain.load_runs(runs)
@@ -54,6 +55,7 @@ def test_every_run_stands_in_one_table(filed):
     assert by_run["small-1"]["final_entries.total"] == 1.0
 
 
+@pytest.mark.slow
 def test_every_view_of_it_is_the_same(filed):
     table = ipchain.load_runs(filed[0])
 
@@ -146,6 +148,7 @@ def test_a_summary_that_says_less_than_it_must_is_reported_even_when_it_is_vouch
         ipchain.load_runs(runs)
 
 
+@pytest.mark.slow
 def test_runs_of_different_scenarios_share_their_columns(tmp_path):
     ipchain.run(small(tmp_path)).save(tmp_path / "runs")
     ipchain.run(small(tmp_path, SMALL.replace("One mark", "Another"))).save(tmp_path / "runs")

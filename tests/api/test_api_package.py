@@ -68,6 +68,7 @@ PUBLIC = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("what", PUBLIC)
 def test_dir_is_short_and_every_name_in_it_works(what):
     thing = PUBLIC[what]()

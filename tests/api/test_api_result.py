@@ -25,6 +25,7 @@ from ipchain.scenario.sections.metric_words import METRICS
 NOT_TESTED = SMALL + "  - id: fast\n    limit: {metric: decision_time, stat: max, below: 1 s}\n"
 
 
+@pytest.mark.slow
 def test_a_run_that_holds_says_so():
     r = played("cable-cut")
 
@@ -34,6 +35,7 @@ def test_a_run_that_holds_says_so():
     assert repr(r) == "Result(cable-cut, seed 42: HOLDS, completed)"
 
 
+@pytest.mark.slow
 def test_a_run_that_does_not_hold_raises_the_sentences_of_the_report():
     r = failing()
 
@@ -178,6 +180,7 @@ SPLIT = """\
 expect:"""
 
 
+@pytest.mark.slow
 def test_shared_owners_and_goods_that_were_split_off_are_reported(split):
     r, _ = split
 
@@ -216,6 +219,7 @@ def test_a_ledger_is_the_office_s_own_copy():
         r.ledger("JP")
 
 
+@pytest.mark.slow
 def test_who_can_block_alone_is_reported_with_the_power_of_everybody():
     r = played("two-votes")
     power = r.governance.power()
@@ -229,6 +233,7 @@ def test_who_can_block_alone_is_reported_with_the_power_of_everybody():
     assert repr(r.governance) == "Governance(weighted: QM can block alone)"
 
 
+@pytest.mark.slow
 def test_the_scorecard_is_that_of_the_page():
     r = played("cable-cut")
     page = unescape(r.report("en").html)
@@ -245,6 +250,7 @@ def test_the_scorecard_is_that_of_the_page():
 # ---- the page and the folder --------------------------------------------------------------------
 
 
+@pytest.mark.slow
 def test_the_page_is_the_one_that_the_command_writes(tmp_path):
     r = ipchain.run(small(tmp_path))
     folder = r.save(tmp_path / "runs")
@@ -259,6 +265,7 @@ def test_the_page_is_the_one_that_the_command_writes(tmp_path):
     assert repr(chinese).startswith("Page(zh, ")
 
 
+@pytest.mark.slow
 def test_a_run_that_is_saved_twice_is_saved_once(tmp_path):
     first, second = ipchain.run(small(tmp_path)), ipchain.run(tmp_path / "small.ipchain.yaml")
 
@@ -352,6 +359,7 @@ def test_a_notebook_shows_verdict_checks_and_a_small_timeline_without_any_script
         assert check["built_in"] or check["id"] in shown
 
 
+@pytest.mark.slow
 def test_a_notebook_shows_what_failed():
     shown = failing()._repr_html_()
 
@@ -359,6 +367,7 @@ def test_a_notebook_shows_what_failed():
     assert "sale-goes-through" in shown
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("attack", ATTACKS)
 def test_what_a_writer_wrote_makes_no_element(tmp_path, attack):
     quoted = "'" + attack.replace("'", "''") + "'"
@@ -389,6 +398,7 @@ def test_a_run_works_inside_a_running_loop(tmp_path):
     assert asyncio.run(cell()).ok
 
 
+@pytest.mark.slow
 def test_runs_that_are_awaited_let_the_loop_go_on_and_are_the_same_runs(tmp_path):
     path = small(tmp_path, SMALL.replace("duration: 5 s", "duration: 60 s"))
 

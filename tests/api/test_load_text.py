@@ -37,6 +37,7 @@ def codes(load):
     return [one.code for one in raised.value.problems if one.severity == "error"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["small", "small.ipchain.yaml"])
 def test_the_same_text_under_the_same_name_has_the_hash_of_the_command_line(folder, name):
     main(["run", "small.ipchain.yaml", "-q"])

@@ -37,6 +37,7 @@ def compared():
     return ipchain.compare(KNEE, jobs=1)
 
 
+@pytest.mark.slow
 def test_every_table_ends_with_the_swept_numbers_in_one_unit():
     c = compared()
     for table in (c.runs, c.expectations, c.summary(), c.difference("throughput")):

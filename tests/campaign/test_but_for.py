@@ -34,6 +34,7 @@ def wrong(name):
     return [what for _, what in judged(FILES[name]) if what]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", random.Random(44).sample(QUICK, 6))
 def test_every_line_is_true_of_its_own_file(name):
     lines = judged(FILES[name])
@@ -46,6 +47,7 @@ def test_a_change_that_is_not_made_is_found(monkeypatch):
     assert wrong("recorded-use")
 
 
+@pytest.mark.slow
 def test_a_change_that_takes_another_step_along_is_found(monkeypatch):
     changed = replays.changed
 
@@ -56,17 +58,20 @@ def test_a_change_that_takes_another_step_along_is_found(monkeypatch):
     assert wrong("double-sale")
 
 
+@pytest.mark.slow
 def test_a_replay_that_ends_too_soon_is_found(monkeypatch):
     run = replays.run
     monkeypatch.setattr(replays, "run", lambda story, **more: run(replace(story, steps=story.steps[:-2]), **more))
     assert wrong("recorded-use")
 
 
+@pytest.mark.slow
 def test_a_difference_that_is_called_the_same_is_found(monkeypatch):
     monkeypatch.setattr(replays, "differ", lambda *_: False)
     assert wrong("recorded-use")
 
 
+@pytest.mark.slow
 def test_a_right_value_in_wrong_words_is_found(monkeypatch):
     monkeypatch.setattr(causes, "inset", lambda _: "yes")
     assert wrong("recorded-use")

@@ -7,6 +7,8 @@ import pytest
 from canaries import judged, of_a_run, of_offices
 from searching import encodings, search
 
+pytestmark = pytest.mark.slow
+
 KEY = bytes(range(120, 152))
 TEXT = "text-5f0a90bc77d2-ö-1"
 
@@ -58,7 +60,6 @@ def test_a_found_secret_a_blind_search_and_a_failed_reader_are_faults():
     assert judged({}, secrets, {}, [TEXT]) == [f"a reader could not read: {TEXT}"]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("play", [of_offices, of_a_run])
 def test_nothing_secret_is_found_where_public_words_are(play):
     faults, size, _ = play(3)

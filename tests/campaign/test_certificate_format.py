@@ -72,6 +72,7 @@ def test_a_voucher_that_does_not_count_is_not_named():
     assert "JP" not in next(one for one in found.sections[0][1] if one.key == "took-effect").text("en")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "name", ["pbft", "release 0.2.0: raft", "voucher-wrong", "no-certificate", "outcome-not-proven"]
 )
@@ -84,6 +85,7 @@ def test_the_example_runs_without_ipchain_and_exits_like_it(name, tmp_path):
     assert done.returncode == main(["verify", str(paths[0]), "--keys", str(paths[1])])
 
 
+@pytest.mark.slow
 def test_the_verifiers_agree_on_damaged_copies():
     answers, wrong = compare(600)
 
@@ -91,6 +93,7 @@ def test_the_verifiers_agree_on_damaged_copies():
     assert len({answer for damage, answer in answers if damage.startswith("signed_by")}) >= 12, "every check is reached"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("rule", "fault"),
     [

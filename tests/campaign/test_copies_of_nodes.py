@@ -11,6 +11,8 @@ from ipchain.cli.filing import action_of
 from ipchain.node.control_client import connect
 from ipchain.office.queries import RightQuery
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture(autouse=True)
 def _short_timeout(monkeypatch):

@@ -7,11 +7,13 @@ from ipchain.checkers.held_blocks import HeldBlocks
 from ipchain.consensus.catalogue import MODELS
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", MODELS)
 def test_every_report_of_a_second_ledger_agrees_with_the_chains(model):
     assert [judged(model, seed)[1] for seed in range(1, 6)] == [[]] * 5
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "wrong"),
     [("fork", property(lambda _: None, lambda *_: None)), ("lost", lambda *_: [])],

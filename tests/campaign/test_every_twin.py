@@ -18,11 +18,13 @@ def test_there_are_as_many_as_published():
     assert SCHEDULES == (16 * 4) ** 3 == len(LEADERS) * len(PARTINGS) == 262_144
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", SETTINGS)
 def test_every_fourth_thousandth_parts_no_ledger(model):
     assert slice_of(model, 4_001) == (-(-SCHEDULES // 4_001), [])
 
 
+@pytest.mark.slow
 def test_a_quorum_of_half_the_offices_is_parted(monkeypatch):
     monkeypatch.setattr("ipchain.consensus.pbft.committee.byzantine_quorum", lambda members: members // 2)
     _, parting = slice_of("pbft", 401, orders=range(8))

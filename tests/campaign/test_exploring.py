@@ -4,6 +4,7 @@ import pytest
 from exploring import explored
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("mutant", ["m40", "m46"])
 def test_a_planted_mistake_is_found_with_one_surprise(mutant):
     found = explored(mutant)

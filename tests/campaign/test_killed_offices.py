@@ -22,7 +22,6 @@ def killed():
     return play(scenario_of("raft", KILLS, seed=1, a_minute=120, every_ms=EVERY_MS))
 
 
-@pytest.mark.slow
 def test_offices_that_are_killed_lose_nothing_and_vote_in_one_way(killed):
     outcome = Outcome(*killed)
     assert outcome.faults == []
@@ -40,6 +39,7 @@ def test_a_ledger_without_its_last_entries_would_be_noticed(killed, monkeypatch)
     assert [fault.split(":")[0] for fault in Outcome(world, votes).faults] == ["lost"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("protocol", "first", "second", "recipients"),
     [

@@ -12,6 +12,8 @@ from ipchain.experiment.workers import WorkerPool
 from ipchain.scenario.describing.writer import resolved
 from ipchain.scenario.loader import load, parse
 
+pytestmark = pytest.mark.slow
+
 FOUND_AT = {
     "expiry-by-the-senders-clock": 3,
     "the-sender-concludes-too-late": 28,
@@ -72,7 +74,6 @@ def test_the_fourth_draw_also_finds_the_rarest_of_them():
     assert first_catch("any-secret-opens", range(57, 1000), draw=4) is not None
 
 
-@pytest.mark.slow
 def test_a_mistake_in_publishing_is_shrunk_to_a_filing_a_crossing_and_a_licence():
     mistake = "licences-are-not-published"
     with planted(mistake):

@@ -7,6 +7,7 @@ from mutated_proofs import ACCEPTED, verdicts
 from ipchain.interop import certificate, proofs
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", [0, 1, 2, 3, 4, 7, 11, 19])
 def test_no_mutated_proof_is_accepted(seed):
     found = verdicts(seed)

@@ -6,6 +6,8 @@ from tools import require
 
 from ipchain.node.broker.program import PREFERENCE
 
+pytestmark = pytest.mark.slow
+
 
 def test_a_forecast_agrees_with_an_hour_at_the_real_rate():
     errors = forecast_errors("pbft", 1, seconds=3_600)
@@ -14,7 +16,6 @@ def test_a_forecast_agrees_with_an_hour_at_the_real_rate():
     assert all(abs(error) <= FORECAST_BOUND for _, error in errors.values()), errors
 
 
-@pytest.mark.slow
 def test_real_offices_send_and_store_what_simulated_ones_do(monkeypatch):
     require("mosquitto")  # the bounds were measured with it
     monkeypatch.setenv(PREFERENCE, "mosquitto")

@@ -36,6 +36,7 @@ def first_caught(model):
     return next((one for one in shown if set(one) - {"messages-keep-rules", "honest-proofs-hold"}), None)
 
 
+@pytest.mark.slow
 def test_a_count_of_offices_that_only_read_is_caught(monkeypatch):
     """Only schedules in which members come and go can show it."""
     monkeypatch.setattr(rules, "held_by_quorum", lambda matches, _voters: sorted(matches)[-majority(len(matches))])
@@ -45,6 +46,7 @@ def test_a_count_of_offices_that_only_read_is_caught(monkeypatch):
     assert "no-final-without-quorum" in caught
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", [name for name, model in MODELS.items() if model.next_epoch is not None])
 def test_members_come_and_go_in_a_fifth_of_the_schedules_or_more(model):
     schedules = [drawn(model, seed) for seed in range(200)]
@@ -59,6 +61,7 @@ def test_members_come_and_go_in_a_fifth_of_the_schedules_or_more(model):
     assert play(changing[0]).broken == ()
 
 
+@pytest.mark.slow
 def test_a_commit_counted_from_an_old_term_is_caught(monkeypatch):
     """Three times in a row, each within 20 on average: how long one search takes is luck."""
     BY_ID["m06"].plant(monkeypatch)
@@ -85,12 +88,14 @@ def test_half_of_the_offices_taken_for_more_than_half_is_caught(monkeypatch):
     assert "no-final-without-quorum" in caught
 
 
+@pytest.mark.slow
 def test_a_hotstuff_decision_over_a_gap_in_the_views_is_caught(monkeypatch):
     BY_ID["m60"].plant(monkeypatch)
 
     assert any("protocol-rules" in played.broken for played in find_violations("hotstuff", range(WITHIN)))
 
 
+@pytest.mark.slow
 def test_tendermint_precommits_that_do_not_wait_for_a_quorum_are_caught(monkeypatch):
     monkeypatch.setattr(validators, "quorum_power", lambda total: 2 * total // 3)
     caught = {check for played in find_violations("tendermint", range(WITHIN)) for check in played.broken}
@@ -98,6 +103,7 @@ def test_tendermint_precommits_that_do_not_wait_for_a_quorum_are_caught(monkeypa
     assert {"protocol-rules", "no-final-without-quorum"} <= caught
 
 
+@pytest.mark.slow
 def test_a_hub_that_tells_before_it_writes_down_is_caught(monkeypatch):
     class TellsTooEarly(Orderer):
         def request(self, now):
@@ -129,12 +135,14 @@ def test_a_hub_that_tells_before_it_writes_down_is_caught(monkeypatch):
     assert "same-ledger" in play(scenario).broken
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(10))
 @pytest.mark.parametrize("model", ["raft", "pbft", "hotstuff", "tendermint", "hub", "authority"])
 def test_the_unchanged_code_raises_no_alarm(model, seed):
     assert play(drawn(model, seed)).broken == ()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", ["raft", "pbft"])
 def test_a_count_of_votes_that_is_off_by_one_is_caught(monkeypatch, model):
     BY_ID["G01"].plant(monkeypatch)
@@ -144,6 +152,7 @@ def test_a_count_of_votes_that_is_off_by_one_is_caught(monkeypatch, model):
     assert "decisions-follow-from-ballots" in caught
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", ["raft", "pbft"])
 def test_about_every_second_schedule_has_motions_and_ballots_under_any_model_of_decision(model):
     schedules = [drawn(model, seed) for seed in range(120)]

@@ -5,6 +5,8 @@ from random_disk_faults import play
 
 from ipchain.consensus.catalogue import MODELS
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.parametrize("seed", range(3))
 @pytest.mark.parametrize("model", MODELS)

@@ -49,6 +49,7 @@ def test_a_filing_waits_for_an_office_that_starts_slowly(monkeypatch):
     simulate(0, incidents, "raft")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(0, 36, 7))
 def test_every_model_and_every_order_of_incidents_loses_nothing(seed):
     assert simulate(seed).counts["repeated"]
@@ -101,6 +102,7 @@ async def roll_back(schedule, *, power_cut=True):
     schedule.file("EM")
 
 
+@pytest.mark.slow
 def test_a_rollback_is_found_although_all_peers_were_killed():
     async def incidents(schedule):
         await roll_back(schedule, power_cut=False)
@@ -143,6 +145,7 @@ PLANTED = {
 }  # fmt: skip
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("name", "fault", "incident", "model", "finding"), PLANTED.values(), ids=PLANTED)
 def test_a_planted_fault_is_caught(name, fault, incident, model, finding, monkeypatch):
     monkeypatch.setattr(recoveries, "TIMEOUT_S", 20)
@@ -158,6 +161,7 @@ def test_a_planted_fault_is_caught(name, fault, incident, model, finding, monkey
     pytest.fail("no schedule noticed it")
 
 
+@pytest.mark.slow
 def test_a_filing_that_the_ledger_once_refused_for_its_number_can_be_repeated(monkeypatch):
     monkeypatch.setattr(recoveries, "TIMEOUT_S", 20)
     monkeypatch.setattr(FIRST_NUMBER, lambda *_: 0)
@@ -176,6 +180,7 @@ def test_a_filing_that_the_ledger_once_refused_for_its_number_can_be_repeated(mo
         simulate(0, incidents, "raft")
 
 
+@pytest.mark.slow
 def test_an_office_that_is_connected_but_rejected_says_so_until_it_is_heard_again():
     async def incidents(schedule):
         def deaf(opener, sender, *frame, honest=Opener.open):
@@ -194,6 +199,7 @@ def test_an_office_that_is_connected_but_rejected_says_so_until_it_is_heard_agai
     simulate(0, incidents, "pbft")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "answer", [lambda life, _: Recalled(life, b"forged"), lambda life, shown: Recalled(life - 1, shown)]
 )
@@ -208,6 +214,7 @@ def test_forged_and_outdated_answers_do_not_let_an_office_vote(answer):
     simulate(0, incidents, "hub")
 
 
+@pytest.mark.slow
 def test_a_lost_disk_that_turns_up_again_does_not_silence_its_successor():
     async def incidents(schedule):
         old = schedule.consortium
@@ -224,6 +231,7 @@ def test_a_lost_disk_that_turns_up_again_does_not_silence_its_successor():
     simulate(0, incidents, "raft")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", ["raft", "pbft"])
 def test_a_new_store_does_not_answer_an_old_extension_again(model):
     async def incidents(schedule):

@@ -17,6 +17,8 @@ from ipchain.node.keys import read_consortium, renewed, write_consortium
 from ipchain.node.keys.event_keys import EventKeys, packed, unpacked
 from ipchain.node.wire.opener import Opener
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture(autouse=True)
 def _short_timeout(monkeypatch):

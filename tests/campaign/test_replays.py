@@ -6,6 +6,7 @@ import pytest
 from replays import lives_of, plays
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("scenario", "transport"),
     [(scenario, "memory" if number else "mqtt") for number, scenario in enumerate(islice(plays(), 5))],

@@ -31,6 +31,7 @@ def true_dates(result):
     return next(one.finding for one in result.verdicts if "true-dates" in one.id)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", [6, 7, 14, 9, 10, 11, 23])
 def test_a_drawn_scenario_gives_the_same_with_skipping(seed):
     """One for each model; the last has a link, whose relayers' traffic grows with what they have carried."""
@@ -39,6 +40,7 @@ def test_a_drawn_scenario_gives_the_same_with_skipping(seed):
     assert one.skipped > 0.3
 
 
+@pytest.mark.slow
 def test_relayers_keep_their_turns_across_a_skip():
     """A relayer that asks another office first hears of an entry a second later, and the ledger gets other blocks."""
     one = compared(drawn(32), NO_JITTER)
@@ -70,6 +72,7 @@ def test_clocks_that_miss_the_skips_are_found(monkeypatch):
     assert true_dates(result) is Finding.DOES_NOT_HOLD
 
 
+@pytest.mark.slow
 def test_the_trace_is_the_same_whether_progress_is_shown_or_not():
     scenario, _ = parse(drawn(6), "pauses", overrides=["skip_quiet=yes"])
     assert run(scenario).trace.digest() == run(scenario, progress=lambda _: None).trace.digest()

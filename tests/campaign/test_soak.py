@@ -1,6 +1,9 @@
 """`make soak` tells a memory leak from a warm-up."""
 
+import pytest
 from soak import MOST_GROWTH_PERCENT, growth_kib, growth_percent
+
+pytestmark = pytest.mark.slow
 
 LENGTH_US = 180_000_000
 

@@ -6,6 +6,7 @@ from switches import judged
 from ipchain.workbench.hints import Hints
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["asia-cut-off", "royalty-in-grace", "two-exclusive-licences"])
 def test_each_hint_is_the_answer_of_the_thrown_text(name):
     hints = list(judged(name))

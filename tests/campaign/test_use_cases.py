@@ -46,6 +46,7 @@ def test_every_use_case_has_a_scenario_and_every_stream_a_use_case():
     assert {row.stream for row in rows()} == {"regulation", "governance", "standards", "use cases"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("row", ON_ONE_LEDGER, ids=lambda row: row.name)
 def test_an_answer_is_true_and_tells_what_a_run_under_hub_gives(row):
     result = played(row.name)
@@ -97,6 +98,7 @@ DESCRIBED = {
 """What the description says of a central database, where `but_for` cannot play one."""
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", sorted({row.name for row in rows()} - {row.name for row in ON_ONE_LEDGER}))
 def test_what_a_description_says_of_a_central_database_is_what_a_run_gives(name):
     scenario, (changes, said) = load(name), DESCRIBED[name]
@@ -108,6 +110,7 @@ def test_what_a_description_says_of_a_central_database_is_what_a_run_gives(name)
     assert name != "governance/who-may-join" or answer.steps[1].became.en == "adopted"
 
 
+@pytest.mark.slow
 def test_the_day_of_receipt_decides_the_double_sale_and_is_told():
     told = pattern("answer.received-earlier", office="USPTO", stated="2 June 2026", day="3 June 2026")
     slow, right = (answer_to(played("double-sale", f"steps.first-sale.received_on=2026-06-0{day}")) for day in (2, 3))
@@ -117,6 +120,7 @@ def test_the_day_of_receipt_decides_the_double_sale_and_is_told():
     assert [bool(told.search(all_of(answer))) for answer in (slow, right)] == [True, False]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "name", ["part-of-a-mark", "customs-asks", "who-may-join", "cross-office-transfer", "two-registers"]
 )
@@ -140,6 +144,7 @@ def test_a_split_names_the_act_that_is_lacking_and_who_judged_an_entry_otherwise
     assert not pattern("answer.line-every-ledger").search(lines["second-sale"])
 
 
+@pytest.mark.slow
 def test_the_central_database_follows_the_changes_of_the_command_line():
     def findings(*overrides):
         (asked,) = answer_to(played("asia-cut-off", *overrides), "central=JP").questions
@@ -150,6 +155,7 @@ def test_the_central_database_follows_the_changes_of_the_command_line():
     assert findings("consensus.model=hub", "consensus.first_leader=JP") == []
 
 
+@pytest.mark.slow
 def test_a_story_that_no_hub_can_play_says_so():
     """Where the command line makes it so, the change goes, and nothing is said of a central database."""
     scenario = load("customs-asks", overrides=("steps.at-once.query.latest=yes",))
@@ -159,6 +165,7 @@ def test_a_story_that_no_hub_can_play_says_so():
     assert "central=DE" not in scenario.ask[0].but_for
 
 
+@pytest.mark.slow
 def test_the_central_office_must_take_part_and_survives_the_resolved_file():
     text = resolved(load("asia-cut-off"))
     assert parse(text.replace("central=JP", "central=US"), "other.ipchain.yaml")[0] is None

@@ -82,6 +82,7 @@ def sound(model="raft"):
 # ---- a sound run --------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", ["raft", "pbft"])
 def test_a_sound_run_holds_and_shows_what_it_should(model):
     played = sound(model)
@@ -327,6 +328,7 @@ def judged(records, played):
     return checker.tally
 
 
+@pytest.mark.slow
 def test_every_event_of_governance_that_is_missing_or_altered_at_any_office_is_caught():
     """One at a time, all of them."""
     played = sound()

@@ -200,6 +200,7 @@ class TestNoFinalWithoutQuorum:
         assert tally_of(raft(), VotersChanged("EM", 3, ("EM", "RU"), FOUR)).breach is None
         assert tally_of(raft(), VotersChanged("EM", 3, ("EM", "BR"), FOUR)).breach.offices == ("EM",)
 
+    @pytest.mark.slow
     @given(st.integers(1, 31), st.data())
     def test_any_two_quorums_of_raft_that_pass_share_an_office(self, members, data):
         offices = tuple(f"{number:02}" for number in range(members))

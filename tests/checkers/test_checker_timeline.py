@@ -1,3 +1,4 @@
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 from made_events import asked, ended, fault, step, watch
@@ -66,6 +67,7 @@ def test_only_a_completed_run_is_complete():
 spans = st.lists(st.tuples(st.integers(0, 99), st.integers(0, 40)), max_size=6)
 
 
+@pytest.mark.slow
 @given(spans, st.integers(0, 100))
 def test_a_moment_is_outside_faults_exactly_when_no_fault_holds_it(faults, moment):
     names = [(f"f{number}", first, first + length) for number, (first, length) in enumerate(faults)]

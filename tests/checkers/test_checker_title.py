@@ -105,6 +105,7 @@ def test_a_right_nobody_filed_is_flagged_when_it_is_sold():
 PARTIES = ("aurora", "borealis", "carpathia")
 
 
+@pytest.mark.slow
 @given(st.lists(st.tuples(st.sampled_from(PARTIES), st.sampled_from(PARTIES), st.integers(1, 6)), max_size=12))
 def test_whatever_is_bought_and_sold_by_the_rules_holds(deals):
     title = sole_title("aurora")
@@ -119,6 +120,7 @@ def test_whatever_is_bought_and_sold_by_the_rules_holds(deals):
     assert tally_of(OneOwner(), *events).breach is None
 
 
+@pytest.mark.slow
 @given(st.lists(st.tuples(st.sampled_from(PARTIES), st.integers(-2, 9), st.integers(1, 9)), min_size=1, max_size=4))
 def test_a_whole_is_what_fractions_say(owners):
     shares = [Fraction(part, whole) for _, part, whole in owners]

@@ -91,6 +91,7 @@ def with_questions(history):
     return [replace(one, changes=one.did[0] != "r") for one in history]
 
 
+@pytest.mark.slow
 def test_the_search_agrees_with_trying_every_order():
     chance = RandomStream(11, "histories")
     seen = {True: 0, False: 0}

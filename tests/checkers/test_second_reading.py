@@ -89,6 +89,7 @@ def test_a_refusal_that_it_cannot_judge_makes_the_guarantee_not_tested(monkeypat
     assert ordered("unfreeze", 1).finding is Finding.NOT_TESTED
 
 
+@pytest.mark.slow
 def test_a_stated_limit_makes_the_guarantee_not_tested_and_lets_the_run_hold():
     result = run(load("two-registers"), measured=False)
     verdict = next(one for one in result.verdicts if one.id == "register-rules")

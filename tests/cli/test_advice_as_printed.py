@@ -20,6 +20,8 @@ from ipchain.node.broker import certificates, process
 from ipchain.node.broker.expiry import RENEW
 from ipchain.node.local_network.state import read_state
 
+pytestmark = pytest.mark.slow
+
 FOLDER = "our network"
 THERE = ("--folder", FOLDER)
 CONSORTIUM = f"{FOLDER}/consortium.yaml"
@@ -100,7 +102,6 @@ def test_advice_on_the_broker_and_its_certificates(operator, monkeypatch):
             one.wait(PATIENCE_S)
 
 
-@pytest.mark.slow
 def test_advice_to_the_operator_of_running_offices(operator, monkeypatch):
     up = operator.types("network", "up", SCENARIO, *THERE, "--gateways")
     operator.files("lamp")

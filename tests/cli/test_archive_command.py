@@ -53,6 +53,7 @@ def run_changed(home, folder, changes, *words, resealed=True, prefix=""):
     return ipchain("run", "a.zip", *words, cwd=folder)
 
 
+@pytest.mark.slow
 def test_an_archive_alone_reproduces_its_run_and_its_comparison(home, tmp_path):
     shutil.copy(home / "runs.ipchain.zip", tmp_path / "download")
     said = ipchain("run", "download", "--jobs", "1", cwd=tmp_path)
@@ -88,6 +89,7 @@ def test_a_changed_run_folder_is_not_archived(home, tmp_path):
     assert [path.name for path in tmp_path.iterdir()] == ["runs"]
 
 
+@pytest.mark.slow
 def test_another_version_says_so_also_in_an_archive_that_was_packed_again(home, tmp_path):
     older = {RUN + "provenance.json": (b'"code_sha256": "', b'"code_sha256": "00')}
     said = run_changed(home, tmp_path, older, prefix="study/")
@@ -96,6 +98,7 @@ def test_another_version_says_so_also_in_an_archive_that_was_packed_again(home, 
     assert "same trace hash in 1 of 1" in said.out
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("file", "change", "named"),
     [
@@ -134,6 +137,7 @@ def test_a_wrong_archive_is_refused_before_anything_runs(home, tmp_path, changes
     assert [path.name for path in tmp_path.iterdir()] == ["a.zip"]
 
 
+@pytest.mark.slow
 def test_the_code_in_an_archive_runs_only_when_it_is_allowed(tmp_path):
     mark = tmp_path / "ran"
     (tmp_path / "mine.py").write_text(f"open({str(mark)!r}, 'w').close()\ndef size(events):\n    return len(events)\n")
@@ -147,6 +151,7 @@ def test_the_code_in_an_archive_runs_only_when_it_is_allowed(tmp_path):
     assert "Reproduced" in ipchain("run", "a.zip", "--allow-code", cwd=tmp_path).out
 
 
+@pytest.mark.slow
 def test_damage_and_size_are_named(home, tmp_path, monkeypatch):
     assert "not the file that was archived" in run_changed(home, tmp_path, {"README.md": b""}, resealed=False).err
     monkeypatch.setattr("ipchain.report.archive.reading.MOST_BYTES", 1000)

@@ -79,6 +79,7 @@ def changed_summary(folder, old, new):
     (folder / "provenance.json").write_text(json.dumps(provenance))
 
 
+@pytest.mark.slow
 def test_it_prints_question_answer_grounds_steps_and_causes(home):
     said = ipchain("ask", "latest", "owner", "nova", "--but-for", "sale", "again", cwd=home)
 
@@ -92,10 +93,12 @@ def test_it_prints_question_answer_grounds_steps_and_causes(home):
     assert any("but for" in line and "Cyd" in line for line in rest)
 
 
+@pytest.mark.slow
 def test_every_listed_command_asks_its_question_and_all_kinds_are_there(home):
     assert ask_all_as_printed("runs/story-1", home, "-v") == set(SLOTS)
 
 
+@pytest.mark.slow
 def test_the_short_list_begins_with_the_question_of_the_file_and_leads_to_the_rest(home):
     lines = ipchain("ask", "story-1", cwd=home).out.splitlines()
 
@@ -105,6 +108,7 @@ def test_the_short_list_begins_with_the_question_of_the_file_and_leads_to_the_re
     assert {one["kind"] for one in answer("story-1 metric", home)["questions"]} == {"metric"}
 
 
+@pytest.mark.slow
 def test_a_folder_with_a_space_is_quoted_in_the_list(home, tmp_path):
     shutil.copytree(home / "runs/story-1", tmp_path / "my run")
 
@@ -116,6 +120,7 @@ def test_a_later_day_assumes_that_nothing_more_is_entered(home):
     assert answer("latest status nova --as-of 2046-03-01 --at-office EM", home)["value"]["EM"]["is"] == "no"
 
 
+@pytest.mark.slow
 def test_why_finds_the_step_that_decides(home):
     causes = answer("latest outcome again --why", home)["but_for"]
 
@@ -128,6 +133,7 @@ def test_why_is_refused_for_a_comparison(tmp_path):
     assert (said.code, "take --why away" in said.err) == (2, True)
 
 
+@pytest.mark.slow
 def test_a_change_that_the_story_has_already_is_not_passed_over(home):
     (cause,) = answer("latest owner nova --but-for consensus.model=raft", home)["but_for"]
 
@@ -186,6 +192,7 @@ def test_a_damaged_folder_is_refused(home, tmp_path):
     assert (said.code, "What changed is not known" in said.out, "time_to_final" in said.out) == (0, True, True)
 
 
+@pytest.mark.slow
 def test_a_run_without_events_is_played_again_and_nothing_is_written(home):
     files = sorted(home.rglob("*"))
 
@@ -227,6 +234,7 @@ def test_a_stored_run_answers_as_the_fresh_one(name, tmp_path):
         assert answer(f"latest {kind} {value} {flags}", tmp_path) == json.loads(as_json(result.ask(kind, **slots)))
 
 
+@pytest.mark.slow
 def test_what_a_checker_observed_is_told_in_chinese_too(tmp_path):
     result = api.run("stolen-signers")
     result.save(tmp_path / "runs")
@@ -237,6 +245,7 @@ def test_what_a_checker_observed_is_told_in_chinese_too(tmp_path):
     assert "ask the whole run" in refusal(f"{next(tmp_path.glob('runs/latest/ledgers/*'))}", tmp_path)
 
 
+@pytest.mark.slow
 def test_a_register_that_split_is_told_before_the_answer(tmp_path):
     result = api.run("only-cut-off")
     result.save(tmp_path / "runs")
@@ -264,6 +273,7 @@ def test_the_runs_of_every_release_answer(release, tmp_path):
     assert "is a comparison, and a question is put to one run" in refusal("two", tmp_path)
 
 
+@pytest.mark.slow
 def test_a_run_is_answered_under_the_law_that_it_was_written_with(tmp_path):
     def in_law(release):
         unpack(RELEASED / release / "samples.tar.xz", tmp_path / release)
@@ -276,6 +286,7 @@ def test_a_run_is_answered_under_the_law_that_it_was_written_with(tmp_path):
 # ---- what changed ----------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 def test_compare_of_two_runs_begins_with_what_changed(home):
     said = ipchain("compare", "runs/story-1", "runs/edited-1", cwd=home)
 
@@ -286,6 +297,7 @@ def test_compare_of_two_runs_begins_with_what_changed(home):
     assert "现在" in ipchain("compare", "runs/story-1", "runs/edited-1", "--lang", "zh", cwd=home).out
 
 
+@pytest.mark.slow
 def test_one_file_under_two_releases_is_compared_and_one_run_twice_is_not(tmp_path):
     for release in ("1de8584b", "02b1c81b"):
         unpack(RELEASED / release / "samples.tar.xz", tmp_path / release)
@@ -305,6 +317,7 @@ def test_the_baseline_is_the_earlier_run_and_the_json_keeps_its_keys(home):
     assert told["what_changed"]["changed"][0]["now"]["value"]["nova"]["record"] == {"bob": "1/1"}
 
 
+@pytest.mark.slow
 def test_compare_plays_nothing_again_and_three_runs_have_no_before(home, tmp_path):
     write(tmp_path, healthy=HEALTHY)
     ipchain("run", "healthy.ipchain.yaml", cwd=tmp_path)

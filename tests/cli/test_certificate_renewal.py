@@ -15,6 +15,8 @@ from ipchain.node.broker.expiry import expiry_of
 from ipchain.node.broker.probe import ProbeConnection, probe
 from ipchain.node.local_network.state import read_state
 
+pytestmark = pytest.mark.slow
+
 EM = "network/offices/EM/credentials"
 NO_START = ("--no-start", "--port", "18883")
 

@@ -67,6 +67,7 @@ def files(folder):
 # ---- what it says and leaves ----------------------------------------------------------------------
 
 
+@pytest.mark.slow
 def test_a_comparison_is_run_judged_shown_and_filed(here):
     said = run(here, "compared.ipchain.yaml")
     assert said.code == 0, said
@@ -84,6 +85,7 @@ def test_a_comparison_is_run_judged_shown_and_filed(here):
     assert (here / "runs/latest").resolve() == (here / "runs/compared").resolve()
 
 
+@pytest.mark.slow
 def test_the_summary_fits_its_schema_and_says_what_was_counted(here):
     run(here, "compared.ipchain.yaml", "-q")
     raw = (here / "runs/compared/summary.json").read_bytes()
@@ -99,6 +101,7 @@ def test_the_summary_fits_its_schema_and_says_what_was_counted(here):
     assert all(one.mean.no_interval == "" for figure in summary.figures for one in figure.cells[1:])
 
 
+@pytest.mark.slow
 def test_two_comparisons_leave_equal_bytes_and_the_second_says_so(here):
     run(here, "compared.ipchain.yaml", "-q")
     first = files(here / "runs/compared")
@@ -109,6 +112,7 @@ def test_two_comparisons_leave_equal_bytes_and_the_second_says_so(here):
     assert files(here / "elsewhere/compared") == first
 
 
+@pytest.mark.slow
 def test_the_second_time_nothing_is_played(here):
     run(here, "compared.ipchain.yaml", "--seeds", "1-2", "-q")
     assert "played    2 runs in" in run(here, "compared.ipchain.yaml").out
@@ -118,6 +122,7 @@ def test_the_second_time_nothing_is_played(here):
     assert not (here / "runs/compared-2").exists(), "a slice is replaced by the whole"
 
 
+@pytest.mark.slow
 def test_what_was_made_from_something_else_lies_beside(here):
     run(here, "compared.ipchain.yaml", "-q")
     said = run(here, "compared.ipchain.yaml", "--seeds", "1-2")
@@ -125,6 +130,7 @@ def test_what_was_made_from_something_else_lies_beside(here):
     assert (here / "runs/compared-2/summary.json").is_file()
 
 
+@pytest.mark.slow
 def test_a_damaged_record_is_reported(here):
     run(here, "compared.ipchain.yaml", "-q")
     (shelf,) = (here / "runs/.finished").iterdir()
@@ -139,6 +145,7 @@ def test_a_damaged_record_is_reported(here):
 # ---- exit codes -----------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 def test_1_where_a_cell_does_not_hold(here):
     said = run(here, "broken.ipchain.yaml")
     assert said.code == 1
@@ -146,6 +153,7 @@ def test_1_where_a_cell_does_not_hold(here):
     assert "near: 3 of 3 broke (seeds 1 to 3)" in said.out
 
 
+@pytest.mark.slow
 def test_3_where_something_was_never_tested(here):
     said = run(here, "untested.ipchain.yaml")
     assert said.code == 3
@@ -157,6 +165,7 @@ def test_3_where_the_time_was_over(here):
     assert said.code == 3
 
 
+@pytest.mark.slow
 def test_2_for_wrong_usage(here):
     for words, told in (
         (("--where", "network=wide"), "no cell of this comparison has 'wide'; variants: near, far"),
@@ -189,12 +198,14 @@ def test_cells_are_chosen_by_their_variants(here):
     assert "--where network=far --seeds 2" in said.err
 
 
+@pytest.mark.slow
 def test_it_stops_at_the_first_failure(here):
     said = run(here, "broken.ipchain.yaml", "--fail-fast", "--json")
     assert said.code == 1
     assert json.loads(said.out)["runs"] == 1
 
 
+@pytest.mark.slow
 def test_runs_and_comparisons_go_together(here):
     said = run(here, "healthy.ipchain.yaml", "compared.ipchain.yaml", "--junit", "junit.xml", "--summary-md", "s.md")
     assert said.code == 0, said
@@ -230,6 +241,7 @@ def test_a_dry_run_tells_cells_and_seeds(here):
 # ---- single runs that are kept --------------------------------------------------------------------
 
 
+@pytest.mark.slow
 def test_runs_that_fail_are_kept_with_everything(here):
     run(here, "broken.ipchain.yaml", "-q")
     kept = files(here / "runs/broken")
@@ -242,6 +254,7 @@ def test_runs_that_fail_are_kept_with_everything(here):
     assert not [path for path in (here / "runs").iterdir() if path.name.endswith(".kept")]
 
 
+@pytest.mark.slow
 def test_all_runs_or_none_are_kept_when_asked(here):
     run(here, "compared.ipchain.yaml", "-q", "--trace", "all", "--seeds", "1-2")
     assert len(list((here / "runs/compared").glob("*/seed-*"))) == 4
@@ -249,6 +262,7 @@ def test_all_runs_or_none_are_kept_when_asked(here):
     assert not list((here / "runs/broken").glob("*/seed-*"))
 
 
+@pytest.mark.slow
 def test_a_kept_run_is_the_run_that_was_counted(here):
     run(here, "compared.ipchain.yaml", "-q", "--trace", "all", "--seeds", "2")
     rows = list(csv.DictReader((here / "runs/compared/data/runs.csv").read_text().splitlines()))
@@ -309,6 +323,7 @@ def test_130_interrupted_and_gone_on_with_it_leaves_the_same_files(here, whole, 
 # ---- compare --------------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 def test_a_comparison_is_weighed_again_with_another_baseline_and_other_figures(here):
     run(here, "compared.ipchain.yaml", "-q")
     said = ipchain("compare", "runs/compared", "--baseline", "far", "--metrics", "office_lag.max", "--json", cwd=here)
@@ -322,6 +337,7 @@ def test_a_comparison_is_weighed_again_with_another_baseline_and_other_figures(h
     assert json.loads((here / "weighed/summary.json").read_text()) == json.loads(plain.out)
 
 
+@pytest.mark.slow
 def test_single_runs_are_put_side_by_side(here):
     run(here, "healthy.ipchain.yaml", "--seeds", "1-3", "-q")
     run(here, "healthy.ipchain.yaml", "--seeds", "1-3", "--set", "network.loss=5 %", "-q")
@@ -335,6 +351,7 @@ def test_single_runs_are_put_side_by_side(here):
     assert all(one["pairs"] == 3 for figure in side["figures"] for one in figure["differences"])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("words", "told"),
     [
@@ -356,6 +373,7 @@ def test_what_cannot_be_compared_is_explained(here, words, told):
     assert told in said.err
 
 
+@pytest.mark.slow
 def test_a_comparison_without_its_records_says_that_they_are_missing(here):
     run(here, "compared.ipchain.yaml", "-q", "--seeds", "1")
     (here / "runs/compared/data/records.jsonl").unlink()
@@ -366,6 +384,7 @@ def test_a_comparison_without_its_records_says_that_they_are_missing(here):
     assert "runs/compared has no data/records.jsonl" in ipchain("compare", "runs/compared", cwd=here).err
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["data/records.jsonl", "summary.json", "scenario.yaml"])
 def test_a_damaged_comparison_is_a_typed_error(here, name):
     run(here, "compared.ipchain.yaml", "-q", "--seeds", "1")
@@ -379,6 +398,7 @@ def test_a_damaged_comparison_is_a_typed_error(here, name):
 # ---- export ---------------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 def test_every_format_says_the_same(here):
     arrow = pytest.importorskip("pyarrow.parquet")
     ipchain("run", "healthy.ipchain.yaml", "-q", cwd=here)
@@ -396,6 +416,7 @@ def test_every_format_says_the_same(here):
         assert table.schema.metadata[b"grain"]
 
 
+@pytest.mark.slow
 def test_requests_of_a_run_are_told_from_due_to_everywhere(here):
     ipchain("run", "healthy.ipchain.yaml", "-q", cwd=here)
     ipchain("export", "runs/healthy-5", "--to", "jsonl", "--out", "tables", cwd=here)
@@ -413,6 +434,7 @@ def test_requests_of_a_run_are_told_from_due_to_everywhere(here):
     assert sum(one["led_us"] for one in offices) > 10_000_000
 
 
+@pytest.mark.slow
 def test_ballots_and_decisions_are_reported_once(here):
     votes = HEALTHY.replace(
         "expect:\n",
@@ -431,6 +453,7 @@ def test_ballots_and_decisions_are_reported_once(here):
     assert decision["entitled"] == 3
 
 
+@pytest.mark.slow
 def test_a_run_without_events_gives_what_it_has(here):
     ipchain("run", "healthy.ipchain.yaml", "-q", "--trace", "none", cwd=here)
     said = ipchain("export", "runs/healthy-5", cwd=here)
@@ -438,6 +461,7 @@ def test_a_run_without_events_gives_what_it_has(here):
     assert "not written: requests, events, series, offices, votes, decisions; the run kept no events" in said.out
 
 
+@pytest.mark.slow
 def test_a_comparison_is_exported_by_run_and_by_check(here):
     run(here, "compared.ipchain.yaml", "-q")
     said = ipchain("export", "runs/compared", "--to", "jsonl", cwd=here)
@@ -449,6 +473,7 @@ def test_a_comparison_is_exported_by_run_and_by_check(here):
     assert all(row["time_to_final.p95"] > 0 for row in rows)
 
 
+@pytest.mark.slow
 def test_without_the_extra_for_parquet_the_remedy_is_reported(here, monkeypatch):
     ipchain("run", "healthy.ipchain.yaml", "-q", cwd=here)
     monkeypatch.setitem(sys.modules, "pyarrow", None)
@@ -457,6 +482,7 @@ def test_without_the_extra_for_parquet_the_remedy_is_reported(here, monkeypatch)
     assert "pip install pyarrow" in said.err
 
 
+@pytest.mark.slow
 def test_a_file_that_differs_is_not_overwritten(here):
     ipchain("run", "healthy.ipchain.yaml", "-q", cwd=here)
     (here / "tables").mkdir()

@@ -9,6 +9,7 @@ from ipchain.cli.app import main
 from ipchain.consensus.raft import rules
 
 
+@pytest.mark.slow
 def test_a_model_that_holds_says_how_much_was_seen(capsys):
     assert main(["explore", "raft", "--surprises", "1"]) == 0
     told = capsys.readouterr().out
@@ -17,11 +18,13 @@ def test_a_model_that_holds_says_how_much_was_seen(capsys):
     assert "3 offices" in told
 
 
+@pytest.mark.slow
 def test_a_search_cut_short_says_so(capsys):
     assert main(["explore", "pbft", "--worlds", "500"]) == 0
     assert "in the first" in capsys.readouterr().out
 
 
+@pytest.mark.slow
 def test_a_broken_rule_is_told_saved_and_lived_again(tmp_path, capsys, monkeypatch):
     story = tmp_path / "story.json"
     with monkeypatch.context() as planted:

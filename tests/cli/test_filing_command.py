@@ -9,6 +9,8 @@ from ipchain.cli.filing import action_of
 from ipchain.errors import UsageError
 from ipchain.rights.actions import Assign, Decide, License, Register, Renew
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def cwd(tmp_path):

@@ -22,6 +22,7 @@ def test_it_prints_every_finding_beside_what_the_runs_do_not_show(tmp_path, lang
     assert list(tmp_path.iterdir()) == []
 
 
+@pytest.mark.slow
 def test_a_printed_command_gives_the_printed_value(tmp_path):
     lines = [line.strip() for line in ipchain("findings", "outdated-answers", cwd=tmp_path).out.splitlines()]
     place = next(place for place, line in enumerate(lines) if line.startswith("latest = "))
@@ -30,6 +31,7 @@ def test_a_printed_command_gives_the_printed_value(tmp_path):
     assert lines[place].split()[2] == asked["value"]["states"]["DE"] == "surrendered"
 
 
+@pytest.mark.slow
 def test_the_command_line_accepts_the_flags_of_every_printed_command(tmp_path):
     listed = json.loads(ipchain("findings", "--json", cwd=tmp_path).out)
     commands = [shlex.split(command)[1:] for one in listed for command in one["commands"] if " --" in command]
@@ -37,6 +39,7 @@ def test_the_command_line_accepts_the_flags_of_every_printed_command(tmp_path):
     assert [one for one in commands if ipchain(*one, "--dry-run", cwd=tmp_path).code] == []
 
 
+@pytest.mark.slow
 def test_a_contradiction_exits_with_1_and_no_briefing_is_written(tmp_path, monkeypatch):
     whole = shipped_findings()
     finding = next(one for one in whole.findings if one.id == "stolen-key")

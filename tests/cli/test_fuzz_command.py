@@ -23,6 +23,7 @@ def _own_folder(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
 
 
+@pytest.mark.slow
 def test_schedules_that_hold_exit_with_0_and_are_counted(capsys, tmp_path):
     assert main(["fuzz", "hub", "--seeds", "0-9", "--jobs", "1", "--record", "hub.json"]) == 0
     said = capsys.readouterr().out
@@ -30,6 +31,7 @@ def test_schedules_that_hold_exit_with_0_and_are_counted(capsys, tmp_path):
     assert json.loads((tmp_path / "hub.json").read_bytes())["seeds"] == [0, 9]
 
 
+@pytest.mark.slow
 def test_what_broke_is_a_scenario_file_that_breaks_again(monkeypatch, capsys, tmp_path):
     monkeypatch.setattr(committee, "byzantine_quorum", lambda members: 2 * ((members - 1) // 3))
     assert main(["fuzz", "pbft", "--seeds", "0-3", "--jobs", "1", "--fail-fast", "--digests", "digests"]) == 1
@@ -42,6 +44,7 @@ def test_what_broke_is_a_scenario_file_that_breaks_again(monkeypatch, capsys, tm
     assert again.digest == digest
 
 
+@pytest.mark.slow
 def test_each_kind_of_finding_leaves_its_smallest_case_once(monkeypatch, capsys, tmp_path):
     monkeypatch.setattr(committee, "byzantine_quorum", lambda members: 2 * ((members - 1) // 3))
     words = ["fuzz", "pbft", "--seeds", "0", "--jobs", "1", "--shrink"]
@@ -52,6 +55,7 @@ def test_each_kind_of_finding_leaves_its_smallest_case_once(monkeypatch, capsys,
     assert f"Reproduce: ipchain run regressions/{small[0]}" in capsys.readouterr().out
 
 
+@pytest.mark.slow
 def test_a_scenario_is_played_with_drawn_faults_on_top(capsys):
     assert main(["fuzz", "healthy", "--seeds", "1-2", "--jobs", "1"]) == 0
     assert "registers-agree-after-faults     tested in 2" in capsys.readouterr().out
@@ -74,6 +78,7 @@ expect: []
 """
 
 
+@pytest.mark.slow
 def test_the_cells_of_a_comparison_take_turns(tmp_path, capsys):
     cells = "variants: {consensus: {raft: {model: raft}, hub: {model: hub}}}\n"
     compared = LIES.replace("consensus: {model: raft, first_leader: QX, block_interval: 500 ms}\n", cells)
@@ -86,6 +91,7 @@ def test_the_cells_of_a_comparison_take_turns(tmp_path, capsys):
     assert main(["fuzz", "raft", "--where", "consensus=pbft"]) == 2
 
 
+@pytest.mark.slow
 def test_what_is_no_promise_is_not_found_broken(tmp_path, capsys):
     """More offices lie than the model bears: `run` shows that with the mark (should) and fails nothing."""
     (tmp_path / "lies.ipchain.yaml").write_text(LIES, encoding="utf-8")
@@ -113,6 +119,7 @@ def test_work_that_the_end_of_time_leaves_over_is_no_warning(said):
         assert next(found) == 1
 
 
+@pytest.mark.slow
 def test_the_parts_of_a_search_have_every_seed_once(tmp_path):
     parts = []
     for part in ("1/3", "2/3", "3/3"):
@@ -121,6 +128,7 @@ def test_the_parts_of_a_search_have_every_seed_once(tmp_path):
     assert sorted(parts) == list(range(12))
 
 
+@pytest.mark.slow
 def test_what_was_not_played_or_never_reached_is_not_tested(monkeypatch, capsys):
     assert main(["fuzz", "hub", "--seeds", "0-99", "--jobs", "1", "--time-budget", "1us"]) == 3
     assert "25 of 100 schedules" in capsys.readouterr().out
@@ -164,6 +172,7 @@ def test_a_place_where_nothing_can_be_written_is_reported_before_anything_is_pla
     assert f"with {option}" in told.err
 
 
+@pytest.mark.slow
 def test_a_scenario_without_checks_is_not_tested(tmp_path, capsys):
     bare = "ipchain: 1\ntitle: Bare\nduration: 5 s\noffices: [EM, RU, AU]\nbuilt_in: off\n"
     (tmp_path / "bare.ipchain.yaml").write_text(bare, encoding="utf-8")
@@ -172,6 +181,7 @@ def test_a_scenario_without_checks_is_not_tested(tmp_path, capsys):
     assert main(["run", "bare.ipchain.yaml"]) == 3
 
 
+@pytest.mark.slow
 def test_a_disk_that_is_full_for_findings_loses_no_count(monkeypatch, tmp_path):
     """A finding needs more room than was tried beforehand; the record may lie on another disk."""
     monkeypatch.setattr(committee, "byzantine_quorum", lambda members: 2 * ((members - 1) // 3))

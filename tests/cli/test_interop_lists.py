@@ -24,6 +24,7 @@ def listed(tmp_path_factory):
     return call
 
 
+@pytest.mark.slow
 def test_pairs_are_all_ordered_pairs_of_the_complete_offices(listed):
     lines, rows = listed("pairs")
     assert len(lines[lines.index("") + 1 :]) == len(rows) == 182

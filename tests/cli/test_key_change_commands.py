@@ -69,6 +69,7 @@ def hand(cwd, office="EM"):
     return open_signer(cwd / office / "keys", consortium, office, Secret(SECRET.encode()))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("role", "purpose"), [("event", "transaction"), ("consensus", "pbft")])
 def test_a_key_is_replaced_when_the_consortium_file_has_the_new_one(network, role, purpose):
     old = hand(network)
@@ -97,6 +98,7 @@ def test_both_epochs_are_known_on_the_wire(network):
     assert [wire.epochs[epoch].verifier.verify("EM", "frame", b"said", old) for epoch in (1, 2)] == [True, False]
 
 
+@pytest.mark.slow
 def test_a_store_stays_with_its_office_when_the_old_key_agreed_and_only_then(network):
     """An office that lost a key may have lost votes too, so it needs a new store."""
     path = network / "consortium.yaml"
@@ -112,6 +114,7 @@ def test_a_store_stays_with_its_office_when_the_old_key_agreed_and_only_then(net
     assert again.store_key("EM") == again.key_of("EM", KeyRole.CONSENSUS) != first
 
 
+@pytest.mark.slow
 def test_a_replaced_reading_key_still_opens_what_was_sealed_for_it(network):
     def cipher(office="EM"):
         consortium = read_consortium(network / "consortium.yaml")
@@ -130,6 +133,7 @@ def test_a_replaced_reading_key_still_opens_what_was_sealed_for_it(network):
     assert cipher().open(b"entry", second).text == "5 %"
 
 
+@pytest.mark.slow
 def test_an_office_that_lost_its_reading_key_reads_nothing_and_does_all_else(network):
     def cipher():
         consortium = read_consortium(network / "consortium.yaml")
@@ -262,6 +266,7 @@ def test_a_change_that_was_altered_in_the_file_is_found(network):
     assert "this is epoch 2" in ipchain("consortium", "show", "consortium.yaml", cwd=network).err
 
 
+@pytest.mark.slow
 def test_a_name_is_resolved_to_the_keys_of_a_height(network):
     node(network, "rotate", "EM", "event")
     renew(network, "EM-event-change.yaml")
@@ -298,6 +303,7 @@ def test_keys_are_put_under_a_new_passphrase(network):
     assert "no keys in nowhere" in ipchain("node", *words, "--keys", "nowhere", cwd=network, WORDS=SECRET).err
 
 
+@pytest.mark.slow
 def test_a_recovery_key_that_was_replaced_hands_its_power_on(network):
     """The new one lies beside the old one, under whatever name, and the newest agrees."""
     for after in (100, 200):
@@ -310,6 +316,7 @@ def test_a_recovery_key_that_was_replaced_hands_its_power_on(network):
     assert renew(network, "EM-event-change.yaml", 400).code == 0
 
 
+@pytest.mark.slow
 def test_an_office_agrees_with_the_key_that_counts_by_now(network):
     """AU has changed its event key on the ledger, and the file has taken that in."""
     folder, secret = network / "AU" / "keys", Secret(SECRET.encode())
@@ -379,6 +386,7 @@ def test_the_advice_to_an_office_without_keys_makes_them_where_they_were_sought(
     assert open_key(*sought)
 
 
+@pytest.mark.slow
 def test_the_advice_on_two_passphrases_and_on_a_revocation_works_as_printed(network, terminal):
     other, rotate = "another long passphrase", ("rotate", "EM", "consensus", "--recovery", "safe/EM")
     seal_again(network / "EM/keys", "pacific", "EM", Secret(SECRET.encode()), Secret(other.encode()), LEAST)

@@ -5,8 +5,11 @@ import signal
 import subprocess
 import sys
 
+import pytest
 from commands import HEALTHY, environment, ipchain, write
 from wording import wording
+
+pytestmark = pytest.mark.slow
 
 LIVE = ("run", "healthy.ipchain.yaml", "--transport", "memory")
 

@@ -18,6 +18,7 @@ INPUTS = Path(__file__).with_name("inputs")
 TEXT = "dépôt商标𠮷"
 
 
+@pytest.mark.slow
 def test_an_ascii_locale_gives_json_and_accepts_any_file_name(tmp_path):
     shutil.copy(INPUTS / "json-ascii.ipchain.yaml", tmp_path / "dépôt.ipchain.yaml")
     locale = {"LC_ALL": "C", "PYTHONUTF8": "0", "PYTHONCOERCECLOCALE": "0"}
@@ -50,6 +51,7 @@ def test_a_resolved_scenario_is_utf8_in_every_encoding(tmp_path, monkeypatch):
     assert load(tmp_path / "copy.yaml").title == "Un dépôt à Genève"
 
 
+@pytest.mark.slow
 def test_findings_of_fuzz_stay_out_of_its_json(tmp_path, monkeypatch):
     monkeypatch.setattr(committee, "byzantine_quorum", lambda members: 2 * ((members - 1) // 3))
     said = ipchain("fuzz", "pbft", "--seeds", "0-1", "--json", cwd=tmp_path)
@@ -58,6 +60,7 @@ def test_findings_of_fuzz_stay_out_of_its_json(tmp_path, monkeypatch):
     assert "Reproduce" in said.err
 
 
+@pytest.mark.slow
 def test_files_of_one_name_get_distinct_junit_names_and_each_runs_once(tmp_path):
     shutil.copytree(INPUTS / "same-name", tmp_path, dirs_exist_ok=True)
     flags = ("--junit", "out.xml", "--summary-md", "out.md", "--jobs", "1")

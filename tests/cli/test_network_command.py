@@ -82,6 +82,7 @@ def test_a_network_comes_up_is_well_and_goes_down(cwd, broker):
     assert "nothing ran" in ipchain("network", "down", cwd=cwd).out
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("each_broker")
 def test_a_network_comes_up_again_where_its_offices_look_for_it(cwd):
     ipchain("network", "up", "small.ipchain.yaml", cwd=cwd)
@@ -97,6 +98,7 @@ def test_a_network_comes_up_again_where_its_offices_look_for_it(cwd):
     assert lets_in(cwd, cwd / "network/offices/EM/credentials") is True
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("each_broker")
 def test_a_broker_that_died_is_seen_and_started_again(cwd):
     ipchain("network", "up", "small.ipchain.yaml", cwd=cwd)
@@ -114,6 +116,7 @@ def test_a_broker_that_died_is_seen_and_started_again(cwd):
     assert ipchain("network", "status", cwd=cwd).code == 0
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("broker", ["mosquitto", "nats"])
 def test_a_stolen_certificate_is_ended_and_the_office_gets_another(cwd, broker):
     require(broker)
@@ -134,6 +137,7 @@ def test_a_stolen_certificate_is_ended_and_the_office_gets_another(cwd, broker):
     assert "is not a member of this network; it has AU, EM, RU" in ipchain("network", "revoke", "JP", cwd=cwd).err
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("each_broker")
 def test_a_damaged_state_says_how_to_go_on(cwd, monkeypatch):
     started, start = [], process.start
@@ -157,6 +161,7 @@ def test_a_damaged_state_says_how_to_go_on(cwd, monkeypatch):
     assert ipchain("network", "up", "small.ipchain.yaml", cwd=cwd).code == 0
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("each_broker")
 def test_a_port_that_is_taken_is_named_and_nothing_is_left_running(cwd):
     ipchain("network", "up", "small.ipchain.yaml", cwd=cwd)
@@ -169,6 +174,7 @@ def test_a_port_that_is_taken_is_named_and_nothing_is_left_running(cwd):
     assert read_state(cwd / "other") is None
 
 
+@pytest.mark.slow
 def test_a_full_disk_leaves_no_broker_that_nobody_knows_of(cwd, monkeypatch):
     started = []
     start = process.start
@@ -186,6 +192,7 @@ def test_a_full_disk_leaves_no_broker_that_nobody_knows_of(cwd, monkeypatch):
     assert not process.is_running(started[0])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("words", "said"),
     [
@@ -205,6 +212,7 @@ def test_what_cannot_be_is_explained_before_anything_starts(cwd, words, said):
     assert not list(cwd.rglob("network.json"))
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("each_broker")
 def test_a_broker_does_not_move_while_it_runs(cwd):
     ipchain("network", "up", "small.ipchain.yaml", cwd=cwd)
@@ -220,6 +228,7 @@ def test_a_broker_does_not_move_while_it_runs(cwd):
     assert lets_in(cwd, cwd / "network/offices/EM/credentials") is True, "its certificate has the new name"
 
 
+@pytest.mark.slow
 def test_an_office_that_ends_at_once_is_quoted(cwd):
     ipchain("network", "up", "small.ipchain.yaml", cwd=cwd)
     (cwd / "network/offices/AU/keys/event.key.json").chmod(0o644)
@@ -231,6 +240,7 @@ def test_an_office_that_ends_at_once_is_quoted(cwd):
     assert "chmod 600" in said.err
 
 
+@pytest.mark.slow
 def test_an_office_that_lost_its_disk_is_given_no_second_store(cwd, monkeypatch):
     monkeypatch.setattr("ipchain.node.local_network.offices._until_all_connected", no_waiting)
     monkeypatch.setattr("ipchain.node.local_network.offices.process.start", one_that_ended)
@@ -255,6 +265,7 @@ def test_an_office_that_lost_its_disk_is_given_no_second_store(cwd, monkeypatch)
     assert "--new" not in shown
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("broker", "refusal"), [("mosquitto", "this certificate was revoked"), ("nats", "Not authorized")]
 )
@@ -303,6 +314,7 @@ def until(holds):
         time.sleep(0.05)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("address", "listener"),
     [
@@ -331,6 +343,7 @@ def one_that_ended(*_):
     return process.Process(1 << 30, "never")
 
 
+@pytest.mark.slow
 def test_offices_of_two_regions_hear_one_another_and_survive_the_loss_of_a_broker(cwd):
     require("mosquitto")
     up = ipchain("network", "up", "small.ipchain.yaml", "--region", "AU", "--program", "mosquitto", cwd=cwd)
@@ -386,6 +399,7 @@ def heard_beside_calls(receiver):
     return heard
 
 
+@pytest.mark.slow
 def test_only_mosquitto_joins_regions(cwd):
     said = ipchain("network", "up", "small.ipchain.yaml", "--region", "AU", "--program", "nats", cwd=cwd)
 
@@ -393,6 +407,7 @@ def test_only_mosquitto_joins_regions(cwd):
     assert "only Mosquitto fetches from other brokers" in said.err
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("regions", "said"),
     [(("JP",), "JP is not a member of this network"), (("AU", "EM,AU"), "an office has one broker")],
@@ -405,6 +420,7 @@ def test_regions_have_to_fit_the_offices(cwd, regions, said):
     assert said in answer.err
 
 
+@pytest.mark.slow
 def test_a_consortium_takes_its_renewed_form_and_never_goes_back(cwd, monkeypatch):
     """A file from before a key was replaced would let its thief sign again."""
     monkeypatch.setattr("ipchain.cli.key_changes.MODERATE", LEAST)
@@ -433,6 +449,7 @@ def test_a_consortium_takes_its_renewed_form_and_never_goes_back(cwd, monkeypatc
     assert "has another consortium already" in back.err
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("each_broker")
 def test_the_authority_may_be_elsewhere_until_it_is_needed(cwd):
     ipchain("network", "up", "small.ipchain.yaml", cwd=cwd)
@@ -464,6 +481,7 @@ def test_nats_without_its_authority_does_not_let_a_revoked_certificate_back_in(c
     assert (restored.code, "is revoked" in " ".join(restored.err.split())) == (4, True), restored
 
 
+@pytest.mark.slow
 def test_another_scenario_wants_another_folder(cwd):
     ipchain("network", "up", "small.ipchain.yaml", cwd=cwd)
 
@@ -473,6 +491,7 @@ def test_another_scenario_wants_another_folder(cwd):
     assert "name another folder with --folder" in said.err
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("verb", [("status",), ("down",), ("revoke", "EM")])
 def test_where_there_is_no_network_nothing_is_made(cwd, verb):
     said = ipchain("network", *verb, cwd=cwd)

@@ -16,6 +16,8 @@ from ipchain.cli import filing, law, running_office
 from ipchain.node.local_network.state import read_state
 from ipchain.node.presence import present
 
+pytestmark = pytest.mark.slow
+
 CONFINED_OFFICE = """
 import os, sys
 from ipchain.cli.app import main
@@ -39,7 +41,6 @@ def status_with(code, cwd):
         time.sleep(0.5)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("folder", "program"), [("network/offices/EM", "mosquitto"), ("elsewhere", "mosquitto"), ("elsewhere", "nats")]
 )

@@ -22,6 +22,8 @@ from ipchain.node.broker.held_port import ReservedPort
 from ipchain.node.broker.program import PREFERENCE
 from ipchain.node.keys.key_file import LEAST
 
+pytestmark = pytest.mark.slow
+
 ROOT = Path(__file__).parents[2]
 NODES = ROOT / "nodes"
 PAGE = (ROOT / "docs" / "operating.md").read_text(encoding="utf-8")
@@ -68,7 +70,6 @@ def wait_for(words, process, log):
         time.sleep(0.02)
 
 
-@pytest.mark.slow
 def test_three_offices_and_their_broker_come_up_by_one_command_and_go_by_another(tmp_path):
     up, file, down = TYPED[:3]
     try:
@@ -88,7 +89,6 @@ def test_three_offices_and_their_broker_come_up_by_one_command_and_go_by_another
     assert "ended: AU, EM, RU, broker" in said.out
 
 
-@pytest.mark.slow
 def test_the_guide_leads_to_a_connected_office_and_through_renewal_and_restore(tmp_path, start, monkeypatch):
     mosquitto = require("mosquitto")  # the guide's systemd unit starts it
     monkeypatch.delenv(PREFERENCE, raising=False)

@@ -99,6 +99,7 @@ def test_explain_reads_a_scenario_aloud(here):
     assert only.out.strip().startswith("0:05")
 
 
+@pytest.mark.slow
 def test_explain_writes_a_scenario_out_so_that_it_runs_alike(here):
     said = ipchain("explain", "healthy.ipchain.yaml", "--resolved", cwd=here)
     assert said.code == 0
@@ -139,6 +140,7 @@ def test_no_word_of_the_format_is_the_name_of_an_office():
 # ---- list -------------------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("what", "some"),
     [
@@ -188,6 +190,7 @@ def test_init_makes_a_folder_whose_page_tells_only_commands_that_work(tmp_path):
         assert ipchain(*words[1:], cwd=demo, IPCHAIN_JOBS="1").code == 0, line
 
 
+@pytest.mark.slow
 def test_init_and_copy_replace_nothing_unless_forced(tmp_path):
     ipchain("init", "demo", cwd=tmp_path)
     readme = tmp_path / "demo/README.md"

@@ -37,6 +37,7 @@ def left(here):
 # ---- exit codes (users.md 8.3) --------------------------------------------------------------------
 
 
+@pytest.mark.slow
 def test_0_everything_holds(here):
     said = process("run", "healthy.ipchain.yaml", cwd=here)
     assert said.code == 0, said
@@ -47,6 +48,7 @@ def test_0_everything_holds(here):
     assert left(here) == ["healthy-5", "latest"]
 
 
+@pytest.mark.slow
 def test_1_something_does_not_hold(here):
     said = ipchain("run", "broken.ipchain.yaml", cwd=here)
     assert said.code == 1, said
@@ -64,6 +66,7 @@ def test_2_a_wrong_scenario_runs_nothing(here):
     assert left(here) == []
 
 
+@pytest.mark.slow
 def test_3_a_must_was_not_tested(here):
     said = ipchain("run", "untested.ipchain.yaml", cwd=here)
     assert said.code == 3, said
@@ -96,6 +99,7 @@ def test_70_a_bug_shows_a_traceback_and_says_whose_fault_it_is(here, monkeypatch
     assert "This is a bug in ipchain" in said.err
 
 
+@pytest.mark.slow
 def test_70_the_same_program_makes_another_trace(here):
     ipchain("run", "healthy.ipchain.yaml", cwd=here)
     kept = here / "runs/healthy-5/summary.json"
@@ -148,6 +152,7 @@ def interrupted(here, *words, once, kill=os.kill, number=signal.SIGINT, **change
     return running.returncode, out.read_text(encoding="utf-8"), err.read_text(encoding="utf-8")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGTERM, signal.SIGHUP])
 def test_130_an_interrupted_run_keeps_what_it_has_and_says_so(here, number):
     code, out, err = interrupted(
@@ -180,14 +185,17 @@ def test_130_also_with_several_processes(here, kill):
 # ---- which code wins -------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 def test_not_held_wins_over_not_tested(here):
     assert ipchain("run", "untested.ipchain.yaml", "broken.ipchain.yaml", "--jobs", "1", cwd=here).code == 1
 
 
+@pytest.mark.slow
 def test_not_tested_wins_over_held(here):
     assert ipchain("run", "healthy.ipchain.yaml", "untested.ipchain.yaml", "--jobs", "1", cwd=here).code == 3
 
 
+@pytest.mark.slow
 def test_a_should_fails_only_under_strict(here):
     assert ipchain("run", "wish.ipchain.yaml", cwd=here).code == 0
     strict = ipchain("run", "wish.ipchain.yaml", "--strict", cwd=here)
@@ -196,6 +204,7 @@ def test_a_should_fails_only_under_strict(here):
     assert "DOES NOT HOLD" in strict.out
 
 
+@pytest.mark.slow
 def test_exit_zero_forgives_a_verdict_and_not_a_mistake(here):
     assert ipchain("run", "broken.ipchain.yaml", "--exit-zero", cwd=here).code == 0
     assert ipchain("run", "untested.ipchain.yaml", "--exit-zero", cwd=here).code == 0
@@ -225,6 +234,7 @@ def test_json_alone_is_on_standard_output(here):
     assert "DOES NOT HOLD" in said.err
 
 
+@pytest.mark.slow
 def test_json_of_several_runs_is_one_document(here):
     said = ipchain("--json", "run", "healthy.ipchain.yaml", "--seeds", "1-2", "--jobs", "1", cwd=here)
     document = json.loads(said.out)
@@ -238,6 +248,7 @@ def test_json_of_a_wrong_scenario_lists_its_problems(here):
     assert json.loads(said.out)["problems"][0]["code"] == "E303"
 
 
+@pytest.mark.slow
 def test_quiet_says_nothing_about_what_holds(here):
     assert ipchain("run", "healthy.ipchain.yaml", "-q", cwd=here).all == ""
     loud = ipchain("run", "broken.ipchain.yaml", "-q", cwd=here)
@@ -245,11 +256,13 @@ def test_quiet_says_nothing_about_what_holds(here):
     assert "one-owner" not in loud.out
 
 
+@pytest.mark.slow
 def test_a_pipe_gets_no_colours_and_no_bar(here):
     said = process("run", "broken.ipchain.yaml", cwd=here, FORCE_COLOR="1")
     assert "\x1b" not in said.all
 
 
+@pytest.mark.slow
 def test_escapes_in_a_title_are_shown_as_text(here):
     write(here, nasty=HEALTHY.replace("A mark is", '"\\e[2J \\u202e mark').replace("goes wrong\n", 'goes wrong"\n', 1))
     said = ipchain("run", "nasty.ipchain.yaml", "-v", cwd=here)
@@ -258,6 +271,7 @@ def test_escapes_in_a_title_are_shown_as_text(here):
     assert "\u202e" not in said.all
 
 
+@pytest.mark.slow
 def test_github_gets_annotations_and_a_job_summary(here):
     page = here / "page.md"
     said = ipchain(
@@ -284,6 +298,7 @@ def test_a_dry_run_tells_the_plan_and_leaves_nothing(here):
 # ---- what is left ----------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 def test_a_repeat_is_identical_and_says_so(here):
     ipchain("run", "healthy.ipchain.yaml", cwd=here)
     again = ipchain("run", "healthy.ipchain.yaml", cwd=here)
@@ -291,6 +306,7 @@ def test_a_repeat_is_identical_and_says_so(here):
     assert left(here) == ["healthy-5", "latest"]
 
 
+@pytest.mark.slow
 def test_an_override_is_kept_beside_recorded_and_reproduced(here):
     ipchain("run", "healthy.ipchain.yaml", cwd=here)
     said = ipchain("run", "healthy.ipchain.yaml", "--set", "consensus.heartbeat=300 ms", cwd=here)
@@ -301,6 +317,7 @@ def test_an_override_is_kept_beside_recorded_and_reproduced(here):
     assert summary["made_from"]["overrides"] == ["consensus.heartbeat=300 ms"]
 
 
+@pytest.mark.slow
 def test_seeds_make_a_folder_each_and_one_verdict(here):
     said = ipchain("run", "healthy.ipchain.yaml", "--seeds", "1-3", "--jobs", "2", cwd=here)
     assert said.code == 0, said
@@ -309,6 +326,7 @@ def test_seeds_make_a_folder_each_and_one_verdict(here):
     assert (here / "runs/latest").resolve().name == "healthy-3"
 
 
+@pytest.mark.slow
 def test_processes_leave_the_same_bytes_as_one_after_another(here):
     ipchain("run", "healthy.ipchain.yaml", "--seeds", "1-2", "--jobs", "1", "--runs", "one", cwd=here)
     ipchain("run", "healthy.ipchain.yaml", "--seeds", "1-2", "--jobs", "2", "--runs", "two", cwd=here)
@@ -328,6 +346,7 @@ def test_processes_leave_the_same_bytes_as_one_after_another(here):
             ).read_bytes()
 
 
+@pytest.mark.slow
 def test_a_folder_runs_every_scenario_below_it(tmp_path):
     (tmp_path / "deep/deeper").mkdir(parents=True)
     write(tmp_path / "deep", first=HEALTHY)
@@ -338,12 +357,14 @@ def test_a_folder_runs_every_scenario_below_it(tmp_path):
     assert left(tmp_path) == ["first-5", "latest", "second-5"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("words", "kept"), [(("--trace", "none"), False), (("--trace", "all"), True), ((), True)])
 def test_traces_are_kept_as_asked(here, words, kept):
     ipchain("run", "healthy.ipchain.yaml", *words, cwd=here)
     assert (here / "runs/healthy-5/data/events.jsonl").exists() is kept
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("jobs", ["1", "2"])
 def test_two_scenarios_of_one_name_get_their_folders_in_the_order_of_the_plan(here, jobs):
     slow = LONG.replace("duration: 10 h", "duration: 10 min").replace("title: ", "title: Slow, ")
@@ -357,6 +378,7 @@ def test_two_scenarios_of_one_name_get_their_folders_in_the_order_of_the_plan(he
     assert [title.startswith("Slow, ") for title in titles] == [True, False]
 
 
+@pytest.mark.slow
 def test_only_leaves_out_a_broken_file_that_was_not_asked_for(here):
     said = ipchain("run", ".", "--only", "healthy", cwd=here)
     assert said.code == 0, said
@@ -364,12 +386,14 @@ def test_only_leaves_out_a_broken_file_that_was_not_asked_for(here):
     assert ipchain("run", ".", "--only", "wrong", cwd=here).code == 2
 
 
+@pytest.mark.slow
 def test_under_ci_only_failures_keep_their_trace(here):
     ipchain("run", "healthy.ipchain.yaml", "broken.ipchain.yaml", "--jobs", "1", cwd=here, CI="true")
     assert not (here / "runs/healthy-5/data/events.jsonl").exists()
     assert (here / "runs/broken-5/data/events.jsonl").exists()
 
 
+@pytest.mark.slow
 def test_extra_copies_of_junit_and_summary_cover_all_runs(here):
     ipchain(
         "run", "healthy.ipchain.yaml", "broken.ipchain.yaml", "--jobs", "1",
@@ -382,6 +406,7 @@ def test_extra_copies_of_junit_and_summary_cover_all_runs(here):
     assert "1 of 2 runs hold." in (here / "out/all.md").read_text()
 
 
+@pytest.mark.slow
 def test_flags_can_come_from_the_environment(here):
     said = ipchain(
         "run", "broken.ipchain.yaml", cwd=here, IPCHAIN_EXIT_ZERO="1", IPCHAIN_RUNS="elsewhere", IPCHAIN_SEED="9"
@@ -405,6 +430,7 @@ def test_a_variable_holds_several_values(here):
     assert summary["made_from"]["overrides"] == ["network.loss=1 %", "consensus.heartbeat=300 ms"]
 
 
+@pytest.mark.slow
 def test_a_disk_that_fills_up_during_the_run_is_exit_4_with_the_path_and_nothing_half_written(here):
     command = f"ulimit -f 8; exec {sys.executable} -m ipchain run healthy.ipchain.yaml"
     done = subprocess.run(

@@ -47,6 +47,7 @@ expect: []
 """
 
 
+@pytest.mark.slow
 def test_a_long_story_becomes_a_few_lines_that_break_the_same_check(monkeypatch, capsys, tmp_path):
     monkeypatch.setattr(committee, "byzantine_quorum", lambda members: 2 * ((members - 1) // 3))
     (tmp_path / "ado.ipchain.yaml").write_text(STORY, encoding="utf-8")
@@ -73,6 +74,7 @@ def test_a_long_story_becomes_a_few_lines_that_break_the_same_check(monkeypatch,
     assert play(load(file)).broken == ()
 
 
+@pytest.mark.slow
 def test_what_had_to_come_about_in_time_gets_no_less_time(capsys, tmp_path):
     asked = """\
 expect:
@@ -90,6 +92,7 @@ expect:
     assert small.faults == ()
 
 
+@pytest.mark.slow
 def test_where_nothing_breaks_there_is_nothing_to_shrink(capsys, tmp_path):
     assert main(["shrink", "healthy", "--jobs", "1"]) == 3
     assert "no check breaks" in capsys.readouterr().out
@@ -102,6 +105,7 @@ def test_a_file_of_another_format_is_reported_as_such(capsys, tmp_path):
     assert "old.ipchain.yaml:1:" in capsys.readouterr().err
 
 
+@pytest.mark.slow
 def test_the_result_is_never_longer_than_the_original_wherever_the_time_runs_out(monkeypatch):
     """Here it runs out at the worst moment: just after the load was turned into steps."""
     original = Path("grows.ipchain.yaml")
@@ -119,6 +123,7 @@ def test_the_result_is_never_longer_than_the_original_wherever_the_time_runs_out
     assert small.after.steps == 0
 
 
+@pytest.mark.slow
 def test_the_observation_is_that_of_the_small_file(monkeypatch, capsys, tmp_path):
     monkeypatch.setattr(committee, "byzantine_quorum", lambda members: 2 * ((members - 1) // 3))
     (tmp_path / "ado.ipchain.yaml").write_text(STORY, encoding="utf-8")
@@ -128,6 +133,7 @@ def test_the_observation_is_that_of_the_small_file(monkeypatch, capsys, tmp_path
     assert said["observed"] not in [breach.observed for breach in play(load("ado")).breaches]
 
 
+@pytest.mark.slow
 def test_a_failed_assertion_is_shrunk_like_any_failure(monkeypatch, capsys, tmp_path):
     monkeypatch.setattr(State, "apply", lambda *_, **__: invariant(False, "planted"))
     (tmp_path / "ado.ipchain.yaml").write_text(STORY, encoding="utf-8")

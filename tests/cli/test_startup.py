@@ -39,16 +39,19 @@ def imported_by(*words):
     return done.stdout.splitlines()[-1]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("words", [("--version",), (), ("rnu",)])
 def test_the_quick_answers_import_nothing_heavy(words):
     code = 2 if words == ("rnu",) else 0
     assert imported_by(*words) == f"{code} []"
 
 
+@pytest.mark.slow
 def test_a_mistake_in_a_verb_does_not_import_the_simulator():
     assert "world" not in imported_by("doctor", "--runz")
 
 
+@pytest.mark.slow
 def test_version_says_version_commit_and_python(tmp_path):
     said = process("--version", cwd=tmp_path)
     assert said.code == 0
@@ -77,6 +80,7 @@ def test_options_may_stand_before_the_verb(tmp_path):
     assert ipchain("-q", "doctor", cwd=tmp_path).out == ""
 
 
+@pytest.mark.slow
 def test_a_reader_that_goes_away_causes_no_traceback(tmp_path):
     command = f"{sys.executable} -m ipchain list offices | head -n 1; exit ${{PIPESTATUS[0]}}"
     done = subprocess.run(
@@ -92,6 +96,7 @@ def test_a_reader_that_goes_away_causes_no_traceback(tmp_path):
     assert done.returncode in (0, 4)
 
 
+@pytest.mark.slow
 def test_closed_streams_leave_the_exit_code(tmp_path):
     command = f"{sys.executable} -m ipchain run cable-cut --dry-run"
     for closed, code in ((">&-", 0), ("2>&-", 0), ("<&- >&- 2>&-", 0), ("--frobnicate >&- 2>&-", 2)):
@@ -107,12 +112,14 @@ def test_closed_streams_leave_the_exit_code(tmp_path):
         assert (done.returncode, done.stderr) == (code, ""), closed
 
 
+@pytest.mark.slow
 def test_a_terminal_without_unicode_still_shows_the_verdict(tmp_path):
     said = process("doctor", cwd=tmp_path, PYTHONUTF8="0", PYTHONIOENCODING="ascii")
     assert said.code == 0
     assert "ascii" in said.out
 
 
+@pytest.mark.slow
 def test_every_verb_has_a_help_page(tmp_path):
     from ipchain.cli.app import VERBS
 
@@ -122,6 +129,7 @@ def test_every_verb_has_a_help_page(tmp_path):
         assert f"Usage: ipchain {verb.name}" in said.out
 
 
+@pytest.mark.slow
 def test_the_help_of_run_names_codes_flags_and_variables(tmp_path):
     page = ipchain("run", "--help", cwd=tmp_path).out
     flags = (
@@ -134,6 +142,7 @@ def test_the_help_of_run_names_codes_flags_and_variables(tmp_path):
         assert code in page
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("words", "unneeded"),
     [

@@ -82,6 +82,7 @@ def is_decided_by_those_who_are_left(model, seed):
     return cluster.run(TIMEOUTS * quick.timeout_us, until=is_everywhere)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", MODELS)
 def test_no_protocol_waits_for_a_message_that_is_said_only_once(model):
     assert [seed for seed in SEEDS if not is_decided_by_those_who_are_left(model, seed)] == []

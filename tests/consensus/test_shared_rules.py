@@ -1,5 +1,6 @@
 """Rules shared by several protocols: backoff, block interval, anti-entropy and halting."""
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 from stepped_cluster import Ledger
@@ -20,6 +21,7 @@ def test_half_way_through_a_wait_an_office_asks_once_and_at_its_end_it_gives_up(
     assert next_step(100, 100, asked=True) == (TimeoutStep.GIVE_UP, 0)
 
 
+@pytest.mark.slow
 @given(st.integers(0, 10**9), st.integers(2, 10**8), st.booleans())
 def test_the_next_look_at_progress_is_always_ahead(waited, wait, asked):
     step, next_look = next_step(waited, wait, asked=asked)

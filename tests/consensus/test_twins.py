@@ -35,5 +35,6 @@ def test_a_quorum_of_half_the_offices_is_forked_by_a_twin(monkeypatch, model, mo
     assert first_fork(model, range(30)) is not None
 
 
+@pytest.mark.slow
 def test_an_office_that_promises_nothing_against_liars_is_forked_by_a_twin():
     assert first_fork("raft", range(30), offices=3) is not None

@@ -152,6 +152,7 @@ def split():
     return played(LYING_LEADER)
 
 
+@pytest.mark.slow
 def test_a_split_shows_the_lie_who_read_it_and_both_commits(split):
     diagram = explanation(split, "one-register")
     (_, first), (_, second) = next(one.evidence for one in split.verdicts if one.id == "one-register")
@@ -179,6 +180,7 @@ def test_other_heights_and_routine_traffic_are_left_out_and_counted(split):
     assert sent < sum(split.trace.counts.values()), "the second play ends at the violation"
 
 
+@pytest.mark.slow
 def test_the_second_play_changes_nothing_and_gives_the_same_diagram(split):
     assert explanation(split) == explanation(again := played(LYING_LEADER))
     assert again.digest == split.digest
@@ -194,6 +196,7 @@ def test_a_standstill_shows_what_the_waiting_office_lost(model):
     assert len(diagram.rows) <= rows.MOST_LINES
 
 
+@pytest.mark.slow
 def test_a_forged_justification_names_those_who_never_signed(tmp_path):
     diagram = explanation(run(with_code(tmp_path, FORGED_SEALS), measured=False), "same-ledger")
     forged = [row for row in diagram.rows if any("forged" in remark.en for remark in row.remarks)]
@@ -260,12 +263,14 @@ expect:
     assert explanation(result) is None
 
 
+@pytest.mark.slow
 def test_a_split_by_a_refounding_is_not_blamed_on_messages():
     result = run("only-cut-off", measured=False)
     assert [one for one in result.verdicts if one.kind == "violates" and one.evidence]
     assert explanation(result) is None
 
 
+@pytest.mark.slow
 def test_a_live_run_says_why_it_has_no_diagram():
     diagram = explanation(played(CUT_OFF.replace("MODEL", "raft"), transport="memory", speed="max"))
     assert (diagram.rows, diagram.notes) == ((), (say("why-live").stored(),))
@@ -292,6 +297,7 @@ def test_a_long_standstill_still_knows_its_height(monkeypatch):
     assert explanation(result).title == whole.title
 
 
+@pytest.mark.slow
 def test_many_offices_share_lanes_and_rows():
     text = CUT_OFF.replace("MODEL", "pbft").replace("offices: 4", "offices: 22").replace("20 s", "12 s")
     diagram = explanation(played(text), "caught-up")
@@ -301,6 +307,7 @@ def test_many_offices_share_lanes_and_rows():
     assert len(str(diagram).splitlines()) < 110
 
 
+@pytest.mark.slow
 def test_of_several_ledgers_the_one_that_split_has_the_diagram(tmp_path):
     invented = ", ".join(f"{code}: {{name: {code}land, near: EM}}" for code in ("QM", "QN", "QO", "QP", "QQ"))
     text = LYING_LEADER.replace(
@@ -319,6 +326,7 @@ def test_of_several_ledgers_the_one_that_split_has_the_diagram(tmp_path):
     assert ipchain.explain(result.parts["east"]).notes == (say("why-part").stored(),)
 
 
+@pytest.mark.slow
 def test_run_report_shrink_and_pytest_show_it(tmp_path):
     with_code(tmp_path, OWN.replace("MODEL", "Slots"))
     row = "QM Order slot=2"

@@ -20,6 +20,8 @@ from ipchain.scenario.describing.explain import explain
 from ipchain.scenario.loader import text_of
 from ipchain.trace.events import PeersAwaited
 
+pytestmark = pytest.mark.slow
+
 TWO_VOTES = """\
 ipchain: 1
 title: "Breaks core-settles-is-final"

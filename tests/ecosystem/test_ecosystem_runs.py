@@ -39,6 +39,7 @@ def verdict(result, name):
     return next(one for one in result.verdicts if one.id == name)
 
 
+@pytest.mark.slow
 def test_a_licence_crosses_and_the_same_seed_gives_the_same_digest():
     result = played()
 
@@ -49,6 +50,7 @@ def test_a_licence_crosses_and_the_same_seed_gives_the_same_digest():
     assert played(progress=lambda _: None, keep_messages=False).digest == result.digest != played(seed=2).digest
 
 
+@pytest.mark.slow
 def test_the_digest_covers_what_only_one_ledger_sees():
     loaded = played("load: [{register: {kind: design}, rate: 1 per second, ledger: east, from: 30 s}]")
 
@@ -56,6 +58,7 @@ def test_the_digest_covers_what_only_one_ledger_sees():
     assert loaded.digest != played().digest
 
 
+@pytest.mark.slow
 def test_real_signatures_give_the_same_outcomes():
     result = played(relay("forging", ", relayers: 1"), signatures="ed25519")
 
@@ -63,6 +66,7 @@ def test_real_signatures_give_the_same_outcomes():
     assert outcomes(result) == CROSSED
 
 
+@pytest.mark.slow
 def test_an_office_on_two_ledgers_has_one_key_and_signs_for_two_networks():
     shared = "ledgers: {west: {offices: [EM, MT, EE]}, east: {offices: [JP, KR, SG, MT]}}"
     ecosystem = SimulatedEcosystem(scenario_of(shared))
@@ -116,6 +120,7 @@ def test_without_faults_each_item_is_carried_once():
     assert seen(played(), ProofRefused) == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("fault", [relay("silent"), relay("forging"), relay("slow", ", delay: 18 s")])
 def test_relayers_can_only_delay(fault):
     result = played(fault, "duration: 50 s")
@@ -125,6 +130,7 @@ def test_relayers_can_only_delay(fault):
     assert min(at for at, _, _ in seen(result, PacketTaken)) > 20 * SECOND
 
 
+@pytest.mark.slow
 def test_every_forged_and_every_repeated_proof_is_refused_with_its_reason():
     reasons = set()
     for fault in (relay("forging", lasts="39 s"), relay("repeating")):
@@ -163,6 +169,7 @@ def test_a_relayer_tries_the_key_of_an_expelled_office_under_every_edition(law):
     assert "non-members" in {event.how for _, event in result.trace if type(event) is ProofCarried}
 
 
+@pytest.mark.slow
 def test_a_late_packet_gets_the_answer_too_late_and_silence_gets_none():
     link = "links: [{id: bridge, between: [west, east], expires: 5 s}]"
     late, silent = played(link, relay("silent")), played(link, relay("silent", lasts="40 s"))
@@ -178,6 +185,7 @@ def test_a_packet_that_nobody_carries_although_all_is_well_breaks_nothing_lost_b
     assert verdict(played("duration: 90 s"), "nothing-lost-between").finding is Finding.DOES_NOT_HOLD
 
 
+@pytest.mark.slow
 def test_after_a_change_of_members_the_new_ones_sign():
     result = played(
         "offices: [EM, MT, EE, LT, JP, KR, SG]",
@@ -195,6 +203,7 @@ def test_after_a_change_of_members_the_new_ones_sign():
     assert [(one.epoch, len(one.signers)) for _, _, one in seen(result, PacketTaken)] == [(1, 2)]
 
 
+@pytest.mark.slow
 def test_the_measures_of_each_direction():
     result = played(steps(FILED, EXTENDED, LICENSED, "{freeze: {right: mark, at_office: JP}}", SHOWN))
     figures = {one.name: one for one in result.measurements}
@@ -209,6 +218,7 @@ def test_the_measures_of_each_direction():
     assert (back.journeys, back.mean_parts_us) == ((), ())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("pieces", "to_lie", "to_stop"),
     [
@@ -232,6 +242,7 @@ def test_so_many_silent_offices_stop_the_link_as_the_measure_of_trust_says(piece
     assert not crosses(("JP", "KR")[:to_stop])
 
 
+@pytest.mark.slow
 def test_a_check_that_fails_on_one_ledger_fails_the_run_and_names_the_ledger():
     result = played("expect: [{id: busy, limit: {metric: final_entries, above: 99}, ledger: east}]")
 
@@ -252,6 +263,7 @@ def test_one_of_several_ledgers_cannot_run_alone():
         run(ledgers_of(scenario_of())[0])
 
 
+@pytest.mark.slow
 def test_a_court_binds_its_office_with_one_ledger_too():
     text = text_of(
         "offices: {EM: {}, MT: {}, QP: {name: Court, near: EM, role: court}}",

@@ -31,6 +31,7 @@ def registers(result):
     return {(one.office, one.right): one for one in shown}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("second_at", [20, 26])
 def test_the_link_publishes_what_crossed_it_before_once_both_have_voted(second_at):
     result = story(LICENSED, SHOWN, SOLD, *voted("west", 20), *voted("east", second_at), STALE)
@@ -50,6 +51,7 @@ def test_nothing_is_published_while_one_ledger_keeps_the_old_law():
     assert not seen(result, ItemsCopied)
 
 
+@pytest.mark.slow
 def test_existing_rights_keep_their_states_and_dates():
     later = ("{at: 40 s, jump: 6 years}", "{query: {right: mark, at_office: JP}}")
     before = registers(story(PATENT, LICENSED, SHOWN, *later))
@@ -61,6 +63,7 @@ def test_existing_rights_keep_their_states_and_dates():
         assert (one.owners, one.licensees[:1]) == (after[key].owners, after[key].licensees[:1])
 
 
+@pytest.mark.slow
 def test_after_the_vote_an_earlier_licence_is_recognised_and_an_extension_takes_its_route():
     show = "{id: show, at: 32 s, recognise: {entry_of: licence, at_office: JP}}"
     further = "{id: further, extend: {right: mark, at_office: EM, to: [KR]}}"

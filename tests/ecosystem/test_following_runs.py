@@ -101,6 +101,7 @@ def test_check_names_the_fit_and_both_changes_of_the_shipped_scenario():
     assert all(part in said for part in ("18 of 21", "becomes: {quota: 81 %}", "becomes: {quota: 4/7}"))
 
 
+@pytest.mark.slow
 def test_the_shipped_decisions_are_refused_then_followed_and_the_matrix_says_so():
     result = run("two-constitutions")
     cells = {(one.decision, one.sender): one for one in fits_measured(result)}
@@ -147,6 +148,7 @@ def test_the_matrix_of_three_consortia_has_every_ordered_pair_with_its_own_test(
     assert cells["east", "far"] == (None, 1, 0, 0)
 
 
+@pytest.mark.slow
 def test_the_shipped_registry_ends_with_one_identifier_everywhere_and_times_the_revocation():
     result = run("one-identity", signatures="ed25519")
     measured = registry_measured(result)
@@ -161,6 +163,7 @@ def test_the_shipped_registry_ends_with_one_identifier_everywhere_and_times_the_
     assert revoked.proofs_after_us["registry"] > after_us["east"]  # it believes the east's old signers until then
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "change",
     [
@@ -178,11 +181,13 @@ def test_after_a_change_of_key_at_the_registry_the_office_files_on_both_ledgers(
     assert verdict(result, "keys-end-in-time").finding is Finding.HOLDS
 
 
+@pytest.mark.slow
 def test_a_right_crosses_to_an_office_that_also_sits_on_the_registry():
     result = played(REGISTRY, LINKED)
     assert outcomes(result)["show"] == ("final", "")
 
 
+@pytest.mark.slow
 def test_no_limit_holds_on_a_revocation_that_has_not_arrived():
     result = played(
         REGISTRY,

@@ -32,6 +32,7 @@ def two_registers():
     return ipchain.run("two-registers")
 
 
+@pytest.mark.slow
 def test_the_first_line_answers_the_question_and_the_folder_can_be_repeated_and_reported(tmp_path):
     code, said = command("run", "two-registers", cwd=tmp_path)
     folder = tmp_path / "runs" / "two-registers-1"
@@ -54,6 +55,7 @@ def test_the_first_line_answers_the_question_and_the_folder_can_be_repeated_and_
     assert [(folder / link).is_file() for link in links] == [True, True]
 
 
+@pytest.mark.slow
 def test_a_network_of_real_offices_refuses_several_ledgers(tmp_path):
     (tmp_path / "two.ipchain.yaml").write_text(text_of(), encoding="utf-8")
     code, said = command("network", "up", "two.ipchain.yaml", cwd=tmp_path)
@@ -62,6 +64,7 @@ def test_a_network_of_real_offices_refuses_several_ledgers(tmp_path):
     assert "has 2 ledgers" in said
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("pieces", "said"),
     [
@@ -84,6 +87,7 @@ def test_the_answer_says_why_a_licence_did_not_count(pieces, said):
     assert "<svg" in result.report("zh").html
 
 
+@pytest.mark.slow
 def test_a_broken_guarantee_between_the_ledgers_comes_before_the_answer(monkeypatch):
     monkeypatch.setattr(SharedRecord, "keeps", lambda *_: True)
     sale = "{assign: {right: mark, at_office: JP, from: ann, to: ben}}"
@@ -94,6 +98,7 @@ def test_a_broken_guarantee_between_the_ledgers_comes_before_the_answer(monkeypa
     assert 'class="alarm"' in result.report().html
 
 
+@pytest.mark.slow
 def test_the_python_result_has_a_part_for_each_ledger_and_refuses_what_only_one_has(two_registers):
     assert two_registers.metrics["recognised"].mean == pytest.approx(2 / 3)
     assert len(two_registers.events) == len(two_registers.trace)
@@ -103,6 +108,7 @@ def test_the_python_result_has_a_part_for_each_ledger_and_refuses_what_only_one_
         assert two_registers.governance
 
 
+@pytest.mark.slow
 def test_the_authors_text_stays_text_in_the_picture():
     parties = 'parties: {ann: {name: "<script>a</script>", home: EM}, ben: {name: "</svg><b>", home: JP}}'
     page = ipchain.run(scenario_of(parties)).report().html

@@ -74,6 +74,7 @@ def remarks(result):
     return " ".join(one.en for one in answer(result).remarks)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("proof", PROOFS)
 def test_a_title_moves_and_comes_back_and_nobody_deals_in_it_on_its_way(proof):
     back = "{id: back, move: {right: mark, at_office: JP, to_office: EM}}"
@@ -128,6 +129,7 @@ def test_a_sender_that_stands_still_learns_later(proof):
     assert (result.ok, outcomes(result)["out"], keepers(result)) == (True, ("final", ""), ["east"])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "fault", [halt("west", "taken"), "{after: out, reaches: taken, for: 20 s, relay: {link: bridge, what: silent}}"]
 )
@@ -153,6 +155,7 @@ def test_the_owner_keeps_the_secret_if_the_receivers_law_refuses_the_lock():
     assert (result.ok, outcomes(result)["out"], keepers(result)) == (True, ("refused", "frozen"), ["west"])
 
 
+@pytest.mark.slow
 def test_five_changes_of_members_while_the_relayers_are_silent_are_followed_in_order():
     changes = [("expel", "EE"), ("admit", "LT"), ("admit", "GB"), ("expel", "LT"), ("admit", "EE")]
     votes = []
@@ -178,6 +181,7 @@ def lying(signers="", when="at: 1 s"):
     return f"{{{when}, relay: {{link: bridge, what: lying, relayers: 1{signers and f', signers: [{signers}]'}}}}}"
 
 
+@pytest.mark.slow
 def test_an_expelled_offices_word_is_refused_although_it_was_enough_before():
     expelled = motion("expel", "after: file", "decision: expel-office, office: QM", "EM", "MT", "QN")
     pieces = (INVENTED, ledgers("EM, MT, QM, QN"), link(more=", signatures: 1"), faults(lying("QM")))
@@ -198,6 +202,7 @@ def test_too_few_dishonest_offices_change_nothing():
 STOLEN = tuple(f"{{at: 1 s, key: {{office: {office}, event: stolen}}}}" for office in ("QM", "QN"))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("lie", [(lying("QM, QN"),), (*STOLEN, lying())], ids=["dishonest", "stolen"])
 def test_two_signed_stories_stop_the_link_until_a_motion(lie):
     second = FILED.replace("mark,", "other,", 1).replace("id: file", "id: second").replace("[9]", "[3]")
@@ -223,6 +228,7 @@ def test_two_signed_stories_stop_the_link_until_a_motion(lie):
     assert "opened the link again" in remarks(result)
 
 
+@pytest.mark.slow
 def test_an_order_that_is_undone_under_authority_rotation_stops_the_link():
     """One office runs twice, so each honest one has a final block with another packet 0, and a majority to sign it."""
     other = "{at: 3 s, register: {right: other, kind: trade-mark, at_office: MT, owner: ben, nice_classes: [3]}}"
@@ -251,6 +257,7 @@ def test_stolen_keys_are_worth_nothing_once_they_are_replaced():
     assert refusals(result) & {"old-members", "signature-wrong"}
 
 
+@pytest.mark.slow
 def test_a_link_that_heard_nothing_sleeps_until_both_ledgers_reopen_it():
     what = "decision: upgrade, reopens: bridge"
     reopened = (*motion("w", "at: 45 s", what, "EM", "MT", "EE"), *motion("e", "at: 45 s", what, "JP", "KR", "SG"))
@@ -265,6 +272,7 @@ def test_a_link_that_heard_nothing_sleeps_until_both_ledgers_reopen_it():
     assert (result.ok, outcomes(result)["asleep"], keepers(result)) == (True, ("refused", "link-asleep"), ["east"])
 
 
+@pytest.mark.slow
 def test_heartbeats_keep_an_idle_link_awake():
     moved = MOVED.replace("id: out", "id: out, at: 70 s")
     result = played("duration: 80 s", link(more=", heard_within: 25 s"), steps(FILED, moved))
@@ -331,6 +339,7 @@ def test_a_move_is_refused_in_a_file_with_one_ledger():
     assert [one.code for one in parse("\n".join(lines), "one")[1] if one.severity == "error"] == ["E412"]
 
 
+@pytest.mark.slow
 def test_the_resolved_file_of_a_move_gives_the_same_trace():
     released = motion("release", "at: 20 s", "decision: upgrade, releases: out", "EM", "MT", "EE")
     theft = "{at: 1 s, key: {office: MT, event: stolen}}"
@@ -341,6 +350,7 @@ def test_the_resolved_file_of_a_move_gives_the_same_trace():
     assert ipchain.run(again).digest == ipchain.run(scenario).digest
 
 
+@pytest.mark.slow
 def test_the_shipped_comparison_finds_the_hole_and_says_that_rights_are_territorial(tmp_path):
     file = tmp_path / "short.ipchain.yaml"
     text = load("title-in-transit").source.decode()
@@ -358,6 +368,7 @@ def test_the_shipped_comparison_finds_the_hole_and_says_that_rights_are_territor
         assert TERRITORIAL in report
 
 
+@pytest.mark.slow
 def test_every_report_of_a_single_move_says_that_rights_are_territorial(tmp_path):
     (tmp_path / "one.ipchain.yaml").write_text(text_of(MOVES), encoding="utf-8")
     code, said = command("run", "one.ipchain.yaml", cwd=tmp_path)

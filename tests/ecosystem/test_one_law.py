@@ -48,6 +48,7 @@ def said(result):
     return " ".join(one.en for one in (*answer.sentences, *grounds, *answer.remarks))
 
 
+@pytest.mark.slow
 def test_a_patent_that_has_ceased_does_not_come_to_life_by_moving():
     result = found("ceased-patent-lives-on")
 
@@ -55,6 +56,7 @@ def test_a_patent_that_has_ceased_does_not_come_to_life_by_moving():
     assert "the right has ended" in result.answer.text()
 
 
+@pytest.mark.slow
 def test_the_answer_says_that_dealings_stop_only_on_the_sender():
     result = found("dealing-while-title-on-its-way")
 
@@ -63,6 +65,7 @@ def test_the_answer_says_that_dealings_stop_only_on_the_sender():
     assert dealt[0].upper() + dealt[1:] in said(result)
 
 
+@pytest.mark.slow
 def test_an_exclusive_licence_travels_with_the_title():
     assert "conflicts with l1" in lines(found("move-drops-exclusive-licence"))["l2"]
 
@@ -71,6 +74,7 @@ def test_the_office_that_got_the_title_can_license_it():
     assert outcomes(found("no-licence-where-title-arrived"))["l"] == ("final", "")
 
 
+@pytest.mark.slow
 def test_a_sale_against_an_order_is_refused_or_else_contested():
     at_once, later = found("sale-against-court-order"), found("sale-against-court-order", pauses=True)
 
@@ -83,6 +87,7 @@ def test_a_sale_against_an_order_is_refused_or_else_contested():
     assert "contested" in lines(at_once)["s"]
 
 
+@pytest.mark.slow
 def test_the_seller_does_not_keep_the_part_abroad():
     at_once, later = found("seller-keeps-the-part-abroad"), found("seller-keeps-the-part-abroad", pauses=True)
 
@@ -91,11 +96,13 @@ def test_the_seller_does_not_keep_the_part_abroad():
     assert outcomes(at_once)["su"] == ("refused", "not-owner")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(1, 9))
 def test_a_sub_licence_does_not_overtake_its_parent(seed):
     assert found("sub-licence-overtakes", overrides=(f"seed={seed}",)).metrics["legal_gap"].total == 0
 
 
+@pytest.mark.slow
 def test_two_exclusive_licences_collide_by_whatever_route_they_come():
     result = found("two-exclusive-licences-by-two-routes")
 
@@ -103,6 +110,7 @@ def test_two_exclusive_licences_collide_by_whatever_route_they_come():
     assert "conflicts with l1 and r1" in said(result)
 
 
+@pytest.mark.slow
 def test_a_licence_from_the_former_owner_is_told():
     result, later = found("two-owners-two-ledgers"), found("two-owners-two-ledgers", pauses=True)
 
@@ -114,6 +122,7 @@ def test_a_licence_from_the_former_owner_is_told():
     assert [outcomes(later)[step] for step in ("lic", "lic2")] == [("refused", "not-owner"), ("final", "")]
 
 
+@pytest.mark.slow
 def test_an_older_edition_publishes_nothing_and_gets_the_same_report():
     result = found("two-owners-two-ledgers", overrides=("law=2026-12",))
 
@@ -147,6 +156,7 @@ class TestSharingLess:
         assert (crossed.reference, crossed.news, crossed.arrived_at) == ("licence", "end", None)
         assert (crossed.outcome.word, crossed.on_one_ledger.reason) == ("final", "territory-outside-right")
 
+    @pytest.mark.slow
     def test_the_shipped_question_has_its_answer(self):
         comparison = ipchain.compare(ipchain.load("second-ledger", overrides=["compare.seeds=1-2"]), jobs=1)
 
@@ -156,6 +166,7 @@ class TestSharingLess:
 class TestTheWindow:
     SILENT = "faults: [{after: extend, for: 10 s, relay: {link: bridge, what: silent}}]"
 
+    @pytest.mark.slow
     def test_news_time_is_how_long_the_last_copy_took(self):
         quick, slow = (ipchain.run(scenario_of(steps(FILED, EXTENDED, SOLD), *more)) for more in ((), (self.SILENT,)))
 
@@ -171,12 +182,14 @@ class TestTheWindow:
         assert result.ok
         assert outcomes(result)["stale"] == ("refused", "not-owner")
 
+    @pytest.mark.slow
     def test_a_limit_on_crossed_entries_fails_the_run_and_crossing_alone_does_not(self):
         story = steps(FILED, EXTENDED, SOLD, STALE)
 
         assert played(story, self.SILENT).ok
         assert not played(story, self.SILENT, "expect: [{limit: {metric: crossed, at_most: 0}}]").ok
 
+    @pytest.mark.slow
     def test_a_sale_that_splits_a_right_only_for_want_of_news_is_crossed(self):
         ended = "{id: end, surrender: {right: mark, at_office: JP}}"
         sale = SOLD.replace("to: ben", "to: ben, territory: [EM]")
@@ -227,6 +240,7 @@ class TestSameRecord:
 
         assert "different titles of mark" in self.broken()["same-record"]
 
+    @pytest.mark.slow
     def test_news_on_its_way_is_excused_only_while_the_link_is_not_quiet(self, monkeypatch):
         assert self.broken("faults: [{after: extend, for: 35 s, relay: {link: bridge, what: silent}}]") == {}
 
@@ -243,20 +257,24 @@ class TestDrawnStories:
         # An extension brings its answers, and an import is no step.
         assert {same_law.STEP_OF.get(verb, verb) for verb in ACTS} - drawn == {"answer", "import"}
 
+    @pytest.mark.slow
     def test_with_pauses_the_law_is_that_of_one_ledger(self):
         assert [(seed, one) for seed in range(1, 31) for one in same_law.with_pauses(seed)] == []
 
+    @pytest.mark.slow
     def test_without_pauses_all_copies_end_alike_and_another_outcome_is_crossed(self):
         seen = Counter()
 
         assert [(seed, one) for seed in (*range(1, 25), 313, 1536) for one in same_law.without_pauses(seed, seen)] == []
         assert seen["with a crossed entry"] > 3
 
+    @pytest.mark.slow
     def test_the_comparison_finds_a_licence_that_stays_behind(self, monkeypatch):
         monkeypatch.setattr("ipchain.interop.publishing.is_shared", lambda sort, _: sort != "licences")
 
         assert any(same_law.with_pauses(seed) for seed in range(1, 10))
 
+    @pytest.mark.slow
     def test_the_comparison_finds_a_crossed_entry_that_is_not_reported(self, monkeypatch):
         monkeypatch.setattr("ipchain.metrics.crossed.NewsWindow._cause", lambda *_: None)
 

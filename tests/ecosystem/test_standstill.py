@@ -46,6 +46,7 @@ def change(name, when, what, *voters):
     return motion(name, when, f"decision: upgrade, link: bridge, {what}", *voters)
 
 
+@pytest.mark.slow
 def test_expelled_notaries_are_not_believed():
     result = run(found("expelled-notaries-believed"))
 
@@ -54,6 +55,7 @@ def test_expelled_notaries_are_not_believed():
     assert pattern("answer.false-lists-refused").search(remarks(result))
 
 
+@pytest.mark.slow
 def test_under_an_earlier_edition_they_still_are_and_the_check_says_so():
     scenario, problems = examine(FOUND / "expelled-notaries-believed.ipchain.yaml", overrides=["law=2026-12"])
 
@@ -61,6 +63,7 @@ def test_under_an_earlier_edition_they_still_are_and_the_check_says_so():
     assert "one-title" in broken(run(scenario))
 
 
+@pytest.mark.slow
 def test_a_link_that_fell_asleep_again_waits_for_a_motion():
     said = remarks(run(found("note-says-reopened-link-is-asleep")))
 
@@ -69,6 +72,7 @@ def test_a_link_that_fell_asleep_again_waits_for_a_motion():
     assert said.endswith("the link waits for a motion.")
 
 
+@pytest.mark.slow
 def test_a_release_is_refused_while_its_packet_can_arrive():
     scenario, problems = examine(FOUND / "release-before-expiry.ipchain.yaml")
     result = run(scenario)
@@ -103,6 +107,7 @@ def test_a_link_that_stands_still_names_its_cause(pieces, cause):
     assert re.search(cause, remarks(played(MOVES, *pieces)))
 
 
+@pytest.mark.slow
 def test_a_healthy_link_has_no_such_note():
     assert not re.search(
         "still|slept|nothing", remarks(played("duration: 80 s", link(more=", heard_within: 25 s"), MOVES))
@@ -116,6 +121,7 @@ def test_signers_that_are_gone_are_named_before_and_after_the_run():
     assert 'it needs 3 signatures of "west", and 2 signers are left' in remarks(played(*pieces))
 
 
+@pytest.mark.slow
 def test_the_receiver_lowers_the_number_of_signatures_by_motion():
     fewer = change("fewer", "at: 3 s", "signatures: 2", "JP", "KR", "SG")
     pieces = (link(more=", signatures: 3"), steps(FILED, *fewer, *EXPELLED, LATER))
@@ -175,6 +181,7 @@ def test_an_offices_review_counts_across_a_link():
     )
 
 
+@pytest.mark.slow
 def test_reviews_run_side_by_side_outlast_the_expiry_and_a_crash_and_hold_up_no_news():
     sale = "{id: sale, at: 10 s, assign: {right: mark, at_office: EM, from: ann, to: ben}}"
     result = ipchain.run(

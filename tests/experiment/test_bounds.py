@@ -68,6 +68,7 @@ def test_where_a_message_holds_one_block_the_last_of_six_followers_waits_for_the
     assert old_us(7) == 3 * old_us(3) > 0
 
 
+@pytest.mark.slow
 def test_all_may_agree_later_where_lagging_offices_get_blocks_one_by_one():
     """Found by drawn schedule 98838: six followers had missed forty blocks, and two at a time were given them."""
     scenario = drawn("raft", 98838, draw=1)

@@ -15,6 +15,8 @@ from ipchain.node.measured_costs import Costs
 from ipchain.scenario.loader import load
 from ipchain.scenario_driver.topology import topology_of
 
+pytestmark = pytest.mark.slow
+
 FREE = Costs(
     sign_ns=0, verify_ns=0, hash_ns=0, encode_ns=0, seal_ns=0, open_ns=0, sync_ns=2_000_000, hop_ns=0, broker=""
 )

@@ -22,6 +22,7 @@ def told(model, seed):
     return verdicts["one-order"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", ["raft", "pbft"])
 def test_answers_stay_in_order_whatever_goes_wrong(model):
     verdicts = [told(model, seed) for seed in range(8)]

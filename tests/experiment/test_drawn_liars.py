@@ -16,6 +16,7 @@ def lying(model, seed):
     return with_liars(drawn(model, seed), RandomStream(seed, "a test of liars"))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", BEAR_LIARS)
 def test_some_lie_and_never_too_many(model):
     schedules = [lying(model, seed) for seed in range(100)]
@@ -25,6 +26,7 @@ def test_some_lie_and_never_too_many(model):
     assert len(ways) >= 24
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", BEAR_LIARS)
 @pytest.mark.parametrize("seed", range(6))
 def test_a_schedule_with_liars_breaks_nothing(model, seed):
@@ -32,6 +34,7 @@ def test_a_schedule_with_liars_breaks_nothing(model, seed):
     assert play(lying(model, seed)).breaches == ()
 
 
+@pytest.mark.slow
 def test_liars_can_be_asked_for_in_every_schedule():
     usual, all_lie = (
         [drawn("pbft", seed) for seed in range(40)],

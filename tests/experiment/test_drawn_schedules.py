@@ -23,6 +23,7 @@ def core_of(scenario):
     return next(one.check.offices for one in scenario.expect if isinstance(one.check, Eventually))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", MODELS)
 def test_the_storm_is_over_before_the_core_has_to_go_on(model):
     for scenario in hundred(model):
@@ -55,6 +56,7 @@ def test_every_kind_of_fault_is_drawn_and_no_schedule_has_only_one_mix():
     assert len(set(mixes)) > 50
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", MODELS)
 def test_a_schedule_written_as_a_file_leaves_the_same_trace(model, tmp_path):
     for seed in range(5):
@@ -85,5 +87,6 @@ def test_a_valid_hotstuff_vote_that_states_another_epoch_is_no_alarm():
     assert play(schedule_of("hotstuff", 740138, draw=6)).broken == ()
 
 
+@pytest.mark.slow
 def test_an_office_that_was_once_silent_can_be_designated_again():
     assert play(schedule_of("hub", 750664, draw=6)).broken == ()

@@ -10,6 +10,8 @@ from ipchain.node.wire.kinds import kinds_of
 from ipchain.scenario.loader import parse
 from ipchain.trace import Lost
 
+pytestmark = pytest.mark.slow
+
 TEXT = """ipchain: 1
 title: lies over noisy lines
 duration: 20 s

@@ -86,11 +86,13 @@ def test_steps_deal_with_existing_rights_under_every_model(model, written):
     assert [(one.later, one.earlier) for one in coexisting_marks(result.scenario, records)] == [("new", "102")]
 
 
+@pytest.mark.slow
 def test_a_live_run_has_its_existing_rights(written):
     result = run(written(f"holdings: {{GB: marks.csv}}\n{DEALINGS}"), transport="memory", speed="max")
     assert (failing(result), result.finding) == ([], Finding.HOLDS)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("at", ["0 s", "1500 ms", "2 s", "2500 ms"])
 def test_an_office_that_crashes_meanwhile_enters_each_right_once(at, written):
     holdings = "holdings: {GB: {files: marks.csv, per_entry: 1}}\nconsensus: {model: raft, block_size: 10}\n"
@@ -121,6 +123,7 @@ def test_a_run_without_holdings_has_no_figures_on_them(written):
     assert (shown["catch_up_time"], shown["refused_records"]) == (None, None)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("planted", "check"),
     [({"owners": ("borealis", "aurora")}, "one-owner"), ({"state": "challenged"}, "life-cycle")],
@@ -214,6 +217,7 @@ def test_a_link_in_a_folder_of_holdings_does_not_lead_out(tmp_path):
 # ---- the commands --------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 def test_a_run_keeps_its_folder_of_files_and_can_be_repeated_without_them(written, tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
     path = written(f"holdings: {{GB: register}}\n{DEALINGS}")
@@ -226,6 +230,7 @@ def test_a_run_keeps_its_folder_of_files_and_can_be_repeated_without_them(writte
     assert "same trace hash" in capsys.readouterr().out
 
 
+@pytest.mark.slow
 def test_the_tables_of_a_run_have_the_office_that_joined(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     assert main(["run", "office-joins", "--trace", "all"]) == main(["export", "runs/office-joins-1"]) == 0

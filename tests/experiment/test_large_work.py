@@ -60,6 +60,7 @@ def test_a_busy_run_is_not_told_to_skip():
     assert (advice.code, [one for one in advice.advice if "skip_quiet" in one]) == ("W660", [])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", ["raft", "pbft", "hotstuff", "tendermint"])
 def test_the_estimate_counts_about_the_entries_and_messages_of_the_run(model):
     keys = "offices: 7\nduration: 10 min\nload: [{register: {kind: trade-mark}, rate: 3 / min, share: equal}]\n"
@@ -69,6 +70,7 @@ def test_the_estimate_counts_about_the_entries_and_messages_of_the_run(model):
     assert 1 / 2 < work.deliveries / sum(trace.counts.values()) < 2
 
 
+@pytest.mark.slow
 def test_the_page_executes_no_entry_of_a_load(monkeypatch):
     result = run(parsed(THREE + MIXED % "")[0])
     executed = counted(monkeypatch, Registers, "execute")
@@ -76,6 +78,7 @@ def test_the_page_executes_no_entry_of_a_load(monkeypatch):
     assert not executed
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["renewals", "priority-race", "late-refusal", "opposition-mix"])
 def test_the_figures_are_those_of_a_second_execution(name):
     renewals = f"{THREE}{MIXED % ', renew: 1'}steps: [{{at: 8 s, jump: 9 years 8 months}}]"
@@ -106,6 +109,7 @@ steps:
     assert interoperability(*given, result.on_record) == interoperability(*given)
 
 
+@pytest.mark.slow
 def test_no_entry_is_left_out_if_one_was_refused_for_the_number_of_another():
     scenario, _ = parsed(THREE + MIXED % "")
     records, laws = run(scenario, measured=False).trace.compact, {one.code: one.legal for one in scenario.offices}
@@ -117,6 +121,7 @@ def test_no_entry_is_left_out_if_one_was_refused_for_the_number_of_another():
     assert len(plain.entries) < len(before) < len(clashing.entries)
 
 
+@pytest.mark.slow
 def test_a_page_of_many_offices_has_few_pairs_and_the_loss_of_all():
     result = run(parsed("offices: 24\nduration: 8 s\nload: [{register: {kind: trade-mark}, rate: 1 / s}]")[0])
     found = interoperability(result.scenario, result.trace.compact, load_standards(), result.on_record)
@@ -127,6 +132,7 @@ def test_a_page_of_many_offices_has_few_pairs_and_the_loss_of_all():
     assert changed(page, other_routes=None).round_trip < page.round_trip
 
 
+@pytest.mark.slow
 def test_offices_that_agree_share_the_work_on_records_refusals_and_dealings(monkeypatch):
     codes = "[QM, QN, QO, QP, QQ, QR, QS, QT, QU, QV]"
     scenario, _ = parsed(f"offices: 10\nduration: 20 s\n{MIXED.replace('[EM, JP, US]', codes) % ', renew: 3'}")
@@ -154,6 +160,7 @@ def test_an_office_sees_only_its_own_of_the_shared_dealings():
     assert (list(agreeing), list(deviating)) == (["first", "second"], ["first", "other"])
 
 
+@pytest.mark.slow
 def test_a_licence_is_encoded_a_few_times_and_the_trace_is_that_of_encoding_all(monkeypatch):
     scenario, _ = parsed(LICENCES)
     encoded = counted(monkeypatch, right, "_plain_licence")

@@ -28,6 +28,7 @@ def _own_folder(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
 
 
+@pytest.mark.slow
 def test_a_slice_of_the_search_raises_no_alarm(capsys):
     assert main(["fuzz", "law", "--seeds", "0-39", "--jobs", "1", "--json"]) == 0
     record = json.loads(capsys.readouterr().out)
@@ -45,6 +46,7 @@ def rulings(events):
     }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(3))
 def test_the_file_of_a_story_gets_the_same_rulings_with_consensus(seed):
     story = drawn_story(seed)
@@ -54,6 +56,7 @@ def test_the_file_of_a_story_gets_the_same_rulings_with_consensus(seed):
     assert rulings(events_of(story)) == rulings(event for _, event in run(written, measured=False).trace)
 
 
+@pytest.mark.slow
 def test_an_alarm_leaves_a_small_file_that_a_run_shows_it_with(monkeypatch, capsys, tmp_path):
     monkeypatch.setattr(dealing, "is_frozen", lambda *_: False)
     assert main(["fuzz", "law", "--seeds", "0-39", "--jobs", "1", "--fail-fast"]) == 1
@@ -69,6 +72,7 @@ def searched(seeds, tmp_path):
     return code, json.loads((tmp_path / "record.json").read_text())
 
 
+@pytest.mark.slow
 def test_a_story_that_cannot_be_drawn_is_a_finding_and_the_search_goes_on(monkeypatch, capsys, tmp_path):
     monkeypatch.setattr(campaign, "drawn_story", lambda seed, draw: 1 // 0 if seed == 1 else drawn_story(seed, draw))
     code, record = searched("0-2", tmp_path)
@@ -77,6 +81,7 @@ def test_a_story_that_cannot_be_drawn_is_a_finding_and_the_search_goes_on(monkey
     assert "seed 1: fault-in-ipchain" in capsys.readouterr().out
 
 
+@pytest.mark.slow
 def test_a_crash_while_a_story_is_shortened_keeps_the_record(monkeypatch, tmp_path):
     monkeypatch.setattr(dealing, "is_frozen", lambda *_: False)
     monkeypatch.setattr(fuzz, "smallest", lambda *_: 1 // 0)

@@ -37,6 +37,7 @@ def test_a_live_comparison_finds_what_a_simulated_one_finds(cells, cache):
     assert played(cells, cache).made == 0, "what is over is not played again"
 
 
+@pytest.mark.slow
 def test_it_is_filed_as_live_and_another_one_goes_beside_it(cells, cache, tmp_path):
     def file(comparison):
         return file_comparison(

@@ -51,6 +51,7 @@ def act(folder, word):
     return word
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("_either_way")
 def test_results_keep_their_order_and_the_end_stops_running_work_and_takes_no_more(tmp_path):
     with Processes(partial(act, tmp_path), 2) as workers:
@@ -64,6 +65,7 @@ def test_results_keep_their_order_and_the_end_stops_running_work_and_takes_no_mo
             os.kill(pid, 0)
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("_either_way")
 def test_a_worker_leaves_interruption_to_its_parent_and_its_bugs_and_death_are_reported(tmp_path):
     def result(word):
@@ -91,6 +93,7 @@ def output_of(*words, cwd=None):
     return subprocess.check_output([sys.executable, *words], text=True, cwd=cwd, timeout=240)
 
 
+@pytest.mark.slow
 @on_linux
 @pytest.mark.parametrize(
     ("before", "forks"),

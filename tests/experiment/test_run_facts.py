@@ -4,6 +4,7 @@ from dataclasses import replace
 from functools import cache
 from pathlib import Path
 
+import pytest
 from msgspec.structs import replace as changed
 
 from ipchain.experiment.run_facts import RunFacts
@@ -29,6 +30,7 @@ def rows(table):
     return [dict(zip((column.name for column in table.columns), row, strict=True)) for row in table.rows]
 
 
+@pytest.mark.slow
 def test_no_writer_believes_what_a_dishonest_office_reports_of_a_motion():
     def lie(event):
         if type(event) is BallotTaken:
@@ -64,6 +66,7 @@ def test_an_office_that_executes_its_ledger_again_has_decided_each_request_once(
     assert RunFacts(replace(liars(), trace=again)).requests == facts.requests
 
 
+@pytest.mark.slow
 def test_with_several_ledgers_each_office_speaks_from_its_own():
     facts = RunFacts(run("two-registers", measured=False))
 

@@ -141,6 +141,7 @@ def test_a_year_stops_in_time_and_leaves_time_for_its_report(measured, stops_aft
     assert stops_after_s < clock.ns / 10**9 < stops_after_s + 0.3
 
 
+@pytest.mark.slow
 def test_a_run_knows_the_time_left_and_is_not_stopped_if_it_will_end_in_time(monkeypatch):
     clock, seen, idle = with_real_time(monkeypatch, 1000), [], replace(scenario(), duration_us=600 * SECOND, load=())
     plain = run(idle, wall_time_us=10**12)

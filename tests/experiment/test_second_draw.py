@@ -23,6 +23,7 @@ from ipchain.scenario.sections.steps import OUTCOMES
 from ipchain.trace import LeaderChosen, Rejected, SteppedDown
 
 
+@pytest.mark.slow
 def test_the_third_draw_changes_only_the_schedules_with_a_story():
     pairs = [(drawn("hub", seed, draw=2), drawn("hub", seed, draw=3)) for seed in range(24)]
     told = [third for second, third in pairs if third != second]
@@ -35,6 +36,7 @@ def test_the_third_draw_changes_only_the_schedules_with_a_story():
         assert play(written).digest == play(one).digest
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "seed", [48, 355], ids=["a title decided twice settles the claims", "a designated court protects nothing"]
 )
@@ -42,6 +44,7 @@ def test_a_story_that_showed_a_fault_holds(seed):
     assert play(drawn("raft", seed, draw=3)).broken == ()
 
 
+@pytest.mark.slow
 def test_every_act_and_every_occasion_is_drawn():
     schedules = [schedule_of(model, seed, draw=5) for model in ("raft", "hotstuff") for seed in range(100)]
     verbs = {step.verb for one in schedules for step in one.steps}
@@ -97,6 +100,7 @@ def test_the_same_event_in_another_state_is_another_pair():
     assert set(never_refused("raft", ())) - set(never_refused("raft", pairs)) == {"leader-alive"}
 
 
+@pytest.mark.slow
 def test_a_guided_search_plays_the_same_with_any_number_of_processes(tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
     monkeypatch.setattr(command, "_GENERATION", 3)
@@ -119,11 +123,13 @@ Mempool.next_batch = lambda self, now, size: honest(self, now + list(set("abcdef
 """
 
 
+@pytest.mark.slow
 def test_a_clean_schedule_has_one_trace_under_both_hash_seeds():
     with started() as first:
         assert differing([drawn("hub", 0)], first, ["another digest"]) == []
 
 
+@pytest.mark.slow
 def test_one_new_process_is_enough_where_it_agrees_with_this_one(monkeypatch):
     monkeypatch.delenv("PYTHONHASHSEED", raising=False)
     monkeypatch.delattr("ipchain.experiment.fuzz.hash_seeds.started")
@@ -143,6 +149,7 @@ def test_a_repeating_process_that_has_failed_is_reported_at_the_end():
             differing([schedule], first, ["a digest"], begun=1)
 
 
+@pytest.mark.slow
 def test_a_decision_that_depends_on_the_order_of_a_set_is_found(tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
     monkeypatch.setattr(command, "_REPEATED_ONE_IN", 2)
@@ -155,6 +162,7 @@ def test_a_decision_that_depends_on_the_order_of_a_set_is_found(tmp_path, monkey
     assert (tmp_path / "found" / "drawn-hub-0.ipchain.yaml").exists()
 
 
+@pytest.mark.slow
 def test_a_slow_network_is_not_calm_enough_to_keep_a_leader():
     calm = next(
         one
@@ -169,6 +177,7 @@ def test_a_slow_network_is_not_calm_enough_to_keep_a_leader():
     assert "steady-leader" in play(slow).broken
 
 
+@pytest.mark.slow
 def test_an_entry_that_arrives_before_its_key_is_admitted_with_the_key(monkeypatch):
     gained, honest = [], Mempool.admit_early
     monkeypatch.setattr(Mempool, "admit_early", lambda *about: gained.append(honest(*about)) or gained[-1])

@@ -42,6 +42,7 @@ def failed(result):
     return {verdict.id for verdict in result.verdicts if verdict.finding is Finding.DOES_NOT_HOLD}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", ["raft", "pbft"])
 @pytest.mark.parametrize("name", NAMES)
 def test_it_holds(name, model):
@@ -58,6 +59,7 @@ def test_real_offices_behave_lawfully_and_parties_are_invented(name):
 
 
 class TestTheLicenceMatrix:
+    @pytest.mark.slow
     def test_every_one_of_the_eleven_gives_a_reason_and_a_source(self):
         rows = legal_effects(played("licence-record-matrix").trace.records).of("record-licence")
         assert len(rows) == 11
@@ -67,6 +69,7 @@ class TestTheLicenceMatrix:
         declared = {code for code, why in reasons.items() if why.endswith("by-declaration")}
         assert declared == {"CN", "JP", "RU", "BR", "CA", "IN", "KR"}
 
+    @pytest.mark.slow
     def test_a_ledger_that_claims_effect_everywhere_is_caught(self, monkeypatch):
         """The naive ledger of use case 11: entered once, so it has effect."""
         honest = effect_rules.effect_of
@@ -84,6 +87,7 @@ class TestTheLicenceMatrix:
 
 
 class TestTheTransfer:
+    @pytest.mark.slow
     def test_one_of_three_deals_is_half_done(self):
         deals = Deals()
         for now, event in played("cross-office-transfer").trace.records:
@@ -95,6 +99,7 @@ class TestTheTransfer:
             "second-sale": "failed",
         }
 
+    @pytest.mark.slow
     def test_without_the_seizure_the_portfolio_is_sold_as_a_whole_and_the_expectation_fails(self):
         seizure = "freeze: {right: lumen-ru, at_office: RU"
         source = scenario("cross-office-transfer").source.decode()
@@ -113,12 +118,14 @@ class TestTheTransfer:
 
 
 class TestTheOppositions:
+    @pytest.mark.slow
     def test_calling_every_mark_settled_on_registration_is_caught(self, monkeypatch):
         monkeypatch.setattr(recorded, "settled_on", lambda part, _mode, _on: settling.protected_on(part))
         assert {"when-it-is-safe", "the-second-mark-is-open"} <= failed(run(scenario("opposition-mix")))
 
 
 class TestThePriority:
+    @pytest.mark.slow
     def test_without_the_cut_line_the_claim_survives_and_the_expectation_fails(self):
         made = scenario("priority-race")
         whole = replace(made, faults=(), expect=tuple(one for one in made.expect if one.id == "jp-loses-the-priority"))
@@ -126,6 +133,7 @@ class TestThePriority:
 
 
 class TestTheConflicts:
+    @pytest.mark.slow
     def test_every_true_conflict_is_noticed_and_nothing_is_refused_wrongly(self):
         found = licence_conflicts(played("licence-conflict").trace.records)
         assert set(found.true) == {
@@ -139,6 +147,7 @@ class TestTheConflicts:
         assert found.refused == ("second-in-switzerland", "simple-in-switzerland")
         assert found.false_rejections == ()
 
+    @pytest.mark.slow
     def test_a_register_that_looks_at_no_goods_refuses_wrongly_and_is_caught(self, monkeypatch):
         def all_goods(licence, others):
             return collisions(changed(licence, goods=()), [changed(other, goods=()) for other in others])
@@ -148,6 +157,7 @@ class TestTheConflicts:
         assert "other-goods-do-not-conflict" in failed(result)
         assert licence_conflicts(result.trace.records).false_rejections == ("clothing-in-switzerland",)
 
+    @pytest.mark.slow
     def test_a_register_that_overlooks_conflicts_is_caught(self, monkeypatch):
         monkeypatch.setattr("ipchain.rights.dealing.collisions", lambda _licence, _others: ())
         result = run(scenario("licence-conflict"))

@@ -36,6 +36,7 @@ from ipchain.report import progress as now_and_then
 from ipchain.report.validation import lines_while_it_runs
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", MEASUREMENTS)
 def test_the_quick_slice_holds_wherever_there_is_a_protocol_to_measure(name):
     found = rerun(MEASUREMENTS[name], "quick")
@@ -74,6 +75,7 @@ def test_a_measurement_holds_when_it_has_rows_and_none_breaks():
     assert Rerun(one, ()).finding is Finding.NOT_TESTED
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("extent", ["quick", "whole"])
 def test_cases_come_back_in_their_order_with_any_workers(extent):
     assert list(over_processors(abs, (-3, 2, -1), extent)) == [(-3, 3), (2, 2), (-1, 1)]
@@ -117,6 +119,7 @@ def test_the_catalogue_promises_the_published_number_of_messages(model):
         assert MODELS[model].messages(members) == published
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("case", [("N(250, 50)", 4, 1), ("5 + Exp(45)", 7, 0)])
 def test_order_statistics_give_the_published_times_to_a_decision(case):
     name, members, down = case
@@ -132,6 +135,7 @@ def test_order_statistics_give_the_published_times_to_a_decision(case):
 # ---- what others may measure ----------------------------------------------------------------------
 
 
+@pytest.mark.slow
 def test_the_examples_for_measurements_of_ones_own_run_and_give_sensible_figures():
     text = (Path(__file__).parents[2] / "docs" / "validation.md").read_text("utf-8")
     found: dict[str, object] = {}
@@ -147,6 +151,7 @@ def test_the_examples_for_measurements_of_ones_own_run_and_give_sensible_figures
 # ---- planted faults -------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 def test_questions_of_everybody_to_everybody_make_a_failing_hotstuff_leader_too_dear_to_pass(monkeypatch):
     def grows():
         weigh = partial(authenticators, threshold=True)
@@ -157,6 +162,7 @@ def test_questions_of_everybody_to_everybody_make_a_failing_hotstuff_leader_too_
     assert grows() > 1.4
 
 
+@pytest.mark.slow
 def test_offices_that_vote_for_shorter_logs_elect_too_quickly_to_pass(monkeypatch):
     monkeypatch.setattr(rules, "log_is_current", lambda *_: True)
     found = Rerun(MEASUREMENTS["V2"], tuple(raft_wan.rerun("quick")))
@@ -167,6 +173,7 @@ def test_offices_that_vote_for_shorter_logs_elect_too_quickly_to_pass(monkeypatc
     }
 
 
+@pytest.mark.slow
 def test_a_majority_one_too_small_splits_too_few_votes_to_pass(monkeypatch):
     """One vote less is enough: two leaders in a term, and hardly a split vote."""
     monkeypatch.setattr(rules, "is_quorum", lambda seats, voters: seats.bit_count() >= voters.simple_quorum - 1)
@@ -174,6 +181,7 @@ def test_a_majority_one_too_small_splits_too_few_votes_to_pass(monkeypatch):
     assert Rerun(MEASUREMENTS["V3"], tuple(split_votes.rerun("quick"))).finding is Finding.DOES_NOT_HOLD
 
 
+@pytest.mark.slow
 def test_a_quorum_of_two_thirds_rounded_down_gives_decisions_too_early_to_pass(monkeypatch):
     monkeypatch.setattr(committee, "byzantine_quorum", lambda members: 2 * members // 3)
 
@@ -181,6 +189,7 @@ def test_a_quorum_of_two_thirds_rounded_down_gives_decisions_too_early_to_pass(m
     assert [what.partition(": ")[2] for what in broken] == ["pbft, first", "pbft, quorum", "pbft, client"]
 
 
+@pytest.mark.slow
 def test_a_quorum_of_2f_and_1_forks_the_ledger_of_six_offices_without_any_liar(monkeypatch):
     """Two halves of three decide apart: 2f + 1 is a quorum for n = 3f + 1 only."""
     assert resilience.under_lies(("pbft", 6, 0)) == "one ledger"
@@ -189,6 +198,7 @@ def test_a_quorum_of_2f_and_1_forks_the_ledger_of_six_offices_without_any_liar(m
     assert resilience.under_lies(("pbft", 6, 0)) == "two ledgers"
 
 
+@pytest.mark.slow
 def test_small_lies_find_a_quorum_of_2f_more_often_than_any_lies_do(monkeypatch):
     """The published finding about where to look for such faults."""
     monkeypatch.setattr(committee, "byzantine_quorum", lambda members: 2 * ((members - 1) // 3))

@@ -15,6 +15,7 @@ from ipchain.exploration.search import NoLongerApplies
 from ipchain.trace import CopyConfirmed
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("model", "worlds"),
     [("raft", 4_000), ("pbft", 3_000), ("hotstuff", 1_000), ("tendermint", 1_000), ("authority", 1_000), ("hub", 500)],
@@ -42,6 +43,7 @@ def test_a_search_ends_by_itself_when_no_world_is_left():
     assert found.progress.surprises == 1
 
 
+@pytest.mark.slow
 def test_an_answer_from_an_old_copy_is_found_with_reads(monkeypatch):
     def at_once(self, _now, reference):
         return (Observe(CopyConfirmed("AA", reference, self._replica.commit)),)
@@ -61,11 +63,13 @@ def test_a_model_without_reads_refuses_them():
         exploration("hub", allowed=Allowed(reads=1))
 
 
+@pytest.mark.slow
 def test_the_same_search_sees_the_same_worlds():
     one, other = (exploration("raft").run(2, 5_000).progress for _ in range(2))
     assert one == other
 
 
+@pytest.mark.slow
 def test_an_office_that_votes_as_often_as_it_is_asked_is_found(monkeypatch):
     """R04 and R05 of the list of known mistakes."""
     monkeypatch.setattr(rules, "vote_refusal", lambda *_: None)
@@ -74,6 +78,7 @@ def test_an_office_that_votes_as_often_as_it_is_asked_is_found(monkeypatch):
     assert len(found.story) <= 12, "two candidates of one term, and one who says yes to both"
 
 
+@pytest.mark.slow
 def test_a_log_cut_by_every_append_is_found(monkeypatch):
     """R07: a delayed message takes away what came after it."""
     monkeypatch.setattr(rules, "missing_from", lambda *_: 0)
@@ -81,6 +86,7 @@ def test_a_log_cut_by_every_append_is_found(monkeypatch):
     assert found.broken
 
 
+@pytest.mark.slow
 def test_a_quorum_that_is_one_too_small_parts_the_ledgers(monkeypatch):
     """m33: two groups of two decide by themselves."""
     monkeypatch.setattr(committee, "byzantine_quorum", lambda members: byzantine_quorum(members) - 1)
@@ -93,6 +99,7 @@ def test_a_quorum_that_is_one_too_small_parts_the_ledgers(monkeypatch):
     assert "o------>*" in picture
 
 
+@pytest.mark.slow
 def test_a_shortened_story_needs_each_of_its_steps(monkeypatch):
     monkeypatch.setattr(rules, "vote_refusal", lambda *_: None)
     explored = exploration("raft")

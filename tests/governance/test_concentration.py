@@ -42,6 +42,7 @@ def test_the_four_distributions_worked_out_by_hand(x, half, third, inequality, i
     assert max_share(x) == F(max(x), sum(x))
 
 
+@pytest.mark.slow
 @given(amounts)
 def test_gini_is_the_mean_difference_over_twice_the_mean(x):
     differences = sum(abs(a - b) for a in x for b in x)
@@ -49,6 +50,7 @@ def test_gini_is_the_mean_difference_over_twice_the_mean(x):
     assert gini(x) == F(differences, 2 * len(x) ** 2) / F(sum(x), len(x))
 
 
+@pytest.mark.slow
 @given(amounts, st.fractions(0, 1).filter(lambda t: t < 1))
 def test_the_nakamoto_coefficient_is_the_smallest_group_above_the_threshold(x, threshold):
     count = nakamoto_coefficient(x, threshold)
@@ -58,6 +60,7 @@ def test_the_nakamoto_coefficient_is_the_smallest_group_above_the_threshold(x, t
     assert F(sum(largest[: count - 1]), sum(x)) <= threshold
 
 
+@pytest.mark.slow
 @given(amounts)
 def test_the_measures_stay_in_their_ranges(x):
     n = len(x)
@@ -71,6 +74,7 @@ def test_the_measures_stay_in_their_ranges(x):
         assert 0 <= evenness(x) <= 1 + 1e-12
 
 
+@pytest.mark.slow
 @given(amounts, st.integers(1, 50))
 def test_units_do_not_matter(x, factor):
     scaled = [amount * factor for amount in x]

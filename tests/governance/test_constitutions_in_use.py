@@ -77,6 +77,7 @@ def test_counts_and_figures_agree_with_trying_every_way_to_vote(seed):
     assert not found or (all(map(game.wins, found)) and not set(found[0]) & set(found[1]))
 
 
+@pytest.mark.slow
 def test_motions_lapse_as_the_binomial_formula_says(tmp_path):
     text = """duration: 240 s
 offices: 10
@@ -94,6 +95,7 @@ voters: {turnout: 60 %, support: 80 %, delay: 100 ms}
     assert abs(lapsed - expected) < 2 * sqrt(expected * (1 - expected) / 400)
 
 
+@pytest.mark.slow
 def test_the_recount_finds_offices_that_forget_the_quorum(monkeypatch):
     monkeypatch.setattr(Electorate, "quorum", 0)
     findings = {verdict.id: verdict.finding for verdict in run(load("one-ballot")).verdicts}
@@ -111,6 +113,7 @@ steps:
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("becomes", "outcome"), [("{quota: 3/4}", "lapsed"), ("{present: 0}", "adopted")])
 def test_an_amendment_keeps_the_quorum_unless_it_names_another(tmp_path, becomes, outcome):
     path = written(tmp_path, AMENDED.replace("BECOMES", becomes))
@@ -184,6 +187,7 @@ def test_a_doubtful_quorum_gets_its_remedy(rule, code, named):
     assert (problem.code, named in problem.text()) == (code, True)
 
 
+@pytest.mark.slow
 def test_the_search_for_causes_tries_the_quorum(tmp_path):
     result = ipchain.run(written(tmp_path, AMENDED.replace("BECOMES", "{quota: 3/4}")))
     causes = result.ask("decision", "later", why=True).but_for
@@ -236,6 +240,7 @@ def winning_among(weights, votes, states):
     return sum(number for (held, size), number in ways.items() if held >= votes and size >= states)
 
 
+@pytest.mark.slow
 def test_the_indices_of_the_nice_council():
     states = tuple(f"S{place:02}" for place in range(27))
     model = TwoChamber(

@@ -234,6 +234,7 @@ def played(history, memory=None):
     return ledger, told
 
 
+@pytest.mark.slow
 @given(histories)
 @settings(max_examples=150, deadline=None)
 def test_who_looks_up_what_another_worked_out_comes_to_the_same(history):
@@ -246,6 +247,7 @@ def test_who_looks_up_what_another_worked_out_comes_to_the_same(history):
     assert alone.council._now == first.council._now == second.council._now
 
 
+@pytest.mark.slow
 @given(histories, histories)
 @settings(max_examples=100, deadline=None)
 def test_a_shared_memory_serves_ledgers_that_differ(one, other):
@@ -255,6 +257,7 @@ def test_a_shared_memory_serves_ledgers_that_differ(one, other):
     assert played(other, memory)[1] == played(other)[1]
 
 
+@pytest.mark.slow
 @given(histories)
 @settings(max_examples=100, deadline=None)
 def test_equal_histories_have_equal_roots_and_one_more_act_another(history):

@@ -77,6 +77,7 @@ def broken(result):
     return [one.id for one in result.verdicts if one.finding is Finding.DOES_NOT_HOLD]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", SIX)
 def test_a_member_without_a_seat_is_suspended_expelled_and_admitted_without_an_alarm(model):
     steps = (
@@ -287,6 +288,7 @@ def test_a_link_is_signed_by_the_validators_or_the_notaries_whoever_else_leaves(
 # ---- reports, refusals and schedules ------------------------------------------------------------
 
 
+@pytest.mark.slow
 def test_the_reports_count_votes_among_all_and_failures_among_the_validators(tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
     (tmp_path / "few.ipchain.yaml").write_text(resolved(story("pbft", CERTIFIED, seconds=5)))
@@ -317,6 +319,7 @@ def test_more_than_thirty_validators_get_a_warning(count, codes):
     assert [one.code for one in parse(HEAD + text, "few")[1]] == codes
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", SIX[:-1])
 def test_only_the_fifth_draw_has_members_that_do_not_order_and_they_raise_no_alarm(model):
     pairs = ((schedule_of(model, seed, draw=4), schedule_of(model, seed, draw=5)) for seed in range(30))
@@ -328,6 +331,7 @@ def test_only_the_fifth_draw_has_members_that_do_not_order_and_they_raise_no_ala
     assert play(new).broken == ()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("model", "seed"), [("tendermint", 149), ("pbft", 80)])
 def test_the_certificate_of_a_liar_raises_no_alarm(model, seed):
     schedule = schedule_of(model, seed, draw=5)
@@ -336,6 +340,7 @@ def test_the_certificate_of_a_liar_raises_no_alarm(model, seed):
     assert play(schedule).broken == ()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("seed", "reason"), [(770090, "issuer-signature-wrong"), (771086, "issuer-not-a-member")])
 def test_a_certificate_under_a_replaced_key_or_of_an_observer_is_refused_without_an_alarm(seed, reason):
     result = run_scenario(schedule_of("pbft", seed, draw=6))
@@ -343,6 +348,7 @@ def test_a_certificate_under_a_replaced_key_or_of_an_observer_is_refused_without
     assert [one.id for one in result.verdicts if one.finding is Finding.DOES_NOT_HOLD] == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", [780003, 780114])
 def test_a_certificate_is_signed_again_if_the_key_changes_while_vouchers_are_gathered(seed):
     result = run_scenario(schedule_of("hotstuff", seed, draw=6))

@@ -146,6 +146,7 @@ def test_an_office_with_30_percent_of_the_votes_can_block_alone_and_has_41_perce
 # ---- against every coalition and every order ----------------------------------------------------
 
 
+@pytest.mark.slow
 @settings(max_examples=150, deadline=None)
 @given(games())
 def test_every_coalition_counted_by_hand_gives_the_same(game):
@@ -166,12 +167,14 @@ def test_every_coalition_counted_by_hand_gives_the_same(game):
         assert table == by_size(critical, n - 1)
 
 
+@pytest.mark.slow
 @settings(max_examples=60, deadline=None)
 @given(games(most_players=5))
 def test_every_order_gone_through_gives_the_same_shapley_shubik_index(game):
     assert shapley(power_of(game)) == shapley_shubik(game)
 
 
+@pytest.mark.slow
 @settings(max_examples=150, deadline=None)
 @given(games())
 def test_minimal_coalitions_are_those_that_can_spare_nobody(game):
@@ -181,6 +184,7 @@ def test_minimal_coalitions_are_those_that_can_spare_nobody(game):
     assert minimal_blocking(game) == by_size(minimal(blocking_sets(game)), n)
 
 
+@pytest.mark.slow
 @settings(max_examples=80, deadline=None)
 @given(games())
 def test_counting_by_sums_and_coalition_by_coalition_agree(game):
@@ -191,6 +195,7 @@ def test_counting_by_sums_and_coalition_by_coalition_agree(game):
         assert (minimal_winning(game), minimal_blocking(game)) == minimals
 
 
+@pytest.mark.slow
 @settings(max_examples=50, deadline=None)
 @given(games())
 def test_shares_of_power_make_a_whole_and_absolutes_follow_from_swings(game):
@@ -283,6 +288,7 @@ def processor_time_of(work):
     return done, time.process_time() - begun
 
 
+@pytest.mark.slow
 def test_two_hundred_members_with_weights_to_one_hundred_take_no_more_than_a_second_or_two():
     """Held against a bare loop in the same run, which a slow or busy processor slows down alike: it takes thirty."""
     game = weighted(*(1 + 37 * place % 100 for place in range(200)), needed=6700)
@@ -293,6 +299,7 @@ def test_two_hundred_members_with_weights_to_one_hundred_take_no_more_than_a_sec
     assert took < 300 * bare
 
 
+@pytest.mark.slow
 def test_two_hundred_offices_under_a_double_majority_are_counted_exactly():
     """The chamber of offices needs no sums of its own: the size of a coalition tells its votes there."""
     members = offices(200)
@@ -348,6 +355,7 @@ def test_minimal_coalitions_over_two_chambers_of_many_members_are_refused():
         minimal_winning(game)
 
 
+@pytest.mark.slow
 def test_many_members_with_light_votes_are_within_reach_and_heavy_ones_refused_at_once():
     """A table's numbers grow with the members: the limit is on bytes as well as on steps."""
     assert sum(shapley(power_of(weighted(*[1, 2] * 200, needed=301)))) == 1
@@ -430,6 +438,7 @@ def test_a_planted_fault_in_counting_is_seen(monkeypatch, right, wrong):
     assert any(map(differs, [*vectors, weighted(4, 4, 4, 2, 2, 1, needed=12), double]))
 
 
+@pytest.mark.slow
 @settings(max_examples=50, deadline=None)
 @given(st.data())
 def test_a_game_says_itself_who_wins(data):

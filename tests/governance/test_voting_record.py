@@ -413,6 +413,7 @@ PLAYED = [
 ]
 
 
+@pytest.mark.slow
 @settings(max_examples=60, deadline=None)
 @given(st.sampled_from(PLAYED), acts)
 def test_whatever_is_handed_in_what_is_decided_stays_decided(constitution, script):

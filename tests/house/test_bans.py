@@ -48,6 +48,7 @@ ALLOWED = (
 )
 
 
+@pytest.mark.slow
 def test_no_module_does_what_is_banned():
     breaches = {name_of(path): found(path.read_text(encoding="utf-8"), name_of(path)) for path in MODULES}
 

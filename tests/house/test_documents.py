@@ -46,6 +46,7 @@ def read(path):
     return path.read_text(encoding="utf-8")
 
 
+@pytest.mark.slow
 def test_every_link_and_anchor_leads_somewhere():
     broken = {str(path.relative_to(ROOT)): broken_links(path, read(path)) for path in DOCUMENTS}
 
@@ -58,6 +59,7 @@ def test_a_planted_broken_link_is_seen_and_a_good_one_is_not():
     assert anchors(PLANTED) == {"a-title-with-code--more", "twice", "twice-1"}
 
 
+@pytest.mark.slow
 def test_every_page_that_a_docstring_a_comment_or_a_message_names_exists():
     sources = [path for path in repository_files() if path.suffix in {".py", ".toml", ".yaml", ".j2", ".conf"}]
     missing = {str(path.relative_to(ROOT)): missing_pages(ROOT, read(path)) for path in sources}
@@ -93,6 +95,7 @@ def test_every_document_can_be_reached_from_the_readme():
     assert [str(path.relative_to(ROOT)) for path in DOCUMENTS if path not in reached] == []
 
 
+@pytest.mark.slow
 def test_every_name_a_document_gives_for_a_file_is_defined_there():
     missing = {str(path.relative_to(ROOT)): missing_code(path, read(path)) for path in DOCUMENTS}
 
@@ -168,6 +171,7 @@ def _fault_of_argument(words):
     return "" if name in examples else f"no scenario {name}"
 
 
+@pytest.mark.slow
 def test_every_command_in_the_documents_exists():
     asked = [(path, command) for path in DOCUMENTS for command in commands(read(path))]
     faults = {f"{path.relative_to(ROOT)}: {command}": fault_of(command) for path, command in asked}
@@ -228,6 +232,7 @@ def strays(text):
     return [match[0] for pattern in ELSEWHERE for match in re.finditer(pattern, text)]
 
 
+@pytest.mark.slow
 def test_the_repository_speaks_of_the_project_alone():
     """No folder of a machine, no host of a registry, nobody's tools."""
     told = {}

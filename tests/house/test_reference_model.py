@@ -3,6 +3,8 @@
 import re
 from pathlib import Path
 
+import pytest
+
 from ipchain.cli.app import main
 
 PAGE = (Path(__file__).parents[2] / "docs" / "reference-model.md").read_text(encoding="utf-8")
@@ -12,6 +14,7 @@ def unknown_names(text):
     return [name for name in sorted(set(re.findall(r"(?<!`)`([a-z_-]+)`", text))) if main(["explain", name]) != 0]
 
 
+@pytest.mark.slow
 def test_every_name_can_be_explained():
     assert PAGE.count("`") > 100
     assert unknown_names(PAGE) == []

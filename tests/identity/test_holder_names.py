@@ -74,6 +74,7 @@ def test_a_request_lapses_when_its_records_change_and_a_new_split_gets_a_new_ide
     assert identifiers(registry) == [1, 3, 2]
 
 
+@pytest.mark.slow
 def test_the_work_of_an_enrolment_does_not_grow_with_the_holders_at_one_address(monkeypatch):
     registry, compared = enrolled(*(f"Company {number} AG" for number in range(3 * MOST_COMPARED))), []
     likeness = holders.likeness

@@ -234,6 +234,7 @@ def test_an_epoch_that_has_begun_is_our_own_bug():
         changed(FIRST, rotation(), 10, 10)
 
 
+@pytest.mark.slow
 @settings(max_examples=60, deadline=None)
 @given(st.lists(st.tuples(st.booleans(), st.integers(0, 3), st.integers(0, 3), st.integers(0, 3)), max_size=6))
 def test_at_every_height_an_office_has_at_most_one_key_of_each_role(drawn):

@@ -221,6 +221,7 @@ def test_a_suspended_office_hands_nothing_in_and_its_register_takes_nothing():
     assert east.view().items[0].reason == "office-suspended"
 
 
+@pytest.mark.slow
 def test_a_restart_at_any_moment_changes_nothing():
     def played(restart):
         west, east = pair(west=Ledger("west", WEST, observers=(NEWCOMER,)))

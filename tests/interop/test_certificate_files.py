@@ -110,6 +110,7 @@ def test_a_certificate_of_a_run_fits_its_keys_and_is_no_proof(model):
     assert ("took-effect" in said, f"trust-{model}" in said) == (model in WITH_LIARS, model not in WITH_LIARS)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", MODELS)
 def test_every_changed_byte_is_refused(model):
     file, keys = sold(model)
@@ -316,6 +317,7 @@ def test_the_samples_of_format_1_keep_their_answers():
     assert [one.reason for one in found] == ["", "extract-signature-wrong"]
 
 
+@pytest.mark.slow
 def test_the_verifier_needs_no_database_no_event_loop_and_nothing_of_posix(tmp_path):
     scenario = scenario_of("pbft")
     cards = {one.code: make_keys(tmp_path / one.code, "pacific", one.code, None).keys for one in scenario.offices}
@@ -332,6 +334,7 @@ print([verify_certificate(Path(sys.argv[1]).read_bytes(), Path(one).read_bytes()
     assert done.stdout.strip() == "['', 'other-network']", done.stderr
 
 
+@pytest.mark.slow
 def test_the_commands_write_from_a_stored_run_and_answer_with_exit_codes(tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
     result = ipchain.run(scenario_of("pbft"), seed=5)
@@ -402,6 +405,7 @@ def test_every_field_of_an_act_has_its_chinese():
     assert fields - set(section("zh", "word-particular")) == {"share-numerator", "share-denominator"}
 
 
+@pytest.mark.slow
 def test_of_an_import_only_the_certified_right_is_shown():
     scenario = ipchain.load("office-joins").value
     right = next(one for held in scenario.holdings for one in held.named)

@@ -14,6 +14,8 @@ from ipchain.rights import crossing, judge
 from ipchain.rights.actions import Freeze, Unfreeze
 from ipchain.trace import EntryExecuted, PacketSent, PacketSettled, PacketTaken
 
+pytestmark = pytest.mark.slow
+
 
 def ring(notaries):
     ledgers = [Ledger(name, CODES[3 * place : 3 * place + 4]) for place, name in enumerate("abc")]

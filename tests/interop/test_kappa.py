@@ -92,6 +92,7 @@ class TestByHand:
 
 
 class TestAgainstTheSecondComputation:
+    @pytest.mark.slow
     @given(st.lists(st.tuples(st.sampled_from(Word), st.sampled_from(Word)), max_size=12))
     def test_any_ratings(self, ratings):
         found = cohens_kappa(ratings)
@@ -99,6 +100,7 @@ class TestAgainstTheSecondComputation:
         assert (found.value is None) == bool(found.why)
         assert found.value is None or -1 <= found.value <= 1
 
+    @pytest.mark.slow
     def test_every_pair_of_the_complete_offices_on_both_bases(self):
         pairs = all_pairs([load_profile(code).legal for code in COMPLETE], STANDARDS.model, STANDARDS.table)
         assert len(pairs) == 14 * 13

@@ -129,6 +129,7 @@ def test_a_packet_is_not_taken_before_the_one_that_it_names():
     assert east.right().owners == (("cora", 1, 1),)
 
 
+@pytest.mark.slow
 def test_a_long_record_takes_several_packets_and_counts_with_the_last():
     west, east = linked()
     west.block(*(west.signed(W1, licence(licensee=f"user-{number}", territory=(W1,))) for number in range(120)))
@@ -210,6 +211,7 @@ def test_items_that_no_rule_could_have_written_are_refused_whole(change):
     assert east.right() is None
 
 
+@pytest.mark.slow
 def test_no_changed_byte_of_signed_items_stops_a_ledger():
     west, east = linked()
     west.do(W1, licence(territory=(W1,)))

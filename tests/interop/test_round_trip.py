@@ -229,6 +229,7 @@ class TestTheWay:
 
 
 class TestPlantedFaults:
+    @pytest.mark.slow
     def test_a_field_dropped_from_the_common_model_is_lost_in_every_pair(self):
         without = {name: field for name, field in MODEL.items() if name != "words"}
         for before, after in zip(all_pairs(COMPLETE, MODEL, TABLE), all_pairs(COMPLETE, without, TABLE), strict=True):

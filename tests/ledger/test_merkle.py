@@ -35,6 +35,7 @@ def test_the_root_of_the_first_leaves_is_the_published_one(count):
     assert root(KNOWN_LEAVES[:count]).hex() == KNOWN_ROOTS[count]
 
 
+@pytest.mark.slow
 @given(LEAVES)
 def test_every_root_is_that_of_an_independent_library(leaves):
     tree = InmemoryTree(algorithm="sha256")
@@ -44,6 +45,7 @@ def test_every_root_is_that_of_an_independent_library(leaves):
     assert root(leaves) == tree.get_root()
 
 
+@pytest.mark.slow
 @given(LEAVES, st.data())
 def test_every_leaf_has_a_path_that_proves_it_here_and_in_an_independent_library(leaves, data):
     index = data.draw(st.integers(0, len(leaves) - 1))
@@ -59,6 +61,7 @@ def test_every_leaf_has_a_path_that_proves_it_here_and_in_an_independent_library
     assert [bytes(node) for node in theirs.path][1:] == list(path), "the library's path begins with the leaf itself"
 
 
+@pytest.mark.slow
 @given(LEAVES, st.data())
 def test_no_single_alteration_of_a_proof_passes(leaves, data):
     index = data.draw(st.integers(0, len(leaves) - 1))

@@ -69,6 +69,7 @@ def test_what_an_office_says_goes_to_the_broker_and_waits_for_its_moment_at_the_
     assert ("came", "US", "run/from/AU/all", said) in emulator.went
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("each_broker")
 def test_a_proxy_refuses_the_certificate_of_another_office(tmp_path):
     def comes_in(port, credentials):

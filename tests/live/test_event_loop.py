@@ -35,6 +35,7 @@ def test_who_is_woken_too_late_has_slept_as_long_as_he_asked_to(monkeypatch):
     assert 0.01 <= on(RunTimeLoop, scene) < 0.5
 
 
+@pytest.mark.slow
 def test_work_takes_the_time_that_it_takes():
     async def scene():
         begun, until = asyncio.get_running_loop().time(), time.thread_time() + 0.05

@@ -79,6 +79,7 @@ def asked(world):
     return sorted(event.request for _, event in seen(world, Requested))
 
 
+@pytest.mark.slow
 @BOTH
 def test_without_faults_it_sends_message_for_message_what_the_simulation_sends(settings):
     simulated = SimulatedWorld(scenario(settings))
@@ -92,11 +93,13 @@ def test_without_faults_it_sends_message_for_message_what_the_simulation_sends(s
     assert executed_at(played, X[0]) == executed_at(simulated, X[0]) == asked(played)
 
 
+@pytest.mark.slow
 def test_on_a_loop_without_time_the_same_run_is_the_same_twice():
     crash = fault("crash", Crash(TargetRole("leader")), 6, 4)
     assert live(faults=(crash,)).trace.digest() == live(faults=(crash,)).trace.digest()
 
 
+@pytest.mark.slow
 @BOTH
 def test_nothing_leaves_before_the_records_above_it_are_durable(settings, monkeypatch):
     """Durable first, with the watch that looks at the simulated host."""
@@ -136,6 +139,7 @@ def test_the_check_above_sees_a_host_that_speaks_too_early(monkeypatch):
         test_nothing_leaves_before_the_records_above_it_are_durable(RaftSettings(), monkeypatch)
 
 
+@pytest.mark.slow
 @BOTH
 def test_a_crash_loses_what_was_not_synced_and_nothing_that_was_said(settings):
     faults = tuple(fault("crash", Crash((X[n % 4],)), 3 + n * 1.1, 0.7, f"c{n}") for n in range(8))
@@ -148,6 +152,7 @@ def test_a_crash_loses_what_was_not_synced_and_nothing_that_was_said(settings):
         assert executed_at(played, office) == asked(played), "no request is lost, none takes effect twice"
 
 
+@pytest.mark.slow
 def test_a_partition_also_takes_the_messages_under_way():
     played = live(rate=4, delay_ms=400, faults=(fault("partition", Partition(((X[3],), X[:3])), 8, 0.2),))
     lost = seen(played, Lost)
@@ -169,6 +174,7 @@ def test_a_paused_office_goes_on_with_its_memory_and_what_waited(settings):
     assert executed_at(played, X[2]) == asked(played)
 
 
+@pytest.mark.slow
 def test_a_crash_while_paused_with_the_disk_at_work_leaves_no_request_undecided():
     faults = [
         wrong

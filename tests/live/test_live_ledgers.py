@@ -47,6 +47,7 @@ def events(played, kind):
     return [event for _, event in played.trace if type(event) is kind]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("path", [THREE_LEDGERS, STOLEN_KEYS], ids=lambda path: path.name)
 def test_ledgers_in_one_process_have_the_verdicts_and_entries_of_simulated_ones(path):
     simulated, live = both(load(path))
@@ -72,6 +73,7 @@ def test_a_new_day_note_that_depends_on_timing_is_no_difference():
     assert facts_of_ledgers(delayed) == facts_of_ledgers(on_time)
 
 
+@pytest.mark.slow
 def test_the_comparison_with_a_simulation_notices_relayers_that_do_nothing(monkeypatch):
     scenario = load(THREE_LEDGERS)
     simulated = run(scenario)
@@ -83,6 +85,7 @@ def test_the_comparison_with_a_simulation_notices_relayers_that_do_nothing(monke
     assert any(line.startswith("only simulated: ('middle', 'PacketTaken'") for line in told)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("proof", "one_title"), [("members", "HOLDS"), ("hash-lock", "NOT TESTED")])
 def test_a_late_run_judges_only_what_a_link_promises_at_any_timing(proof, one_title):
     cells = cells_of(load("title-in-transit", overrides=("duration=8 min",)))
@@ -95,6 +98,7 @@ def test_a_late_run_judges_only_what_a_link_promises_at_any_timing(proof, one_ti
     assert found["nothing-lost-between"] == Finding.NOT_TESTED.value
 
 
+@pytest.mark.slow
 def test_more_processes_than_a_run_may_have_are_refused_before_any_starts(monkeypatch):
     monkeypatch.setattr(transports, "MOST_PROCESSES", 12)
 
@@ -102,6 +106,7 @@ def test_more_processes_than_a_run_may_have_are_refused_before_any_starts(monkey
         run(THREE_LEDGERS, transport="mqtt")
 
 
+@pytest.mark.slow
 def test_offices_that_resume_together_keep_the_traces_in_order():
     """The first reports its waiting records, after the moment at which the fault of the second ends."""
     steps = (
@@ -176,6 +181,7 @@ def test_a_relayer_process_lies_with_a_key_that_an_office_process_got_before_its
     assert "two-stories" in {one.seen.reason for one in events(live, OnLedger) if type(one.seen) is ProofRefused}
 
 
+@pytest.mark.slow
 def test_the_fork_server_cleans_up_although_nobody_reads_its_reports(tmp_path):
     folder = tmp_path / "run"
     folder.mkdir()

@@ -35,6 +35,7 @@ def test_a_scenario_has_the_same_verdicts_and_transactions_simulated_and_live(na
     assert differences(simulated, live) == []
 
 
+@pytest.mark.slow
 def test_a_run_that_was_too_late_leaves_untested_what_depends_on_time_and_judges_the_rest():
     late_once = []
 
@@ -55,6 +56,7 @@ def test_a_run_that_was_too_late_leaves_untested_what_depends_on_time_and_judges
     assert all("too late" in one.observed for one in live.verdicts if one.kind != "always")
 
 
+@pytest.mark.slow
 def test_a_run_that_is_late_beyond_repair_says_so_and_ends_early(monkeypatch):
     """The bound is a twenty-fifth of the real one, so that the test need not be busy for so long."""
     monkeypatch.setattr(lateness, "BEYOND_REPAIR_US", lateness.BEYOND_REPAIR_US // 25)
@@ -75,6 +77,7 @@ def test_a_run_that_is_late_beyond_repair_says_so_and_ends_early(monkeypatch):
     assert b"could not keep up" in page(collect_run_data(live), "en")
 
 
+@pytest.mark.slow
 def test_a_live_run_promises_no_digest():
     live = run(load("licence-conflict", overrides=("consensus.model=pbft",)), transport="memory", speed="max")
 
@@ -82,6 +85,7 @@ def test_a_live_run_promises_no_digest():
     assert live.live.transport == "memory"
 
 
+@pytest.mark.slow
 def test_a_run_that_waits_for_its_time_finds_the_same_as_one_that_does_not():
     """Ten times as fast as real: two seconds and a half."""
     offices = office_codes(3)

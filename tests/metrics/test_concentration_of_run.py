@@ -17,6 +17,7 @@ def crash():
     return run("leader-crash")
 
 
+@pytest.mark.slow
 def test_blocks_of_a_run_are_counted_once_for_the_office_that_proposed_them(crash):
     offices = [office.code for office in crash.scenario.offices]
     amounts = dict(blocks_proposed(offices, crash.trace))

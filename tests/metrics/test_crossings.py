@@ -186,6 +186,7 @@ class TestCertificates:
         found = measured((MARK + self.OPPOSE + self.CERTIFY).replace("GB", "DE"), offices="EM, DE, AU")
         assert stops(found)["certificate", "check"] == NO_CODE
 
+    @pytest.mark.slow
     def test_a_certificate_checked_where_it_was_issued_crosses_nothing(self):
         found = measured(MARK + self.CERTIFY.replace("GB", "EM"))
         assert ("certificate", "check") not in stops(found)
@@ -236,6 +237,7 @@ class TestDeadlines:
         assert self.claims(steps) == [(Sort.PRIORITY, False, False)]
         assert survival(measured(steps).claims).share is None
 
+    @pytest.mark.slow
     def test_a_claim_that_was_in_time_when_due_and_late_when_final_does_not_survive(self):
         """Due on the last day at an office that is cut off; the network is back a day later."""
         steps = (
@@ -251,6 +253,7 @@ class TestDeadlines:
         assert survival(found.claims).share == 0
         assert measured(steps, duration="3 min").claims[0].in_time, "without the cut it is in time"
 
+    @pytest.mark.slow
     def test_one_that_never_reaches_the_ledger_is_lost_once_its_limit_is_over(self):
         steps = (
             self.EARLIER
@@ -339,6 +342,7 @@ class TestReplayAndLosses:
     def test_an_office_without_a_record_has_none(self):
         assert {route[0] for route in measured(MARK).losses} == {"EM"}
 
+    @pytest.mark.slow
     def test_the_same_run_gives_the_same_figures(self):
         first = played(self.STEPS)
         again = played(self.STEPS)

@@ -58,6 +58,7 @@ class TestCoverageAndGap:
         (one,) = legal_effects(records).of("act")
         assert (one.gap_days, one.held_after_us) == (30, 5)
 
+    @pytest.mark.slow
     @given(st.lists(st.sampled_from(["yes", "no", "unknown"]), min_size=1, max_size=20))
     def test_the_share_is_that_of_the_answers(self, answers):
         records = [(0, effect(f"Q{place}", answer, since="2026-02-09")) for place, answer in enumerate(answers)]

@@ -103,6 +103,7 @@ class TestStatistics:
             values = [place * 37 % 23 for place in range(count)]
             assert of_samples(stat, values) == (statistic(stat, [(value, 1) for value in values]), count)
 
+    @pytest.mark.slow
     @given(st.lists(st.integers(0, 50), min_size=1), st.sampled_from(["p50", "p90", "p95"]))
     def test_a_percentile_has_enough_values_at_or_below_it_and_is_the_smallest_such(self, values, stat):
         per_cent = int(stat[1:])
@@ -115,6 +116,7 @@ class TestStatistics:
         assert reached(found)
         assert not any(reached(value) for value in values if value < found)
 
+    @pytest.mark.slow
     @given(st.lists(st.tuples(st.integers(0, 9), st.integers(1, 5)), min_size=1))
     def test_weighing_is_repeating(self, weighed):
         repeated = [(value, 1) for value, weight in weighed for _ in range(weight)]

@@ -109,6 +109,7 @@ class TestStaleness:
         ramps = [(0, 10 * SECOND), (80 * SECOND, 90 * SECOND)]
         assert staleness(records, OFFICES).p95_us == percentile_of(ramps, 95) == 89 * SECOND
 
+    @pytest.mark.slow
     @given(
         st.lists(
             st.tuples(st.integers(0, 40), st.integers(1, 40)).map(lambda ramp: (ramp[0], ramp[0] + ramp[1])),

@@ -36,12 +36,14 @@ def test_quantiles_are_numpys_by_nearest_rank(name, values, per_cent):
     assert float(quantile(values, per_cent)) == kept
 
 
+@pytest.mark.slow
 @given(st.lists(st.integers(-50, 50), min_size=1, max_size=60), st.sampled_from([50, 90, 95]))
 def test_a_quantile_of_runs_is_the_percentile_of_samples_in_a_run(values, per_cent):
     """Nearest rank means the same in both modules."""
     assert quantile(values, per_cent) == statistic(f"p{per_cent}", [(value, 1) for value in values])
 
 
+@pytest.mark.slow
 @given(NUMBERS, st.randoms(use_true_random=False))
 def test_no_estimate_depends_on_the_order_of_the_runs(values, dice):
     shuffled = list(values)
@@ -50,6 +52,7 @@ def test_no_estimate_depends_on_the_order_of_the_runs(values, dice):
     assert summary(shuffled) == summary(values)
 
 
+@pytest.mark.slow
 @given(NUMBERS.filter(bool))
 def test_scaled_numbers_are_the_numbers(values):
     whole, unit = scaled(values)

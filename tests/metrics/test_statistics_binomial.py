@@ -49,6 +49,7 @@ def test_a_one_sided_bound_taken_for_two_sided_would_be_seen():
     assert planted.high == one_sided.high != two_sided.high
 
 
+@pytest.mark.slow
 @settings(max_examples=60, deadline=None)
 @given(st.integers(1, 60).flatmap(lambda runs: st.tuples(st.integers(0, runs), st.just(runs))))
 def test_bounds_are_the_last_shares_that_the_count_does_not_refute(case):

@@ -108,6 +108,7 @@ def test_resampling_in_blocks_is_resampling_run_by_run():
     assert resampled(values, dice(), MEAN, 600) == sorted(expected)
 
 
+@pytest.mark.slow
 @settings(max_examples=20, deadline=None)
 @given(st.integers(2, 9).flatmap(lambda size: st.lists(st.lists(FIGURE, min_size=size, max_size=size), min_size=1)))
 def test_figures_resampled_together_have_the_intervals_they_have_alone(samples):
@@ -150,6 +151,7 @@ def test_ranks_leave_out_as_many_resamples_below_as_above():
     assert cut(scores, (0.0, 1.0)) == (1, 9999)
 
 
+@pytest.mark.slow
 @settings(max_examples=30, deadline=None)
 @given(
     st.lists(st.integers(-100, 100), min_size=3, max_size=12).filter(lambda values: len(set(values)) > 1),
@@ -185,6 +187,7 @@ def test_more_confidence_and_widening_make_wider_intervals():
     assert (narrow.widened, wide.widened) == (False, True)
 
 
+@pytest.mark.slow
 def test_the_same_runs_and_stream_give_the_same_interval_under_two_hash_seeds():
     told = f"""\
 from ipchain.random_streams import RandomStream

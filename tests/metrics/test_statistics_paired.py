@@ -101,6 +101,7 @@ def test_the_exact_p_value_is_scipys(call, values):
     assert float(found.p) == SCIPY[call]
 
 
+@pytest.mark.slow
 @settings(deadline=None)
 @given(st.lists(st.integers(-9, 9), min_size=1, max_size=9))
 def test_the_exact_p_value_counts_every_pattern_of_signs(values):
@@ -162,6 +163,7 @@ def test_holms_steps_on_four_comparisons():
     assert list(holm(p)) == list(p)
 
 
+@pytest.mark.slow
 @given(st.lists(st.fractions(0, 1, max_denominator=40), min_size=1, max_size=5))
 def test_holm_is_the_closed_test_of_bonferroni(values):
     """Holm 1979, section 2: rejected when every family that holds the comparison is, by Bonferroni."""

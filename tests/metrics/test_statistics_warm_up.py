@@ -2,6 +2,7 @@
 
 from fractions import Fraction
 
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -53,6 +54,7 @@ def test_what_does_not_fill_a_five_is_not_looked_at():
     assert warm_up([*row, 9999]).cut == warm_up(row).cut
 
 
+@pytest.mark.slow
 @settings(deadline=None)
 @given(st.lists(st.integers(-100, 100), min_size=1, max_size=30))
 def test_each_standard_error_is_its_formula(values):
@@ -77,6 +79,7 @@ def test_the_cut_is_the_smallest_of_all_standard_errors():
     assert warm_up(row).cut == 5 * by_hand.index(min(by_hand))
 
 
+@pytest.mark.slow
 @given(st.dictionaries(st.integers(0, 299), st.integers(1, 50), max_size=20))
 def test_leaving_out_the_empty_seconds_gives_the_same_cut(counts):
     assert _best_cut(counts, 300) == warm_up([counts.get(second, 0) for second in range(300)])

@@ -166,6 +166,7 @@ def test_a_forecast_adds_the_filings_of_a_year_to_its_idle_time(busy):
         forecast(idle, idle, 1)
 
 
+@pytest.mark.slow
 def test_relayers_add_to_the_traffic_of_linked_ledgers():
     for part in run("two-registers").parts.values():
         between_offices = gauge("office_traffic")
@@ -178,6 +179,7 @@ def test_relayers_add_to_the_traffic_of_linked_ledgers():
             assert figures["office_traffic"].detail[office] - alone > end // SECOND * PACKET_BYTES / len(part.ledgers)
 
 
+@pytest.mark.slow
 def test_an_office_on_two_ledgers_pays_for_both():
     parts = run("one-identity").parts.values()
 
@@ -219,6 +221,7 @@ def test_the_page_and_the_table_of_offices_show_what_each_pays(busy):
     assert Words("en").size(measured(busy)["traffic_per_year"].detail["QM"].numerator) == shown.rows[0][2][0]
 
 
+@pytest.mark.slow
 def test_the_answer_of_a_comparison_tells_of_the_bytes_that_travel():
     file = {
         "ipchain": 1,

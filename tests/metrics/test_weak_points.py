@@ -34,6 +34,7 @@ def networks(draw):
     return offices, lines, draw(st.integers(2, len(offices)))
 
 
+@pytest.mark.slow
 @settings(deadline=None)
 @given(networks())
 def test_the_fewest_offices_and_lines_are_those_that_trying_every_set_finds(network):

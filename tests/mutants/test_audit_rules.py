@@ -101,12 +101,14 @@ def unbroken_rules(model, patches):
     return wanted - broken
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", AUDITORS)
 def test_every_rule_is_broken_by_a_wrong_step(model, monkeypatch):
     assert len(rules_of(model)) > 8
     assert unbroken_rules(model, monkeypatch) == set()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("rule", BY_MUTANTS)
 def test_a_rule_about_several_steps_is_broken_by_a_planted_mistake(rule, monkeypatch):
     BY_MUTANTS[rule](monkeypatch)
@@ -128,6 +130,7 @@ def test_an_office_that_halts_to_stay_safe_has_broken_the_rules(monkeypatch):
     assert kinds["messages-keep-rules"][0].endswith("audit.halted")
 
 
+@pytest.mark.slow
 def test_an_audit_changes_nothing_and_is_not_tested_where_a_disk_loses_data():
     audited = drawn("raft", 0)
     plain = replace(audited, expect=tuple(one for one in audited.expect if one.id != "messages-keep-rules"))
@@ -138,6 +141,7 @@ def test_an_audit_changes_nothing_and_is_not_tested_where_a_disk_loses_data():
     assert "messages-keep-rules" not in play(replace(audited, faults=(lost,))).tested
 
 
+@pytest.mark.slow
 def test_a_pbft_primary_that_fetched_the_rest_of_its_epoch_proposes_nothing_for_those_places():
     assert play(drawn("pbft", 90, draw=6)).broken == ()
 
@@ -151,6 +155,7 @@ STATEMENTS = [
 ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("model", "function"), STATEMENTS)
 def test_other_signed_bytes_with_the_same_meaning_raise_no_alarm(model, function, monkeypatch):
     play(drawn(model, 1))  # imports every module that the patch must reach
@@ -161,6 +166,7 @@ def test_other_signed_bytes_with_the_same_meaning_raise_no_alarm(model, function
     assert (played.broken, "messages-keep-rules" in played.tested) == ((), True)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "leaving_out",
     [

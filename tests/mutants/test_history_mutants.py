@@ -30,6 +30,7 @@ def seeds_with_history(model):
     return (seed for seed in range(MOST_SEEDS) if sometimes_with_history(model, seed, liars=False))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("mutant", MUTANTS, ids=lambda one: one.says)
 def test_a_mistake_is_found_in_a_history_that_holds_without_it(mutant):
     model = mutant.models[0]
@@ -39,6 +40,7 @@ def test_a_mistake_is_found_in_a_history_that_holds_without_it(mutant):
     assert play(schedule_of(model, played.seed)).broken == ()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("name", "first"), [("F05", 119), ("F08", 25), ("F17", 47), ("F20", 15)])
 def test_the_third_draw_has_false_certificates_royalties_abroad_and_followed_decisions(name, first):
     played = first_finding(BY_ID[name], range(first, MOST_SEEDS), draw=3)
@@ -46,10 +48,12 @@ def test_the_third_draw_has_false_certificates_royalties_abroad_and_followed_dec
     assert play(schedule_of(BY_ID[name].models[0], played.seed, draw=3)).broken == ()
 
 
+@pytest.mark.slow
 def test_the_fourth_draw_also_has_false_timeout_certificates():
     assert first_finding(BY_ID["F05"], range(313, 1000), draw=4) is not None
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", SITUATIONS)
 def test_histories_reach_their_situations_without_an_alarm(model):
     missing = set(SITUATIONS[model])
@@ -63,6 +67,7 @@ def test_histories_reach_their_situations_without_an_alarm(model):
     assert missing == set()
 
 
+@pytest.mark.slow
 def test_a_history_written_as_a_file_leaves_the_same_trace(tmp_path):
     models = ("raft", "hotstuff", "tendermint")
     schedules = (drawn_history(model, seed) for model in models for seed in range(20))

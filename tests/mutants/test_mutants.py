@@ -43,6 +43,7 @@ def test_the_search_finds_every_mutant_within_a_thousand_schedules(part, tmp_pat
     assert {entry["mutant"] for entry in json.loads(record.read_bytes()).values()} == ids
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("control", "model"),
     [(one, model) for one in CONTROLS for model in one.models],
@@ -52,6 +53,7 @@ def test_a_harmless_change_is_not_reported(control, model):
     assert hunted(control, model, most=4, finds=1).finds == ()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("judge", [*JUDGES, *HARNESSES])
 def test_where_nothing_is_planted_no_judge_sees_anything(judge):
     model = "raft" if judge in {"questions", "questions and clocks"} else "pbft"
@@ -59,6 +61,7 @@ def test_where_nothing_is_planted_no_judge_sees_anything(judge):
     assert [shown(judge, model, seed)[0] for seed in range(3)] == [()] * 3
 
 
+@pytest.mark.slow
 def test_every_mutant_still_applies_to_the_code():
     for mutant in (*BY_ID.values(), *settings_mutants.MUTANTS, *law_mutants.MUTANTS):
         with pytest.MonkeyPatch.context() as patches:
@@ -87,6 +90,7 @@ def test_the_documentation_gives_the_share_of_reported_mistakes_that_the_search_
     assert f"{found} of {tested}, within" in PAGE.read_text(encoding="utf-8")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "name", ["W02", "W03", "W05", "W06", "W07", "W12", "W14", "W31", "W32", "W33", "W34", "W41", "W51", "W52"]
 )
@@ -100,6 +104,7 @@ def test_a_mistake_of_law_is_found_in_a_story_that_holds_without_it(name):
     assert law_mutants.first_seed([seed], None, *mutant.models) is None
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("mutant", settings_mutants.MUTANTS, ids=lambda one: one.says)
 def test_a_mistake_about_settings_is_found_in_a_schedule_that_holds_without_it(mutant):
     with pytest.MonkeyPatch.context() as patches:
@@ -110,6 +115,7 @@ def test_a_mistake_about_settings_is_found_in_a_schedule_that_holds_without_it(m
     assert settings_mutants.first_seed([seed]) is None
 
 
+@pytest.mark.slow
 def test_a_mutant_is_taken_out_again():
     hunted(BY_ID["R31"], "raft", most=1, finds=1)
 

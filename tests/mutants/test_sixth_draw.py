@@ -12,6 +12,8 @@ from ipchain.scenario.describing.writer import resolved
 from ipchain.scenario.loader import parse
 from ipchain.trace import EntryExecuted
 
+pytestmark = pytest.mark.slow
+
 
 def is_new(schedule):
     return any(one.id.startswith("change-") for one in schedule.faults) or any(

@@ -111,6 +111,7 @@ def test_a_broker_that_ends_at_once_is_quoted(tmp_path):
         broker.start()
 
 
+@pytest.mark.slow
 def test_a_broker_does_not_outlive_a_process_that_was_killed(make, tmp_path):
     program = (
         "import sys, time\n"

@@ -39,6 +39,7 @@ def say_and_listen(office, payload):
     office.receive()
 
 
+@pytest.mark.slow
 def test_offices_speak_to_all_and_to_one(broker):
     with line(broker, "EM") as em, line(broker, "RU") as ru, line(broker, "AU") as au:
         for office, reader in (("EM", em), ("RU", ru), ("AU", au)):

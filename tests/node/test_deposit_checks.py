@@ -102,6 +102,7 @@ def desk(request, secured, tmp_path, capsys, monkeypatch):
         yield Desk(network, capsys)
 
 
+@pytest.mark.slow
 @pytest.mark.asyncio
 async def test_every_damage_is_found_at_a_backup_and_each_advised_command_repairs_it(desk, monkeypatch):
     monkeypatch.setattr(DepositChecks, "tick", lambda _: None)
@@ -128,6 +129,7 @@ async def test_every_damage_is_found_at_a_backup_and_each_advised_command_repair
             await desk.at("EM", f"contents restore EM {no_backup}", Exit.USAGE)
 
 
+@pytest.mark.slow
 @pytest.mark.asyncio
 @pytest.mark.parametrize("damage", ["text", "name", "gone"])
 async def test_damage_to_a_stopped_office_is_found_at_its_backup_and_start_and_ends_with_the_erasure(desk, damage):
@@ -149,6 +151,7 @@ async def test_damage_to_a_stopped_office_is_found_at_its_backup_and_start_and_e
     await desk.at("EM", "node backup EM after.db")
 
 
+@pytest.mark.slow
 @pytest.mark.asyncio
 @pytest.mark.parametrize("desk", [("AU", "EM")], indirect=True)
 async def test_a_reader_needs_no_copy_but_notices_by_itself_that_it_lost_one(desk):
@@ -169,6 +172,7 @@ async def test_a_reader_needs_no_copy_but_notices_by_itself_that_it_lost_one(des
         assert TEXT in await desk.at("AU", "contents read AU recipe --entered-by EM")
 
 
+@pytest.mark.slow
 @pytest.mark.asyncio
 async def test_a_backup_does_not_pass_a_damaged_access_code_off_as_whole(desk):
     async with desk.network.run_in_process("EM"):
@@ -180,6 +184,7 @@ async def test_a_backup_does_not_pass_a_damaged_access_code_off_as_whole(desk):
         assert TEXT in await desk.at("EM", "contents read EM recipe")
 
 
+@pytest.mark.slow
 @pytest.mark.asyncio
 async def test_an_office_that_catches_up_refuses_a_backup_and_then_checks_all_new_deposits(desk, monkeypatch):
     monkeypatch.setattr(deposit_checks, "CHECKS_A_TICK", 0)
@@ -222,6 +227,7 @@ def restored(folder, deposits, ledger_bytes=0):
     return folder / "again"
 
 
+@pytest.mark.slow
 def test_the_first_start_after_a_restore_leaves_texts_in_their_files_only_and_does_not_rewrite_the_ledger(
     tmp_path, monkeypatch
 ):
@@ -241,6 +247,7 @@ def test_the_first_start_after_a_restore_leaves_texts_in_their_files_only_and_do
     assert 0 < max(pages) < 150 * vault.UNPACKING_BYTES
 
 
+@pytest.mark.slow
 def test_a_restore_holds_no_whole_ledger_in_memory(tmp_path):
     shutil.rmtree(restored(tmp_path, 1, ledger_bytes=32 << 20))
     tracemalloc.start()

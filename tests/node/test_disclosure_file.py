@@ -72,6 +72,7 @@ def test_another_file_is_refused_in_words(raw):
         shown_in(raw, "x")
 
 
+@pytest.mark.slow
 def test_offices_read_and_check_a_text_at_their_windows(tmp_path, capsys, monkeypatch):
     """Three commands against two running offices."""
     monkeypatch.chdir(tmp_path)

@@ -32,6 +32,7 @@ async def signatures(network, client, reference, request, office="EM"):
     return 1 + len(endorsements_of(entry))
 
 
+@pytest.mark.slow
 @pytest.mark.asyncio
 async def test_an_office_gathers_as_many_signatures_as_the_next_block_needs(tmp_path, monkeypatch):
     with open_network(tmp_path, OFFICES, more="governance: {endorse: {register: 2}}") as network:

@@ -28,6 +28,8 @@ from ipchain.recovery.record_kinds import StoredRecord
 from ipchain.rights.actions import Deposit
 from ipchain.rights.legal_profile import Term
 
+pytestmark = pytest.mark.slow
+
 TEXT = "Fire the glaze twice, at 1,240 degrees. " * 40
 CODE = "code-7A3F-canary"
 OFFICES = ("AU", "EM", "RU")
@@ -39,7 +41,6 @@ def having(folder, *needles):
     return {str(path.relative_to(folder)) for path in files if any(one in path.read_bytes() for one in needles)}
 
 
-@pytest.mark.slow
 @pytest.mark.asyncio
 async def test_an_erased_text_is_in_no_file_of_any_office_also_after_a_restore(tmp_path, capsys):
     sites, desk = tmp_path / "sites", tmp_path / "desk"
@@ -145,7 +146,6 @@ async def test_an_erased_text_is_in_no_file_of_any_office_also_after_a_restore(t
         assert having(sites, *needles) == set()
 
 
-@pytest.mark.slow
 @pytest.mark.asyncio
 async def test_an_idle_office_erases_by_its_own_clock_once_a_peer_has_confirmed_it(tmp_path):
     needle, long_ago = TEXT[:40].encode(), datetime.now(UTC).date() - timedelta(days=10)

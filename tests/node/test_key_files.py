@@ -44,6 +44,7 @@ def test_a_sealed_key_opens_with_its_passphrase():
     assert opened(FILE, WHERE, LABEL, PASSPHRASE, test_keys=False) == SEED
 
 
+@pytest.mark.slow
 def test_a_key_sealed_at_the_real_cost_says_so_and_opens():
     raw = sealed(SEED, LABEL, PASSPHRASE)
 
@@ -275,6 +276,7 @@ def test_the_file_has_the_fields_that_the_documents_name():
     assert (MODERATE.ops, MODERATE.memory_bytes) == (3, 1 << 28)
 
 
+@pytest.mark.slow
 def test_a_process_that_holds_keys_leaves_no_core_dump():
     program = (
         "import resource; from ipchain.node.keys.passphrase import forbid_core_dumps; forbid_core_dumps();"

@@ -50,6 +50,7 @@ def texts(tmp_path_factory):
     return {read_card: card, read_change: change_text(NETWORK, signed)}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("reader", [read_card, read_change])
 def test_a_damaged_file_is_read_or_refused_and_nothing_else(texts, reader, tmp_path):
     dice = RandomStream(1, reader.__name__)

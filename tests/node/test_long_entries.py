@@ -10,6 +10,8 @@ from ipchain.node.control_client import RequestRefused
 from ipchain.node.control_messages import Happened, unpacked
 from ipchain.trace import EntryExecuted
 
+pytestmark = pytest.mark.slow
+
 OFFICES = {"raft": ("AU", "EM", "RU"), "pbft": ("AU", "EM", "JP", "RU")}
 DAY = datetime.now(UTC).date()
 

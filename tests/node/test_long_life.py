@@ -130,10 +130,12 @@ async def grown_bytes(folder):
         gc.unfreeze()
 
 
+@pytest.mark.slow
 def test_memory_grows_by_the_right_and_not_by_its_entry(tmp_path):
     assert asyncio.run(grown_bytes(tmp_path / "store")) < MOST_BYTES
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("where", "name", "leak"),
     [
@@ -149,6 +151,7 @@ def test_a_leak_is_seen(tmp_path, monkeypatch, where, name, leak):
     assert asyncio.run(grown_bytes(tmp_path / "store")) > MOST_BYTES
 
 
+@pytest.mark.slow
 def test_what_left_memory_is_there_for_everybody_who_asks(tmp_path):
     """Catching up, certificates, the whole chain: as an office has it that keeps everything in memory."""
 

@@ -31,6 +31,8 @@ from ipchain.node.wire.members import Consortium, EpochMembers
 from ipchain.node.wire.sealing import Sealer
 from ipchain.office.messages import Relay
 
+pytestmark = pytest.mark.slow
+
 NETWORK = "line"
 OFFICES = ("AU", "EM", "RU")
 SIGNERS = {office: Ed25519Signer(office, NETWORK, office.encode() * 16) for office in OFFICES}

@@ -33,6 +33,7 @@ def test_a_certificate_of_running_offices_is_genuine_also_when_they_are_gone(tmp
     assert ipchain.verify(*play(tmp_path, "pbft")).is_proof
 
 
+@pytest.mark.slow
 def test_the_command_that_certify_prints_works_before_and_after_a_planned_change_of_a_key(network):
     def printed_exit():
         said = typed(network, "certify", network.data("EM"), "--right", "mark-1", "--out", "my proofs", "--force")
@@ -44,6 +45,7 @@ def test_the_command_that_certify_prints_works_before_and_after_a_planned_change
     assert printed_exit() == (0, "ipchain", 0)
 
 
+@pytest.mark.slow
 def test_a_spare_voucher_voids_no_certificate_and_counts_only_after_a_planned_change(network, tmp_path):
     (written,) = ipchain.certify(network.data("EM"), right="mark-1", out=tmp_path)
 
@@ -56,6 +58,7 @@ def test_a_spare_voucher_voids_no_certificate_and_counts_only_after_a_planned_ch
     assert (found.verdict, "AU" in found.facts["vouched_by"]) == ("genuine", False)
 
 
+@pytest.mark.slow
 def test_a_certificate_is_issued_again_if_its_issuer_changes_the_key_while_members_vouch(network, monkeypatch):
     asks, changes = certifying.with_voucher_of, []
 

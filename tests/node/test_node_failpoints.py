@@ -4,12 +4,14 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
 from node_network import PATIENCE_S
 
 CAMPAIGN = Path(__file__).parents[1] / "campaign" / "failpoints.py"
 PLACES = ("before-keep-SubmissionRecord", "after-keep-LogRecord", "after-answer")
 
 
+@pytest.mark.slow
 def test_an_office_that_drops_dead_at_a_named_place_loses_nothing():
     run = subprocess.run(
         [sys.executable, CAMPAIGN, "raft", *PLACES, "--least", str(len(PLACES)), "--patience", str(PATIENCE_S)],

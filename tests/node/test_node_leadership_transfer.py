@@ -10,6 +10,8 @@ from ipchain.consensus.core import CoreStatus
 from ipchain.consensus.raft.messages import StandNow
 from ipchain.node.node import leadership_transfer
 
+pytestmark = pytest.mark.slow
+
 OFFICES = ("AU", "EM", "RU")
 LONGER_THAN_THIS_TEST = "{model: raft, first_leader: AU, heartbeat: 1 s, election_timeout: [20 min, 40 min]}"
 

@@ -14,6 +14,8 @@ from ipchain.node.control_messages import Spoke
 from ipchain.node.quarantine import HARMLESS
 from ipchain.node.storage.witness import SLOT_BYTES, SLOTS
 
+pytestmark = pytest.mark.slow
+
 DAY = datetime.now(UTC).date()
 
 

@@ -14,6 +14,8 @@ from ipchain.office import history as catchup
 from ipchain.office.queries import CertificateQuery, RightQuery
 from ipchain.recovery.record_chain import KIND_CODES
 
+pytestmark = pytest.mark.slow
+
 DAY = datetime.now(UTC).date()
 
 

@@ -15,6 +15,8 @@ from ipchain.node.wire.sealing import next_instance
 from ipchain.office.queries import RightQuery
 from ipchain.recovery import restart
 
+pytestmark = pytest.mark.slow
+
 DAY = datetime.now(UTC).date()
 
 

@@ -75,6 +75,7 @@ def test_a_passphrase_from_a_file_with_a_mark_can_also_be_typed(tmp_path, how):
         key_file.sealed(Secret(bytes(32)), label, from_file(path), key_file.LEAST)
 
 
+@pytest.mark.slow
 @pytest.mark.asyncio
 @pytest.mark.parametrize("secured", [True])
 async def test_an_office_runs_with_keys_and_credentials_in_utf_16_and_takes_proofs_in_any_encoding(desk):  # noqa: F811

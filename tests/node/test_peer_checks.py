@@ -29,7 +29,7 @@ from ipchain.node.status_page import ailment
 from ipchain.scenario.data.law_editions import UnknownEdition
 from ipchain.scenario.loader import load_text, text_of
 
-pytestmark = pytest.mark.asyncio
+pytestmark = [pytest.mark.asyncio, pytest.mark.slow]
 
 OFFICES = ("AU", "EM", "JP", "PL")
 TODAY = datetime.now(UTC).date()

@@ -19,6 +19,8 @@ from ipchain.node.keys.event_keys import event_keys
 from ipchain.node.keys.key_file import public_half
 from ipchain.node.keys.key_store import next_key, open_key
 
+pytestmark = pytest.mark.slow
+
 DAY = datetime.now(UTC).date()
 
 

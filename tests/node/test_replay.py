@@ -19,6 +19,8 @@ from ipchain.node.replay import replay
 from ipchain.scenario.loader import load
 from ipchain.scenario_driver import office_setup as furnishing
 
+pytestmark = pytest.mark.slow
+
 DAY = datetime.now(UTC).date()
 OFFICES = {"raft": ("AU", "EM", "RU"), "pbft": ("AU", "EM", "JP", "RU")}
 

@@ -84,6 +84,7 @@ def test_a_changed_bit_makes_contents_unreadable(field):
     assert cipher("GB").open(ABOUT, msgspec.structs.replace(contents, **{field: bytes(raw)})) == "unreadable"
 
 
+@pytest.mark.slow
 @given(st.binary(max_size=99), st.binary(max_size=99), st.binary(max_size=99))
 def test_no_contents_of_a_peer_raise_an_error(commitment, key, ciphertext):
     assert cipher("GB").open(ABOUT, Contents(commitment, (("GB", key),), ciphertext)) == "unreadable"
@@ -108,6 +109,7 @@ def test_an_office_opens_with_its_old_key_what_was_sealed_for_it():
     assert SealingCipher("GB", "pacific", [new], readers).open(ABOUT, contents) == "unreadable"
 
 
+@pytest.mark.slow
 @given(st.text(max_size=MOST_TEXT_BYTES // 4), st.binary(min_size=32, max_size=32))
 def test_padding_is_undone_and_has_whole_buckets(text, salt):
     raw = padded(Opening(text, salt))

@@ -53,6 +53,7 @@ def found(disk, **given):
     return one
 
 
+@pytest.mark.slow
 def test_a_repair_is_done_or_can_be_done_again():
     disk = filled_disk(RECORDS)
     for place in (4, 5, 12):
@@ -71,6 +72,7 @@ def test_a_repair_is_done_or_can_be_done_again():
         assert found(after).records == bodies(RECORDS)
 
 
+@pytest.mark.slow
 def test_a_torn_tail_is_cut_off_once_and_for_all():
     disk = new_disk()
     store = opened(disk).store
@@ -88,6 +90,7 @@ def test_a_torn_tail_is_cut_off_once_and_for_all():
         assert one.records == bodies(RECORDS[:10])
 
 
+@pytest.mark.slow
 def test_a_damaged_copy_of_a_hash_is_mended_or_can_be():
     disk = filled_disk(RECORDS)
     spoil(disk, 3, "digest", "seals")
@@ -112,6 +115,7 @@ def in_quarantine(disk):
     store.close()
 
 
+@pytest.mark.slow
 def test_who_was_in_quarantine_stays_there():
     """Also when the records have grown past the witness again, which would hide what was lost."""
     for after in interrupted(lost_tail(), in_quarantine):
@@ -128,6 +132,7 @@ def test_a_quarantine_without_its_mark_would_be_forgotten(monkeypatch):
     assert opened(at_rest(disk)).found.case is not StoreState.QUARANTINED
 
 
+@pytest.mark.slow
 def test_a_rewritten_witness_is_there_or_can_be_rewritten():
     disk = filled_disk(RECORDS)
     for slot in range(2):
@@ -145,6 +150,7 @@ def test_a_rewritten_witness_is_there_or_can_be_rewritten():
         assert one.records == bodies(RECORDS)
 
 
+@pytest.mark.slow
 def test_a_backup_is_there_whole_or_not_at_all():
     disk = filled_disk(RECORDS)
 
@@ -160,6 +166,7 @@ def test_a_backup_is_there_whole_or_not_at_all():
         assert found(after).records == bodies(RECORDS)
 
 
+@pytest.mark.slow
 def test_a_store_is_restored_whole_or_not_at_all():
     disk = filled_disk(RECORDS)
     store = opened(disk).store

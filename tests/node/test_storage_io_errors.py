@@ -109,6 +109,7 @@ def test_the_work_is_long_enough_and_does_everything():
     assert ("write", "copy.db.making") in CALLS
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("tenth", range(10))
 def test_an_error_at_any_call_loses_nothing_and_ends_the_store(tenth):
     for call in range(1 + tenth, len(CALLS) + 1, 10):
@@ -141,6 +142,7 @@ def says_nothing_more(work, disk):
     assert disk.calls == calls
 
 
+@pytest.mark.slow
 def test_no_room_at_any_write_is_ended_with_the_reserve_or_told_and_loses_nothing():
     """The write that found no room is done with the room of the reserve; the next one is not begun."""
     writes = [call for call, (kind, _) in enumerate(CALLS, 1) if kind in {"write", "create"}]
@@ -190,6 +192,7 @@ def test_what_is_not_written_by_the_reserve_is_not_acknowledged():
     assert opened(disk.after_kill(), limits=SMALL).records == bodies(made_records(3))
 
 
+@pytest.mark.slow
 def test_a_store_that_tries_again_after_a_failed_sync_is_seen(monkeypatch):
     """Planted: the failed commit is simply repeated, as if a sync could be asked twice."""
     honest = store_module.Store._commit

@@ -65,6 +65,7 @@ def connected(path):
     return database
 
 
+@pytest.mark.slow
 def test_offices_that_start_at_one_moment_make_their_common_folder_together(tmp_path):
     def make(path, failed):
         try:
@@ -267,6 +268,7 @@ def test_somebody_elses_file_is_refused(node):
     assert "belongs to user 12345" in str(found)
 
 
+@pytest.mark.slow
 def test_a_second_start_is_refused_and_told_by_whom(node):
     store = opened(node).store
     assert refusal(node).case is StoreState.LOCKED
@@ -435,6 +437,7 @@ WRITER = """
 """
 
 
+@pytest.mark.slow
 def test_a_killed_process_loses_nothing_it_has_acknowledged(node):
     """Reliability B-07, for the store alone: SIGKILL at a drawn moment, many times on one folder."""
     rng = random.Random(7)

@@ -25,6 +25,7 @@ def many(most):
     return seen
 
 
+@pytest.mark.slow
 def test_no_acknowledged_record_is_lost_in_500_power_cuts():
     """Reliability B-09, S-I1 to S-I4."""
     seen = many(CUTS)
@@ -81,6 +82,7 @@ def test_what_a_killed_process_left_in_memory_is_made_durable_before_it_is_spoke
     assert survives(killed_at)
 
 
+@pytest.mark.slow
 def test_names_that_are_believed_to_be_on_the_disk_are_seen():
     with planted_storage.names_read_from_memory():
         assert not all(survives(killed_at) for killed_at in KILLED_AT)

@@ -36,6 +36,7 @@ def many(disks):
     return seen
 
 
+@pytest.mark.slow
 def test_damage_of_any_kind_is_harmless_or_noticed():
     """Reliability B-10, on the real SQLite."""
     seen = many(DISKS)
@@ -48,6 +49,7 @@ def test_damage_of_any_kind_is_harmless_or_noticed():
     }  # fmt: skip
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "mistake",
     [planted_storage.chain_not_checked, planted_storage.witness_not_compared],
@@ -72,6 +74,7 @@ def outcome(disk, had):
     return one.found.case
 
 
+@pytest.mark.slow
 def test_no_flipped_bit_of_the_log_is_overlooked():
     """Reliability F6: SQLite drops the rest of the log and calls the file sound."""
     records = made_records(12, sizes=(20, 300))
@@ -86,6 +89,7 @@ def test_no_flipped_bit_of_the_log_is_overlooked():
     assert sum(case is StoreState.LOST_TAIL for case in seen.values()) > len(seen) // 4
 
 
+@pytest.mark.slow
 def test_no_flipped_bit_of_the_database_is_overlooked():
     """Reliability F7: SQLite serves an altered row and calls the file sound."""
     records = real_records("raft")
@@ -100,6 +104,7 @@ def test_no_flipped_bit_of_the_database_is_overlooked():
     assert {StoreState.SAFETY_DAMAGED, StoreState.MALFORMED, StoreState.RECORD_DAMAGED} <= set(seen.values())
 
 
+@pytest.mark.slow
 def test_no_flipped_bit_of_the_witness_costs_a_record_or_a_vote():
     records = made_records(5)
     sound = filled_disk(records)
@@ -116,6 +121,7 @@ def test_a_sync_that_lies_about_the_database_is_noticed_by_the_witness(seed):
     assert outcome(disk.after_power_cut(Random(seed)), had) != "silence"
 
 
+@pytest.mark.slow
 def test_a_disk_that_lies_about_everything_can_lose_in_silence():
     """A limit: what one disk has forgotten altogether only the peers can know."""
     seen = []

@@ -97,6 +97,7 @@ async def until_reason(client, reference, reason):
     await until(says)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("asks", [b"", frame(StatusQuery(1)), frame(Follow(1, messages=True)), b"\0\0"])
 async def test_leaked_connections_leave_an_office_its_files(alone, asks):
     process = alone.start("EM", "--status-port", "0")
@@ -224,6 +225,7 @@ async def test_odd_requests_and_clients_that_vanish_change_nothing(alone, monkey
         assert all(one.is_in for one in await asyncio.gather(*waiting))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("reader", ["ends", "blocks"])
 async def test_an_office_works_and_keeps_its_exit_codes_whatever_the_reader_of_its_log_does(alone, reader):
     first = alone.start("EM")
@@ -266,6 +268,7 @@ async def test_a_reader_that_wakes_up_learns_how_many_lines_it_lost(monkeypatch)
     assert (len(kept) <= 4, len(kept) + last["lost_before"]) == (True, 10)
 
 
+@pytest.mark.slow
 async def test_only_so_many_requests_wait_for_a_block(alone, monkeypatch):
     monkeypatch.setattr(control_readings, "MOST_WAITING", 2)
     async with alone.run_in_process("EM"), alone.client("EM") as em:
@@ -281,6 +284,7 @@ async def test_only_so_many_requests_wait_for_a_block(alone, monkeypatch):
             assert all(one.blocks for one in await asyncio.gather(*waiting))
 
 
+@pytest.mark.slow
 async def test_the_advice_after_an_office_died_during_an_erasure_works(alone, monkeypatch, capsys):
     hand_in = ControlClient.hand_in
 

@@ -223,6 +223,7 @@ def test_what_leads_a_laggard_back_may_be_of_any_view(name):
 # ---- the ranges themselves ----------------------------------------------------------------------
 
 
+@pytest.mark.slow
 @settings(max_examples=80, deadline=None)
 @given(
     st.one_of(
@@ -243,6 +244,7 @@ def test_no_range_raises_whatever_it_is_asked(value):
             assert allowed.admits(value) in {True, False}
 
 
+@pytest.mark.slow
 @settings(max_examples=80, deadline=None)
 @given(ANY_MESSAGE)
 def test_what_is_generated_from_the_ranges_is_admitted(message):

@@ -49,6 +49,7 @@ def test_ten_thousand_frames_find_nothing():
     assert set(seen["through"]) >= {kind.name for kind in KIND_OF.values()} - {"new-view", "decided"}
 
 
+@pytest.mark.slow
 def test_an_input_is_the_same_whatever_came_before_it():
     """So that a finding can be repeated alone."""
 
@@ -89,6 +90,7 @@ def with_instead(check, *instead):
     return (*checks.CHECKS[:place], *instead, *checks.CHECKS[place + 1 :])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("where", "name", "instead", "inputs", "told"),
     [
@@ -109,6 +111,7 @@ def test_a_planted_fault_is_found_at_once(monkeypatch, where, name, instead, inp
     assert any(told in finding["what"] for finding in seen["findings"])
 
 
+@pytest.mark.slow
 def test_a_planted_leak_is_seen(monkeypatch):
     kept = []
     seen_before = ReplayWindow.seen
@@ -189,6 +192,7 @@ def test_the_dearest_honest_frame_stays_below_the_limit(protocol):
 HOSTILE = st.sampled_from([value for value in wire_fuzz.HOSTILE if not isinstance(value, list | dict)])
 
 
+@pytest.mark.slow
 @settings(max_examples=150, deadline=None)
 @given(ANY_MESSAGE, st.data())
 def test_any_message_with_any_place_made_hostile_is_refused_or_is_a_right_one(message, data):

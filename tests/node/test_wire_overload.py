@@ -5,6 +5,7 @@ import json
 from contextlib import AsyncExitStack
 from datetime import UTC, datetime
 
+import pytest
 from node_network import mark, open_network, until
 
 from ipchain.names import SECOND
@@ -26,6 +27,7 @@ def test_only_what_lasts_is_relieved_and_what_waits_is_let_go_once_in_a_while():
     assert one.look(9 * SECOND, is_half_full=False) is none
 
 
+@pytest.mark.slow
 def test_an_office_that_was_too_slow_fetches_what_the_others_decided(tmp_path, monkeypatch):
     """The queue limit is lowered to sixteen messages, and the time limit to almost nothing."""
     monkeypatch.setattr(inbox, "MOST_QUEUED", 16)

@@ -192,6 +192,7 @@ def count_of(value):
     return 1 + sum(map(count_of, value)) if isinstance(value, list) else 1
 
 
+@pytest.mark.slow
 @settings(max_examples=120, deadline=None)
 @given(VALUES)
 def test_what_the_reference_writes_without_maps_and_floats_is_admitted(value):
@@ -226,6 +227,7 @@ def holds_stranger(value):
     return isinstance(value, float | msgpack.Timestamp)
 
 
+@pytest.mark.slow
 @settings(max_examples=700, deadline=None)
 @given(st.binary(max_size=40))
 @example(b"\xd5\x01\x00\x00")
@@ -235,6 +237,7 @@ def test_raw_bytes_are_admitted_exactly_when_the_reference_would_write_them_so(p
     assert isinstance(values_in(payload), int) == reference_admits(payload)
 
 
+@pytest.mark.slow
 @settings(max_examples=250, deadline=None)
 @given(ANY_MESSAGE, st.data())
 def test_mutated_messages_are_admitted_exactly_when_the_reference_would_write_them_so(message, data):
@@ -247,6 +250,7 @@ def test_mutated_messages_are_admitted_exactly_when_the_reference_would_write_th
     assert isinstance(values_in(payload), int) == reference_admits(payload)
 
 
+@pytest.mark.slow
 @settings(max_examples=40, deadline=None)
 @given(ANY_MESSAGE)
 def test_every_beginning_of_a_message_is_truncated(message):

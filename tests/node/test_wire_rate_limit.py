@@ -48,6 +48,7 @@ def test_a_bucket_gives_its_burst_at_once_and_then_its_rate():
     assert sum(pays(bucket, 1, SECOND) for _ in range(2_000)) == 500
 
 
+@pytest.mark.slow
 def test_a_bucket_saves_no_more_than_its_burst_and_loses_nothing_to_rounding():
     bucket = Bucket(Rate(3, 5))
     assert sum(pays(bucket, 1, 0) for _ in range(9)) == 5
@@ -66,6 +67,7 @@ def test_a_clock_that_goes_back_adds_nothing():
     assert bucket.holds(1, 5 * SECOND + 100_000)
 
 
+@pytest.mark.slow
 @settings(max_examples=100, deadline=None)
 @given(
     st.integers(1, 10_000),
@@ -119,6 +121,7 @@ def test_what_is_refused_costs_nothing():
     assert buckets.pay(Traffic.CONSENSUS, 200, 0), "checking was not charged for them"
 
 
+@pytest.mark.slow
 def test_checking_takes_at_most_its_share_whatever_the_mixture():
     """More votes and small requests for state than two fifths of a core can check: what is over is refused."""
     buckets = PeerBuckets(Budgets(consensus=GENEROUS, client=GENEROUS, sync=GENEROUS))
@@ -142,6 +145,7 @@ def test_many_small_values_are_paid_for_after_the_scan():
     assert scanned == -(-400_000 // (checking_us(MOST_ITEMS + 2 + 107) + MOST_ITEMS))
 
 
+@pytest.mark.slow
 def test_one_peers_flood_leaves_the_others_alone():
     """Ten times its budget from one office for 20 s; every frame of the others comes through."""
     wire = WireHarness()
@@ -168,6 +172,7 @@ def test_one_peers_flood_leaves_the_others_alone():
     assert checked + muted == flood
 
 
+@pytest.mark.slow
 def test_a_flood_of_rightly_signed_frames_is_held_to_rate_and_burst():
     wire = WireHarness()
     vote = SAMPLES["prepare"]

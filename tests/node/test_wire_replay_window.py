@@ -97,6 +97,7 @@ def test_a_later_life_starts_afresh_and_an_earlier_one_is_over():
     assert accept(repeats, 2, instance=11) is None
 
 
+@pytest.mark.slow
 @settings(max_examples=60, deadline=None)
 @given(st.lists(st.tuples(st.integers(1, 3), st.integers(0, 20_000)), max_size=60))
 def test_no_number_of_one_instance_ever_counts_twice(frames):

@@ -75,6 +75,7 @@ def test_a_block_that_was_made_in_time_keeps_its_day_however_late_it_is_final(tm
     assert measured.final_on == facts.claims[0].judged_on == date(2026, 7, 10)
 
 
+@pytest.mark.slow
 def test_a_block_of_one_entry_has_room_for_the_note(tmp_path):
     for model in MODELS:
         small = f"{{model: {model}, first_leader: EM, block_size: 1}}"
@@ -137,12 +138,14 @@ def test_a_jump_of_another_ledger_counts(tmp_path):
     )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("transport", ["memory", pytest.param("mqtt", marks=pytest.mark.slow)])
 def test_live_offices_note_the_day(transport, tmp_path):
     result = played(tmp_path, *claim(), offices="[EM, CH]", transport=transport, speed=4)
     assert reason(result) == "priority-too-late"
 
 
+@pytest.mark.slow
 def test_the_late_claim_of_priority_race_stays_late_without_the_everyday_filing(tmp_path):
     text, count = re.subn(r"  - id: everyday-filing\n(?:    .*\n)+", "", find("priority-race").raw.decode())
     (tmp_path / "race.ipchain.yaml").write_text(text)

@@ -18,6 +18,8 @@ from ipchain.office.office import Office
 from ipchain.scenario_driver.office_setup import office_configs, signers_and_verifier
 from ipchain.trace import CertificateChecked, CertificateIssued
 
+pytestmark = pytest.mark.slow
+
 RELEASED = json.loads((Path(__file__).parents[1] / "released/e59e4f6/certificates.json").read_bytes())
 CERTIFY = """\
   - {id: paper, at: 4 s, certify: {right: mark, at_office: EM}}

@@ -59,6 +59,7 @@ def checks(result):
     return [(one.id, one.finding) for one in result._played.verdicts]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", MODELS)
 def test_a_protocol_named_as_a_plugin_or_copied_gives_its_own_trace_and_has_its_own_checks(name, tmp_path):
     scenario, (named,) = busy(tmp_path, name), [one for one in BUILT_IN if f".{name}." in one]
@@ -96,6 +97,7 @@ class Mine(PbftCore):
 """
 
 
+@pytest.mark.slow
 def test_a_subclass_adds_messages_and_records_to_its_protocol(tmp_path):
     scenario = busy(tmp_path, "pbft")
     (tmp_path / "own.py").write_text(SUBCLASS.replace("LIMIT", "9"))
@@ -108,6 +110,7 @@ def test_a_subclass_adds_messages_and_records_to_its_protocol(tmp_path):
         ipchain.run(scenario.set("consensus.model", "own.py:Mine"))
 
 
+@pytest.mark.slow
 def test_a_subclass_from_python_is_reported_under_its_own_name_also_without_its_code(tmp_path):
     class Mine(RaftCore):
         def start(self, now):
@@ -123,6 +126,7 @@ def test_a_subclass_from_python_is_reported_under_its_own_name_also_without_its_
     assert '"model": "mine"' in (folder / "summary.json").read_text()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("how", ["whole", "two files", "renamed imports"])
 def test_a_rule_that_is_changed_in_a_copy_takes_effect_and_leaves_the_built_in_one_alone(how, tmp_path):
     for file in copy_of("raft", tmp_path).glob("*.py"):
@@ -180,6 +184,7 @@ steps:
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("model", "named"),
     [

@@ -75,6 +75,7 @@ def test_the_flag_lets_it_run_and_ends_with_the_command(mark):
         ipchain.load(mark.parent / "small.ipchain.yaml")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("more", ["", COMPARED], ids=["run", "comparison"])
 def test_a_stored_folder_opens_without_its_code_and_repeats_only_with_the_flag(more, mark):
     folder = small_in(mark.parent, NAMED + more).parent
@@ -90,6 +91,7 @@ def test_a_stored_folder_opens_without_its_code_and_repeats_only_with_the_flag(m
     assert (code, "same trace hash" in said, mark.exists()) == (0, True, True)
 
 
+@pytest.mark.slow
 def test_an_opened_run_cannot_be_played_and_changed_code_is_noticed(mark):
     stored = ipchain.run(mark.parent / "small.ipchain.yaml", allow_code=True).save(mark.parent / "runs")
     forget(mark)
@@ -128,6 +130,7 @@ def test_an_allowed_scenario_still_reads_only_its_own_folder(file, mark):
     assert not mark.exists()
 
 
+@pytest.mark.slow
 def test_pytest_needs_its_own_flag(mark):
     def tested(*flags):
         words = [sys.executable, "-m", "pytest", "-q", "-p", "no:cacheprovider", *flags]
@@ -138,6 +141,7 @@ def test_pytest_needs_its_own_flag(mark):
     assert (tested("--ipchain-allow-code").returncode, mark.exists()) == (0, True)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("compared", ["", COMPARED], ids=["run", "comparison"])
 def test_what_allowed_code_prints_does_not_spoil_the_json(tmp_path, compared):
     code = "print('loaded')\ndef fine(trace): print('judged')\n"

@@ -39,6 +39,7 @@ class Second:
         assert event.height != 2, "there it is"
 
 
+@pytest.mark.slow
 def test_a_check_during_the_run_gives_the_moment_and_the_office(tmp_path):
     result = ipchain.run(small_in(tmp_path), checks=[Second])
     at, event = next(one for one in seen(result, events.BlockCommitted) if one[1].height == 2)
@@ -74,6 +75,7 @@ def test_a_check_that_saw_nothing_is_not_tested(tmp_path):
     assert ipchain.run(small_in(tmp_path), checks=[Messages], keep_messages=False).verdict == "not-tested"
 
 
+@pytest.mark.slow
 def test_metrics_have_statistics_units_a_warm_up_and_their_own_name_in_chinese(tmp_path):
     class Heights:
         watches = (events.BlockCommitted,)
@@ -94,6 +96,7 @@ def test_metrics_have_statistics_units_a_warm_up_and_their_own_name_in_chinese(t
     assert "end_us" in (tmp_path / "runs" / "latest" / "report.zh.html").read_text()
 
 
+@pytest.mark.slow
 def test_the_table_of_metrics_calls_a_plugin_by_its_name_although_a_sentence_has_that_key(tmp_path):
     def limits(trace):
         return len(trace)
@@ -103,6 +106,7 @@ def test_the_table_of_metrics_calls_a_plugin_by_its_name_although_a_sentence_has
     assert '<th scope="row">limits <span' in (tmp_path / "runs" / "latest" / "report.researcher.html").read_text()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("ballots", "outcome"), [("yes, JP: yes, US: no", "rejected"), ("yes, JP: yes, US: yes", "adopted")]
 )
@@ -124,6 +128,7 @@ expect:
     assert "everybody" in (result.save(tmp_path / "runs") / "report.html").read_text()
 
 
+@pytest.mark.slow
 def test_a_load_chooses_times_and_acts(tmp_path):
     def file_and_renew(load):
         yield 1 * SECOND
@@ -182,6 +187,7 @@ class Counting:
     def timeout(self, now, timer): ...
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("how", [{}, {"transport": "mqtt", "speed": 2}], ids=["simulated", "mqtt"])
 def test_a_protocol_gets_its_records_back_after_a_crash(how, tmp_path):
     scenario = small_in(tmp_path, "faults: [{at: 2 s, for: 1 s, crash: JP}]")
@@ -229,6 +235,7 @@ def test_two_versions_of_a_file_do_not_mix(tmp_path):
     assert [ipchain.run(one).ok for one in versions] == [True, False]
 
 
+@pytest.mark.slow
 def test_the_command_line_names_a_file_of_the_working_folder(tmp_path):
     sets = "--set consensus.model=my_protocol.py:PrimaryBackup --set plugins.first.check=my_study.py:PrimaryFirst"
     code, said = command(f"run healthy {sets} --allow-code -v", example_in(tmp_path))
@@ -236,6 +243,7 @@ def test_the_command_line_names_a_file_of_the_working_folder(tmp_path):
     assert "same trace hash" in command("run runs/latest --allow-code", tmp_path)[1]
 
 
+@pytest.mark.slow
 def test_an_installed_entry_point_needs_no_flag(tmp_path, monkeypatch, request):
     site = tmp_path / "site"
     (site / "backups-1.2.dist-info").mkdir(parents=True)
@@ -257,6 +265,7 @@ def test_an_installed_entry_point_needs_no_flag(tmp_path, monkeypatch, request):
         ipchain.load(tmp_path / "small.ipchain.yaml")
 
 
+@pytest.mark.slow
 def test_each_of_several_ledgers_can_have_its_own(tmp_path):
     (tmp_path / "own.py").write_text(PRIMARY_BACKUP)
     text = "ipchain: 1\ntitle: Two\noffices: [EM, JP, US, AU]\nduration: 5 s\n"
@@ -268,6 +277,7 @@ def test_each_of_several_ledgers_can_have_its_own(tmp_path):
     assert (code, "a: PrimaryBackup" in said, command("report runs/latest --lang zh", tmp_path)[0]) == (0, True, 0)
 
 
+@pytest.mark.slow
 def test_an_object_that_cannot_be_written_down_runs_here_and_says_so_elsewhere(tmp_path):
     kept = SameLedger()
 

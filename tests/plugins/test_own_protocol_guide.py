@@ -9,6 +9,8 @@ from own_code import EXAMPLE, ROOT, command, example_in
 
 from ipchain.names import DAY
 
+pytestmark = pytest.mark.slow
+
 GUIDE = (ROOT / "docs" / "own-protocol.md").read_text(encoding="utf-8").partition("## 8.")[0]
 """Without QBFT, which test_qbft.py plays."""
 
@@ -26,7 +28,6 @@ def test_the_guide_shows_the_whole_protocol_in_under_100_lines_and_nothing_else(
     assert [line for line in protocol[1:] if line not in GUIDE.splitlines()] == []
 
 
-@pytest.mark.slow
 def test_the_commands_find_the_fault_mend_it_compare_fuzz_and_play_over_mqtt(tmp_path, monkeypatch):
     # A run that is 0.1 s late leaves its checks untested, and exits with 3. Here they must hold however late it is.
     monkeypatch.setattr("ipchain.live.lateness.LEAST_ALLOWED_US", DAY)
@@ -70,7 +71,6 @@ assert live.verdict != "does-not-hold"
 """
 
 
-@pytest.mark.slow
 @pytest.mark.filterwarnings("ignore:.*:DeprecationWarning", "ignore:.*:RuntimeWarning:zmq")
 def test_classes_of_a_notebook_run_in_workers_over_mqtt_and_again_from_their_folder(tmp_path, monkeypatch):
     monkeypatch.setenv("IPYTHONDIR", str(tmp_path))  # HOME may not be writable

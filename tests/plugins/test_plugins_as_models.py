@@ -45,6 +45,7 @@ def test_they_refuse_without_the_flag(line, tmp_path):
     assert (code, "E120" in said, (tmp_path / "ran").exists()) == (2, True, False), said
 
 
+@pytest.mark.slow
 def test_a_variant_gets_the_schedules_of_its_protocol():
     named = schedule_of("ipchain.consensus.raft.core:RaftCore", 3)
     assert named.name == "drawn-RaftCore-3"

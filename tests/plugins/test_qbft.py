@@ -82,6 +82,7 @@ def printed(said):
     return [shlex.split(line) for line in re.findall(r": ipchain (.*)", said)]
 
 
+@pytest.mark.slow
 def test_the_guide_quotes_the_example_and_its_commands_end_as_it_says(folder):
     (code,) = re.findall(r"^```python\n(.*?)^```$", GUIDE, re.MULTILINE | re.DOTALL)
     assert code in (folder / "qbft.py").read_text(encoding="utf-8")
@@ -92,6 +93,7 @@ def test_the_guide_quotes_the_example_and_its_commands_end_as_it_says(folder):
         assert code == int(expected), said
 
 
+@pytest.mark.slow
 def test_a_finding_is_replayed_and_shrunk_by_the_printed_commands(folder):
     search = shlex.split("fuzz bugs.py:ForgottenLock --allow-code --liars --fail-fast --jobs 1 --found 'my finds'")
     replay, shrink = printed(command(search, folder)[1])
@@ -103,12 +105,14 @@ def test_a_finding_is_replayed_and_shrunk_by_the_printed_commands(folder):
     assert "behaviour: [withhold-votes]" in next((folder / "regressions").glob("*.yaml")).read_text()
 
 
+@pytest.mark.slow
 def test_seals_that_are_verified_too_late_split_the_ledger(folder):
     code, said = command("fuzz terse.py:Seals --allow-code --liars --seeds 18-300 --fail-fast --jobs 1", folder)
 
     assert (code, "same-ledger" in said, "fault-in-" in said) == (1, True, False), said
 
 
+@pytest.mark.slow
 def test_the_diagram_shows_the_forgery_that_was_accepted_and_whose_signatures_were_relabelled(folder):
     shutil.copy(Path(__file__).with_name("qbft_bugs.py"), folder)
     (folder / "found.ipchain.yaml").write_text(RELABELLED, encoding="utf-8")
@@ -119,6 +123,7 @@ def test_the_diagram_shows_the_forgery_that_was_accepted_and_whose_signatures_we
     assert 1 <= len(re.findall(r"QM Proposal height=3 round=2", said)) <= 2, said
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("draw", [2, 3])
 def test_a_schedule_with_changed_messages_is_played_and_read_again(draw, folder):
     code, said = command(f"fuzz terse.py:Seals --allow-code --seeds 116 --draw {draw} --jobs 1", folder)
@@ -126,6 +131,7 @@ def test_a_schedule_with_changed_messages_is_played_and_read_again(draw, folder)
     assert (code in {0, 1}, "fault-in-" in said) == (True, False), said
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", ["qbft.py:Qbft", "terse.py:Qbft"])
 def test_every_behaviour_lies_within_the_types_and_splits_no_correct_ledger(model, folder):
     unheard = "\n  - {at: 1 s, for: 5 s, partition: {from: QP}}"
@@ -161,6 +167,7 @@ class Counting(Qbft):
 """
 
 
+@pytest.mark.slow
 def test_a_liar_of_ones_own_changes_a_field_and_signs_again(folder):
     scenario = ipchain.load(four(folder, lying("liar.py:EarlySeals")), allow_code=True).value
     (folder / "counting.py").write_text(COUNTING)
@@ -225,6 +232,7 @@ def test_a_protocol_that_may_lie_needs_four_offices_and_tolerates_fewer_than_a_t
     assert (code, "E601" in said) == (2, True), said
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("status", "holds"),
     [

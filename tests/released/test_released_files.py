@@ -102,6 +102,7 @@ def test_a_stored_run_repeats_with_its_verdicts(command, run):
     assert read_verdicts("again/latest") == read_verdicts("runs", run)
 
 
+@pytest.mark.slow
 @of("e59e4f6")
 def test_a_repeated_run_names_the_commit_and_keeps_its_scorecard(command):
     assert "commit e59e4f6" in command("run runs/design-7")
@@ -109,6 +110,7 @@ def test_a_repeated_run_names_the_commit_and_keeps_its_scorecard(command):
     assert {one["id"] for one in old["scorecard"]} <= {one["id"] for one in new["scorecard"]}
 
 
+@pytest.mark.slow
 @of(*LAWS)
 def test_stored_runs_keep_their_results(command, release):
     single = [run for one, run in RUNS if one == release and run != "two"]
@@ -128,6 +130,7 @@ def test_an_archive_is_reproduced_and_names_its_version(command, release, runs):
     assert f"ipchain {VERSIONS[release]}" in output
 
 
+@pytest.mark.slow
 @of("e59e4f6")
 @pytest.mark.parametrize("run", ["design-7", "two"])
 def test_a_stored_run_gives_its_tables(command, run):
@@ -147,6 +150,7 @@ def test_exported_tables_begin_with_the_released_columns(command, runs, run):
         assert now[: len(before)] == before, f"new columns of {table} go last"
 
 
+@pytest.mark.slow
 def test_the_figures_of_a_planted_new_metric_go_last(monkeypatch):
     monkeypatch.setattr(figure_columns, "ANY_METRIC", ("zeal", "throughput", "agility", "availability"))
     figures = ["agility.mean", "availability.mean", "own.max", "throughput.mean", "zeal.max", "zeal.min"]
@@ -187,6 +191,7 @@ def test_an_archive_of_advice_repeats_with_its_choice_and_says_whose_word_that_i
     assert Path("again/latest/choice.yaml").read_bytes() == Path("advice/three/choice.yaml").read_bytes()
 
 
+@pytest.mark.slow
 @of(*SINCE_0_2)
 def test_a_certificate_file_is_genuine_until_a_letter_is_changed(command):
     file = Path("certificates/JP-mark.certificate.txt")
@@ -228,12 +233,14 @@ def test_a_program_that_speaks_version_1_of_the_bridge_protocol_still_runs(comma
     assert {"filed": "holds", "found": "holds"}.items() <= read_verdicts("again/latest").items()
 
 
+@pytest.mark.slow
 @of("e59e4f6")
 def test_a_saved_story_shows_its_violation(command, monkeypatch):
     monkeypatch.setattr(rules, "vote_refusal", lambda *_: None)
     assert "raft.one-vote-per-term" in command("explore story.json", exit_code=1)
 
 
+@pytest.mark.slow
 @of("e59e4f6")
 @pytest.mark.usefixtures("command")
 def test_a_sealed_key_opens_with_its_passphrase():
@@ -251,6 +258,7 @@ def test_recordings_are_still_read_and_fed_to_an_office(model):
     assert {result.opening.office for result in replays} == set(OFFICES)
 
 
+@pytest.mark.slow
 @of("e59e4f6")
 def test_a_recording_that_todays_protocol_code_plays_otherwise_is_refused_with_the_reason(command, monkeypatch):
     monkeypatch.setattr(rules, "vote_refusal", lambda *_: "log-behind")
@@ -290,6 +298,7 @@ def restore(command):
     command("node restore JP pbft/backup.db --consortium pbft/consortium.yaml --folder pbft/offices/JP")
 
 
+@pytest.mark.slow
 @of("e59e4f6")
 @pytest.mark.parametrize("model", MODELS)
 def test_offices_continue_on_their_stores_keys_and_consortium_file(command, model):
@@ -300,6 +309,7 @@ def test_offices_continue_on_their_stores_keys_and_consortium_file(command, mode
             assert f"owned by {owner}" in command(f"node show JP {right} {home}")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("law", ["2026-12", "2027-01"])
 def test_a_local_network_keeps_its_law_although_the_newest_one_reads_its_steps_otherwise(tmp_path, law):
     """Under 2027-02 the extension states the home of a holder outside the Madrid system."""
@@ -316,6 +326,7 @@ def test_a_local_network_keeps_its_law_although_the_newest_one_reads_its_steps_o
     assert network(story).scenario.law == law
 
 
+@pytest.mark.slow
 @of("e59e4f6")
 def test_a_backup_is_restored(command):
     restore(command)
@@ -362,6 +373,7 @@ def test_a_deposit_in_a_store_is_handed_out_with_its_code_and_can_be_erased(comm
         assert not list(Path("pbft/offices/JP/data").glob("contents.*"))
 
 
+@pytest.mark.slow
 @of("e59e4f6")
 def test_a_ledger_with_a_polish_design_keeps_its_law_until_its_members_adopt_the_new_one(command):
     def at(office, verb, words="", exit_code=0):

@@ -71,6 +71,7 @@ PARTS = {
 """How each part is read today, and when a value of today keeps a released one."""
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("part", PARTS)
 def test_the_released_names_remain(part):
     read, is_compatible = PARTS[part]

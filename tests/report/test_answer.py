@@ -118,6 +118,7 @@ def terminal(*runs):
 # ---- shipped scenarios ---------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "topic", "facts"),
     [
@@ -144,6 +145,7 @@ def test_a_shipped_scenario_tells_the_facts_that_its_title_is_about(name, topic,
     assert [fact for fact in facts if fact not in said] == []
 
 
+@pytest.mark.slow
 def test_the_answer_follows_the_run_and_not_the_name_of_the_file():
     result = shipped("two-votes", "governance.quota=85 %")
     answer = true_answer(result)
@@ -169,6 +171,7 @@ def test_steps_that_share_a_moment_with_a_jump_get_the_date_of_their_side_of_it(
 # ---- scenarios that nobody shipped ---------------------------------------------------------------
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", MODELS)
 def test_drawn_schedules_get_true_answers(model):
     for seed in range(1, 5):
@@ -195,6 +198,7 @@ def test_what_went_against_the_file_is_told_although_the_answer_is_yes():
     assert "1 ms" in "\n".join(terminal(one))
 
 
+@pytest.mark.slow
 def test_identical_marks_are_told_whatever_else_the_run_is_about():
     twins = FILED + files("twin", owner="kaze", at=5)
     (remark,) = true_answer(played(twins)).remarks
@@ -247,6 +251,7 @@ def test_a_bound_is_never_rounded_down(time_us):
 # ---- a register that failed ----------------------------------------------------------------------
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "text", [EXPECTED_SPLIT + "ask: {always: nothing-lost}\n", UNASKED_SPLIT, UNASKED_SPLIT + "built_in: off\n"]
 )
@@ -306,6 +311,7 @@ def written(result, language):
         yield dict(properties(summary.answer))["first_lines"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("language", ["en", "zh"])
 @pytest.mark.parametrize(
     "ledgers",
@@ -338,6 +344,7 @@ def test_every_writer_tells_question_answer_grounds_and_causes_once_and_in_this_
         assert text.count(result.answer.law.in_language(language)) == 1
 
 
+@pytest.mark.slow
 def test_grounds_after_the_second_unfold_on_the_page_and_in_markdown():
     result = ipchain.run("licence-record-matrix")
     grounds = [one.en for one in result.answer.questions[0].because]
@@ -365,6 +372,7 @@ def test_an_answer_of_an_earlier_release_keeps_its_sentences_and_its_law():
     assert list(first_lines(old)) == [(True, "All agree."), (False, f"Law: {old.law.en}")]
 
 
+@pytest.mark.slow
 def test_a_long_story_keeps_its_refusals_and_counts_the_other_steps():
     text = "\n".join(terminal(shown(shipped("two-votes"))))
     assert re.findall(r"(\S+) +refused: ([^\s;]+)", text) == [
@@ -386,6 +394,7 @@ def test_names_of_a_user_stay_text_in_the_answer():
     assert "<b>" not in markdown
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("text", [FILED + SELLS, EXPECTED_SPLIT])
 def test_the_events_of_a_folder_give_the_same_answer_again(text, tmp_path):
     filed = file_run(played(text), tmp_path, MAKING, keep_trace=True)
@@ -425,6 +434,7 @@ def test_the_oracle_catches_a_hidden_failure(change):
     assert [one for one in found if "Chinese" not in one]
 
 
+@pytest.mark.slow
 def test_every_clause_of_the_catalogue_is_used():
     """By its key, or by the fixed beginning of a key that the code puts together."""
     whole, beginnings = set(), set()

@@ -76,6 +76,7 @@ def two_sales(ask="owner: m, but_for: [first]"):
 # ---- the traps -------------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 def test_a_cause_is_told_in_both_languages():
     said = causes(load("asia-cut-off"))["cut"].said
     assert said.en.startswith(wording("but-for.without", what=wording("but-for.fault-partition")).capitalize())
@@ -85,6 +86,7 @@ def test_a_cause_is_told_in_both_languages():
     )
 
 
+@pytest.mark.slow
 def test_without_its_payment_a_fee_is_still_due():
     filing = "{id: file, register: {right: p, kind: patent, at_office: DE, owner: a}}"
     fee = "{id: fee, pay: {right: p, at_office: DE, by: a, for: annual-fee}}"
@@ -92,6 +94,7 @@ def test_without_its_payment_a_fee_is_still_due():
     assert causes(story("status: p, but_for: [fee]", *steps))["fee"].value["DE"]["is"] == "no"
 
 
+@pytest.mark.slow
 def test_without_a_stated_publication_the_office_publishes_at_once():
     filing = FILING.replace("DE", "GB")
     steps = (filing, "{jump: 2026-07-01}", "{id: gazette, advertise: {right: m, at_office: GB}}", "{jump: 1 year}")
@@ -101,6 +104,7 @@ def test_without_a_stated_publication_the_office_publishes_at_once():
     assert found.said.en.startswith('Had UKIPO published "m" at once: ')
 
 
+@pytest.mark.slow
 def test_the_search_changes_one_rule_of_a_vote_at_a_time():
     """The motion lapses for its short time. With the default time it would pass, under any of these quotas."""
     motion = "{id: motion, at: 10 s, propose: {at_office: DE, decision: change-rules, becomes: {quota: 60 %}}}"
@@ -118,6 +122,7 @@ def test_a_jump_that_would_come_sooner_is_held():
     assert findings(scenario) == {"cut": "same"}
 
 
+@pytest.mark.slow
 def test_nothing_is_claimed_if_a_day_moves_all_the_same():
     late = "{id: late, at: 40 s, register: {right: n, kind: trade-mark, at_office: GB, owner: b, nice_classes: [9]}}"
     steps = (late, FILING.replace("at: 5 s, ", ""), "{at: 50 s, jump: 1 year}")
@@ -127,11 +132,13 @@ def test_nothing_is_claimed_if_a_day_moves_all_the_same():
     assert "cut" not in findings(story("ranks_from: m", *steps, faults=[CUT]), why)
 
 
+@pytest.mark.slow
 def test_a_step_may_be_moved_to_another_day_on_purpose():
     steps = (FILING, "{at: 50 s, jump: 1 year}")
     assert causes(story("ranks_from: m, but_for: [file.at=60 s]", *steps))["file.at=60 s"].value["day"] == "2027-01-01"
 
 
+@pytest.mark.slow
 def test_two_sufficient_causes_are_named_together_and_without_a_bystander():
     clog = "{id: clog, at: 31 s, for: 40 s, clog: {office: GB}}"
     clock = "{id: clock, at: 10 s, for: 5 s, skew: {office: EM, by: 1 s}}"
@@ -140,6 +147,7 @@ def test_two_sufficient_causes_are_named_together_and_without_a_bystander():
     assert found == {"cut": "same", "clock": "same", "clog": "same", "cut+clog": "decides"}
 
 
+@pytest.mark.slow
 def test_a_race_is_never_a_cause():
     steps = (FILING, "{extend: {right: m, at_office: DE, to: [EM, GB]}}")
     steps += (sale("one", "b", "EM", "2 min"), sale("other", "c", "GB", "2 min"))
@@ -147,11 +155,13 @@ def test_a_race_is_never_a_cause():
     assert {findings(replace(scenario, seed=seed))["stop"] for seed in range(1, 9)} == {"chance", "same"}
 
 
+@pytest.mark.slow
 def test_a_cause_is_confirmed_with_three_seeds(played):
     assert findings(two_sales()) == {"first": "decides"}
     assert [one.seed for one, _ in played] == [1, 2, 2, 3, 3]
 
 
+@pytest.mark.slow
 def test_steps_that_overlap_take_ten_seeds(played):
     steps = (FILING, sale("first", "b", when="40 s"), sale("second", "c", "GB", "35 s"))
     assert findings(story("owner: m, but_for: [first]", *steps, faults=[CUT])) == {"first": "decides"}
@@ -164,6 +174,7 @@ def test_figures_differ_only_if_their_ranges_lie_a_tenth_apart():
     assert not replays.differ([0.0], [0.0])
 
 
+@pytest.mark.slow
 def test_a_figure_that_hardly_moves_is_about_the_same():
     assert causes(load("late-upgrade"))["central=DE"].said.en.endswith(": about the same.")
 
@@ -185,6 +196,7 @@ def test_a_search_that_finds_nothing_claims_nothing():
     assert findings(story("status: m", FILING, "{jump: 11 years}"), why) == {}
 
 
+@pytest.mark.slow
 def test_a_licence_is_no_cause_of_who_owns_a_right():
     licence = "{id: licence, license: {right: m, at_office: DE, from: b, to: c, territory: [DE]}}"
     pledge = "{id: pledge, pledge: {right: m, at_office: DE, from: b, to: c}}"
@@ -201,6 +213,7 @@ def test_every_kind_of_fault_has_a_name():
 # ---- what a replay costs, and when there is none ---------------------------------------------------
 
 
+@pytest.mark.slow
 def test_a_replay_runs_no_check_keeps_no_message_and_ends_with_its_steps(played):
     causes(two_sales())
     for scenario, options in played:
@@ -209,12 +222,14 @@ def test_a_replay_runs_no_check_keeps_no_message_and_ends_with_its_steps(played)
         assert scenario.duration_us < 30_000_000
 
 
+@pytest.mark.slow
 def test_a_replay_whose_steps_take_longer_is_played_to_the_end():
     stop = "{id: stop, at: 10 s, for: 2 s, crash: DE}"
     scenario = story("outcome: sale, but_for: [stop.for=90 s]", FILING, sale("sale", "b", when="11 s"), faults=[stop])
     assert causes(scenario)["stop.for=90 s"].value == "yes"
 
 
+@pytest.mark.slow
 def test_a_guarantee_is_the_only_check_of_its_replays(played):
     causes(load("lying-office"))
     assert {tuple(one.check.guarantee for one in scenario.expect) for scenario, _ in played} == {("same-ledger",)}
@@ -234,6 +249,7 @@ def test_a_replay_measures_a_figure_as_the_run_does(under_load, name):
     assert again._play(again.story, 0, again._unchanged[0], keeps_day=True).answer.value == reply.value
 
 
+@pytest.mark.slow
 def test_a_run_cut_short_a_cell_and_one_of_several_ledgers_are_not_replayed(played):
     result = run(two_sales())
     cell = run(replace(cells_of(load("two-stories"))[0], ask=load("lying-office").ask))
@@ -254,6 +270,7 @@ def test_replays_stop_with_the_budget_of_the_run(played):
     assert "budget" in cause.said.en
 
 
+@pytest.mark.slow
 def test_ctrl_c_in_a_replay_keeps_the_run(monkeypatch, tmp_path):
     monkeypatch.setattr(replays, "run", lambda one, **options: replace(run(one, **options), ended="interrupted"))
     done = play.play(PlannedRun("recorded-use", 1), play.RunSettings(tmp_path, "ideal", "all", False, ()))
@@ -262,6 +279,7 @@ def test_ctrl_c_in_a_replay_keeps_the_run(monkeypatch, tmp_path):
     assert read_run(done.shown.folder).summary.answer.questions[0].but_for == ()
 
 
+@pytest.mark.slow
 def test_a_run_is_replayed_once_for_all_that_is_written_of_it(played, tmp_path):
     result = ipchain.run("recorded-use")
     assert result.answer.questions[0].but_for
@@ -270,12 +288,14 @@ def test_a_run_is_replayed_once_for_all_that_is_written_of_it(played, tmp_path):
     assert len(played) == count
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["double-sale", "asia-cut-off", "exit-with-erasure", "stolen-signers"])
 def test_a_stored_run_gives_the_same_causes(name, tmp_path):
     saved = read_run(ipchain.run(name, seed=5).save(tmp_path))
     assert causes_of(stored_facts(saved)) == tuple(one.but_for for one in saved.summary.answer.questions)
 
 
+@pytest.mark.slow
 def test_random_faults_stay_as_they_were_drawn(played, tmp_path):
     storm = "{id: storm, chaos: {count: 2, between: [60 s, 70 s]}}"
     scenario = story("owner: m, but_for: [first, storm]", FILING, sale("first", "b"), faults=[storm])
@@ -285,12 +305,14 @@ def test_random_faults_stay_as_they_were_drawn(played, tmp_path):
     assert {one.faults for one, _ in played} == {drawn, ()}
 
 
+@pytest.mark.slow
 def test_a_central_database_under_answers_that_cannot_be_played_says_so():
     scenario = load("two-registers")
     scenario = replace(scenario, ask=(structs.replace(scenario.ask[0], but_for=("central=EM",)),))
     assert findings(scenario) == {"central=EM": "unknown"}
 
 
+@pytest.mark.slow
 def test_why_adds_its_findings_to_the_summary(tmp_path):
     settings = play.RunSettings(tmp_path, "ideal", "all", False, (), searches_causes=True)
     folder = play.play(PlannedRun("recorded-use", 1), settings).shown.folder

@@ -54,6 +54,7 @@ def press(opened, name):
     wait_for_frame(opened)
 
 
+@pytest.mark.slow
 def test_the_script_draws_the_window_that_the_page_drew(browser, file):
     with Reading(browser, file, java_script_enabled=False) as bare:
         drawn, names = shafts(bare.page), lanes(bare.page)
@@ -71,6 +72,7 @@ def test_the_script_draws_the_window_that_the_page_drew(browser, file):
         assert lively.heard == []
 
 
+@pytest.mark.slow
 def test_buttons_move_and_zoom_and_lead_back(browser, file):
     with Reading(browser, file) as reading:
         opened = reading.page
@@ -91,6 +93,7 @@ def test_buttons_move_and_zoom_and_lead_back(browser, file):
         assert reading.heard == []
 
 
+@pytest.mark.slow
 def test_an_office_or_a_kind_that_is_hidden_is_not_drawn(browser, file):
     with Reading(browser, file) as reading:
         opened = reading.page
@@ -128,6 +131,7 @@ def test_keys_choose_events_and_say_what_they_are(browser, file):
         assert reading.heard == []
 
 
+@pytest.mark.slow
 def test_pointing_at_a_mark_says_what_it_is(browser, file):
     with Reading(browser, file) as reading:
         opened = reading.page

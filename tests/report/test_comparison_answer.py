@@ -53,6 +53,7 @@ def noise(cell, seed):
     return 100 + (seed * (7 + 4 * len(cell)) + ord(cell[2])) % 23
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("factor", "said"),
     [
@@ -113,6 +114,7 @@ def test_cells_that_differ_on_two_axes_are_compared_by_both_and_one_cell_with_no
     assert "nothing is compared" in planted(value, 2, ["qqpbft+far"]).text()
 
 
+@pytest.mark.slow
 def test_a_failed_expectation_comes_before_any_difference():
     said = "With consensus = qqraft the expectation qqraftonly failed in all 8 runs."
     assert said in english(shown(COMPARED).summary.answer.sentences)
@@ -124,6 +126,7 @@ def test_missing_runs_are_in_the_headline():
     assert "nothing is known" in comparison_summary(replace(real, runs=()), figures=()).answer.text()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("text", [LIED_TO, EXPECTED])
 def test_a_split_is_the_answer_whether_or_not_the_file_expected_it(text):
     summary = shown(text).summary
@@ -146,6 +149,7 @@ def test_without_guarantees_a_whole_register_is_not_claimed():
     assert any("it was not checked" in said for said in english(answer_of(unchecked).unknown))
 
 
+@pytest.mark.slow
 def test_the_split_is_first_and_last_on_the_terminal_and_in_every_file(tmp_path, monkeypatch, capsys):
     def lines(command):
         assert main(command.split()) == 0
@@ -174,6 +178,7 @@ def test_the_tab_and_the_top_of_the_page_have_the_split(language):
     assert all(one in page for one in said)
 
 
+@pytest.mark.slow
 def test_python_shows_the_split_wherever_it_shows_the_verdict(tmp_path):
     (tmp_path / "lies.ipchain.yaml").write_text(EXPECTED)
     made = Comparison(comparison(EXPECTED), asked_of(tmp_path / "lies.ipchain.yaml"))
@@ -221,6 +226,7 @@ load: [{register: {kind: trade-mark}, rate: 0.5 / s}]
 """
 
 
+@pytest.mark.slow
 def test_a_cell_that_loses_its_quorum_for_good_is_stalled_also_when_read_again(tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
     (tmp_path / "quorum.ipchain.yaml").write_text(LOSES_QUORUM)

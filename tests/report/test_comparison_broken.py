@@ -39,6 +39,7 @@ def test_the_sheet_and_the_page_say_so_too():
     assert wording("compared.met", count=2, total=2) in page
 
 
+@pytest.mark.slow
 def test_where_a_cell_does_not_hold_its_verdict_says_enough():
     summary = shown(LIED_TO.replace("below: 30 s", "below: 1 ms")).summary
     assert comparison(LIED_TO.replace("below: 30 s", "below: 1 ms")).runs

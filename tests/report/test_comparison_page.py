@@ -68,6 +68,7 @@ def grid_of(data):
     return {row.name: dict(zip(grid.head, row.results, strict=True)) for row in grid.rows}
 
 
+@pytest.mark.slow
 def test_a_check_that_failed_has_a_column_that_leads_to_a_run():
     grid = grid_of(shown())
     assert list(grid) == ["qqraft · near", "qqraft · far", "qqpbft · near", "qqpbft · far"]
@@ -77,6 +78,7 @@ def test_a_check_that_failed_has_a_column_that_leads_to_a_run():
     assert wording("compared.met", count=0, total=4) in text_of(html())
 
 
+@pytest.mark.slow
 def test_a_bar_is_the_mean_with_a_ring_for_each_run_and_figures_that_are_alike_are_only_named():
     runs = [float(run.figure("messages_per_final.mean")) for run in comparison().runs_of("qqpbft+far")]
     row = grid_of(shown())["qqpbft · far"]
@@ -87,6 +89,7 @@ def test_a_bar_is_the_mean_with_a_ring_for_each_run_and_figures_that_are_alike_a
     assert alike in sheet_of(shown(), "en").tables[-1].note
 
 
+@pytest.mark.slow
 def test_an_overloaded_cell_has_a_cross_although_its_checks_hold():
     data, replace = shown(HOLDING), msgspec.structs.replace
     first, *others = data.summary.cells
@@ -150,6 +153,7 @@ def test_left_over_runs_are_said():
     assert wording("comparison.budget") in text
 
 
+@pytest.mark.slow
 def test_an_unfinished_comparison_has_no_tick_and_no_cross():
     found = comparison(text=HOLDING)
     summary = comparison_summary(found)
@@ -166,6 +170,7 @@ def test_an_unfinished_comparison_has_no_tick_and_no_cross():
     assert {row[wording("comparison.head-checks")] for row in rows} == {Result(wording("comparison.word-untested"))}
 
 
+@pytest.mark.slow
 def test_two_seeds_give_a_page_without_intervals():
     text = text_of(html(seeds=(1, 2)))
     assert "too few runs" in text
@@ -183,6 +188,7 @@ def test_the_chinese_page_has_every_sentence_in_chinese():
     assert wording("compared.met", "zh", count=0, total=4) in text
 
 
+@pytest.mark.slow
 def test_what_was_seen_in_a_run_is_kept_so_that_any_language_can_tell_it():
     from ipchain.experiment.runner import run
     from ipchain.scenario.loader import cells_of, load
@@ -277,6 +283,7 @@ def test_the_comparison_of_the_story_is_sound():
     assert comparison().verdict == "does-not-hold"
 
 
+@pytest.mark.slow
 def test_no_language_counts_an_observer_among_the_offices_that_agree():
     text = HOLDING.replace("variants:", "  QS: {name: qqobserver, near: JP}\nvariants:")
     text = text.replace("{model: raft}", "{model: raft, members: [QM, QN, QP, QR]}")

@@ -73,6 +73,7 @@ def shipped(name, ask=""):
     return text[: text.index("\nask:")] + f"\nask: {ask}\n" if ask else text
 
 
+@pytest.mark.slow
 def test_variants_that_answer_alike_stand_together_and_an_idle_axis_is_not_named():
     passed, entered = shown(VOTE).summary.questions
     values = {one.cell: (one.value, one.seeds) for one in passed.replies}
@@ -88,6 +89,7 @@ def test_an_answer_holds_no_wait():
     assert said(VOTE)[3] == alike(wording("compared.everywhere").capitalize(), "yes", 8)
 
 
+@pytest.mark.slow
 def test_nothing_is_played_again(monkeypatch):
     from ipchain.experiment import runner
 
@@ -102,6 +104,7 @@ def test_nothing_is_played_again(monkeypatch):
     assert set(made) - {""} == {run.trace_sha256 for run in found.runs}
 
 
+@pytest.mark.slow
 def test_every_writer_begins_with_question_and_answer(tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
     (tmp_path / "vote.ipchain.yaml").write_text(VOTE)
@@ -133,6 +136,7 @@ def test_the_page_begins_with_them_and_a_label_stays_text(language):
     assert "&lt;b&gt;two&lt;/b&gt; thirds · far" in page
 
 
+@pytest.mark.slow
 def test_a_split_comes_before_the_question_and_a_failed_check_after_its_answer():
     text = LIED_TO.replace("below: 30 s", "below: 1 ms") + "ask: {always: same-ledger}\n"
     split, question, answer, failed = said(text)
@@ -143,6 +147,7 @@ def test_a_split_comes_before_the_question_and_a_failed_check_after_its_answer()
     assert pattern("compared.failed", check="quick").search(failed)
 
 
+@pytest.mark.slow
 def test_an_asked_figure_is_that_of_the_tables():
     text = HOLDING.replace("1-4", "1-2").replace("{bootstrap", "{warm_up: 5 s, bootstrap")
     found = shown(text + "ask: {metric: messages_per_final}\n")
@@ -152,6 +157,7 @@ def test_an_asked_figure_is_that_of_the_tables():
     assert asked == pytest.approx({(one.cell, seed): value for one in figure for seed, value in one.values})
 
 
+@pytest.mark.slow
 def test_one_shared_ledger_has_no_crossed_entry_and_is_not_asked_about_titles():
     crossed, titles, sale = said(
         shipped("second-ledger", "[metric: crossed, always: one-title, outcome: sale-at-once]")
@@ -162,6 +168,7 @@ def test_one_shared_ledger_has_no_crossed_entry_and_is_not_asked_about_titles():
     assert re.findall(r"With (\w+) ledgers? (yes|no)\b", sale) == [("one", "no"), ("two", "yes")]
 
 
+@pytest.mark.slow
 def test_answers_gives_the_question_of_a_file_without_ask():
     text = VOTE[: VOTE.index("ask:")].replace(", where: {governance: lax}", ", severity: should") + "answers: out\n"
     assert said(text) == said(VOTE)[:2]
@@ -177,12 +184,14 @@ def test_records_without_replies_keep_their_bytes_and_give_the_main_contrast():
     assert "?" not in summary.answer.text()
 
 
+@pytest.mark.slow
 def test_a_run_that_was_not_asked_is_not_taken_from_the_cache():
     scenario, cache = comparison(VOTE, None).scenario, RunCache(None)
     compare(scenario, seeds=[1], where=ONE, cache=cache)
     assert all(run.replies for run in compare(scenario, seeds=[1], where=ONE, cache=cache, reader=short_reply).runs)
 
 
+@pytest.mark.slow
 def test_a_run_that_was_cut_short_does_not_answer():
     found = comparison(VOTE + "budget: {events: 50}\n")
     assert {(run.ended, one.value) for run in found.runs for one in run.replies} == {("budget", "unknown")}
@@ -306,6 +315,7 @@ def test_a_wrong_label_is_an_error_at_its_line(right, wrong, code):
     assert [(one.code, one.spot.line) for one in problems if one.severity == "error"] == [(code, 10)]
 
 
+@pytest.mark.slow
 def test_labels_survive_the_resolved_file_which_has_no_such_key_without_them():
     scenario = comparison(VOTE, None).scenario
     again, _ = parse(resolved(scenario), "x.ipchain.yaml")
@@ -314,6 +324,7 @@ def test_labels_survive_the_resolved_file_which_has_no_such_key_without_them():
     assert "labels" not in resolved(comparison(LIED_TO).scenario)
 
 
+@pytest.mark.slow
 def test_every_shipped_variant_has_a_label_in_chinese_too_or_is_a_protocol():
     plans = [load(name).compare for name, file in shipped_scenarios() if b"\ncompare:" in file.read_bytes()]
     axes = [axis for plan in plans for axis in plan.axes if axis.key != "consensus"]

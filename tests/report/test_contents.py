@@ -44,6 +44,7 @@ def test_a_run_leaves_these_files_and_no_others(tmp_path):
     ]
 
 
+@pytest.mark.slow
 def test_two_runs_leave_equal_bytes_in_every_file_but_one(tmp_path):
     first = files(filed(run(scenario()), tmp_path / "one"))
     second = files(filed(run(scenario()), tmp_path / "two"))
@@ -52,6 +53,7 @@ def test_two_runs_leave_equal_bytes_in_every_file_but_one(tmp_path):
         assert first[name] == second[name], name
 
 
+@pytest.mark.slow
 def test_equal_bytes_also_come_from_other_processes_with_other_hash_seeds(tmp_path):
     script = (
         "import sys; sys.path.insert(0, sys.argv[2]); from pathlib import Path; from results import *\n"

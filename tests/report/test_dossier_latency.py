@@ -81,6 +81,7 @@ def test_every_cut_is_that_of_the_metric(name):
     assert offices == {office: metric.detail[office] for office in offices}
 
 
+@pytest.mark.slow
 def test_a_99th_percentile_needs_a_thousand_samples():
     assert cut(gather_latency(RunFacts(result("split"))), "all").p99_us is None
     many = cut(gather_latency(RunFacts(busy())), "all")

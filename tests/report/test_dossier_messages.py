@@ -94,6 +94,7 @@ def test_a_live_loss_belongs_to_the_message_that_was_due_just_before_it():
         sent.observe(70, Lost("EM", "RU", "Relay", "stopped"))
 
 
+@pytest.mark.slow
 def test_a_live_run_with_a_crash_has_its_page():
     played = run(scenario_of("crash"), transport="memory", speed="max")
     lost = [event for _, event in played.trace if isinstance(event, Lost)]
@@ -151,6 +152,7 @@ def test_a_run_without_its_messages_says_so_and_shows_what_offices_did():
     assert "block" in "".join(row[2] for row in figure.table.rows)
 
 
+@pytest.mark.slow
 def test_a_long_run_keeps_25000_events_from_the_first_fault_on_and_its_page_is_small():
     played = result("many")
     run = gather_messages(RunFacts(played))

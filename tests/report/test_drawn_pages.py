@@ -10,6 +10,7 @@ from ipchain.report.data.run import collect_run_data
 from ipchain.report.page.render import page
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("model", "seed", "processing_us"),
     [

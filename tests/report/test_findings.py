@@ -52,6 +52,7 @@ def test_the_runs_give_every_value_of_the_shipped_findings():
 # ---- planted changes of the law --------------------------------------------------------------------
 
 
+@pytest.mark.slow
 def test_a_law_that_lets_every_office_accept_a_licence_of_wipo_contradicts_the_finding(monkeypatch):
     by_class = legal_effect._by_class
 
@@ -66,6 +67,7 @@ def test_a_law_that_lets_every_office_accept_a_licence_of_wipo_contradicts_the_f
     assert int(found) > int(stated)
 
 
+@pytest.mark.slow
 def test_a_law_that_forgets_the_day_of_receipt_contradicts_the_finding(monkeypatch):
     monkeypatch.setattr(register, "counts_from", lambda _parsed, _law, today: today)
     wrong = contradicted(FINDINGS["dating-rule"])

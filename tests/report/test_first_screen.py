@@ -55,6 +55,7 @@ LICENCE = "  - {id: last, license: {right: nova, at_office: DE, from: alder, to:
 JUMP = "  - jump: 1 year\n"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ANSWERS)
 def test_a_shipped_scenario_answers_its_question_in_both_languages(name):
     facts = RunFacts(run(load(name), measured=False))

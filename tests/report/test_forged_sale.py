@@ -60,6 +60,7 @@ def effects(*steps, law="2027-02", **wanted):
     return run
 
 
+@pytest.mark.slow
 def test_a_forged_sale_and_the_resale_fall_and_good_faith_decides_on_what_the_buyer_granted():
     run = effects(
         licence("own", "ann", "eve"),

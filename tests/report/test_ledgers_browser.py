@@ -20,6 +20,7 @@ def browser():
         yield made
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "language"),
     [("two-registers", "zh"), ("five-in-a-row", "en"), ("stolen-signers", "en"), ("one-identity", "zh")],

@@ -121,6 +121,7 @@ def filing(name="later", at_office="CN", owner="ann", words="NOVA", kind="trade-
 # ---- drawn stories -------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", SEEDS)
 def test_the_model_contradicts_no_claim_on_a_drawn_story(seed):
     seen = Counter()
@@ -143,6 +144,7 @@ def test_every_kind_of_question_has_a_judge_and_a_planted_mistake():
     assert answer_model.JUDGES.keys() == WRONG_ANSWERS.keys() == SLOTS.keys()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", WRONG_ANSWERS | WRONG_WORDS)
 def test_a_planted_mistake_in_an_answer_is_found(name):
     (seed,) = (seed for seed, names in FOUND_BY.items() if name in names)
@@ -161,6 +163,7 @@ def test_a_planted_mistake_is_found(name):
 # ---- the stories that got a wrong answer ---------------------------------------------------------
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("law", LAWS)
 @pytest.mark.parametrize(
     ("name", "said"),
@@ -180,6 +183,7 @@ def test_what_has_ended_or_was_forged_has_no_effect_under_any_edition(name, said
     assert shown.has == ()
 
 
+@pytest.mark.slow
 def test_designations_fall_with_the_basic_mark_and_wipo_has_no_territory():
     result = result_of("central-attack")
     answer = answer_to(result)
@@ -192,6 +196,7 @@ def test_designations_fall_with_the_basic_mark_and_wipo_has_no_territory():
     assert "WIPO" not in answer.law.en
 
 
+@pytest.mark.slow
 def test_an_old_edition_says_that_it_lacks_the_dependency_and_check_says_so_beforehand(capsys, tmp_path):
     answer = answer_to(result_of("central-attack", "2026-12"))
     assert "the dependency of Madrid designations" in answer.left_out[0].en
@@ -213,6 +218,7 @@ def test_the_register_of_a_stopped_office_is_read_from_the_longest_copy(law):
     assert reply(result, status="lamp").value["JP"]["is"] == "yes"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("law", LAWS)
 def test_a_certificate_and_a_query_say_what_they_show_and_that_the_office_was_behind(law):
     result = result_of("stale-certificate-valid", law)
@@ -223,6 +229,7 @@ def test_a_certificate_and_a_query_say_what_they_show_and_that_the_office_was_be
     assert [line for line in (lines["cert"], lines["v"], lines["q"]) if line not in shown] == []
 
 
+@pytest.mark.slow
 def test_two_ledgers_with_two_owners_say_so_whatever_is_asked():
     result = result_of("two-owners-two-ledgers", "2026-12")
     answer, owner = answer_to(result), reply(result, owner=result.scenario.steps[0].right)
@@ -240,6 +247,7 @@ def test_no_title_gets_a_yes():
     assert (question[:8], said[:15]) == ("Who owns", "Birch Interiors")
 
 
+@pytest.mark.slow
 def test_a_liar_without_an_occasion_proves_nothing():
     result = result_of("yes-though-nobody-lied")
     answer = answer_of(RunFacts(result))
@@ -248,6 +256,7 @@ def test_a_liar_without_an_occasion_proves_nothing():
     assert pattern("observed.strikes.never-lied", offices="QX").search(answer.sentences[-1].en)
 
 
+@pytest.mark.slow
 def test_a_late_entry_is_valid_against_its_schema_and_an_unreadable_one_is_not(monkeypatch):
     result = run("cable-cut")
 
@@ -275,6 +284,7 @@ def test_upheld_without_an_opposition_gets_advice_and_the_answer_says_that_the_p
     assert "No: it is discontinued" in answer_to(result_of("upheld-ends-patent")).text()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("law", "in_trace"), [("2027-01", "yes"), ("2027-02", "no")])
 @pytest.mark.parametrize(
     ("office", "later"),
@@ -420,6 +430,7 @@ def test_a_refusal_says_whose_consent_is_missing():
     assert "Bob" not in lines_of(answer)["end"]
 
 
+@pytest.mark.slow
 def test_an_answer_begins_with_the_owner_beside_a_claim_and_with_the_classes_that_are_left():
     rivals = story({"jump": "1 year"}, sale(), sale("first", to="cem", signed="2026-06-01"))
     answer = answer_to(played(rivals))
@@ -502,6 +513,7 @@ def test_an_order_of_a_court_counts_in_the_replay():
     assert reply(result, legal_effect="licence").value == {"EM": "in-effect"}
 
 
+@pytest.mark.slow
 def test_the_load_counts_in_the_replay_where_it_moves_the_day_of_a_step_that_waited():
     steps = (
         licence(term="1 year") | {"at": "11 s"},
@@ -625,6 +637,7 @@ def test_a_work_has_no_fees_to_leave_out():
     assert not any('"novel"' in one for one in left_out(played(story(work, {"jump": "7 years"})).scenario))
 
 
+@pytest.mark.slow
 def test_a_royalty_on_a_variety_that_nobody_grants_says_so():
     paid = licence(right="later", at_office="DE", territory=["DE"], royalty={"amount": "9 EUR", "every": "1 year"})
     stories = story(ROSE, paid), story(ROSE, act("grant", "grant", "DE", right="later"), paid)
@@ -648,6 +661,7 @@ def test_every_fourth_drawn_story_is_under_an_old_edition_and_some_have_each_fau
     assert {"key", "crash", "partition"} <= {key for one in stories for fault in one["faults"] for key in fault}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "seed",
     [

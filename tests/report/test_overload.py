@@ -8,6 +8,8 @@ from ipchain.experiment.run_facts import RunFacts
 from ipchain.experiment.runner import run
 from ipchain.report.answer.compose import answer_of
 
+pytestmark = pytest.mark.slow
+
 MODELS = ("hub", "raft", "authority", "pbft", "tendermint", "hotstuff")
 
 

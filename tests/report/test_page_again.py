@@ -36,12 +36,14 @@ def vouched(run, content, **changes):
     (run / "provenance.json").write_text(json.dumps({**told, **changes}), encoding="utf-8")
 
 
+@pytest.mark.slow
 def test_without_a_wish_the_same_bytes_come_again(run):
     before = (run / "report.html").read_bytes()
     assert write_page_again(run, None, "member", None) == run / "report.html"
     assert (run / "report.html").read_bytes() == before
 
 
+@pytest.mark.slow
 def test_another_language_and_another_reader_get_files_of_their_own(run):
     before = (run / "report.html").read_bytes()
     assert write_page_again(run, "zh", "member", None).name == "report.zh.html"
@@ -59,6 +61,7 @@ def test_nothing_but_the_dossier_and_what_vouches_for_it_is_needed(run, tmp_path
     assert written.read_bytes() == (run / "report.html").read_bytes()
 
 
+@pytest.mark.slow
 def test_a_run_in_chinese_keeps_its_chinese_page(tmp_path):
     run = file_run(result(), tmp_path, MAKING, keep_trace=False, language="zh").folder
     before = (run / "report.html").read_bytes()
@@ -143,6 +146,7 @@ def test_without_a_whole_provenance_nobody_can_tell_and_the_page_is_kept(run, le
     assert (run / "report.html").read_bytes() == before
 
 
+@pytest.mark.slow
 def test_whatever_is_vouched_for_gets_a_page_or_an_explanation(run):
     """Every value of the dossier in turn is replaced by others of its kind."""
     document = json.loads((run / FILE).read_text(encoding="utf-8"))
@@ -187,6 +191,7 @@ def test_a_page_that_cannot_be_written_is_the_computers_fault(run):
 # ---- the verb ---------------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 def test_the_verb_finds_a_run_by_its_folder_and_by_its_name(run, monkeypatch, capsys):
     monkeypatch.chdir(run.parent.parent)
     assert main(["report", str(run), "--lang", "zh"]) == 0

@@ -41,6 +41,7 @@ def played(more=""):
     return result, summarise(result, made_from(result, b""), None)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("more", ["", "  - {id: it-splits, violates: same-ledger}\n"])
 def test_a_split_register_raises_the_alarm_although_nothing_promised_broke(more):
     result, summary = played(more)

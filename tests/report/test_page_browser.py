@@ -34,6 +34,7 @@ def files(tmp_path_factory):
     return made
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("case", PAGES, ids="-".join)
 def test_a_page_opens_without_a_word_on_the_console_and_without_a_request(browser, files, case):
     with Reading(browser, files[case]) as reading:
@@ -43,6 +44,7 @@ def test_a_page_opens_without_a_word_on_the_console_and_without_a_request(browse
         assert reading.heard == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("case", [("holding", "en"), ("failing", "zh")], ids="-".join)
 def test_without_scripts_every_word_and_every_drawing_is_there(browser, files, case):
     with Reading(browser, files[case]) as reading:
@@ -66,6 +68,7 @@ def test_without_scripts_every_word_and_every_drawing_is_there(browser, files, c
         assert bare.heard == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("case", "scheme"),
     [
@@ -83,6 +86,7 @@ def test_an_automatic_audit_finds_nothing_serious(browser, files, case, scheme):
         assert serious_findings(reading.page) == []
 
 
+@pytest.mark.slow
 def test_the_audit_finds_nothing_serious_without_scripts(browser, tmp_path):
     (tmp_path / "bare.html").write_bytes(without_scripts(html("holding")))
     with Reading(browser, tmp_path / "bare.html") as reading:
@@ -224,6 +228,7 @@ def test_answer_bars_sentence_and_story_fit_the_window_of_a_laptop(browser, file
         assert story["x"] > sentence["x"] + sentence["width"]
 
 
+@pytest.mark.slow
 def test_the_picture_plays_from_the_start_and_stops_when_asked(browser, files):
     with Reading(browser, files["holding", "en"]) as reading:
         page = reading.page
@@ -240,6 +245,7 @@ def test_the_picture_plays_from_the_start_and_stops_when_asked(browser, files):
         assert (shown(page)[0], page.inner_text(".play")) == ("10:00", "Play")
 
 
+@pytest.mark.slow
 def test_the_checks_can_be_narrowed_to_what_needs_attention(browser, files):
     with Reading(browser, files["failing", "en"]) as reading:
         page, rows = reading.page, reading.page.locator("#must-hold table").first.locator("tbody tr:visible")
@@ -251,6 +257,7 @@ def test_the_checks_can_be_narrowed_to_what_needs_attention(browser, files):
         assert rows.count() == before
 
 
+@pytest.mark.slow
 def test_all_sections_close_and_open_and_a_link_opens_the_one_it_leads_to(browser, files):
     with Reading(browser, files["holding", "en"]) as reading:
         page = reading.page
@@ -295,6 +302,7 @@ def test_the_page_prints_on_both_sizes_of_paper(browser, files, size):
         assert reading.page.pdf(format=size)[:5] == b"%PDF-"
 
 
+@pytest.mark.slow
 def test_motion_is_only_for_those_who_want_it(browser, files):
     for wish, duration in (("reduce", "0s"), ("no-preference", "0.25s")):
         with Reading(browser, files["holding", "en"], reduced_motion=wish) as reading:

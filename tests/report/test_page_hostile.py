@@ -192,6 +192,7 @@ def attacked(written, *attacks):
     return msgspec.json.decode(replaced, type=RunData)
 
 
+@pytest.mark.slow
 def test_every_field_that_a_writer_controls_reaches_the_page(written):
     text = page(msgspec.json.decode(written, type=RunData), "en", "researcher").decode()
     assert [field for field in FIELDS if field not in text] == []
@@ -201,6 +202,7 @@ def test_sixty_attacks_are_tried():
     assert len(set(ATTACKS)) == len(ATTACKS) >= 60
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("language", ["en", "zh"])
 def test_no_name_is_too_long_for_a_phone(browser, tmp_path, written, language):
     """Sixty signs without a place to break: the page does not scroll sideways, whatever stands in its fields."""
@@ -211,6 +213,7 @@ def test_no_name_is_too_long_for_a_phone(browser, tmp_path, written, language):
         assert reading.page.evaluate(WIDER) == []
 
 
+@pytest.mark.slow
 def test_no_attack_creates_an_element_runs_or_asks_for_anything(browser, tmp_path, written):
     """Each attack in some fields: every page has as many attacks as a run has fields, the next page the next ones."""
     look_at(
@@ -242,6 +245,7 @@ def look_at(browser, tmp_path, written, language, turns):
             assert reading.page.locator("h1").text_content() == visible_text(" ".join(attacks[0].split()))
 
 
+@pytest.mark.slow
 def test_an_attack_that_got_through_would_be_counted(browser, tmp_path, written):
     harmless, planted = tmp_path / "harmless.html", tmp_path / "planted.html"
     content = page(attacked(written, "harmless words"), "en")
@@ -254,6 +258,7 @@ def test_an_attack_that_got_through_would_be_counted(browser, tmp_path, written)
         assert "xhtml:b" not in expected
 
 
+@pytest.mark.slow
 def test_no_invisible_character_is_left_on_the_page(written):
     for attack in ATTACKS[-8:]:
         text = page(attacked(written, attack), "zh", "researcher").decode().replace("\n", "")

@@ -74,6 +74,7 @@ def test_the_layers_stand_from_below_with_their_counts(dossier):
     ]
 
 
+@pytest.mark.slow
 def test_both_scores_are_told(dossier):
     assert dossier.interop.strict.value == Fraction(6, 8)
     assert "75.0\N{NO-BREAK SPACE}% by the strict product" in grid(dossier, "layers").before
@@ -90,6 +91,7 @@ def test_a_run_that_hands_nothing_over_is_not_measured(dossier):
     assert "not measured" in finding_of(told(dossier, handed=0))
 
 
+@pytest.mark.slow
 def test_what_was_stopped_is_told_with_its_reason(dossier):
     assert {row[:2] for row in grid(dossier, "stops").rows} == {
         ("semantic", wording("interop.status-read-otherwise")),
@@ -99,6 +101,7 @@ def test_what_was_stopped_is_told_with_its_reason(dossier):
     assert all(re.search("[\u4e00-\u9fff]", reason) for reason in chinese)
 
 
+@pytest.mark.slow
 def test_the_pairs_of_the_runs_offices_are_there_and_no_others(dossier):
     read = grid(dossier, "kappa-read")
     assert read.head == ("From \\ to", "EM", "GB", "RU")
@@ -130,6 +133,7 @@ def test_the_records_of_the_run_lose_what_the_other_cannot_hold(dossier):
     assert rows[wording("interop.route", sender="RU", receiver="EM")][4] == "nothing"
 
 
+@pytest.mark.slow
 def test_claims_that_survive_are_counted(dossier):
     assert grid(dossier, "deadlines").before.startswith("1 of 1 claims")
     none = grid(dossier, "deadlines", deadlines=(DeadlineShown(sort="renewal", claims=1, without=0, met=0),))
@@ -137,6 +141,7 @@ def test_claims_that_survive_are_counted(dossier):
     assert none.rows[0][4] == "not measured"
 
 
+@pytest.mark.slow
 def test_copies_that_differ_are_told_with_the_offices_behind(dossier):
     assert pattern("interop.agreed").match(grid(dossier, "copies").before)
     apart = grid(dossier, "copies", diverged=1, behind=("RU",))

@@ -54,6 +54,7 @@ def act(name, step, language="en"):
 
 
 class TestTheMatrix:
+    @pytest.mark.slow
     @pytest.mark.parametrize("language", BOTH)
     def test_all_eleven_offices_have_an_answer_a_reason_and_a_source(self, language):
         table = act("licence-record-matrix", "record-licence", language)
@@ -70,6 +71,7 @@ class TestTheMatrix:
         assert [office for office, why in reasons.items() if why == "law"] == ["AU"]
         assert sum(why == "declaration" for why in reasons.values()) == 7
 
+    @pytest.mark.slow
     @pytest.mark.parametrize("language", BOTH)
     def test_the_finding_is_the_first_thing_said(self, language):
         assert pattern("legal.least", language, has=3, of=11).match(finding_of(told("licence-record-matrix", language)))
@@ -83,6 +85,7 @@ class TestTheMatrix:
 
 
 class TestTheOtherTables:
+    @pytest.mark.slow
     def test_deals_are_told_with_each_step_and_why_it_was_refused(self):
         found = TableRead(told("cross-office-transfer", "en"), "legal-deals")
         assert found.before == wording("legal.whole-deals", whole=2, of=3, share="66.7\xa0%")
@@ -90,6 +93,7 @@ class TestTheOtherTables:
         assert (found.rows[0][1], len(steps)) == ("half-done", 5)
         assert f"sale-at-ru: refused. {OF_REGISTERS['frozen']}" in steps
 
+    @pytest.mark.slow
     def test_claims_of_priority_have_their_margin_in_days(self):
         shown = dossier("priority-race").legal
         assert {claim.step: claim.margin_days for claim in shown.claims} == {
@@ -102,10 +106,12 @@ class TestTheOtherTables:
         }
         assert shown.surviving_claims == (4, 5)
 
+    @pytest.mark.slow
     def test_opposed_means_pending_at_some_offices_and_registered_at_others(self):
         finding = TableRead(told("opposition-mix", "en"), "legal-settled").before
         assert finding.endswith(wording("legal.opposed-differs", pending="EM, US", protected="DE, JP"))
 
+    @pytest.mark.slow
     def test_conflicts_of_licences_are_counted(self):
         found = TableRead(told("licence-conflict", "en"), "legal-conflicts")
         assert found.before == (
@@ -125,6 +131,7 @@ def test_the_chinese_section_has_no_english_sentence_but_names_and_the_writers_o
     assert not LATIN_SENTENCE.search(text), LATIN_SENTENCE.search(text)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("language", BOTH)
 def test_every_answer_that_a_shipped_office_can_give_can_be_told(language):
     made, rows = dossier("licence-record-matrix"), []
@@ -166,6 +173,7 @@ def test_every_answer_that_a_shipped_office_can_give_can_be_told(language):
         assert len(texts(drawn[-1], "span")) == bool(row.effect) + max(1, len(row.grounds))
 
 
+@pytest.mark.slow
 def test_where_no_act_deal_claim_or_opposition_was_seen_there_is_no_such_section():
     made = dossier("cross-office-transfer")
     silent = replace(made.legal, acts=(), deals=(), claims=(), lives=())
@@ -178,6 +186,7 @@ def test_it_is_filed_and_read_again_without_loss():
     assert json.decode(json.encode(made), type=RunData).legal == made.legal
 
 
+@pytest.mark.slow
 def test_the_first_sentence_is_about_an_act_that_was_taken():
     """`second-sale` has effect nowhere because it was refused, which is no surprise of the law."""
     refused = [one.step for one in dossier("cable-cut").legal.acts if one.refused]
@@ -185,6 +194,7 @@ def test_the_first_sentence_is_about_an_act_that_was_taken():
     assert pattern("legal.least", step="licence-au").match(finding_of(told("cable-cut", "en")))
 
 
+@pytest.mark.slow
 def test_a_long_table_is_cut_and_says_how_much_is_missing():
     made = dossier("opposition-mix")
     many = replace(made.legal, lives=made.legal.lives * 20)

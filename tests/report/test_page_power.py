@@ -36,11 +36,13 @@ def told(result, language="en"):
     return section_of(collect_run_data(result), "power", language)
 
 
+@pytest.mark.slow
 def test_nobody_blocks_alone_where_all_have_one_vote(result):
     said = finding_of(told(under(result, OneOfficeOneVote())))
     assert said == wording("power.nobody-blocks", block=2, members=5)
 
 
+@pytest.mark.slow
 def test_whoever_can_block_alone_is_named(result):
     """4, 4, 4, 2, 2 of 16 votes, and 13 needed: any of the three large ones can block."""
     shown = gather_power(RunFacts(under(result, Weighted(EEC), Rule(Fraction(13, 16)))))
@@ -51,6 +53,7 @@ def test_whoever_can_block_alone_is_named(result):
     assert "KIPO" not in said
 
 
+@pytest.mark.slow
 def test_a_seat_without_power_is_named(result):
     """4, 4, 4, 2, 1 and 12 needed: the three large ones decide, and no vote of the small ones ever matters."""
     weights = (*EEC[:4], ("SG", 1))
@@ -84,6 +87,7 @@ def test_kinds_of_decision_with_a_rule_of_their_own_are_told_apart(result):
     assert gather_power(RunFacts(changed)).enough.block == 1
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_every_table_is_filled_in_every_language(result, language):
     section = told(result, language)

@@ -67,6 +67,7 @@ def outline(request):
     return Outline(html(*request.param, "researcher").decode())
 
 
+@pytest.mark.slow
 def test_every_element_is_closed_where_it_was_opened(outline):
     assert outline.torn == []
     assert outline.open == []
@@ -136,6 +137,7 @@ def test_the_longest_page_is_smaller_than_a_megabyte(name, language):
     assert len(html(name, language, "researcher")) < 1_000_000
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("language", ["en", "zh"])
 def test_the_same_run_makes_the_same_bytes_also_by_way_of_its_file(language):
     made = collect_run_data(result())
@@ -155,6 +157,7 @@ def test_the_policy_names_the_hashes_of_the_one_style_and_the_one_script():
     assert "unsafe" not in policy
 
 
+@pytest.mark.slow
 def test_nothing_on_the_page_comes_from_or_leads_to_a_network():
     for name, language in ALL:
         text = html(name, language).decode()
@@ -218,6 +221,7 @@ def test_every_entry_shows_its_place_on_the_ledger_and_its_category_as_data():
     assert "block 107, entry 2" in section
 
 
+@pytest.mark.slow
 def test_a_long_story_is_thinned_with_a_note_and_the_name_of_the_data():
     long = dossier("holding")
     steps = tuple(
@@ -235,6 +239,7 @@ def test_the_window_of_messages_has_a_length_also_for_what_failed_at_the_very_en
         assert 0 <= first < last <= 300_000, start
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("language", "told"), [("en", "takes 0.003 s more"), ("zh", "核验另需 0.003 秒")])
 def test_what_a_message_costs_beside_its_way_is_told_where_the_scenario_gives_it(language, told):
     shown = dossier("holding")

@@ -5,6 +5,7 @@ import re
 from pathlib import Path
 from typing import get_args
 
+import pytest
 from page_reader import dossier
 
 import ipchain.report
@@ -191,11 +192,13 @@ def test_every_member_of_each_closed_list_has_a_sentence():
     assert set(scenes.CONDITIONS) == set(CONDITIONS)
 
 
+@pytest.mark.slow
 def test_every_key_that_the_code_spells_is_in_the_catalogue():
     """This reaches the branches that no test page takes."""
     assert spelt_keys() - PAGE_KEYS == set()
 
 
+@pytest.mark.slow
 def test_every_key_is_asked_for_by_a_test_page_or_a_closed_list_or_the_code(monkeypatch):
     asked, say = set(), Words.say
     monkeypatch.setattr(Words, "say", lambda words, key, **facts: asked.add(key) or say(words, key, **facts))

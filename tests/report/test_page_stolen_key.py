@@ -29,6 +29,7 @@ def actions(name, right, language):
 
 @pytest.mark.parametrize("language", CONTESTED)
 class TestTheForgedSale:
+    @pytest.mark.slow
     def test_the_law_says_that_it_can_be_contested_and_that_dealings_are_stopped(self, language):
         told = section_of(dossier("stolen-key"), "legal", language)
         (sale,) = (one for one in tables_of(told) if one.tones)
@@ -42,10 +43,12 @@ class TestTheForgedSale:
         marked = [CONTESTED[language] in did for did in actions("stolen-key", "AURORA", language)]
         assert marked == [False, True, False]
 
+    @pytest.mark.slow
     def test_free_text_of_the_order_is_announced_as_its_grounds(self, language):
         assert GROUNDS[language] in re.sub(r"<[^>]+>", "", page(dossier("stolen-key"), language).decode())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("language", CONTESTED)
 def test_an_honest_sale_is_not_marked(language):
     told = section_of(dossier("confidential-licence"), "legal", language)

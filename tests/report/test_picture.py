@@ -76,6 +76,7 @@ def test_it_opens_where_the_registers_differ_and_a_request_waits():
     assert set(shown.stills[-1].lines) == {"up"}
 
 
+@pytest.mark.slow
 def test_the_leader_of_every_scene_is_the_one_that_the_leaders_chart_has():
     data = played("leader-crash")
     for scene in data.picture.scenes:
@@ -86,6 +87,7 @@ def test_the_leader_of_every_scene_is_the_one_that_the_leaders_chart_has():
     assert kinds.index("fault") < kinds.index("leader")
 
 
+@pytest.mark.slow
 def test_a_run_whose_calendar_jumps_is_drawn_on_the_calendar():
     data = played("licence-record-matrix")
     shown, scenes = view(data), data.picture.scenes
@@ -98,6 +100,7 @@ def test_a_run_whose_calendar_jumps_is_drawn_on_the_calendar():
     assert len(with_style(shown, shown.opening, "off")) == 8
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("language", ["en", "zh"])
 def test_an_unverified_rule_is_marked_in_the_answer_at_the_bar_and_in_the_cell_that_it_decides(language):
     data = played("licence-record-matrix", "law=2026-12")
@@ -121,6 +124,7 @@ def test_a_refusal_by_an_unverified_rule_is_marked_in_the_scene_the_story_and_th
         assert re.search(r'refused[^<]*(</span>)? <span class="doubt">', body), section
 
 
+@pytest.mark.slow
 def test_after_a_split_the_offices_show_their_ledgers_and_page_and_tab_raise_the_alarm():
     data = played(LIE)
     shown = view(data)
@@ -134,6 +138,7 @@ def test_after_a_split_the_offices_show_their_ledgers_and_page_and_tab_raise_the
     assert '<body class="alarm">' not in page(dossier("holding"), "en").decode()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("fault", "lines", "broken"),
     [
@@ -151,6 +156,7 @@ def test_a_fault_shows_on_the_lines_and_offices_that_it_hits_and_no_longer(fault
     assert (set(shown.stills[-1].lines), with_style(shown, -1, "stop")) == ({"up"}, [])
 
 
+@pytest.mark.slow
 def test_a_folder_without_a_picture_gets_the_same_one_from_its_events(tmp_path):
     result = run(scenario_of(LIE))
     folder = file_run(result, tmp_path, MAKING, keep_trace=True).folder
@@ -161,6 +167,7 @@ def test_a_folder_without_a_picture_gets_the_same_one_from_its_events(tmp_path):
     assert b'id="picture"' not in page(replace(data, picture=None), "en")
 
 
+@pytest.mark.slow
 def test_compiled_templates_are_kept_and_a_damaged_one_is_compiled_again(tmp_path, monkeypatch):
     monkeypatch.setattr(tempfile, "tempdir", str(tmp_path))
     data, pages = played(LIE), []
@@ -181,6 +188,7 @@ def test_one_office_has_a_map_only_with_a_fault(faults, has_map):
     assert (shown.layout is not None, len(shown.bars.rows), shown.lines) == (has_map, 1, ())
 
 
+@pytest.mark.slow
 def test_of_many_steps_the_refused_one_and_the_end_keep_their_scenes():
     filing = "  - {{at: {0} ms, register: {{right: r{0}, kind: trade-mark, at_office: EM, owner: aurora}}}}\n"
     steps = "".join(filing.format(3000 + 10 * number) for number in range(300))
@@ -243,6 +251,7 @@ def test_two_close_days_are_drawn_wider_than_half_a_year():
 # ---- the question chooses the subject
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("overrides", "day", "reaches"), [((), "16 Jul", False), (("dated_by=receipt",), "15 Jan", True)]
 )
@@ -258,6 +267,7 @@ def test_a_question_of_rank_shows_the_filings_of_one_priority_and_its_last_day(o
     assert cut[0].x < shown.bars.limit[0] < cut[-1].x + cut[-1].width
 
 
+@pytest.mark.slow
 def test_offices_that_agree_share_one_bar_and_a_stolen_key_has_its_own():
     data = played("stolen-key")
     key, offices = view(data).bars.rows
@@ -286,12 +296,14 @@ def test_a_question_about_a_later_day_draws_term_grace_and_end():
     assert row.says == wording("picture.is-no")
 
 
+@pytest.mark.slow
 def test_a_copy_that_is_cut_off_shows_the_end_of_a_right_only_when_it_has_the_entry():
     tracks = played("customs-asks").picture.subjects[0].tracks
     assert tracks["CH"][-1].code == tracks["DE"][-1].code == "surrendered"
     assert tracks["CH"][-1].when[1] > tracks["DE"][-1].when[1] + 5_000_000
 
 
+@pytest.mark.slow
 def test_a_copy_that_loses_a_final_sale_shows_the_earlier_owner_again():
     data = played("joint-rewrite")
     tracks = data.picture.subjects[0].tracks.values()
@@ -299,6 +311,7 @@ def test_a_copy_that_loses_a_final_sale_shows_the_earlier_owner_again():
     assert {tuple(one.owners == track[0].owners for one in track[:3]) for track in tracks} == {(True, False, True)}
 
 
+@pytest.mark.slow
 def test_a_vote_shows_the_motion_each_ballot_and_who_is_no_member_yet():
     data = played("who-may-join")
     motion, *offices = view(data).bars.rows
@@ -308,12 +321,14 @@ def test_a_vote_shows_the_motion_each_ballot_and_who_is_no_member_yet():
     assert sum(row.stretches[0].look.word == wording("picture.outside") for row in offices) == 2
 
 
+@pytest.mark.slow
 def test_a_question_about_no_right_shows_where_requests_wait():
     data = played("broker-outage")
     assert all(any(one.code == "waits" for one in track) for track in data.picture.subjects[0].tracks.values())
     assert all(row.says and "stop" in styles(row) for row in view(data).bars.rows)
 
 
+@pytest.mark.slow
 def test_the_offices_of_one_ledger_share_a_bar_and_a_title_that_moves_has_its_own():
     result = ipchain.run("stolen-signers")
     summary, facts = reading_of(result)
@@ -326,6 +341,7 @@ def test_the_offices_of_one_ledger_share_a_bar_and_a_title_that_moves_has_its_ow
     assert {"between", "weak"} <= {line for still in shown.stills for line in still.lines}
 
 
+@pytest.mark.slow
 def test_the_picture_alone_is_that_of_the_report_without_its_land():
     result = ipchain.run("stolen-key")
     for language, alone in picture_alone(*reading_of(result)).items():

@@ -17,12 +17,14 @@ def summary_of(folder):
     return msgspec.json.decode((folder / "summary.json").read_bytes())
 
 
+@pytest.mark.slow
 def test_a_run_is_named_by_scenario_and_seed(tmp_path):
     done = filed(result(), tmp_path)
     assert (done.folder.name, done.outcome) == ("story-7", "new")
     assert summary_of(done.folder)["differs"] is None
 
 
+@pytest.mark.slow
 def test_the_same_run_again_is_identical_and_stays_alone(tmp_path):
     filed(result(), tmp_path)
     again = filed(run(scenario()), tmp_path)
@@ -30,6 +32,7 @@ def test_the_same_run_again_is_identical_and_stays_alone(tmp_path):
     assert [path.name for path in tmp_path.iterdir()] == ["story-7"]
 
 
+@pytest.mark.slow
 def test_a_changed_scenario_is_put_beside_and_says_what_differs(tmp_path):
     filed(result(), tmp_path)
     changed = filed(result(source=b"ipchain: 1\n# changed\n"), tmp_path)
@@ -41,6 +44,7 @@ def test_a_changed_scenario_is_put_beside_and_says_what_differs(tmp_path):
     )
 
 
+@pytest.mark.slow
 def test_a_changed_scenario_again_finds_its_own_folder(tmp_path):
     filed(result(), tmp_path)
     filed(result(source=b"changed"), tmp_path)
@@ -49,18 +53,21 @@ def test_a_changed_scenario_again_finds_its_own_folder(tmp_path):
     assert sorted(path.name for path in tmp_path.iterdir()) == ["story-7", "story-7-2"]
 
 
+@pytest.mark.slow
 def test_another_version_is_put_beside(tmp_path, monkeypatch):
     filed(result(), tmp_path)
     monkeypatch.setattr("ipchain.report.summary.VERSION", "9.9.9")
     assert summary_of(filed(result(), tmp_path).folder)["differs"]["what"] == ["ipchain"]
 
 
+@pytest.mark.slow
 def test_other_overrides_are_put_beside(tmp_path):
     filed(result(), tmp_path)
     other = filed(result(overrides=("network.loss=1 %",)), tmp_path)
     assert summary_of(other.folder)["differs"]["what"] == ["overrides"]
 
 
+@pytest.mark.slow
 def test_the_same_run_without_its_trace_replaces_it(tmp_path):
     filed(result(), tmp_path)
     done = filed(result(), tmp_path, keep_trace=False)
@@ -76,6 +83,7 @@ def cut_short(**changes):
     return run(scenario(**changes), progress=stop)
 
 
+@pytest.mark.slow
 def test_an_interrupted_run_never_takes_the_place_of_a_whole_one(tmp_path):
     filed(result(), tmp_path)
     cut = filed(cut_short(), tmp_path)
@@ -83,6 +91,7 @@ def test_an_interrupted_run_never_takes_the_place_of_a_whole_one(tmp_path):
     assert summary_of(cut.folder)["differs"] == {"folder": "story-7", "what": ["ended"]}
 
 
+@pytest.mark.slow
 def test_a_whole_run_takes_the_place_of_an_interrupted_one(tmp_path):
     assert summary_of(filed(cut_short(), tmp_path).folder)["ended"] == "interrupted"
     whole = filed(result(), tmp_path)
@@ -102,6 +111,7 @@ def test_a_folder_that_is_not_ours_is_never_touched(tmp_path, content):
     assert (foreign / "mine.txt").read_text() == "keep me"
 
 
+@pytest.mark.slow
 def test_a_link_in_the_way_is_not_followed(tmp_path):
     elsewhere = tmp_path / "elsewhere"
     filed(result(), elsewhere)
@@ -113,6 +123,7 @@ def test_a_link_in_the_way_is_not_followed(tmp_path):
     assert (elsewhere / "story-7/provenance.json").read_bytes() == before
 
 
+@pytest.mark.slow
 def test_the_same_program_making_another_trace_is_our_fault_and_both_are_kept(tmp_path, monkeypatch):
     first = filed(result(), tmp_path).folder
     other = msgspec.json.decode((first / "summary.json").read_bytes()) | {"trace_sha256": "0" * 64}
@@ -122,6 +133,7 @@ def test_the_same_program_making_another_trace_is_our_fault_and_both_are_kept(tm
     assert summary_of(tmp_path / "story-7-2")["differs"]["what"] == ["trace"]
 
 
+@pytest.mark.slow
 def test_another_trace_of_changed_code_is_no_fault(tmp_path, monkeypatch):
     first = filed(result(), tmp_path).folder
     other = msgspec.json.decode((first / "summary.json").read_bytes()) | {"trace_sha256": "0" * 64}
@@ -140,6 +152,7 @@ def test_no_name_leads_out_of_the_folder_of_runs(tmp_path, name):
     assert [path.name for path in tmp_path.iterdir()] == ["runs"]
 
 
+@pytest.mark.slow
 def test_two_commands_at_once_never_share_a_place(tmp_path, monkeypatch):
     """Planted: between looking for a place and taking it, somebody else files another run there."""
     look = contents.place_for

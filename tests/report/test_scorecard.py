@@ -30,6 +30,7 @@ def card(result, **more):
     return {(one.id, one.of): one for one in gather_scorecard(seen(result, **more))}
 
 
+@pytest.mark.slow
 def test_every_indicator_of_cable_cut_has_the_word_that_follows_from_the_run(result):
     words = {name: one.word for (name, of), one in card(result).items() if not of}
     assert words["one-owner"] == words["equal-after-faults"] == words["foreign-verification"] == "met"
@@ -74,6 +75,7 @@ def test_the_figures_of_interoperability_are_taken_as_they_are(result):
     assert found["time-limits", ""].word == "not-met"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_the_page_has_every_indicator_once_in_every_language(result, language):
     dossier = collect_run_data(result)

@@ -23,17 +23,20 @@ def whole(**changes):
     return json.loads(as_json(summarise(played, made_from(played, b"resolved"), None)))
 
 
+@pytest.mark.slow
 def test_a_summary_is_valid_under_the_published_schema():
     valid(whole(), summary_schema())
     valid(json.loads(as_json(summary())), summary_schema())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("damage", [{"schema": "ipchain.summary/2"}, {"verdict": "maybe"}, {"trace_sha256": "abc"}])
 def test_the_schema_refuses_what_is_no_summary(damage):
     with pytest.raises(jsonschema.ValidationError):
         valid(whole() | damage, summary_schema())
 
 
+@pytest.mark.slow
 def test_every_line_of_the_events_is_valid_under_the_published_schema():
     validator = jsonschema.Draft202012Validator(event_schema())
     lines = [json.loads(line) for line in result().trace.journal_lines()]
@@ -109,6 +112,7 @@ def test_figures_are_plain_numbers_with_unit_definition_and_source():
         assert bool(one["stats"]) == bool(one["samples"])
 
 
+@pytest.mark.slow
 def test_every_step_has_its_first_result_and_the_reason_of_its_refusal():
     text = STORY.split("load:", maxsplit=1)[0] + (
         "description: Whose mark is it?\n"

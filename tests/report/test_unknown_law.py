@@ -85,6 +85,7 @@ def test_a_drawn_story_with_such_an_office_holds(seed):
     assert list(misses(seed, Counter())) == []
 
 
+@pytest.mark.slow
 def test_a_written_place_sets_the_delay_and_is_stored(tmp_path):
     offices = (
         "{KE: {latitude: -4.05, longitude: 39.67, city: Mombasa}, EM: {}, QM: {name: M, latitude: 0, longitude: 0}"

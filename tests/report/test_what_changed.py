@@ -65,6 +65,7 @@ def test_a_mark_that_is_filed_at_two_offices_is_told_apart():
     assert played(FILE, twin).ask("owner", "nova", at_office="EM").question.en.startswith("Who owns NOVA at ")
 
 
+@pytest.mark.slow
 def test_a_court_that_undoes_a_forged_sale_changes_the_owner_first():
     found = edited(
         "stolen-key",
@@ -78,6 +79,7 @@ def test_a_court_that_undoes_a_forged_sale_changes_the_owner_first():
     assert [one.value for one in found.new] == ["yes", "yes"]
 
 
+@pytest.mark.slow
 def test_a_pledged_mark_that_is_sold_has_another_owner_or_burden():
     found = edited(
         "cable-cut",
@@ -90,6 +92,7 @@ def test_a_pledged_mark_that_is_sold_has_another_owner_or_burden():
     assert len(found.new) == 2
 
 
+@pytest.mark.slow
 def test_a_squatter_costs_the_filing_and_its_own_right_is_told_by_its_filing():
     found = edited(
         "priority-race",
@@ -102,6 +105,7 @@ def test_a_squatter_costs_the_filing_and_its_own_right_is_told_by_its_filing():
     assert len(found.new) == 1
 
 
+@pytest.mark.slow
 def test_a_sale_in_place_of_an_order_is_seen_over_two_ledgers():
     found = edited(
         "two-registers",
@@ -114,6 +118,7 @@ def test_a_sale_in_place_of_an_order_is_seen_over_two_ledgers():
     assert [one.slots["step"] for one in found.gone] == ["order"]
 
 
+@pytest.mark.slow
 def test_a_licence_that_is_ended_changes_its_effect():
     found = edited("royalty-in-grace", "{end-licence: {right: nova, at_office: DE, licensee: umbra}}")
 
@@ -121,6 +126,7 @@ def test_a_licence_that_is_ended_changes_its_effect():
     assert (effect.before.value["DE"], effect.now.value["DE"]) == ("in-effect", "ended")
 
 
+@pytest.mark.slow
 def test_a_broken_guarantee_stands_before_all_else():
     honest = ipchain.run(ipchain.load("lying-office", overrides=["consensus.model=pbft"]))
 
@@ -151,6 +157,7 @@ def test_a_step_put_in_front_moves_the_generated_ids_and_changes_no_answer():
     assert [one.slots["step"] for one in found.new] == ["step-1"]
 
 
+@pytest.mark.slow
 def test_two_steps_that_change_places_are_each_compared_with_itself():
     found = ipchain.what_changed(played(FILE, SALE, RIVAL), played(FILE, RIVAL, SALE))
 
@@ -218,6 +225,7 @@ def test_only_runs_are_compared():
         ipchain.what_changed(story(FILE), played(FILE))
 
 
+@pytest.mark.slow
 def test_the_work_grows_no_faster_than_the_rights_and_steps():
     def calls(rights):
         steps = [

@@ -89,6 +89,7 @@ def test_each_step_ends_as_the_rules_say_and_only_holders_have_contents():
     assert held == {"locked": {"DE", "CH"}, "plain": {"DE", "CH"}, "terms": set(), "long": set()}
 
 
+@pytest.mark.slow
 def test_no_file_of_a_run_has_the_text_and_the_stored_scenario_gives_the_same_trace():
     alone = HEAD + "  - deposit: {at_office: DE, by: ada, text: CANARY}\n"
     for text in (STORY, alone):

@@ -61,6 +61,7 @@ def test_a_mark_that_is_frozen_in_japan_cannot_be_sold_at_euipo_unnoticed(monkey
     assert "frozen" in broken[0].observed
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("case", "target", "mistake"),
     [
@@ -84,6 +85,7 @@ def test_under_an_older_law_it_is_not_built_in_and_not_tested():
     assert verdicts(text + "expect: [{id: own, always: register-rules}]")["own"].finding is Finding.NOT_TESTED
 
 
+@pytest.mark.slow
 def test_it_imports_only_actions_and_facts_from_the_registers():
     files = [file for file in Path(second_reading.__file__).parent.glob("*.py") if file.stem != "lifecycle"]
     nodes = [node for file in files for node in ast.walk(ast.parse(file.read_text(encoding="utf-8")))]
@@ -308,6 +310,7 @@ def breach(scenario, records):
     return checker.tally.breach and str(checker.tally.breach.observed)
 
 
+@pytest.mark.slow
 def test_it_agrees_with_every_entry_of_the_ledger():
     scenario, events = ledger()
     assert breach(scenario, enumerate(events)) is None
@@ -408,6 +411,7 @@ WRONG = {
 }
 
 
+@pytest.mark.slow
 def test_it_agrees_with_every_effect_of_the_story():
     assert breach(*story()) is None
 

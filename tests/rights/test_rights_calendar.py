@@ -1,5 +1,6 @@
 from datetime import date, timedelta
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -30,6 +31,7 @@ def test_a_term_beyond_the_calendar_ends_with_the_calendar():
     assert add_term(LAST_DAY, Term()) == LAST_DAY
 
 
+@pytest.mark.slow
 @given(st.dates(), st.integers(0, 1000), st.integers(0, 12_000), st.integers(0, 400_000))
 def test_no_term_that_an_entry_may_state_raises(day, years, months, days):
     assert is_term(years, months, days)

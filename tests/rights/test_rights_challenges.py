@@ -23,6 +23,7 @@ def attack(ground, more="", by="b", office="DE"):
     return act("challenge", f"by: {by}, ground: {ground}{more}", office)
 
 
+@pytest.mark.slow
 def test_non_use_is_open_on_the_day_after_five_years_from_the_last_day_for_opposition():
     """The window ends with 13 April 2026."""
     holds(
@@ -61,6 +62,7 @@ def test_only_use_within_the_period_saves_a_class():
     )
 
 
+@pytest.mark.slow
 def test_a_revocation_may_count_from_the_end_of_the_years_of_non_use():
     facts = NON_USE | {"challenges.non-use.counts_from": "period-end", "challenges.non-use.runs_from": "registration"}
     story = [filed(), "jump: 7 years", named("x", attack("non-use")), decided("x")]
@@ -168,6 +170,7 @@ def test_a_class_that_was_refused_does_not_stand_beside_the_earlier_mark():
     assert coexisting_marks(result.scenario, list(result.trace.only(EntryExecuted))) == ()
 
 
+@pytest.mark.slow
 def test_a_surrender_names_classes_and_the_basic_mark_takes_them_along():
     story = [filed(), act("extend", "to: [EM, US]"), act("surrender", "part_of: [25]", "EM")]
     holds(
@@ -273,6 +276,7 @@ def test_a_sale_at_one_office_makes_a_right_of_its_own():
     )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("sold", "basic", "designation"), [("EM", "m", "m/2"), ("DE", "m/2", "m")])
 def test_a_designation_depends_on_its_basic_mark_whoever_buys_either(sold, basic, designation):
     story = [*ABROAD, act("assign", f"from: a, to: b, territory: [{sold}]")]
@@ -297,6 +301,7 @@ def test_an_office_that_registers_at_once_may_refuse_a_designation_within_its_ye
     holds([filed("EM"), act("extend", "to: [DE]", "EM"), f"jump: {days} days", act("refuse") + result])
 
 
+@pytest.mark.slow
 def test_a_surrender_waits_for_a_revocation_and_takes_what_that_leaves():
     facts = {"DE": NON_USE | {"challenges.non-use.stays_surrender": "yes"}}
     story = [
@@ -310,6 +315,7 @@ def test_a_surrender_waits_for_a_revocation_and_takes_what_that_leaves():
     holds([*story, decided("x", "no")], ["at_end: {right: m, status: surrendered}"], facts)
 
 
+@pytest.mark.slow
 def test_invalidity_may_wait_for_the_time_of_opposition_and_outlive_the_right():
     facts = {"challenges.invalidity.after_opposition": "yes", "challenges.invalidity.counts_from": "start"}
     story = [

@@ -239,6 +239,7 @@ def test_a_creditor_whose_id_is_in_capitals_is_a_party():
     assert "E209" in [one.code for one in parse(text.replace(" 0 EUR", " 0 USD"), "x.yaml")[1]]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("dated_by", "begins", "lapses"), [("order", 20, True), ("receipt", 20, False), ("order", 25, False)]
 )

@@ -44,6 +44,7 @@ def test_where_the_law_is_silent_on_consent_the_entry_stands_and_says_so():
     assert shown.missing_facts == (("DE", "l", "registers.trade-mark.consent.license.co_owners"),)
 
 
+@pytest.mark.slow
 def test_a_pledge_follows_the_right_and_stops_its_surrender_until_it_is_discharged():
     pledge = act("pledge", "from: a, to: d, part_of: [9]")
     story = [filed(), pledge, pledge + " => already-entered", SALE, act("surrender") + " => consent-missing"]
@@ -73,6 +74,7 @@ def test_an_insolvent_co_owner_deals_only_through_its_administrator():
     holds([filed(), HALF, insolvent, licence() + " => insolvent", licence(by="b"), licence(", consent: [d]")])
 
 
+@pytest.mark.slow
 def test_sub_licences_end_with_their_licence_and_make_room():
     end = act("end-licence", "licensee: c")
     holds(
@@ -92,6 +94,7 @@ def test_sub_licences_end_with_their_licence_and_make_room():
     )
 
 
+@pytest.mark.slow
 def test_like_marks_move_in_one_deal_or_not_at_all():
     marks = [filed(classes="[9]"), filed(right="n"), filed(right="o", classes="[30]")]
     holds(
@@ -125,6 +128,7 @@ NOTICE = {"transfer.effect": "third_party", "rank.knowledge_counts": "yes"}
 KNEW = ", knew_of: first"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("facts", "story", "owner"),
     [
@@ -180,6 +184,7 @@ def test_an_order_corrects_the_record_and_settles_the_claim():
     )
 
 
+@pytest.mark.slow
 def test_a_sale_that_one_register_must_enter_has_not_happened_there():
     story = [filed(), act("extend", "to: [EM]"), SALE]
     facts = {"EM": {"transfer.effect": "constitutive"}}

@@ -300,6 +300,7 @@ def violations(seed):
     return [checker.tally.breach for checker in checkers if checker.tally.breach]
 
 
+@pytest.mark.slow
 def test_the_checkers_agree_with_the_registers_on_drawn_stories():
     assert [(seed, found) for seed in range(40) if (found := violations(seed))] == []
 
@@ -308,6 +309,7 @@ def route_with(name, **changed):
     return lambda patch: patch.setitem(routes.ROUTES, name, replace(routes.ROUTES[name], **changed))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "plant",
     [

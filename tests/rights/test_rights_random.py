@@ -28,6 +28,7 @@ def test_whatever_is_asked_the_statements_on_rights_hold_and_replay_gives_the_sa
         assert again.view(name, harness.today) == harness.registers.view(name, harness.today)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", SEEDS)
 def test_rights_and_dealings_that_were_held_as_bytes_are_the_same(seed, monkeypatch):
     """Offices that share a memory hold them as they are."""
@@ -45,6 +46,7 @@ def test_rights_and_dealings_that_were_held_as_bytes_are_the_same(seed, monkeypa
         assert packed.effects(office, harness.today) == plain.effects(office, harness.today)
 
 
+@pytest.mark.slow
 def test_the_drawn_entries_reach_every_verb_both_ways():
     seen = {}
     for seed in SEEDS:
@@ -65,14 +67,17 @@ def caught_within(seeds=range(40)):
 
 
 class TestPlantedFaultsAreSeen:
+    @pytest.mark.slow
     def test_a_register_that_forgets_what_collides(self, monkeypatch):
         monkeypatch.setattr(dealing, "collisions", lambda *_: ())
         assert isinstance(caught_within(), AssertionError)
 
+    @pytest.mark.slow
     def test_sub_licences_without_bounds(self, monkeypatch):
         monkeypatch.setattr(dealing, "lies_within", lambda *_: True)
         assert isinstance(caught_within(range(60, 80)), AssertionError)
 
+    @pytest.mark.slow
     def test_numbers_given_twice(self, monkeypatch):
         monkeypatch.setattr(Registers, "number_is_free", lambda *_: True)
         assert isinstance(caught_within(), AssertionError)
@@ -104,6 +109,7 @@ class TestPlantedFaultsAreSeen:
         monkeypatch.setattr(parts.Part, "allows", lambda *_: True)
         assert caught_within() is not None
 
+    @pytest.mark.slow
     def test_without_a_fault_nothing_is_caught(self):
         assert caught_within(range(3)) is None
 

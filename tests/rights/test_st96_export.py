@@ -24,6 +24,7 @@ def trip(harness):
     return round_trip(list(harness.registers.extracts(harness.profiles, day)), day, {}, laws_of(harness.profiles))
 
 
+@pytest.mark.slow
 def test_drawn_registers_come_back_equal_but_for_what_is_listed():
     met = Counter()
     for seed in range(25):
@@ -33,6 +34,7 @@ def test_drawn_registers_come_back_equal_but_for_what_is_listed():
     assert {"design", "patent", "utility-model", "licences", "pledges", "priority", "basic mark", "shares"} <= set(met)
 
 
+@pytest.mark.slow
 def test_extracts_say_what_queries_say():
     for seed in range(10):
         registers = (harness := drawn_story(seed)).registers
@@ -196,6 +198,7 @@ def test_the_command_writes_what_python_writes(exported, tmp_path, capsys):
     assert [(row["office"], row["sort"], row["holder"]) for row in interests] == [("DE", "pledge", "Bank")]
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("exported")
 def test_priorities_pledges_and_basic_marks_count_in_the_next_scenario(tmp_path):
     more = """\
@@ -217,6 +220,7 @@ expect:
     assert fallen.report().html
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("exported")
 def test_under_an_older_edition_they_stay_out(tmp_path):
     (tmp_path / "second.ipchain.yaml").write_text(f"{SECOND}law: 2026-12\n")

@@ -62,6 +62,7 @@ def test_a_script_can_still_move_the_central_database_of_a_shipped_file():
     assert [one.code for one in parsed(answers="{if_holds: no}")[1]] == ["E203"]
 
 
+@pytest.mark.slow
 def test_in_a_comparison_only_the_cells_with_the_check_have_the_mark():
     compared = load("two-stories", overrides=("answers=bft-stays-correct",))
     for scenario in (compared, parse(resolved(compared), "again")[0]):

@@ -126,6 +126,7 @@ def test_no_name_stands_twice_among_cases_and_scenarios():
     assert len(names) == len(set(names))
 
 
+@pytest.mark.slow
 def test_the_list_gives_question_office_and_source(capsys):
     assert main(["list", "cases", "--json"]) == 0
     rows = {row["name"]: row for row in json.loads(capsys.readouterr().out)}

@@ -17,6 +17,7 @@ def float_distance_m(lat1: int, lon1: int, lat2: int, lon2: int) -> float:
     return 2 * EARTH_RADIUS_M * math.atan2(math.sqrt(h), math.sqrt(max(0.0, 1 - h)))
 
 
+@pytest.mark.slow
 @given(LATITUDES, LONGITUDES, LATITUDES, LONGITUDES)
 def test_the_distance_agrees_with_floating_point_trigonometry(lat1, lon1, lat2, lon2):
     """Integer arithmetic is accurate to a metre plus one part in ten million."""
@@ -24,6 +25,7 @@ def test_the_distance_agrees_with_floating_point_trigonometry(lat1, lon1, lat2, 
     assert distance_m(lat1, lon1, lat2, lon2) == pytest.approx(expected, rel=1e-7, abs=2)
 
 
+@pytest.mark.slow
 @given(LATITUDES, LONGITUDES, LATITUDES, LONGITUDES)
 def test_the_way_back_is_as_long_as_the_way_there(lat1, lon1, lat2, lon2):
     there = distance_m(lat1, lon1, lat2, lon2)

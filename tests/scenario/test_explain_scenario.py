@@ -189,6 +189,7 @@ def test_words_of_every_kind_are_known(word):
         assert explain(word).startswith(f"{word}  (")
 
 
+@pytest.mark.slow
 def test_every_word_of_the_format_can_be_explained():
     for word in lexicon():
         assert explain_word(word)

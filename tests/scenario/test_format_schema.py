@@ -51,6 +51,7 @@ FILES = {name: file.read_bytes() for name, file in shipped_scenarios(with_large=
 }
 
 
+@pytest.mark.slow
 def test_the_schema_is_a_schema():
     jsonschema.Draft202012Validator.check_schema(scenario_schema())
     assert json.loads(msgspec.json.encode(scenario_schema())) == scenario_schema()

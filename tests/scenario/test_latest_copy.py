@@ -52,6 +52,7 @@ def confirm_at_once(core, _now, reference):
     return (Observe(CopyConfirmed(core._replica.me, reference, core._replica.commit)),)
 
 
+@pytest.mark.slow
 def test_an_old_answer_to_a_query_for_the_latest_fits_no_order(monkeypatch):
     scenario, _ = parse(TEXT + b"consensus: raft\n", "x")
     honest = {one.id: one for one in run(scenario).verdicts}["one-order"]

@@ -64,6 +64,7 @@ def test_the_newest_edition_with_its_corrections_gives_the_profiles_of_the_offic
     assert profiles_under(law, codes) == {code: with_non_members(load_profile(code).legal, law) for code in codes}
 
 
+@pytest.mark.slow
 def test_a_stored_scenario_keeps_its_law_when_an_office_file_changes(tmp_path, monkeypatch):
     def forget_files():
         for cached in (offices.law_tree, offices.load_profile, law_editions._with_articles):
@@ -114,6 +115,7 @@ def test_adopted_law_applies_from_the_next_block_and_survives_a_restart(tmp_path
     assert ipchain.run(file).verdict == "holds"
 
 
+@pytest.mark.slow
 def test_the_report_says_where_both_marks_stand(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     (tmp_path / "new.ipchain.yaml").write_text(ADOPTION)
@@ -127,6 +129,7 @@ def test_the_report_says_where_both_marks_stand(tmp_path, monkeypatch):
     assert "<b>Nova" not in page
 
 
+@pytest.mark.slow
 def test_only_the_newest_edition_has_the_new_facts_and_rules():
     old, new = (parse(f"{HEAD}law: {law}", "s")[0].offices[0].legal for law in ("2026-12", "2027-01"))
     assert (old.since_2027, old.facts) == (False, {})

@@ -8,6 +8,8 @@ from ipchain.experiment.runner import run
 from ipchain.scenario.loader import load
 from ipchain.trace import DecisionEnacted, QuorumReached, SteppedDown, VotersChanged
 
+pytestmark = pytest.mark.slow
+
 
 def scenario(model):
     return load("members-change", overrides=(f"consensus.model={model}",))

@@ -15,6 +15,7 @@ from ipchain.scenario.data.standards import load_standards
 from ipchain.scenario.describing.json_schema import scenario_schema
 
 
+@pytest.mark.slow
 def test_a_number_gives_so_many_invented_offices_which_the_resolved_file_lists():
     scenario = ipchain.load({"offices": 128})
     assert len(set(scenario.offices)) == 128
@@ -35,6 +36,7 @@ def test_offices_with_one_law_share_the_work_on_their_pairs(monkeypatch):
     assert len(made) == 7
 
 
+@pytest.mark.slow
 def test_a_numbered_office_files_and_may_lie():
     load = {"register": {"kind": "patent"}, "rate": "2 / s", "at_offices": ["A0"], "until": "2 s"}
     fault = {"at": "1 s", "byzantine": {"office": "A1", "behaviour": "silent"}}

@@ -37,12 +37,14 @@ def large(text):
     return load_text(ScenarioText("x", "x", text.encode(), allow_large=True))
 
 
+@pytest.mark.slow
 def test_2000_steps_and_2000_faults_are_read_also_with_every_default_written_out():
     scenario, _ = parse(story(2_000, 2_000), "x")
     again, _ = parse(resolved(scenario), "x")
     assert len(again.steps) == len(again.faults) == len(again.expect) == 2_000
 
 
+@pytest.mark.slow
 def test_one_step_more_is_refused_for_its_number():
     assert codes(whole("steps:\n" + "  - jump: 1 day\n" * 2_001)) == ["E604"]
 
@@ -66,18 +68,21 @@ def test_allow_large_keeps_every_seed():
     assert large(comparison(20_000, network=1)).compare.seeds == tuple(range(1, 20_001))
 
 
+@pytest.mark.slow
 def test_allow_large_lifts_the_limit_on_the_text():
     text = whole("#" * SCENARIO.size_bytes)
     assert codes(text) == ["E107"]
     assert len(large(text).steps) == 1
 
 
+@pytest.mark.slow
 def test_what_could_not_be_held_in_memory_is_refused():
     assert codes(comparison(20, network=300, consensus=300, governance=300)) == ["E604"]
     assert codes(comparison(10**17, network=1)) == ["E604"]
     assert codes("[" + "1," * SCENARIO.events + "1]") == ["E107"]
 
 
+@pytest.mark.slow
 def test_the_work_of_loading_grows_with_the_number_of_steps_and_no_faster():
     def calls(text):
         events = []

@@ -233,6 +233,7 @@ compare:
 """
 
 
+@pytest.mark.slow
 def test_each_cell_of_a_comparison_has_what_it_can_answer():
     compared = asking("{owner: nova, but_for: storm}", more=COMPARED)
 
@@ -273,6 +274,7 @@ def test_an_empty_ledger_does_not_test_the_guarantee_that_is_asked_about():
     assert verdicts[0] != verdicts[1] == verdicts[2]
 
 
+@pytest.mark.slow
 def test_the_workbench_plays_a_story_that_has_lost_a_part_of_its_question_and_says_so():
     reply = Workbench().play("story", f"{STORY}ask: {{owner: nova, but_for: [gone]}}\n", {})
 

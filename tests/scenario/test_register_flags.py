@@ -622,6 +622,7 @@ ODD_HINTS = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("form", ["table", "json"])
 def test_any_mixture_of_odd_cells_gives_rights_with_owners_or_a_remedy(form):
     for draw in map(random.Random, range(300)):

@@ -348,6 +348,7 @@ def test_without_a_standard_elements_count_as_columns():
     assert (one.number, one.words, one.classes, one.owners) == ("7", "VELQUOR", (9, 35), ("Ann", "Ben"))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "pack",
     [

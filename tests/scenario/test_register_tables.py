@@ -181,6 +181,7 @@ def test_a_row_with_a_bare_separator_refuses_its_right_even_if_a_co_owners_row_i
     assert ([one.number for one in reading.taken], [one.number for one in reading.refused]) == (["UK002"], ["UK001"])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-16", "gb18030"])
 def test_a_long_table_is_read_whole_only_if_its_top_has_records(encoding):
     header, rows = "注册号,申请人,商标状态\n", "".join(f"{at},甲公司{'𠀀' * 20},已注册\n" for at in range(1, 1_000))
@@ -436,6 +437,7 @@ def test_a_number_that_stands_twice_is_refused_where_the_tables_do_not_show_whic
     assert [one.words for one in in_order.taken] == ["Y"]
 
 
+@pytest.mark.slow
 def test_damaged_tables_give_a_reading_or_a_cause_and_never_an_error_of_ours():
     chance = random.Random(1)
     pieces = [*(bytes([byte]) for byte in b'",;|\t\r\n\0 0-/\xff'), "²٣".encode(), b"9" * 5000]

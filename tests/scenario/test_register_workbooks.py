@@ -229,6 +229,7 @@ def test_the_texts_of_a_workbook_have_a_limit(monkeypatch):
         read(workbook(SHEET))
 
 
+@pytest.mark.slow
 def test_damaged_sheets_never_give_an_error_of_ours():
     chance = random.Random(1)
     refused = 0
@@ -244,6 +245,7 @@ def test_damaged_sheets_never_give_an_error_of_ours():
     assert 50 < refused < 400
 
 
+@pytest.mark.slow
 def test_the_library_is_not_loaded_without_a_workbook():
     code = "import sys, ipchain.register_files.reading; sys.exit('python_calamine' in sys.modules)"
     assert subprocess.run([sys.executable, "-c", code], check=False).returncode == 0
@@ -269,6 +271,7 @@ for spare_mb in (*range(1, 13), 200):
 """
 
 
+@pytest.mark.slow
 def test_a_lack_of_memory_is_noticed_before_the_library_aborts(tmp_path):
     (tmp_path / "book").write_bytes(workbook(rows(HEADER, *((at, "Aurora", "filed", 1, 2) for at in range(1, 10_000)))))
     command = [sys.executable, "-c", WITH_LITTLE_MEMORY, tmp_path / "book"]

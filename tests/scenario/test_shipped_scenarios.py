@@ -73,6 +73,7 @@ def test_a_scenario_is_the_sample_to_the_letter(name):
     assert dict(shipped_scenarios())[name].read_bytes() == sample.read_bytes()
 
 
+@pytest.mark.slow
 def test_the_index_links_every_scenario_by_its_question_or_its_name():
     index = (shipped("scenarios") / "README.md").read_text(encoding="utf-8")
     texts = {name: text for text, name in re.findall(r"\[([^]]+)\]\(([\w/-]+)\.ipchain\.yaml\)", index)}

@@ -19,6 +19,7 @@ def test_every_expectation_holds(model):
     assert all(one.finding is Finding.HOLDS for one in result.verdicts if not one.built_in)
 
 
+@pytest.mark.slow
 def test_the_page_says_until_which_block_the_stolen_key_counts_and_what_can_be_contested():
     played = run(load("stolen-key"))
     summary = summarise(played, made_from(played, b""), None)

@@ -130,6 +130,7 @@ def test_every_cell_of_a_comparison_has_the_switch():
     assert [(one.faults, one.expect) for one in cells_of(loaded("cut", more=more))] == [((), ())] * 2
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("off", ["sale", "filing", "other"])
 def test_the_resolved_form_plays_the_same_run_and_no_expectation_fails(off):
     story = loaded(off)
@@ -140,6 +141,7 @@ def test_the_resolved_form_plays_the_same_run_and_no_expectation_fails(off):
     assert off in first.answer.expected.en
 
 
+@pytest.mark.slow
 def test_the_picture_of_a_switched_story_lacks_the_captions_of_the_whole_one():
     text = STORY.replace("{id: sale,", "{id: sale, say: Sold while the line is down,")
     runs = (ipchain.run(one) for one in (ipchain.load_text(text, "small"), loaded("cut", text=text)))

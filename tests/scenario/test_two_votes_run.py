@@ -19,6 +19,7 @@ def events(result, kind):
     return [event for _, event in result.trace if type(event) is kind]
 
 
+@pytest.mark.slow
 def test_every_expectation_holds(played):
     scenario, result = played
     written = {one.id for one in scenario.expect}

@@ -44,6 +44,7 @@ def spelled(draw, units):
     return counts, between.join(f"{n}{gap}{draw(st.sampled_from(units[unit].split()))}" for unit, n in counts.items())
 
 
+@pytest.mark.slow
 @given(spelled(TIME_UNITS))
 def test_advice_on_a_time_keeps_every_part(case):
     counts, text = case
@@ -53,6 +54,7 @@ def test_advice_on_a_time_keeps_every_part(case):
     assert read_back(scalars.shift, f"-{text}") <= {-total}
 
 
+@pytest.mark.slow
 @given(spelled(TERM_UNITS))
 def test_advice_on_a_legal_term_keeps_every_part(case):
     counts, text = case
@@ -88,6 +90,7 @@ PIECES = [
 ]
 
 
+@pytest.mark.slow
 @given(st.lists(st.sampled_from(PIECES), max_size=7).map("".join))
 def test_a_spelling_that_counts_as_meant_is_valid(text):
     for kind in scalars.SCALARS.values():

@@ -153,6 +153,7 @@ def test_a_length_of_time_written_out_reads_as_itself(us):
     assert values.duration(figures.span_text(us)) == us
 
 
+@pytest.mark.slow
 @given(st.fractions(0, 1, max_denominator=10_000))
 def test_a_share_written_out_reads_as_itself(share):
     assert values.share(figures.share_text(share)) == share
@@ -172,6 +173,7 @@ def test_a_legal_term_written_out_reads_as_itself(term):
 READERS = [kind.read for kind in scalars.SCALARS.values()]
 
 
+@pytest.mark.slow
 @given(st.sampled_from(READERS), st.text(max_size=40) | st.text("0123456789.:/%- smhinday", max_size=24))
 def test_no_text_makes_a_reader_fail(read, text):
     assert read(text) is not None

@@ -26,6 +26,7 @@ def test_libyaml_reads_a_shipped_file_to_the_same_nodes_and_positions(path):
     assert nodes(fast_events, text) == nodes(full_events, text)
 
 
+@pytest.mark.slow
 def test_the_parsers_agree_on_random_texts_that_both_accept():
     stream = random.Random(1)
     compared = 0

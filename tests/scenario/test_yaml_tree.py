@@ -137,6 +137,7 @@ def test_curly_quotes_in_captions_are_no_damage():
     assert read_tree("say: \u201cAurora\u201d sells\n", "x").get("say").text == "\u201cAurora\u201d sells"
 
 
+@pytest.mark.slow
 def test_a_text_is_parsed_once_however_many_cells_are_made_of_it(monkeypatch):
     parsed = []
     monkeypatch.setattr("ipchain.scenario.yaml.tree.guarded_events", _counted(guarded_events, parsed))

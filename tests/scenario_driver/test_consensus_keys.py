@@ -60,6 +60,7 @@ def findings(result):
     return {one.id: one.finding for one in result.verdicts}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", MODELS)
 @pytest.mark.parametrize("event", ["stolen", "lost", "revoked"])
 def test_the_office_votes_with_its_new_key_and_the_register_goes_on(model, event):
@@ -78,6 +79,7 @@ def test_the_office_votes_with_its_new_key_and_the_register_goes_on(model, event
     assert set(newest.items()) <= counted
 
 
+@pytest.mark.slow
 def test_an_office_that_was_down_when_its_key_changed_goes_on_with_the_new_one():
     down = "  - {id: down, at: 15400 ms, for: 10 s, crash: QN}"
     for model in ("pbft", "tendermint", "authority"):
@@ -87,11 +89,13 @@ def test_an_office_that_was_down_when_its_key_changed_goes_on_with_the_new_one()
         assert ("QN", new) in [key for one in seen(result, VotesCounted) for key in one.keys]
 
 
+@pytest.mark.slow
 def test_an_office_without_a_key_is_not_heard_and_its_colleagues_refuse_nothing():
     result = played("hotstuff", steps="", faults=trouble("revoked"))
     assert [one for one in seen(result, Rejected) if one.sender != one.office] == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", ["pbft", "hotstuff", "tendermint"])
 def test_votes_that_the_old_key_goes_on_signing_count_for_nobody(model, monkeypatch):
     """Norland does not change over, as a thief would not: under models that bear a liar three decide without it."""
@@ -105,6 +109,7 @@ def test_votes_that_the_old_key_goes_on_signing_count_for_nobody(model, monkeypa
     assert [height for height, offices in voters.items() if height > changed and "QN" in offices] == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", ["pbft", "tendermint"])
 def test_offices_that_go_on_counting_votes_under_an_ended_key_are_caught(model, monkeypatch):
     monkeypatch.setattr(ConsensusSigner, "_signer", lambda signer: signer._ring.signer_for(None))
@@ -118,6 +123,7 @@ def test_where_one_office_orders_alone_its_key_stays():
         played("hub")
 
 
+@pytest.mark.slow
 def test_a_recovery_key_that_was_changed_ends_a_stolen_key():
     """The first one would not be believed any more."""
     turn = "  - {id: turn, at: 5 s, rotate-key: {at_office: QM, role: recovery}}"

@@ -31,6 +31,7 @@ def loaded(**keys):
     return scenario
 
 
+@pytest.mark.slow
 def test_a_mix_keeps_its_weights_and_its_sales_come_from_the_owner():
     scenario = loaded(mix={"register": 4, "assign": 2, "licence": 1, "renew": 1})
     result = ipchain.run(scenario)

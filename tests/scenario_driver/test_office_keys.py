@@ -58,6 +58,7 @@ def events(result, kind, **wanted):
     ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", MODELS)
 @pytest.mark.parametrize("event", ["stolen", "lost", "revoked"])
 def test_the_office_has_a_new_key_at_the_end_and_nothing_is_lost(model, event):
@@ -100,6 +101,7 @@ STEPS = """
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", ["raft", "pbft"])
 def test_a_thief_enters_something_until_the_revocation_and_nothing_later(model):
     result = run(scenario(model, steps=STEPS))
@@ -115,6 +117,7 @@ def test_a_thief_enters_something_until_the_revocation_and_nothing_later(model):
     assert [one for one in result.verdicts if one.finding is Finding.DOES_NOT_HOLD] == []
 
 
+@pytest.mark.slow
 def test_a_planned_change_keeps_nobody_waiting():
     steps = "  - {id: change, at: 20 s, rotate-key: {at_office: QN}}"
     result = run(scenario("hotstuff", "slow: {office: QP, delay: +1 ms}", steps, rate=10))
@@ -128,6 +131,7 @@ def test_a_planned_change_keeps_nobody_waiting():
     assert {one.reference for _, one in events(result, EntryExecuted, signer="QN")} == done
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", ["raft", "pbft"])
 def test_real_signatures_make_no_difference(model):
     made = scenario(model, steps=STEPS)
@@ -136,6 +140,7 @@ def test_real_signatures_make_no_difference(model):
     assert [one.height for _, one in events(ideal, KeyChanged)] == [one.height for _, one in events(real, KeyChanged)]
 
 
+@pytest.mark.slow
 def test_the_same_run_has_the_same_trace():
     made = scenario("pbft", steps=STEPS)
     assert run(made).digest == run(made).digest
@@ -157,6 +162,7 @@ def test_a_thief_needs_a_stolen_key_and_an_entry(steps, said):
     assert any(said in problem.message for problem in caught.value.problems)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", ["raft", "pbft"])
 def test_offices_that_go_on_believing_a_revoked_key_are_caught(model, monkeypatch):
     monkeypatch.setattr("ipchain.ledger.key_registry.KeyRegistry.fault", lambda *_: "")

@@ -156,6 +156,7 @@ def test_a_schema_counts_once_the_edition_is_voted_in():
     assert [one.office for _, one in RunFacts(run(scenario, measured=False)).events(SchemaUnread)] == ["US"]
 
 
+@pytest.mark.slow
 def test_an_office_that_guesses_or_stops_in_silence_is_found(monkeypatch):
     steps = (SCHEMA, filing("mark", 15), upgrade("US", 30))
     facts = played(*steps)
@@ -179,6 +180,7 @@ def signatures(facts, step):
     return 1 + len(endorsements_of(transaction_of(facts.requests[step].entry.body)))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("transport", ["simulated", "memory"])
 def test_an_entry_is_judged_by_the_settings_of_its_block(transport):
     secret = "confidential: {to: [GB], text: terms},"
@@ -317,6 +319,7 @@ steps: [
 """
 
 
+@pytest.mark.slow
 def test_linked_ledgers_endorse_what_crosses_and_follow_a_new_number():
     facts = RunFacts(run(loaded(LINKED), measured=False))
 
@@ -325,6 +328,7 @@ def test_linked_ledgers_endorse_what_crosses_and_follow_a_new_number():
     assert not broken(facts)
 
 
+@pytest.mark.slow
 def test_an_office_that_is_late_on_one_of_several_ledgers_is_told():
     schema = motion("schema", 50, "decision: upgrade, version: schema 2", ("JP", "KR", "US"))
     facts = RunFacts(run(loaded(LINKED.replace("steps: [", f"steps: [{schema}, {upgrade('US', 70)},")), measured=False))
@@ -432,6 +436,7 @@ def test_rules_that_the_new_members_cannot_meet_give_way_to_the_default():
     assert "votes-by-head" in keys(of_motion(facts, facts.steps["vote"]).first)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("drawn", [drawn_emergency, drawn_settings])
 def test_a_drawn_schedule_is_written_as_a_file_that_plays_alike(drawn):
     for seed in range(3):

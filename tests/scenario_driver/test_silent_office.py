@@ -35,6 +35,7 @@ expect: [{{outcome: {{step: abroad, is: {outcome}}}}}]
     assert played(tmp_path, story).verdict == "holds"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("office", "fact", "steps", "point"),
     [

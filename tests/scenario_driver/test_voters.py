@@ -31,6 +31,7 @@ def ballots(result):
     return {(one.motion, one.voter): one.choice for one in RunFacts(result).ballots}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("governance", [*LAPSES][::2])
 def test_lapsed_motions_agree_with_the_binomial_formula(governance):
     turnout = Fraction(2, 3)
@@ -38,17 +39,20 @@ def test_lapsed_motions_agree_with_the_binomial_formula(governance):
     assert least <= lapsed(governance, turnout, 100, seed=1) <= most
 
 
+@pytest.mark.slow
 def test_the_interval_excludes_a_wrong_turnout():
     least, most = interval(100, LAPSES["quota: 2/3"](Fraction(2, 3)), 0.01)
     assert not least <= lapsed("quota: 2/3", Fraction(1, 2), 100, seed=1) <= most
 
 
+@pytest.mark.slow
 def test_who_votes_at_one_turnout_votes_alike_at_a_higher_one_and_under_other_rules():
     few = ballots(played("quota: 2/3", "{turnout: 30 %, support: 50 %}", 10))
     many = ballots(played("quota: 100 %", "{turnout: 80 %, support: 50 %}", 10))
     assert few.items() < many.items()
 
 
+@pytest.mark.slow
 def test_a_bloc_votes_as_one_and_loses_with_each_no():
     limits = [f"{{metric: losing_share, at_office: {one}, at_most: 0 %}}" for one in ("QN", "QR")]
     result = played("quota: 1/2", BLOCS, 20, more=f"expect: [{{limit: {limits[0]}}}, {{limit: {limits[1]}}}]")
@@ -66,6 +70,7 @@ def test_a_delay_beyond_the_vote_is_an_absence():
     assert ([one.outcome for one in facts.motions_of_load], facts.ballots) == (["lapsed"] * 5, ())
 
 
+@pytest.mark.slow
 def test_an_entry_meets_no_more_motions_in_a_longer_run():
     held, poll = [], VotingRecord.poll
     with patch.object(VotingRecord, "poll", lambda record, name: held.append(len(record.polls)) or poll(record, name)):
@@ -86,6 +91,7 @@ def test_a_voter_of_ones_own_is_asked_at_every_office(tmp_path):
         ipchain.run(file, voters={"odd": lambda _motion: "maybe"})
 
 
+@pytest.mark.slow
 def test_the_resolved_file_has_the_same_voters_and_the_page_has_their_table(tmp_path):
     voters = "voters: {turnout: 2/3, blocs: {b: {offices: [KE, DE], support: 1/3}}, offices: {KE: {turnout: 100 %}}}"
     (file := tmp_path / "t.ipchain.yaml").write_text(HEAD + MOTIONS + voters)

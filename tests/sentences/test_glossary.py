@@ -36,6 +36,7 @@ def test_rows_stand_in_the_order_of_the_alphabet():
     assert terms == sorted(terms)
 
 
+@pytest.mark.slow
 def test_explain_knows_every_row():
     for row in rows():
         assert f"{row['term']}  (glossary: {row['area']})\n  " in explain(row["term"])

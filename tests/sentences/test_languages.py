@@ -76,6 +76,7 @@ def test_reading_by_section_finds_what_tomllib_finds_in_the_whole_file(language)
         assert list(section(language, name).items()) == list(whole[name].items())
 
 
+@pytest.mark.slow
 def test_the_terminal_section_has_exactly_the_keys_that_the_code_uses():
     asked = set()
     for path in PACKAGE.rglob("*.py"):
@@ -139,6 +140,7 @@ def test_every_shipped_scenario_is_told_in_chinese(name):
         assert step_caption(step.verb, step.act, names_of(scenario)) != step_caption(step.verb, step.act, names)
 
 
+@pytest.mark.slow
 def test_what_a_run_saw_is_told_in_chinese():
     for verdict in run("leader-crash").verdicts:
         assert not LATIN_SENTENCE.search(translate(verdict.observed, "zh")), verdict.observed
@@ -177,6 +179,7 @@ expect:
 """
 
 
+@pytest.mark.slow
 def test_a_third_language_is_one_file_and_its_gaps_are_english(tmp_path):
     shutil.copytree(PACKAGE, tmp_path / "ipchain")
     for name in ("nodes", "scenarios"):

@@ -75,6 +75,7 @@ def test_the_chinese_page_of_a_shipped_scenario_has_no_english_sentence(name):
     assert section("zh", "page")["translation"] in page
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["three-offices", "second-ledger"])
 def test_the_chinese_sheet_of_advice_and_of_a_comparison_has_no_english_sentence(name):
     page = Workbench().page("zh", name, find(name).raw.decode(), {}, seeds=1)
@@ -82,6 +83,7 @@ def test_the_chinese_sheet_of_advice_and_of_a_comparison_has_no_english_sentence
     assert section("zh", "page")["translation"] in page
 
 
+@pytest.mark.slow
 def test_a_copy_keeps_the_chinese_of_what_it_leaves_unchanged():
     workbench, old = Workbench(), SHIPPED["rights/cable-cut"]["title"]
     text = CABLE_CUT.replace(old, "Our own question")
@@ -94,6 +96,7 @@ def test_a_copy_keeps_the_chinese_of_what_it_leaves_unchanged():
     assert not HAN.search(workbench.page("en", "mine", text, {}))
 
 
+@pytest.mark.slow
 def test_the_words_of_a_mark_are_never_translated():
     words = "Midnight passes"
     page = Workbench().page("zh", "mine", CABLE_CUT.replace("words: AURORA", f"words: {words}"), {})

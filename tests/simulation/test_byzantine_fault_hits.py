@@ -37,6 +37,7 @@ def played(model, leader, lasts="5 s"):
     return result, {one.id: one for one in result.verdicts}["faults-strike"], {one.code for one in problems}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", ["pbft", "raft"])
 def test_who_never_leads_tells_no_lie_about_proposals_and_the_run_is_not_tested(model):
     result, strikes, advice = played(model, "QM")
@@ -49,6 +50,7 @@ def test_who_never_leads_tells_no_lie_about_proposals_and_the_run_is_not_tested(
     assert "说谎次数".encode() in page(dossier, "zh")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("lasts", ["5 s", "12 s"])
 def test_who_leads_lies_as_often_as_the_page_says(lasts):
     result, strikes, advice = played("pbft", "QX", lasts)

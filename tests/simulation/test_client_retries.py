@@ -11,6 +11,7 @@ from ipchain.names import MILLISECOND
 from ipchain.scenario.sections.faults import Crash, Insist, TargetRole
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("elsewhere", [False, True])
 @pytest.mark.parametrize("model", ["raft", "pbft"])
 def test_a_storm_of_repeated_requests_takes_effect_once(model, elsewhere):

@@ -47,6 +47,7 @@ def test_offices_that_are_shown_a_text_check_it_themselves(played):
     assert (shown.outcome, shown.by_office) == ("valid", (("DE", "valid"), ("CH", "valid")))
 
 
+@pytest.mark.slow
 def test_the_page_says_who_confirmed_the_text_and_why_another_office_had_nothing_to_show(played):
     dossier = collect_run_data(played)
     for language, sentence in {

@@ -144,6 +144,7 @@ def test_a_crash_ends_the_work_and_a_busy_office_is_slower():
     assert (work(busy, "busy_us", "QN"), work(busy, "busy_us", "QO")) == (5_000 * received, 0)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("model", "seed"), [("raft", 1), ("pbft", 2)])
 def test_the_guarantees_hold_under_drawn_faults_and_the_page_states_the_costs(model, seed):
     costs = Costs({"send": 40_000_000, "verify": 200_000_000})
@@ -203,6 +204,7 @@ def test_the_messages_of_a_plugin_have_costs_too(tmp_path):
         of("Blok")
 
 
+@pytest.mark.slow
 def test_a_file_of_costs_yields_to_the_scenario_and_travels_in_an_archive(tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
     (file := Path("here.yaml")).write_text("sign: 1 ms\nverify: 2 ms\nmessages: {Held: {send: 3 us, receive: 4 us}}\n")
@@ -223,6 +225,7 @@ def test_a_file_of_costs_yields_to_the_scenario_and_travels_in_an_archive(tmp_pa
     assert main(["run", "a.zip"]) == 0
 
 
+@pytest.mark.slow
 def test_the_example_of_the_manual_gives_every_model_the_same_load_and_the_lone_server_is_fastest():
     (text,) = re.findall(r"```yaml\n(ipchain: 1\n.*?)```", (DOCS / "costs.md").read_text(encoding="utf-8"), re.DOTALL)
     example = ipchain.load(text).value

@@ -34,6 +34,7 @@ KINDS = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", KINDS)
 def test_a_sound_protocol_survives_it(name):
     played, verdicts = judged("pbft", fault(*KINDS[name], 10, 15), seconds=100)

@@ -38,6 +38,7 @@ def sick(how, from_s=10, for_s=15, who=(WHO,), name="ill"):
     return fault("disk", DiskFault(who, how), from_s, for_s, name)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("how", FINDS)
 def test_an_office_finds_out_what_its_disk_did_and_nothing_is_lost(how):
     played, verdicts = judged("pbft", sick(how))
@@ -51,6 +52,7 @@ def test_an_office_finds_out_what_its_disk_did_and_nothing_is_lost(how):
     assert (WHO not in heights) is (how == "lost")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", MODELS)
 def test_an_office_that_lost_its_last_writes_never_votes_again_under_any_model(model):
     played, verdicts = judged(model, sick("lose-last-writes"))
@@ -61,6 +63,7 @@ def test_an_office_that_lost_its_last_writes_never_votes_again_under_any_model(m
     assert not broken(verdicts)
 
 
+@pytest.mark.slow
 def test_damaged_blocks_come_back_from_colleagues_and_the_office_votes_again():
     played, verdicts = judged("raft", sick("zeroed"))
 
@@ -70,6 +73,7 @@ def test_damaged_blocks_come_back_from_colleagues_and_the_office_votes_again():
     assert not broken(verdicts)
 
 
+@pytest.mark.slow
 def test_a_disk_fault_that_hit_nothing_leaves_the_run_untested():
     _, verdicts = judged("raft", sick("lose-last-writes", 130, 1))
 
@@ -77,6 +81,7 @@ def test_a_disk_fault_that_hit_nothing_leaves_the_run_untested():
     assert "ill hit nothing" in verdicts["faults-strike"].observed
 
 
+@pytest.mark.slow
 def test_two_illnesses_of_one_disk_and_a_crash_between_them():
     faults = (sick("lying", 5, 20), sick("rolled-back", 8, 10, name="other"), fault("crash", Crash((WHO,)), 12, 2, "c"))
     played, verdicts = judged("pbft", *faults)
@@ -85,6 +90,7 @@ def test_two_illnesses_of_one_disk_and_a_crash_between_them():
     assert not broken(verdicts)
 
 
+@pytest.mark.slow
 def test_with_every_disk_rolled_back_all_offices_stop_safely():
     """Beyond what the model tolerates: what was final is gone, the checks say so, and nothing is decided anew."""
     played, verdicts = judged("raft", sick("lose-last-writes", 10, 15, ("X00", "X01", "X02", "X03", "X04")))
@@ -126,6 +132,7 @@ def test_an_idle_network_does_not_poll(monkeypatch):
     assert 0 < len(timeouts) < 30
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", ["pbft", "hotstuff", "tendermint"])
 def test_one_peer_alone_cannot_allow_an_office_to_vote(model):
     """Where one may lie, two must answer: until the cable is mended an office that comes back stands still."""
@@ -152,6 +159,7 @@ def asks_nobody(monkeypatch):
     monkeypatch.setattr(Restart, "_loss", lambda *_: "")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("planted", "how"),
     [(believes_its_disk, "lose-last-writes"), (believes_its_disk, "zeroed"), (asks_nobody, "rolled-back")],
@@ -196,6 +204,7 @@ faults:
 """
 
 
+@pytest.mark.slow
 def test_a_reader_whose_disk_lost_a_block_that_nobody_heard_of_says_so_and_fetches_it_again():
     scenario, problems = parse(READER, "reader.ipchain.yaml")
     assert scenario is not None, problems

@@ -61,6 +61,7 @@ def files_in(folder):
     return {p.name: p.read_bytes() for p in folder.rglob("*") if p.is_file() and p.name != "provenance.json"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("all_packed", [500, journal.ALL_PACKED])
 def test_a_packed_run_leaves_the_same_files(file, tmp_path, monkeypatch, all_packed):
     file.write_text(QUIET + FAULTS)
@@ -112,6 +113,7 @@ def test_only_recent_executions_are_shared_whoever_is_behind_or_restarts(file, m
     assert not any(vars(entry) for record in ledger[:-4] for entry in record.batch.entries)
 
 
+@pytest.mark.slow
 def test_run_and_report_unpack_only_the_messages_that_the_page_shows(file, tmp_path, monkeypatch):
     pack_early(monkeypatch)
     monkeypatch.setattr(messages, "MOST", 100)
@@ -135,6 +137,7 @@ def test_messages_stay_in_memory_when_there_is_no_room_for_the_temporary_file(fi
     assert list(run(file).trace) == records
 
 
+@pytest.mark.slow
 def test_packed_messages_take_less_than_two_bytes_of_memory_each(monkeypatch):
     monkeypatch.setattr(journal, "NEVER_PACKED", 1)
     monkeypatch.setattr(spill_file, "IN_MEMORY_BYTES", 0)

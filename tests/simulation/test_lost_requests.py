@@ -46,6 +46,7 @@ def broken(text):
     return [one.id for one in result.verdicts if one.finding is Finding.DOES_NOT_HOLD]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", MODELS)
 def test_new_requests_do_not_put_off_those_that_were_lost(model):
     assert broken(BUSY.replace("MODEL", model)) == []

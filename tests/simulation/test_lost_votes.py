@@ -58,10 +58,12 @@ def test_an_office_with_a_damaged_record_catches_up_in_an_idle_network(changed, 
     assert result.ok
 
 
+@pytest.mark.slow
 def test_a_repaired_office_catches_up_with_the_default_settings(changed):
     assert run(changed(MENDED)).ok
 
 
+@pytest.mark.slow
 def test_a_leader_that_leaves_a_repaired_office_behind_fails_every_check_of_agreement(changed, monkeypatch):
     on_entry = "expect:\n  - {id: entry, eventually: {entry: kaze-mark}, within: 60 s}\n"
     # With this timing a heartbeat reaches EM while it is a learner.
@@ -80,6 +82,7 @@ def test_a_leader_that_leaves_a_repaired_office_behind_fails_every_check_of_agre
     assert lost_votes(result.trace.compact) == ()
 
 
+@pytest.mark.slow
 def test_terminal_page_and_summary_name_the_offices_without_a_vote(tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
     assert main(["run", str(DATA / f"{FORGOTTEN}.ipchain.yaml")]) == 1
@@ -99,6 +102,7 @@ def test_terminal_page_and_summary_name_the_offices_without_a_vote(tmp_path, mon
     assert "registers-agree-after-faults" in head_line
 
 
+@pytest.mark.slow
 def test_the_terminal_says_since_when_a_readmitted_office_has_no_vote(tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
     assert main(["run", str(DATA / f"{READMITTED}.ipchain.yaml")]) == 1
@@ -108,6 +112,7 @@ def test_the_terminal_says_since_when_a_readmitted_office_has_no_vote(tmp_path, 
     assert notice in capsys.readouterr().out
 
 
+@pytest.mark.slow
 def test_a_readmitted_office_lacks_only_a_store_and_files_once_it_has_one(changed):
     shorter = ("6 min", "301 s"), ("12 / min", "2 / min")
     (lost,) = lost_votes(run(changed(READMITTED, *shorter)).trace.compact)
@@ -116,6 +121,7 @@ def test_a_readmitted_office_lacks_only_a_store_and_files_once_it_has_one(change
     assert run(changed(READMITTED, *shorter, new_stores("JP", at_s=180))).ok
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", MODELS)
 def test_an_office_with_a_new_store_files_and_completes_a_quorum(changed, model):
     """AU leads first, so it must not propose the first block again. Without CA, every quorum needs AU."""
@@ -133,6 +139,7 @@ def test_an_office_with_a_new_store_files_and_completes_a_quorum(changed, model)
     assert [(one.office, one.until_us is None) for one in lost_votes(result.trace.compact)] == [("AU", False)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", ["raft", "pbft", "hotstuff", "tendermint", "authority"])
 def test_new_stores_restore_a_lost_quorum(changed, model):
     result = run(changed(FORGOTTEN, ("pbft", model), ("rolled-back", "lost"), new_stores("AU", "CA", at_s=70)))

@@ -20,12 +20,14 @@ def block_times_s(variant, stopped):
     return [(later - earlier) / SECOND for earlier, later in pairwise(times)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("stopped", "documented_s"), [((), 5), (("GB",), 5 + 10), (("GB", "JP"), 5 + 10 + 20)])
 def test_besu_waits_its_block_period_and_a_timeout_that_doubles(stopped, documented_s):
     """Besu's manual: a block period of 5 s and a request timeout of 10 s. Messages add a little to each round."""
     assert documented_s <= max(block_times_s("besu-qbft", stopped)) <= documented_s + 0.5 * (1 + len(stopped))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("variant", "least_s", "most_s"), [("fabric-raft", 5, 10 + 2), ("fabric-bft", 25, 25 + 2)])
 def test_fabric_replaces_a_stopped_leader_after_its_timeouts(variant, least_s, most_s):
     assert least_s <= max(block_times_s(variant, ("CN",))) <= most_s

@@ -13,6 +13,7 @@ def stop(_now):
     raise Stop
 
 
+@pytest.mark.slow
 @given(st.lists(st.integers(0, 20_000), max_size=60))
 def test_actions_happen_in_the_order_of_time_then_of_scheduling(kind, times):
     scheduler = kind()
@@ -24,6 +25,7 @@ def test_actions_happen_in_the_order_of_time_then_of_scheduling(kind, times):
     assert done == sorted((time, serial) for serial, time in enumerate(times))
 
 
+@pytest.mark.slow
 @given(st.lists(st.tuples(st.integers(0, 9_000), st.lists(st.integers(0, 5_000), max_size=4)), max_size=20))
 def test_what_is_scheduled_during_the_run_takes_its_place(kind, plan):
     scheduler = kind()

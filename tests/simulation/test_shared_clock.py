@@ -34,6 +34,7 @@ def play_together(worlds):
             step(one)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("order", [1, -1])
 def test_worlds_on_one_clock_leave_the_traces_that_they_leave_alone(order):
     alone, together = three_worlds(), three_worlds(scheduler=Scheduler())

@@ -41,6 +41,7 @@ def test_a_healthy_network_enters_every_request_once_everywhere(model):
         assert sorted(executed_at(played, office)) == sorted(asked)
 
 
+@pytest.mark.slow
 def test_same_scenario_and_seed_give_the_same_trace_under_any_hash_seed():
     code = (
         "import sys; sys.path.insert(0, 'tests/simulation')\n"
@@ -131,6 +132,7 @@ def test_the_check_above_sees_a_host_that_sends_too_early(monkeypatch):
         test_nothing_leaves_before_the_records_above_it_are_durable("raft", monkeypatch)
 
 
+@pytest.mark.slow
 @BOTH
 def test_a_crash_loses_what_was_not_synced_and_keeps_the_rest(model):
     played = world(model, seconds=60, rate=5, disk_us=200_000, faults=(fault("crash", Crash((X[1],)), 10.05, 5),))
@@ -145,6 +147,7 @@ def test_a_crash_loses_what_was_not_synced_and_keeps_the_rest(model):
     assert sorted(executed_at(played, X[2])) == sorted(asked), "no request is lost, none is entered twice"
 
 
+@pytest.mark.slow
 def test_unsynced_records_are_counted_when_a_crash_takes_them():
     played = world("raft", seconds=60, rate=5, disk_us=200_000, faults=tuple(
         fault("crash", Crash((X[0],)), 10 + number, 0.5, f"c{number}") for number in range(8)
@@ -262,6 +265,7 @@ def test_the_disk_holds_blocks_and_submissions_of_its_office():
         assert [block.header.height for block in played.ledgers()[office]] == list(range(1, host.office.height + 1))
 
 
+@pytest.mark.slow
 @BOTH
 def test_shared_execution_leaves_the_trace_as_it_is(model):
     digests = set()
@@ -290,6 +294,7 @@ def test_where_only_links_exist_a_cut_leaves_groups_and_messages_take_the_way_ro
     assert len(heads(played)) == 1
 
 
+@pytest.mark.slow
 @BOTH
 def test_a_crash_while_paused_with_the_disk_at_work_leaves_no_request_undecided(model):
     """A sync that ended during the pause is lost in the crash, so the office catches up after its restart."""

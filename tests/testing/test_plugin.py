@@ -246,6 +246,7 @@ def commands_of_examples():
     return [step["run"] for step in steps if "run" in step], gitlab["scenarios"]["script"]
 
 
+@pytest.mark.slow
 def test_the_commands_of_the_examples_work(tmp_path):
     (tmp_path / "scenarios").mkdir()
     (tmp_path / "scenarios" / "healthy.ipchain.yaml").write_text(HEALTHY, encoding="utf-8")

@@ -81,6 +81,7 @@ def test_every_change_shows_in_the_digest(story):
     assert told(*story).digest() != told(*STORY).digest()
 
 
+@pytest.mark.slow
 @given(st.lists(st.integers(0, 10**12), max_size=600), st.lists(st.integers(0, 600), max_size=4))
 def test_asking_for_the_digest_on_the_way_does_not_change_it(moments, asked_at):
     """Records are hashed in portions of 256; where a portion ends must not show."""

@@ -43,6 +43,7 @@ def test_a_story_gets_the_answer_and_the_hash_of_a_run_with_reasons_in_words():
         assert "not-owner" not in answer["steps"][2]["became"][language]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("with_causes", [False, True])
 def test_the_changes_under_but_for_are_played_only_for_the_gallery(with_causes):
     text = SMALL.rpartition("  - assign")[0].replace("- assign:", "- id: sale\n    assign:")
@@ -54,6 +55,7 @@ def test_the_changes_under_but_for_are_played_only_for_the_gallery(with_causes):
     assert answer["traceHash"] == ipchain.run(ipchain.load_text(text, "small")).trace_hash
 
 
+@pytest.mark.slow
 def test_the_page_is_that_of_the_text_that_is_asked_about():
     workbench = Workbench()
     call(workbench, "play", text=SMALL)
@@ -67,6 +69,7 @@ def test_a_run_past_its_time_has_no_answer():
     assert call(Workbench(), "play", text=text, wall_time_us=1) == {"answer": None, "problems": []}
 
 
+@pytest.mark.slow
 def test_a_comparison_tells_its_progress_and_how_many_seeds_it_played():
     told = []
     text = SMALL + "variants: {consensus: {a: raft, b: hub}}\ncompare: {axes: {consensus: [a, b]}, seeds: 1-30}\n"

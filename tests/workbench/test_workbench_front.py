@@ -32,6 +32,7 @@ def answer(text):
     return ipchain.run(ipchain.load_text(text, "mine")).answer
 
 
+@pytest.mark.slow
 def test_each_kind_of_question_has_a_story_and_a_sentence_with_its_blanks():
     kinds = {ipchain.load_text(filled(key, "DE"), "mine").value.ask[0].kind for key in STARTERS}
     asked = next(key["shape"] for key in describe()["scenario"] if key["key"] == "ask")
@@ -47,6 +48,7 @@ def test_each_kind_of_question_has_a_story_and_a_sentence_with_its_blanks():
             assert (set(re.findall(r"\[(\w+)\]", title)) if title else blanks) == blanks - {"day"}, key
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("office", ["DE", "CN", "GB", "GE"])
 @pytest.mark.parametrize("key", STARTERS)
 def test_a_story_answers_its_question_and_says_where_the_law_is_unknown(key, office):
@@ -61,6 +63,7 @@ def test_a_story_answers_its_question_and_says_where_the_law_is_unknown(key, off
     assert [line.step for line in found.steps if line.tone == "refused" and line.step not in asked.steps] == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("key", [key for key, text in STARTERS.items() if OFF.search(text)])
 def test_every_step_that_is_off_can_be_switched_on_and_one_of_them_matters(key):
     text = filled(key, "DE")
@@ -103,6 +106,7 @@ def test_the_example_certificate_holds_and_the_forged_one_does_not():
     assert [one.verdict for one in checked] == ["demonstration", "not-genuine"]
 
 
+@pytest.mark.slow
 def test_advice_names_the_candidate_of_each_run():
     told = []
 

@@ -47,6 +47,7 @@ def shipped(name):
     return find(name).raw.decode()
 
 
+@pytest.mark.slow
 def test_either_switch_saves_the_priority_and_the_command_line_agrees():
     page = Page(shipped("priority-race"))
     answer, hint = page.answer(), page.call("hint", switch="japan-cut-off")
@@ -75,6 +76,7 @@ def test_expectations_rest_only_where_there_are_some(expect, state):
     assert Page(f"{PLEDGE}expect: {expect}\nswitched_off: [sale]\n").answer()["expectations"]["state"] == state
 
 
+@pytest.mark.slow
 def test_a_court_undoes_the_forged_sale():
     before = shipped("stolen-key")
     steps = (
@@ -89,6 +91,7 @@ def test_a_court_undoes_the_forged_sale():
     assert Page(before).question()["short"]["en"].startswith("Nightly Trade")
 
 
+@pytest.mark.slow
 def test_a_pledge_outlasts_the_sale():
     page = Page(PLEDGE)
     question = page.question()
@@ -99,6 +102,7 @@ def test_a_pledge_outlasts_the_sale():
     assert page.findings("filing", "pledge", "sale", "other") == ["differs", "decides", "decides", "same"]
 
 
+@pytest.mark.slow
 def test_an_office_can_be_cut_off_for_good_although_an_expectation_waits_for_the_end_of_the_cut():
     text = shipped("cable-cut").replace("    for: 2 min\n", "").replace("20 / min", "1 / min")
     answer = Page(text).answer()
@@ -170,6 +174,7 @@ def test_the_step_that_is_asked_about_cannot_be_switched_off_and_its_row_says_so
         page.findings("nothing")
 
 
+@pytest.mark.slow
 def test_a_comparison_has_rows_and_hints_for_what_does_not_vary():
     more = "consensus: pbft\ndated_by: order\nvariants: {consensus: {a: raft, b: hub}}\n"
     page = Page(PLEDGE.replace("[DE]", "[DE, FR, IT]") + more + "compare: {axes: {consensus: [a, b]}, seeds: 1-1}\n")

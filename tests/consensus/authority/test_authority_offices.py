@@ -4,6 +4,8 @@ from dataclasses import replace
 from fractions import Fraction
 from itertools import pairwise
 
+import pytest
+
 from ipchain.checkers.verdict import Finding
 from ipchain.consensus.authority.replica import Replica
 from ipchain.consensus.authority.settings import AuthoritySettings
@@ -17,6 +19,7 @@ from ipchain.trace import BlockCommitted, RoundEntered
 HUNT = (("crash", Crash(TargetRole("leader"))), ("partition", Partition(isolate=TargetRole("leader"))))
 
 
+@pytest.mark.slow
 def test_epochs_begin_also_while_offices_fall():
     faults = tuple(
         Fault(f"hunt-{number}", *HUNT[number % 2], (10 + 9 * number) * SECOND, None, 6 * SECOND, "", 0)
@@ -31,6 +34,7 @@ def test_epochs_begin_also_while_offices_fall():
     assert len({event.round for event in entered if event.why == "given up"}) >= 5
 
 
+@pytest.mark.slow
 def test_a_clock_that_is_a_minute_ahead_and_then_set_right_holds_no_office_up():
     scenario = load("healthy", overrides=("consensus.model=authority",))
     wrong = Fault("wrong", "skew", Skew((scenario.offices[1].code,), MINUTE), 20 * SECOND, None, 30 * SECOND, "", 0)
@@ -44,6 +48,7 @@ def test_a_clock_that_is_a_minute_ahead_and_then_set_right_holds_no_office_up():
     assert max(after - before for before, after in pairwise(filled)) < 4 * SECOND
 
 
+@pytest.mark.slow
 def test_an_office_that_is_always_late_is_waited_for_ever_more_rarely(monkeypatch):
     """Found by a drawn schedule: it said in every lap that it was there, and kept everybody waiting again."""
     scenario = load("healthy", overrides=("consensus.model=authority",))
@@ -67,6 +72,7 @@ def test_an_office_that_is_always_late_is_waited_for_ever_more_rarely(monkeypatc
     assert min(given_up()[1:5]) > 2 * max(laps[2:5])
 
 
+@pytest.mark.slow
 def test_offices_that_all_restart_while_they_are_cut_off_from_one_another_go_on_afterwards():
     """All offices abandoned the lap before, and their repeated GiveUps were lost."""
     scenario = load("healthy", overrides=("consensus.model=authority",))

@@ -1,5 +1,6 @@
 """No schedule makes two ledgers differ, and a rule that is a little weaker is found out."""
 
+import pytest
 from authority_schedule import ledgers_agree, play
 
 from ipchain.consensus.authority.lap_change import LapChange
@@ -17,6 +18,7 @@ def test_hostile_schedules_never_make_two_ledgers_differ():
     assert sum(max(cluster.heights()) >= 5 for cluster in played) >= SCHEDULES // 3
 
 
+@pytest.mark.slow
 def test_an_office_that_opens_a_lap_on_its_own_chain_alone_is_found_out(monkeypatch):
     """Planted: it asks that more than half gave the lap before up, and not what they hold."""
 

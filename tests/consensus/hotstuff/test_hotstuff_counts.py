@@ -33,6 +33,7 @@ def test_a_filing_alone_takes_its_exact_number_of_messages_and_delays(variant, r
     assert not net.reasons()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("members", [4, 7, 16])
 def test_under_load_a_decision_costs_one_view_of_2n_minus_2_messages(members):
     settings = HotStuffSettings(leader_window=1_000, block_interval_us=0, block_size=1, status_interval_us=10**9)

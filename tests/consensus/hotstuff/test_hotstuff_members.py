@@ -100,6 +100,7 @@ def test_an_office_that_left_while_it_waited_for_a_leader_gives_no_office_up():
     assert not net.counts["Timeout"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("variant", ["three-chain", "two-chain"])
 def test_members_change_in_drawn_schedules_and_nothing_breaks(variant):
     changes = 0

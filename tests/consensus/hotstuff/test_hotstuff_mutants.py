@@ -55,6 +55,7 @@ def test_a_lock_that_does_not_survive_a_restart_is_caught(monkeypatch):
 # ---- drawn schedules -----------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 def test_the_unchanged_code_raises_no_alarm():
     assert first_catch(range(8)) is None
 

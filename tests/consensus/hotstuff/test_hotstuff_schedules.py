@@ -13,6 +13,7 @@ from ipchain.trace import Contradicted
 VARIANTS = [replace(QUICK, variant=variant) for variant in ("three-chain", "two-chain")]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("settings", VARIANTS, ids=lambda settings: settings.variant)
 def test_forty_drawn_schedules_break_no_predicate_and_commit_everything_after_healing(settings):
     seen = Counter()
@@ -34,12 +35,14 @@ def test_forty_drawn_schedules_break_no_predicate_and_commit_everything_after_he
     assert all(seen[what] >= 3 for what in rare), seen
 
 
+@pytest.mark.slow
 def test_schedules_with_seven_members_hold_too():
     for seed in range(10):
         net, done, _ = drawn_run(seed, 7)
         assert done, (seed, net.heights())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("settings", VARIANTS, ids=lambda settings: settings.variant)
 @pytest.mark.parametrize("liar", [0, 1])
 def test_a_liar_among_four_breaks_nothing_in_drawn_schedules(liar, settings):

@@ -47,6 +47,7 @@ def test_fewer_than_four_members_still_decide(members):
     assert net.heights() == [2] * members
 
 
+@pytest.mark.slow
 def test_latency_under_normal_delays_agrees_with_the_order_statistics():
     """V6: N(250, 50) ms, n = 4: the third replica has decided after 733.3 ms in the mean, the first after 677.6."""
     dice = random.Random(6)

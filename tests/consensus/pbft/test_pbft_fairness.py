@@ -88,6 +88,7 @@ def test_with_rotation_every_primary_has_its_turn_and_nothing_is_lost(every):
     assert len({tuple(net.ledger(office)) for office in net.offices}) == 1
 
 
+@pytest.mark.slow
 def test_drawn_schedules_hold_while_primaries_rotate():
     for seed in range(12):
         _, done, _ = drawn_run(seed, settings=replace(QUICK, rotate_after=3))
@@ -111,6 +112,7 @@ def decided_in(seconds, *, slow, **settings):
     return entry
 
 
+@pytest.mark.slow
 def test_a_primary_just_quick_enough_costs_much_and_rotation_bounds_the_damage():
     """Rotation keeps at least a tenth of the throughput with an honest primary."""
     normal = decided_in(5, slow=False)
@@ -118,6 +120,7 @@ def test_a_primary_just_quick_enough_costs_much_and_rotation_bounds_the_damage()
     assert decided_in(5, slow=True, rotate_after=4) >= normal // 10
 
 
+@pytest.mark.slow
 def test_with_f_members_silent_the_others_go_on():
     net = Net(7)
     silent = net.offices[5:]

@@ -43,6 +43,7 @@ def memory_of(replica):
     }  # fmt: skip
 
 
+@pytest.mark.slow
 @settings(max_examples=200, deadline=None)
 @given(st.lists(spoken, min_size=1, max_size=40))
 def test_with_and_without_a_fast_path_a_replica_answers_and_remembers_the_same(story):

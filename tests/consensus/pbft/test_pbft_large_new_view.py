@@ -96,6 +96,7 @@ def test_a_second_message_of_one_member_replaces_its_first_and_no_other():
     assert net.give(me, liar, brief) == ()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("members", [4, 7])
 def test_drawn_schedules_hold_when_every_new_view_travels_in_brief(always_in_brief, members):
     asked = 0

@@ -34,6 +34,7 @@ def first_catch(seeds, *, patience_us=20_000_000, only_safety=False, **options):
     return None
 
 
+@pytest.mark.slow
 def test_the_unchanged_code_raises_no_alarm():
     assert first_catch(range(25)) is None
     assert first_catch(range(10), liar=0) is None
@@ -52,6 +53,7 @@ def test_counting_a_member_twice_is_caught(monkeypatch):
     assert caught[0] == "P-I4 CommitSupported"
 
 
+@pytest.mark.slow
 def test_forgetting_what_was_prepared_on_entering_a_view_is_caught(monkeypatch):
     PLANTS["m35"].plant(monkeypatch)
     caught = first_catch(range(75, 325))
@@ -115,12 +117,14 @@ def test_a_view_change_that_is_never_repeated_is_caught(monkeypatch):
     assert caught[0] == NOT_LIVE
 
 
+@pytest.mark.slow
 def test_a_checkpoint_that_never_gets_stable_is_caught(monkeypatch):
     """The window never moves, so the primary stops at the high watermark."""
     PLANTS["P23"].plant(monkeypatch)
     assert first_catch(range(3)) == (NOT_LIVE, 0)
 
 
+@pytest.mark.slow
 def test_joining_no_office_is_caught(monkeypatch):
     """A member that ignores f + 1 VIEW-CHANGEs stays until its own timer expires."""
     PLANTS["m41"].plant(monkeypatch)
@@ -136,6 +140,7 @@ def _trust_the_kernel_no_longer(monkeypatch):
     monkeypatch.setattr(SafetyKernel, "require_durable", does_nothing)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("members", "guarded"), [(4, True), (4, False), (7, False)])
 def test_a_log_that_goes_on_counting_after_leaving_its_view_is_caught(monkeypatch, members, guarded):
     """The office's own kernel would not let such votes leave."""

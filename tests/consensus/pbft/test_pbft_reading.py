@@ -100,6 +100,7 @@ def old_copies(seed):
     return len(answered), len(stale)
 
 
+@pytest.mark.slow
 def test_no_read_in_drawn_schedules_misses_what_was_final():
     found = [old_copies(seed) for seed in range(12)]
     assert sum(answered for answered, _ in found) > 60

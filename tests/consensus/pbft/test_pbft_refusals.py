@@ -416,6 +416,7 @@ def bounds_hold(net, seat):
     assert len(core._catch_up._claims) <= members
 
 
+@pytest.mark.slow
 def test_a_flood_of_one_member_fills_nothing_beyond_its_bounds():
     net = network()
     dice = RandomStream(4, "flood")
@@ -489,6 +490,7 @@ ANYTHING = st.one_of(
 )
 
 
+@pytest.mark.slow
 @settings(max_examples=600, deadline=None)
 @given(ANYTHING, NAMES)
 def test_no_message_makes_a_core_raise_or_change_what_it_stands_for(message, sender):

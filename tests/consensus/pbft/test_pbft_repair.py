@@ -394,6 +394,7 @@ def givers(net):
     return Counter(sender for _, sender, _, message in net.sent if isinstance(message, m.Decided))
 
 
+@pytest.mark.slow
 def test_an_office_that_is_far_behind_fetches_from_several_members_at_the_same_time_and_nothing_twice():
     """Each decision carries its proof, so any member may supply it."""
     net, away = far_behind()
@@ -404,6 +405,7 @@ def test_an_office_that_is_far_behind_fetches_from_several_members_at_the_same_t
     assert net.ledger(away) == net.ledger(net.offices[0])
 
 
+@pytest.mark.slow
 def test_a_member_that_gives_false_decisions_is_asked_no_more():
     """It is found out by the first that comes next, and the others are enough."""
 

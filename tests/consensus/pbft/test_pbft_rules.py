@@ -92,6 +92,7 @@ def test_f_plus_one_others_ahead_are_joined_at_the_smallest_of_their_views():
     assert view_to_join(0, [0, 0, 0, 1], 2) is None
 
 
+@pytest.mark.slow
 @given(st.integers(0, 5), st.lists(st.integers(0, 9), max_size=9), st.integers(1, 4))
 def test_joining_once_is_joining_to_the_end(current, highest, weak):
     """After joining there are no longer f + 1 others ahead."""
@@ -259,6 +260,7 @@ def test_every_message_and_record_has_one_encoding_and_its_own_tag():
     assert {140, 142, 143, 144, 145} <= set(done)
 
 
+@pytest.mark.slow
 @settings(max_examples=200)
 @given(st.binary(max_size=80))
 def test_bytes_that_are_no_message_are_refused_by_the_decoder(raw):

@@ -35,12 +35,14 @@ def test_sixty_drawn_schedules_break_no_predicate_and_commit_everything_after_he
     assert all(seen[what] >= 3 for what in rare), seen
 
 
+@pytest.mark.slow
 def test_schedules_with_seven_members_hold_too():
     for seed in range(12):
         net, done, _ = drawn_run(seed, 7)
         assert done, (seed, net.heights())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("liar", [0, 1])
 def test_a_liar_among_four_breaks_nothing_in_drawn_schedules(liar):
     accused = Counter()
@@ -51,6 +53,7 @@ def test_a_liar_among_four_breaks_nothing_in_drawn_schedules(liar):
     assert set(accused) == {net.offices[liar]}
 
 
+@pytest.mark.slow
 def test_real_and_ideal_signatures_give_the_same_outcome():
     for seed in (3, 8):
         ideal, done, _ = drawn_run(seed)

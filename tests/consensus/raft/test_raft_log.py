@@ -51,6 +51,7 @@ def test_a_stretch_has_as_many_entries_as_fit_but_always_one():
     assert log.entries_from(4, 1) == (entry(1, "4"),)
 
 
+@pytest.mark.slow
 @settings(deadline=None)
 @given(
     st.lists(st.integers(1, 4), min_size=1, max_size=20).map(sorted),
@@ -84,6 +85,7 @@ def test_the_size_of_a_batch_counts_bodies_signatures_and_an_allowance():
     assert size_of(batch("abc", "d")) == ENVELOPE_BYTES + (3 + 64 + ENVELOPE_BYTES) + (1 + 64 + ENVELOPE_BYTES)
 
 
+@pytest.mark.slow
 @settings(deadline=None)
 @given(st.lists(st.integers(1, 6), max_size=30), st.integers(0, 7), st.integers(0, 40))
 def test_the_bisection_finds_what_a_plain_search_finds(steps: list[int], term: int, index: int):
@@ -95,6 +97,7 @@ def test_the_bisection_finds_what_a_plain_search_finds(steps: list[int], term: i
     assert log_with(*terms).latest_not_above(term, index) == plain
 
 
+@pytest.mark.slow
 @settings(deadline=None)
 @given(st.lists(st.tuples(st.integers(0, 8), st.integers(1, 3)), max_size=12))
 def test_sizes_stay_right_through_any_cuts(cuts: list[tuple[int, int]]):

@@ -27,6 +27,7 @@ def test_no_schedule_breaks_a_guarantee_and_the_rare_situations_do_occur(n: int,
     assert {"leader-alive", "log-mismatch", "stale-refusal", "log-behind", "already-voted"} <= reasons
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("n", "seeds"), [(3, range(60)), (5, range(40))], ids=["three", "five"])
 def test_members_come_and_go_and_the_lead_is_handed_over_under_the_same_faults(n: int, seeds: range):
     """R-I12, R-I19 and R-I20 beside the others; at the end those vote who are to by the ledger."""

@@ -234,6 +234,7 @@ def test_what_a_proposer_offered_in_vain_is_offered_again_when_its_turn_comes_ba
     assert [round_ for round_, proposal in proposals.items() if proposal.batch.entries] == [0, 4]
 
 
+@pytest.mark.slow
 def test_one_stray_vote_in_a_quiet_hour_costs_one_empty_block():
     """Otherwise the rounds would grow without end, and delay the next entry."""
     net = settled()
@@ -462,6 +463,7 @@ def test_a_record_that_is_none_of_ours_is_a_fault_of_the_disk():
 # ---- absence ------------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 def test_an_office_that_was_away_fetches_every_decision_in_pages():
     net = Net()
     net.start("AA", "AB", "AC")

@@ -25,6 +25,7 @@ def turns(rotation, heights, rounds=(0,)):
         yield tuple(rotation.proposer(round_) for round_ in rounds)
 
 
+@pytest.mark.slow
 @settings(deadline=None)
 @given(POWERS, st.integers(0, 100))
 def test_over_any_w_turns_every_member_proposes_exactly_as_often_as_its_power(powers, start):
@@ -46,6 +47,7 @@ def test_of_equals_the_first_by_code_has_its_turn_first():
     ]
 
 
+@pytest.mark.slow
 @settings(deadline=None)
 @given(POWERS, st.lists(st.integers(0, 7), min_size=1, max_size=12))
 def test_what_was_looked_at_ahead_changes_nothing(powers, ahead):
@@ -75,6 +77,7 @@ def test_a_newcomer_waits_and_leaving_and_coming_back_gains_no_turn():
     assert max(far) - min(far) <= 4
 
 
+@pytest.mark.slow
 @settings(deadline=None)
 @given(st.lists(st.integers(0, 5), min_size=8, max_size=8), st.integers(2, 6))
 def test_after_a_change_of_members_all_agree_on_the_turns_and_no_turn_has_two_proposers(ahead, change):

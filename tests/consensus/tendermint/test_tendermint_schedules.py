@@ -26,6 +26,7 @@ def test_sixty_drawn_schedules_break_no_predicate_and_decide_everything_after_he
     assert all(seen[what] >= 3 for what in rare), seen
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("liar", [0, 1])
 def test_a_liar_among_four_breaks_nothing_in_drawn_schedules(liar):
     """M-I12: whoever is accused has lied."""
