@@ -63,7 +63,7 @@ def test_scaled_numbers_are_the_numbers(values):
 def test_a_sum_of_floats_loses_nothing():
     values = [1e16, 1.0, -1e16]
 
-    assert sum(values) == 0.0, "a plain sum does lose the one"
+    assert values[0] + values[1] + values[2] == 0.0, "plain addition does lose the one"
     assert mean(values) == Fraction(1, 3)
 
 

@@ -4,6 +4,8 @@ A broker does not say that it dropped a message, so every test lets a permitted 
 that has come, whatever went before it has come or never will.
 """
 
+from concurrent.futures import ThreadPoolExecutor
+
 import pytest
 from tools import require
 
@@ -110,7 +112,8 @@ def test_the_largest_frame_passes_and_a_larger_packet_ends_the_connection(broker
         em.publish("demo/from/EM/all", bytes(LARGEST_FRAME_BYTES))
         assert ru.receive() == ("demo/from/EM/all", bytes(LARGEST_FRAME_BYTES))
 
-        with pytest.raises(ConnectionError):
-            say_and_listen(em, bytes(2 * LARGEST_FRAME_BYTES))
+        # In its own thread: Python 3.14 raises the error of a failed TLS write again on the thread's next connection.
+        with ThreadPoolExecutor() as thread, pytest.raises(ConnectionError):
+            thread.submit(say_and_listen, em, bytes(2 * LARGEST_FRAME_BYTES)).result()
         au.publish("demo/from/AU/all", b"done")
         assert heard_until_done(ru) == []
