@@ -431,6 +431,7 @@ def test_a_variable_holds_several_values(here):
 
 
 @pytest.mark.slow
+@pytest.mark.usefixtures("unmeasured_subprocesses")
 def test_a_disk_that_fills_up_during_the_run_is_exit_4_with_the_path_and_nothing_half_written(here):
     command = f"ulimit -f 8; exec {sys.executable} -m ipchain run healthy.ipchain.yaml"
     done = subprocess.run(

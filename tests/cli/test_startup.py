@@ -156,6 +156,7 @@ def test_the_help_of_run_names_codes_flags_and_variables(tmp_path):
         ("fuzz raft --seeds 1", "ipchain.report.page ipchain.report.data jinja2 joblib"),
     ],
 )
+@pytest.mark.usefixtures("unmeasured_subprocesses")
 def test_a_verb_loads_only_what_it_needs(words, unneeded, tmp_path):
     said = process(*words.split(), cwd=tmp_path, PYTHONPROFILEIMPORTTIME="1")
     loaded = {line.rpartition("|")[2].strip() for line in said.err.splitlines()}
