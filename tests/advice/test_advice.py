@@ -90,6 +90,7 @@ def test_a_central_database_wins_when_it_suffices():
     assert ipchain.advise({"filings": {"MT": 0}}, jobs=1).fits
 
 
+@pytest.mark.slow
 def test_both_sides_of_a_cut_go_on_only_with_two_ledgers():
     rows = advised("region").data.register.rows
 

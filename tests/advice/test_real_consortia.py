@@ -88,6 +88,7 @@ def test_the_choice_keeps_volumes_size_witness_and_central_office():
     assert "first_leader: EP" in advised("witness").data.replays["choice.yaml"]
 
 
+@pytest.mark.slow
 def test_only_validators_count_for_faults_and_the_platform_is_named():
     advice = advised("validators")
     choice = ipchain.load_text(advice.data.replays["choice.yaml"]).value.governance.constitution
@@ -97,6 +98,7 @@ def test_only_validators_count_for_faults_and_the_platform_is_named():
     assert "Fabric" in wording.facts(advice.data)[-1][1].text()
 
 
+@pytest.mark.sampled(3)
 @pytest.mark.parametrize("model", ["hub", "raft", "authority", "pbft", "tendermint", "hotstuff"])
 def test_the_largest_filing_is_played(model):
     text = "filings: {EM: 1000, IT: 500, PL: 100, MT: 1}\nentry: 100 KB\nneeds: {wait: 5 s}"

@@ -82,6 +82,7 @@ def test_dir_is_short_and_every_name_in_it_works(what):
     assert "object at 0x" not in repr(thing)
 
 
+@pytest.mark.sampled(2)
 @pytest.mark.parametrize("what", PUBLIC)
 def test_every_public_name_of_a_class_is_in_its_dir(what):
     """A name that works and is hidden is one of the few that stay for older callers."""

@@ -11,7 +11,7 @@ import argparse
 import sys
 from collections.abc import Iterator
 from fractions import Fraction
-from functools import partial
+from functools import cache, partial
 from itertools import count, islice
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -33,9 +33,14 @@ FASTER = Fraction(10)
 """The speed of runs with processes."""
 
 
+@cache
+def _names_on_one_ledger() -> list[str]:
+    return [name for name, _ in shipped_scenarios() if not load(name).ledgers]
+
+
 def plays() -> Iterator[Scenario]:
     """Every shipped scenario that can be played live, under every model that it allows, each time with another seed."""
-    names = [name for name, _ in shipped_scenarios() if not load(name).ledgers]
+    names = _names_on_one_ledger()
     for seed in count(1):
         for place, name in enumerate(names):
             model = tuple(MODELS)[(place + seed) % len(MODELS)]

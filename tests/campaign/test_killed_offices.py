@@ -11,6 +11,8 @@ from ipchain.identity.roster import Member, Membership
 from ipchain.node.wire.members import Consortium, EpochMembers
 from ipchain.node.wire.sealing import Sealer
 
+pytestmark = pytest.mark.slow
+
 KILLS = 3
 EVERY_MS = 4000
 """Long enough for an election on a busy computer, so that there is a leader to kill."""
@@ -30,7 +32,6 @@ def test_offices_that_are_killed_lose_nothing_and_vote_in_one_way(killed):
     assert outcome.frames > 0
 
 
-@pytest.mark.slow
 def test_a_ledger_without_its_last_entries_would_be_noticed(killed, monkeypatch):
     world, votes = killed
     ledgers = dict(world.ledgers())
@@ -39,7 +40,6 @@ def test_a_ledger_without_its_last_entries_would_be_noticed(killed, monkeypatch)
     assert [fault.split(":")[0] for fault in Outcome(world, votes).faults] == ["lost"]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("protocol", "first", "second", "recipients"),
     [

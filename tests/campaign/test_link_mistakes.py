@@ -12,8 +12,6 @@ from ipchain.experiment.workers import WorkerPool
 from ipchain.scenario.describing.writer import resolved
 from ipchain.scenario.loader import load, parse
 
-pytestmark = pytest.mark.slow
-
 FOUND_AT = {
     "expiry-by-the-senders-clock": 3,
     "the-sender-concludes-too-late": 28,
@@ -55,16 +53,19 @@ FOUND_AT = {
 """A seed that shows each mistake."""
 
 
+@pytest.mark.slow
 def test_drawn_schedules_on_several_ledgers_hold():
     assert [one.broken for one in find_violations("ledgers", range(12))] == [()] * 12
 
 
+@pytest.mark.slow
 def test_a_drawn_schedule_written_to_a_file_gives_the_same_trace():
     schedule = schedule_of("ledgers", 3)
 
     assert play(parse(resolved(schedule), schedule.name)[0]).digest == play(schedule).digest
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("mistake", MISTAKES)
 def test_the_fuzzer_finds_a_planted_mistake_by_its_guarantee(mistake):
     assert first_catch(mistake, range(FOUND_AT[mistake], FOUND_AT[mistake] + 100), draw=3) is not None
@@ -74,6 +75,7 @@ def test_the_fourth_draw_also_finds_the_rarest_of_them():
     assert first_catch("any-secret-opens", range(57, 1000), draw=4) is not None
 
 
+@pytest.mark.slow
 def test_a_mistake_in_publishing_is_shrunk_to_a_filing_a_crossing_and_a_licence():
     mistake = "licences-are-not-published"
     with planted(mistake):
@@ -83,11 +85,13 @@ def test_a_mistake_in_publishing_is_shrunk_to_a_filing_a_crossing_and_a_licence(
     assert run(parse(small.body, "small")[0]).ok
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("pair", PAIRS[1::7])
 def test_two_registers_holds_under_another_pair_of_models(pair):
     assert run(load("two-registers", overrides=overrides(*pair)), keep_messages=False, measured=False).ok
 
 
+@pytest.mark.slow
 def test_the_table_shows_what_a_halt_of_the_sender_does():
     rows = [row(proof, "sender halts once it is taken", [1])[-1] for proof in ("members", "notaries", "hash-lock")]
 

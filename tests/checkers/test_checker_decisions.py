@@ -202,6 +202,7 @@ EVERYWHERE = [
 ]
 
 
+@pytest.mark.sampled(7)
 @pytest.mark.parametrize("plant", EVERYWHERE)
 @pytest.mark.parametrize("model", ["raft", "pbft"])
 def test_a_fault_that_all_offices_share_is_caught(monkeypatch, model, plant):
@@ -413,6 +414,7 @@ MODELS = [
 QUOTAS = ((Fraction(1, 3), False), (Fraction(1, 2), True), (Fraction(2, 3), False))
 
 
+@pytest.mark.sampled(15)
 @pytest.mark.parametrize("model", MODELS)
 @pytest.mark.parametrize("of", ["all", "cast"])
 @pytest.mark.parametrize("veto", [(), ("QM",), ("QM", "QN")])
@@ -469,6 +471,7 @@ def test_a_motion_may_be_called_like_a_right():
     assert namesakes() == set()
 
 
+@pytest.mark.sampled(3)
 @pytest.mark.parametrize(
     ("guarantee", "field", "value"),
     [

@@ -124,6 +124,7 @@ def made_in_order(chance, size, *, clients=6):
     return history
 
 
+@pytest.mark.sampled(14)
 @pytest.mark.parametrize("seed", range(40))
 def test_a_long_history_made_in_order_is_found_so_and_one_old_answer_spoils_it(seed):
     """Each value is written once, so reading it after a later write has returned is a stale read."""

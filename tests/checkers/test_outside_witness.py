@@ -77,6 +77,7 @@ def rewritten(model):
     return played(consensus=model, steps=steps, faults=[{"at": "40 s", "for": "2 s", "crash": "all"}, disk("all")])
 
 
+@pytest.mark.sampled(2)
 @pytest.mark.parametrize("model", MODELS)
 def test_a_joint_rewrite_is_noticed_at_the_next_look(model):
     facts = rewritten(model)
@@ -85,6 +86,7 @@ def test_a_joint_rewrite_is_noticed_at_the_next_look(model):
     assert [noticed(facts, step) for step in ("filing", "sale", "again")] == ["stands", "witness", "stands"]
 
 
+@pytest.mark.sampled(3)
 @pytest.mark.parametrize("model", MODELS)
 def test_the_chance_of_noticing_is_the_age_over_the_time_between_looks(model):
     """The run is shifted against the looks, in 200 phases."""
@@ -103,6 +105,7 @@ def test_the_chance_of_noticing_is_the_age_over_the_time_between_looks(model):
         assert alarms / phases == pytest.approx(min(1, age / every), abs=0.02)
 
 
+@pytest.mark.sampled(2)
 @pytest.mark.parametrize("model", MODELS)
 def test_crashes_lag_and_restored_disks_raise_no_alarm(model):
     faults = [

@@ -152,6 +152,7 @@ def test_chinese(home):
         assert first.endswith("\N{FULLWIDTH QUESTION MARK}")
 
 
+@pytest.mark.sampled(3)
 @pytest.mark.parametrize(
     ("words", "parts"),
     [

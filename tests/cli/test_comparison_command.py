@@ -165,7 +165,6 @@ def test_3_where_the_time_was_over(here):
     assert said.code == 3
 
 
-@pytest.mark.slow
 def test_2_for_wrong_usage(here):
     for words, told in (
         (("--where", "network=wide"), "no cell of this comparison has 'wide'; variants: near, far"),
@@ -198,7 +197,6 @@ def test_cells_are_chosen_by_their_variants(here):
     assert "--where network=far --seeds 2" in said.err
 
 
-@pytest.mark.slow
 def test_it_stops_at_the_first_failure(here):
     said = run(here, "broken.ipchain.yaml", "--fail-fast", "--json")
     assert said.code == 1
@@ -373,7 +371,6 @@ def test_what_cannot_be_compared_is_explained(here, words, told):
     assert told in said.err
 
 
-@pytest.mark.slow
 def test_a_comparison_without_its_records_says_that_they_are_missing(here):
     run(here, "compared.ipchain.yaml", "-q", "--seeds", "1")
     (here / "runs/compared/data/records.jsonl").unlink()

@@ -9,8 +9,6 @@ from ipchain.cli.filing import action_of
 from ipchain.errors import UsageError
 from ipchain.rights.actions import Assign, Decide, License, Register, Renew
 
-pytestmark = pytest.mark.slow
-
 
 @pytest.fixture
 def cwd(tmp_path):
@@ -24,6 +22,7 @@ def cwd(tmp_path):
         ipchain("network", "down", cwd=tmp_path)
 
 
+@pytest.mark.slow
 def test_an_entry_is_made_and_its_fate_is_told(cwd):
     filed = ipchain("node", "file", "EM", "register", "right=mark-1", "kind=trade-mark", "owner=ann", cwd=cwd)
     assert filed.code == 0, filed
@@ -84,6 +83,7 @@ def test_an_entry_is_made_and_its_fate_is_told(cwd):
     assert (late.code, "9999-12-31 has not begun yet" in late.all) == (2, True), late
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("command", [("file", "EM", "renew", "right=mark-1"), ("show", "EM", "mark-1")])
 def test_nobody_is_there_to_ask(tmp_path, command):
     asked = ipchain("node", *command, cwd=tmp_path)
@@ -91,6 +91,7 @@ def test_nobody_is_there_to_ask(tmp_path, command):
     assert "start EM, or name its folder with --folder" in asked.all
 
 
+@pytest.mark.slow
 def test_an_office_that_dies_with_an_entry_in_hand_leads_nobody_to_enter_it_twice(tmp_path):
     write(tmp_path, small=HEALTHY)
     file = ("node", "file", "EM", "register", "right=mark-1", "kind=design", "owner=ann", "--reference", "once")
@@ -106,6 +107,7 @@ def test_an_office_that_dies_with_an_entry_in_hand_leads_nobody_to_enter_it_twic
         ipchain("network", "down", cwd=tmp_path)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("arguments", "said"),
     [(("em", "mark-1"), "there is no office code 'em'"), (("EM", "bad\udcff"), "cannot be read; write a text")],
@@ -115,6 +117,7 @@ def test_what_names_nothing_is_said(tmp_path, arguments, said):
     assert (asked.code, said in asked.all) == (2, True), asked
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("act", "details", "action"),
     [

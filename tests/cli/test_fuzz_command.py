@@ -78,7 +78,6 @@ expect: []
 """
 
 
-@pytest.mark.slow
 def test_the_cells_of_a_comparison_take_turns(tmp_path, capsys):
     cells = "variants: {consensus: {raft: {model: raft}, hub: {model: hub}}}\n"
     compared = LIES.replace("consensus: {model: raft, first_leader: QX, block_interval: 500 ms}\n", cells)
@@ -91,7 +90,6 @@ def test_the_cells_of_a_comparison_take_turns(tmp_path, capsys):
     assert main(["fuzz", "raft", "--where", "consensus=pbft"]) == 2
 
 
-@pytest.mark.slow
 def test_what_is_no_promise_is_not_found_broken(tmp_path, capsys):
     """More offices lie than the model bears: `run` shows that with the mark (should) and fails nothing."""
     (tmp_path / "lies.ipchain.yaml").write_text(LIES, encoding="utf-8")
@@ -141,6 +139,7 @@ def test_what_was_not_played_or_never_reached_is_not_tested(monkeypatch, capsys)
     assert "never reached" in capsys.readouterr().out
 
 
+@pytest.mark.sampled(3)
 @pytest.mark.parametrize(
     "words",
     [
@@ -172,7 +171,6 @@ def test_a_place_where_nothing_can_be_written_is_reported_before_anything_is_pla
     assert f"with {option}" in told.err
 
 
-@pytest.mark.slow
 def test_a_scenario_without_checks_is_not_tested(tmp_path, capsys):
     bare = "ipchain: 1\ntitle: Bare\nduration: 5 s\noffices: [EM, RU, AU]\nbuilt_in: off\n"
     (tmp_path / "bare.ipchain.yaml").write_text(bare, encoding="utf-8")

@@ -9,8 +9,6 @@ import pytest
 from commands import HEALTHY, environment, ipchain, write
 from wording import wording
 
-pytestmark = pytest.mark.slow
-
 LIVE = ("run", "healthy.ipchain.yaml", "--transport", "memory")
 
 
@@ -38,6 +36,7 @@ def test_a_live_run_says_so_wherever_it_is_told_and_is_never_replaced(tmp_path):
     assert folder.exists()
 
 
+@pytest.mark.slow
 def test_130_an_interrupted_live_run_keeps_what_it_has(tmp_path):
     write(tmp_path, healthy=HEALTHY.replace("duration: 20 s", "duration: 1 h"))
     with subprocess.Popen(
@@ -67,6 +66,7 @@ def test_130_an_interrupted_live_run_keeps_what_it_has(tmp_path):
     assert 0 < summary["ended_at_us"] < summary["duration_us"]
 
 
+@pytest.mark.slow
 def test_several_live_runs_begin_with_their_total_time(tmp_path):
     write(tmp_path, healthy=HEALTHY)
     said = ipchain(*LIVE, "--speed", "20", "--seeds", "1-2", cwd=tmp_path)

@@ -16,8 +16,6 @@ from ipchain.cli import filing, law, running_office
 from ipchain.node.local_network.state import read_state
 from ipchain.node.presence import present
 
-pytestmark = pytest.mark.slow
-
 CONFINED_OFFICE = """
 import os, sys
 from ipchain.cli.app import main
@@ -41,6 +39,7 @@ def status_with(code, cwd):
         time.sleep(0.5)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("folder", "program"), [("network/offices/EM", "mosquitto"), ("elsewhere", "mosquitto"), ("elsewhere", "nats")]
 )
@@ -90,6 +89,7 @@ def test_an_office_that_is_starting_is_not_called_down(tmp_path, monkeypatch, co
     assert (result.code, "still starting" in result.err) == (4, True), result
 
 
+@pytest.mark.slow
 def test_files_of_another_user_are_refused_with_the_command_that_helps(tmp_path, monkeypatch):
     (tmp_path / "data").mkdir(mode=0o700)
     (tmp_path / "data/ledger.db").touch(mode=0o600)

@@ -272,7 +272,6 @@ def test_a_comparison_is_reproduced_by_the_verdicts_of_its_cells(tmp_path):
     assert "check one-owner [raft]: was does-not-hold, is holds" in output.out
 
 
-@pytest.mark.slow
 def test_advice_for_which_this_version_would_ask_other_trials_outlives_a_changed_trace(tmp_path):
     with tarfile.open(Path(__file__).parents[1] / "released/02b1c81b/samples.tar.xz") as samples:
         samples.extraction_filter = lambda member, _: member
@@ -328,7 +327,6 @@ def test_an_archive_keeps_its_records_and_warns_of_the_new_reading(home, tmp_pat
     assert "NOVA" in (tmp_path / "new/marks-1/data/rights.csv").read_text(encoding="utf-8")
 
 
-@pytest.mark.slow
 def test_a_comparison_stores_the_records_of_every_variant(tmp_path, request):
     head, _, _ = IMPORT.partition("holdings:")
     variants = "variants: {holdings: {a: {DE: a.csv}, b: {DE: b.csv}}}\n"

@@ -79,6 +79,7 @@ def test_a_folder_without_scenarios_is_nothing_to_check(tmp_path):
     assert ipchain("check", ".", cwd=tmp_path).code == 5
 
 
+@pytest.mark.sampled(16)
 @pytest.mark.parametrize("name", SHIPPED)
 def test_every_shipped_scenario_is_sound(name, tmp_path):
     said = ipchain("check", name, cwd=tmp_path)

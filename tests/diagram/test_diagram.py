@@ -270,7 +270,6 @@ def test_a_split_by_a_refounding_is_not_blamed_on_messages():
     assert explanation(result) is None
 
 
-@pytest.mark.slow
 def test_a_live_run_says_why_it_has_no_diagram():
     diagram = explanation(played(CUT_OFF.replace("MODEL", "raft"), transport="memory", speed="max"))
     assert (diagram.rows, diagram.notes) == ((), (say("why-live").stored(),))
@@ -297,7 +296,6 @@ def test_a_long_standstill_still_knows_its_height(monkeypatch):
     assert explanation(result).title == whole.title
 
 
-@pytest.mark.slow
 def test_many_offices_share_lanes_and_rows():
     text = CUT_OFF.replace("MODEL", "pbft").replace("offices: 4", "offices: 22").replace("20 s", "12 s")
     diagram = explanation(played(text), "caught-up")
@@ -307,7 +305,6 @@ def test_many_offices_share_lanes_and_rows():
     assert len(str(diagram).splitlines()) < 110
 
 
-@pytest.mark.slow
 def test_of_several_ledgers_the_one_that_split_has_the_diagram(tmp_path):
     invented = ", ".join(f"{code}: {{name: {code}land, near: EM}}" for code in ("QM", "QN", "QO", "QP", "QQ"))
     text = LYING_LEADER.replace(

@@ -63,7 +63,6 @@ def test_existing_rights_keep_their_states_and_dates():
         assert (one.owners, one.licensees[:1]) == (after[key].owners, after[key].licensees[:1])
 
 
-@pytest.mark.slow
 def test_after_the_vote_an_earlier_licence_is_recognised_and_an_extension_takes_its_route():
     show = "{id: show, at: 32 s, recognise: {entry_of: licence, at_office: JP}}"
     further = "{id: further, extend: {right: mark, at_office: EM, to: [KR]}}"

@@ -187,7 +187,6 @@ def test_a_right_crosses_to_an_office_that_also_sits_on_the_registry():
     assert outcomes(result)["show"] == ("final", "")
 
 
-@pytest.mark.slow
 def test_no_limit_holds_on_a_revocation_that_has_not_arrived():
     result = played(
         REGISTRY,

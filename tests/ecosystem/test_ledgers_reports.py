@@ -87,7 +87,6 @@ def test_the_answer_says_why_a_licence_did_not_count(pieces, said):
     assert "<svg" in result.report("zh").html
 
 
-@pytest.mark.slow
 def test_a_broken_guarantee_between_the_ledgers_comes_before_the_answer(monkeypatch):
     monkeypatch.setattr(SharedRecord, "keeps", lambda *_: True)
     sale = "{assign: {right: mark, at_office: JP, from: ann, to: ben}}"

@@ -252,6 +252,5 @@ def test_a_move_that_once_raised_an_alarm_holds_and_is_decided(file):
     assert "out" in outcomes(result) or result.scenario.links[0].heard_within_us  # a link that sleeps owes no answer
 
 
-@pytest.mark.slow
 def test_a_relayer_does_not_try_an_expelled_office_again_and_again():
     assert play(variant_of("ledgers", (202165,))).broken == ()

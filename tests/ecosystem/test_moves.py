@@ -129,7 +129,6 @@ def test_a_sender_that_stands_still_learns_later(proof):
     assert (result.ok, outcomes(result)["out"], keepers(result)) == (True, ("final", ""), ["east"])
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "fault", [halt("west", "taken"), "{after: out, reaches: taken, for: 20 s, relay: {link: bridge, what: silent}}"]
 )
@@ -202,7 +201,6 @@ def test_too_few_dishonest_offices_change_nothing():
 STOLEN = tuple(f"{{at: 1 s, key: {{office: {office}, event: stolen}}}}" for office in ("QM", "QN"))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("lie", [(lying("QM, QN"),), (*STOLEN, lying())], ids=["dishonest", "stolen"])
 def test_two_signed_stories_stop_the_link_until_a_motion(lie):
     second = FILED.replace("mark,", "other,", 1).replace("id: file", "id: second").replace("[9]", "[3]")

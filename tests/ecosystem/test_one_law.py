@@ -189,7 +189,6 @@ class TestTheWindow:
         assert played(story, self.SILENT).ok
         assert not played(story, self.SILENT, "expect: [{limit: {metric: crossed, at_most: 0}}]").ok
 
-    @pytest.mark.slow
     def test_a_sale_that_splits_a_right_only_for_want_of_news_is_crossed(self):
         ended = "{id: end, surrender: {right: mark, at_office: JP}}"
         sale = SOLD.replace("to: ben", "to: ben, territory: [EM]")

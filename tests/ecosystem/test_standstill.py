@@ -83,6 +83,7 @@ def test_a_release_is_refused_while_its_packet_can_arrive():
     assert "refused to release the title" in remarks(result)
 
 
+@pytest.mark.sampled(3)
 @pytest.mark.parametrize(
     ("pieces", "cause"),
     [

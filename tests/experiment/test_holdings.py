@@ -76,6 +76,7 @@ def figures(result):
     return {one.name: one.value for one in result.measurements}
 
 
+@pytest.mark.sampled(3)
 @pytest.mark.parametrize("model", MODELS)
 def test_steps_deal_with_existing_rights_under_every_model(model, written):
     body = DEALINGS if model == "raft" else DEALINGS.replace(", latest: yes", "")

@@ -15,6 +15,7 @@ SEEDS = {
 }
 
 
+@pytest.mark.sampled(2)
 @pytest.mark.parametrize("seed", SEEDS.values(), ids=SEEDS)
 def test_the_story_raises_no_alarm(seed):
     assert play_alone(drawn_story(seed, 6)).broken == ()

@@ -75,7 +75,6 @@ def test_a_measurement_holds_when_it_has_rows_and_none_breaks():
     assert Rerun(one, ()).finding is Finding.NOT_TESTED
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("extent", ["quick", "whole"])
 def test_cases_come_back_in_their_order_with_any_workers(extent):
     assert list(over_processors(abs, (-3, 2, -1), extent)) == [(-3, 3), (2, 2), (-1, 1)]
@@ -135,7 +134,6 @@ def test_order_statistics_give_the_published_times_to_a_decision(case):
 # ---- what others may measure ----------------------------------------------------------------------
 
 
-@pytest.mark.slow
 def test_the_examples_for_measurements_of_ones_own_run_and_give_sensible_figures():
     text = (Path(__file__).parents[2] / "docs" / "validation.md").read_text("utf-8")
     found: dict[str, object] = {}
@@ -151,7 +149,6 @@ def test_the_examples_for_measurements_of_ones_own_run_and_give_sensible_figures
 # ---- planted faults -------------------------------------------------------------------------------
 
 
-@pytest.mark.slow
 def test_questions_of_everybody_to_everybody_make_a_failing_hotstuff_leader_too_dear_to_pass(monkeypatch):
     def grows():
         weigh = partial(authenticators, threshold=True)
@@ -198,7 +195,6 @@ def test_a_quorum_of_2f_and_1_forks_the_ledger_of_six_offices_without_any_liar(m
     assert resilience.under_lies(("pbft", 6, 0)) == "two ledgers"
 
 
-@pytest.mark.slow
 def test_small_lies_find_a_quorum_of_2f_more_often_than_any_lies_do(monkeypatch):
     """The published finding about where to look for such faults."""
     monkeypatch.setattr(committee, "byzantine_quorum", lambda members: 2 * ((members - 1) // 3))

@@ -86,7 +86,6 @@ def test_a_log_cut_by_every_append_is_found(monkeypatch):
     assert found.broken
 
 
-@pytest.mark.slow
 def test_a_quorum_that_is_one_too_small_parts_the_ledgers(monkeypatch):
     """m33: two groups of two decide by themselves."""
     monkeypatch.setattr(committee, "byzantine_quorum", lambda members: byzantine_quorum(members) - 1)

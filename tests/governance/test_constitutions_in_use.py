@@ -187,7 +187,6 @@ def test_a_doubtful_quorum_gets_its_remedy(rule, code, named):
     assert (problem.code, named in problem.text()) == (code, True)
 
 
-@pytest.mark.slow
 def test_the_search_for_causes_tries_the_quorum(tmp_path):
     result = ipchain.run(written(tmp_path, AMENDED.replace("BECOMES", "{quota: 3/4}")))
     causes = result.ask("decision", "later", why=True).but_for

@@ -77,7 +77,6 @@ def broken(result):
     return [one.id for one in result.verdicts if one.finding is Finding.DOES_NOT_HOLD]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("model", SIX)
 def test_a_member_without_a_seat_is_suspended_expelled_and_admitted_without_an_alarm(model):
     steps = (
@@ -210,6 +209,7 @@ def test_liars_without_a_seat_do_not_count_against_the_validators():
 # ---- certificate files --------------------------------------------------------------------------
 
 
+@pytest.mark.sampled(2)
 @pytest.mark.parametrize("model", SIX)
 def test_a_member_without_a_seat_writes_a_certificate_that_verifies(model, tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
@@ -331,7 +331,6 @@ def test_only_the_fifth_draw_has_members_that_do_not_order_and_they_raise_no_ala
     assert play(new).broken == ()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("model", "seed"), [("tendermint", 149), ("pbft", 80)])
 def test_the_certificate_of_a_liar_raises_no_alarm(model, seed):
     schedule = schedule_of(model, seed, draw=5)
@@ -340,7 +339,6 @@ def test_the_certificate_of_a_liar_raises_no_alarm(model, seed):
     assert play(schedule).broken == ()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("seed", "reason"), [(770090, "issuer-signature-wrong"), (771086, "issuer-not-a-member")])
 def test_a_certificate_under_a_replaced_key_or_of_an_observer_is_refused_without_an_alarm(seed, reason):
     result = run_scenario(schedule_of("pbft", seed, draw=6))

@@ -5,6 +5,8 @@ import os
 import subprocess
 import sys
 
+import pytest
+
 PLAYED = (
     ("healthy", "raft"),
     ("healthy", "pbft"),
@@ -15,21 +17,22 @@ PLAYED = (
     ("two-votes", "pbft"),
 )
 
-PLAY = f"""\
+PLAY = """\
 import json
+import sys
 import ipchain
 
-told = {{}}
-for name, model in {PLAYED!r}:
-    result = ipchain.run(ipchain.load(name, overrides=(f"consensus.model={{model}}",)))
-    told[f"{{name}} {{model}}"] = [result.digest, len(result.trace), result.finding.value]
-print(json.dumps({{"digests": told, "order": list({{"EM", "RU", "AU", "JP", "US", "KR"}})}}))
+told = {}
+for name, model in json.loads(sys.argv[1]):
+    result = ipchain.run(ipchain.load(name, overrides=(f"consensus.model={model}",)))
+    told[f"{name} {model}"] = [result.digest, len(result.trace), result.finding.value]
+print(json.dumps({"digests": told, "order": list({"EM", "RU", "AU", "JP", "US", "KR"})}))
 """
 
 
-def played(hash_seed):
+def played(hash_seed, runs):
     run = subprocess.run(
-        [sys.executable, "-c", PLAY],
+        [sys.executable, "-c", PLAY, json.dumps(runs)],
         env={**os.environ, "PYTHONHASHSEED": hash_seed},
         capture_output=True,
         text=True,
@@ -39,9 +42,12 @@ def played(hash_seed):
     return json.loads(run.stdout)
 
 
-def test_shipped_scenarios_give_the_same_digest_under_two_hash_seeds():
-    one, other = played("0"), played("12345")
+@pytest.mark.parametrize(
+    "runs", [PLAYED[:2], pytest.param(PLAYED[2:], marks=pytest.mark.slow)], ids=["healthy", "faults"]
+)
+def test_shipped_scenarios_give_the_same_digest_under_two_hash_seeds(runs):
+    one, other = played("0", runs), played("12345", runs)
 
     assert one["order"] != other["order"], "the two processes really do iterate sets differently"
-    assert len(one["digests"]) == len(PLAYED)
+    assert len(one["digests"]) == len(runs)
     assert one["digests"] == other["digests"]

@@ -7,6 +7,7 @@ import ast
 from collections import Counter
 
 import networkx as nx
+import pytest
 from house import MODULES, ROOT, name_of
 
 
@@ -30,6 +31,7 @@ def cycles(sources):
     return [sorted(group) for group in nx.strongly_connected_components(graph) if len(group) > 1]
 
 
+@pytest.mark.slow
 def test_the_package_has_no_import_cycle():
     assert cycles({name_of(path): path.read_text(encoding="utf-8") for path in MODULES}) == []
 

@@ -334,7 +334,6 @@ print([verify_certificate(Path(sys.argv[1]).read_bytes(), Path(one).read_bytes()
     assert done.stdout.strip() == "['', 'other-network']", done.stderr
 
 
-@pytest.mark.slow
 def test_the_commands_write_from_a_stored_run_and_answer_with_exit_codes(tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
     result = ipchain.run(scenario_of("pbft"), seed=5)

@@ -98,7 +98,6 @@ def test_a_late_run_judges_only_what_a_link_promises_at_any_timing(proof, one_ti
     assert found["nothing-lost-between"] == Finding.NOT_TESTED.value
 
 
-@pytest.mark.slow
 def test_more_processes_than_a_run_may_have_are_refused_before_any_starts(monkeypatch):
     monkeypatch.setattr(transports, "MOST_PROCESSES", 12)
 

@@ -17,6 +17,7 @@ from ipchain.scenario.loader import load
 from ipchain.trace import lateness
 
 
+@pytest.mark.sampled(3)
 @pytest.mark.parametrize(
     ("name", "model"),
     [

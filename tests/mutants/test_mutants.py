@@ -19,6 +19,7 @@ QUICKLY_FOUND = (
 )  # fmt: skip
 
 
+@pytest.mark.sampled(11)
 @pytest.mark.parametrize("mutant", [BY_ID[one] for one in QUICKLY_FOUND], ids=lambda one: one.says)
 def test_a_planted_mistake_breaks_a_guarantee_that_forbids_it(mutant):
     with pytest.MonkeyPatch.context() as patches:

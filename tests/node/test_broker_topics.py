@@ -56,6 +56,7 @@ def test_offices_speak_to_all_and_to_one(broker):
         assert heard_until_done(em) == []
 
 
+@pytest.mark.sampled(3)
 @pytest.mark.parametrize(
     "topic",
     [
@@ -79,6 +80,7 @@ def test_nobody_speaks_where_it_may_not(broker, topic):
         assert heard_until_done(au) == []
 
 
+@pytest.mark.sampled(3)
 @pytest.mark.parametrize(
     "topics", ["demo/to/RU/#", "demo/to/RU/EM", "demo/to/+/EM", "demo/to/#", "demo/#", "#", "+/+/+/+", "demo/from/EM/#"]
 )

@@ -48,6 +48,7 @@ def fits_a_consortium_file(scenario):
     return scenario.compare is None and not any(extras) and not governance.constitution.non_validators
 
 
+@pytest.mark.slow
 def test_every_shipped_scenario_travels_in_the_file():
     scenarios = [load(name, seed=77) for name, _ in shipped_scenarios()]
     scenarios = list(filter(fits_a_consortium_file, scenarios))
@@ -125,6 +126,7 @@ MISTAKES = {
 }  # fmt: skip
 
 
+@pytest.mark.sampled(2)
 @pytest.mark.parametrize(("pattern", "instead", "said"), MISTAKES.values(), ids=MISTAKES)
 def test_a_mistake_is_told_with_its_place(room, tmp_path, pattern, instead, said):
     folder, _ = room

@@ -136,7 +136,6 @@ def test_the_work_for_overlapping_repeats_grows_with_their_number_only(alone, mo
     assert len(calls) < 1000
 
 
-@pytest.mark.slow
 def test_filings_blocks_and_pages_are_the_same_after_a_restart(alone):
     async def read(em):
         filings = [await em.read_filing(name) for name in ("mark-7", "again", "never")]

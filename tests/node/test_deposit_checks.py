@@ -172,7 +172,6 @@ async def test_a_reader_needs_no_copy_but_notices_by_itself_that_it_lost_one(des
         assert TEXT in await desk.at("AU", "contents read AU recipe --entered-by EM")
 
 
-@pytest.mark.slow
 @pytest.mark.asyncio
 async def test_a_backup_does_not_pass_a_damaged_access_code_off_as_whole(desk):
     async with desk.network.run_in_process("EM"):

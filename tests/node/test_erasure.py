@@ -28,8 +28,6 @@ from ipchain.recovery.record_kinds import StoredRecord
 from ipchain.rights.actions import Deposit
 from ipchain.rights.legal_profile import Term
 
-pytestmark = pytest.mark.slow
-
 TEXT = "Fire the glaze twice, at 1,240 degrees. " * 40
 CODE = "code-7A3F-canary"
 OFFICES = ("AU", "EM", "RU")
@@ -41,6 +39,7 @@ def having(folder, *needles):
     return {str(path.relative_to(folder)) for path in files if any(one in path.read_bytes() for one in needles)}
 
 
+@pytest.mark.slow
 @pytest.mark.asyncio
 async def test_an_erased_text_is_in_no_file_of_any_office_also_after_a_restore(tmp_path, capsys):
     sites, desk = tmp_path / "sites", tmp_path / "desk"
@@ -146,6 +145,7 @@ async def test_an_erased_text_is_in_no_file_of_any_office_also_after_a_restore(t
         assert having(sites, *needles) == set()
 
 
+@pytest.mark.slow
 @pytest.mark.asyncio
 async def test_an_idle_office_erases_by_its_own_clock_once_a_peer_has_confirmed_it(tmp_path):
     needle, long_ago = TEXT[:40].encode(), datetime.now(UTC).date() - timedelta(days=10)
@@ -186,6 +186,7 @@ def backed_up(tmp_path):
     return tmp_path / "copy.db"
 
 
+@pytest.mark.slow
 def test_a_restore_that_fails_leaves_no_text_behind(tmp_path):
     backup = backed_up(tmp_path)
     backup.write_bytes(backup.read_bytes().replace(b"that rots", b"is rotten"))
@@ -211,6 +212,7 @@ def test_a_full_disk_at_the_first_start_of_a_restored_store_leaves_no_text_as_ev
     assert having(tmp_path / "again", TEXT[:40].encode()) == set()
 
 
+@pytest.mark.slow
 def test_a_file_is_overwritten_before_it_is_removed_and_a_damaged_one_is_erased_too(tmp_path):
     (tmp_path / "data").mkdir()
     vault = FolderVault(FolderOnDisk(tmp_path / "data"))

@@ -31,8 +31,6 @@ from ipchain.node.wire.members import Consortium, EpochMembers
 from ipchain.node.wire.sealing import Sealer
 from ipchain.office.messages import Relay
 
-pytestmark = pytest.mark.slow
-
 NETWORK = "line"
 OFFICES = ("AU", "EM", "RU")
 SIGNERS = {office: Ed25519Signer(office, NETWORK, office.encode() * 16) for office in OFFICES}
@@ -108,6 +106,7 @@ async def next_of(port):
     return heard
 
 
+@pytest.mark.slow
 def test_a_word_to_all_and_a_word_to_one_arrive_with_their_sender(broker):
     async def play():
         async with line(broker, "AU") as au, line(broker, "EM") as em, line(broker, "RU") as ru:
@@ -123,6 +122,7 @@ def test_a_word_to_all_and_a_word_to_one_arrive_with_their_sender(broker):
     asyncio.run(play())
 
 
+@pytest.mark.slow
 def test_what_is_said_in_one_turn_is_one_publish_and_keeps_its_order(broker, monkeypatch):
     async def play():
         async with line(broker, "AU") as au, line(broker, "EM") as em:
@@ -140,6 +140,7 @@ def test_what_is_said_in_one_turn_is_one_publish_and_keeps_its_order(broker, mon
     asyncio.run(play())
 
 
+@pytest.mark.slow
 def test_a_lost_broker_is_found_again_and_what_waited_is_said(broker):
     async def play():
         async with line(broker, "AU") as au, line(broker, "EM") as em:
@@ -163,6 +164,7 @@ def test_a_lost_broker_is_found_again_and_what_waited_is_said(broker):
     asyncio.run(play())
 
 
+@pytest.mark.slow
 def test_the_older_of_two_processes_with_one_key_stops(broker):
     async def play():
         async with line(broker, "AU", instance=1) as older, line(broker, "AU", instance=2) as newer:
@@ -173,6 +175,7 @@ def test_the_older_of_two_processes_with_one_key_stops(broker):
     asyncio.run(play())
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("each_broker")
 def test_a_forbidden_topic_is_found_by_its_silence(tmp_path, monkeypatch):
     """The broker says nothing of it: no error for the subscription, none for the publish."""
@@ -216,6 +219,7 @@ def test_an_office_that_hears_its_own_words_late_is_not_taken_for_a_forbidden_on
     assert said[-1] == "heard under the first topic"
 
 
+@pytest.mark.slow
 def test_two_processes_with_one_certificate_throw_each_other_out_and_say_so(tmp_path, monkeypatch):
     """The broker binds the name of a connection to the certificate, so the newer one always wins."""
     require("mosquitto")
@@ -235,6 +239,7 @@ def test_two_processes_with_one_certificate_throw_each_other_out_and_say_so(tmp_
         asyncio.run(play(broker))
 
 
+@pytest.mark.slow
 def test_garbage_and_what_the_broker_kept_are_counted_and_change_nothing(broker):
     async def play():
         async with line(broker, "AU") as au, line(broker, "EM") as em:
@@ -254,6 +259,7 @@ def test_garbage_and_what_the_broker_kept_are_counted_and_change_nothing(broker)
     asyncio.run(play())
 
 
+@pytest.mark.slow
 def test_a_relay_that_is_too_long_goes_in_parts(broker):
     entries = tuple(SignedTransaction(bytes(60_000 + number), b"s" * 64) for number in range(8))
 
@@ -269,6 +275,7 @@ def test_a_relay_that_is_too_long_goes_in_parts(broker):
     asyncio.run(play())
 
 
+@pytest.mark.slow
 def test_entries_relayed_in_one_turn_go_as_one_message(broker):
     entries = tuple(SignedTransaction(b"%d" % number, b"s" * 64) for number in range(5))
 
@@ -338,6 +345,7 @@ def test_on_a_slow_line_a_heartbeat_overtakes_a_large_append(broker, monkeypatch
     asyncio.run(play())
 
 
+@pytest.mark.slow
 def test_a_port_keeps_trying_however_long_its_broker_is_down(broker, monkeypatch):
     """The delay doubles with each attempt, and 2 ** 1024 does not fit a float."""
     monkeypatch.setattr(port_module, "SHORTEST_WAIT_S", 0.0)
@@ -356,6 +364,7 @@ def test_a_port_keeps_trying_however_long_its_broker_is_down(broker, monkeypatch
     asyncio.run(play())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("ending", ["cancelled while it dials", "cancelled while it waits", "timed out"])
 def test_a_connection_that_is_given_up_is_closed(monkeypatch, ending):
     """Left open, it would keep its will at a broker that answers late, and end only when it is collected."""

@@ -58,7 +58,6 @@ def test_a_spare_voucher_voids_no_certificate_and_counts_only_after_a_planned_ch
     assert (found.verdict, "AU" in found.facts["vouched_by"]) == ("genuine", False)
 
 
-@pytest.mark.slow
 def test_a_certificate_is_issued_again_if_its_issuer_changes_the_key_while_members_vouch(network, monkeypatch):
     asks, changes = certifying.with_voucher_of, []
 

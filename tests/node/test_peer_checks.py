@@ -29,7 +29,7 @@ from ipchain.node.status_page import ailment
 from ipchain.scenario.data.law_editions import UnknownEdition
 from ipchain.scenario.loader import load_text, text_of
 
-pytestmark = [pytest.mark.asyncio, pytest.mark.slow]
+pytestmark = pytest.mark.asyncio
 
 OFFICES = ("AU", "EM", "JP", "PL")
 TODAY = datetime.now(UTC).date()
@@ -72,6 +72,7 @@ def logged(network, office, reason):
     return [line for line in map(json.loads, network.lines[office]) if line["reason"] == reason]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("model", "days"), [*((model, 800) for model in MODELS), ("raft", -3)])
 async def test_an_office_with_a_wrong_clock_dates_nothing_until_it_is_corrected(tmp_path, ahead_us, model, days):
     """AU is the first leader, and the hub."""
@@ -110,6 +111,7 @@ async def test_a_clock_that_jumps_while_the_office_runs_is_noticed_before_the_ne
             await everywhere(network, ["EM"], lambda node: "ahead" in node.standing(0).disagreement)
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("ahead_us")
 @pytest.mark.parametrize(("edition", "is_bounded"), [("2026-11", False), ("2026-12", True)])
 async def test_under_raft_only_new_law_bounds_a_signed_date(tmp_path, edition, is_bounded):
@@ -121,6 +123,7 @@ async def test_under_raft_only_new_law_bounds_a_signed_date(tmp_path, edition, i
             assert (network.running["EM"].office.registers.today <= TODAY + timedelta(2)) == is_bounded
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("others", "stopping"), [(["AU", "EM"], ["PL"]), (["EM"], ["EM", "PL"])])
 async def test_offices_whose_states_differ_stop_unless_they_are_the_majority(tmp_path, others, stopping):
     with open_network(tmp_path, [*others, "PL"]) as network:
@@ -197,6 +200,7 @@ async def test_the_facts_that_an_edition_adds_are_counted_and_a_correction_is_li
             assert f"New facts: EM {len(added) - 1} " in proposed
 
 
+@pytest.mark.slow
 async def test_invalid_law_has_no_effect_and_an_unknown_edition_stops_the_office(tmp_path):
     with open_network(tmp_path, ["EM"]) as network:
         with suppress(UnknownEdition):
@@ -210,6 +214,7 @@ async def test_invalid_law_has_no_effect_and_an_unknown_edition_stops_the_office
         assert network.running["EM"].office.state.adopted_law is None
 
 
+@pytest.mark.slow
 async def test_a_request_to_stop_is_not_lost_when_the_node_reopens(tmp_path):
     with open_network(tmp_path, ["EM"]) as network:
         async with asyncio.timeout(PATIENCE_S), network.run_in_process("EM") as node:
@@ -217,6 +222,7 @@ async def test_a_request_to_stop_is_not_lost_when_the_node_reopens(tmp_path):
         assert logged(network, "EM", "stopped")
 
 
+@pytest.mark.slow
 async def test_an_old_entry_counts_from_the_day_of_its_block_on_an_idle_ledger(tmp_path):
     with open_network(tmp_path, OFFICES[:2], "hub") as network:
         async with AsyncExitStack() as stack:

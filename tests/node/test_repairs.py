@@ -19,8 +19,6 @@ from ipchain.node.keys.event_keys import event_keys
 from ipchain.node.keys.key_file import public_half
 from ipchain.node.keys.key_store import next_key, open_key
 
-pytestmark = pytest.mark.slow
-
 DAY = datetime.now(UTC).date()
 
 
@@ -97,6 +95,7 @@ async def test_a_change_of_a_key_that_the_ledger_has_replaced_is_not_ignored(tmp
             assert await files(network, 1) == 2
 
 
+@pytest.mark.slow
 @pytest.mark.asyncio
 async def test_a_change_that_is_not_final_is_no_success_and_can_be_asked_about(tmp_path, monkeypatch):
     def enter():

@@ -19,8 +19,6 @@ from ipchain.node.replay import replay
 from ipchain.scenario.loader import load
 from ipchain.scenario_driver import office_setup as furnishing
 
-pytestmark = pytest.mark.slow
-
 DAY = datetime.now(UTC).date()
 OFFICES = {"raft": ("AU", "EM", "RU"), "pbft": ("AU", "EM", "JP", "RU")}
 
@@ -52,6 +50,7 @@ def recorded(folder, model):
     return sorted((folder / "lives").glob(f"*{SUFFIX}"))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", OFFICES)
 def test_every_recorded_life_is_lived_again_effect_by_effect(model, tmp_path, monkeypatch, capfd):
     tasks = recorded(tmp_path, model)
@@ -74,6 +73,7 @@ def test_every_recorded_life_is_lived_again_effect_by_effect(model, tmp_path, mo
     assert "has changed since" in capfd.readouterr().out
 
 
+@pytest.mark.slow
 def test_a_life_in_which_the_key_was_stolen_and_replaced_is_lived_again(tmp_path):
     """Between the revocation and the new key the office had none, and that is no secret that a replay would need."""
     loop = partial(RunTimeLoop, skipping=True)
@@ -83,6 +83,7 @@ def test_a_life_in_which_the_key_was_stolen_and_replaced_is_lived_again(tmp_path
     assert [replay(life).difference for life in tasks] == [None] * 4
 
 
+@pytest.mark.slow
 def test_a_recording_that_was_changed_is_refused_with_its_place(tmp_path, capfd):
     life = recorded(tmp_path, "raft")[0]
     whole = life.read_bytes()
@@ -119,6 +120,7 @@ def test_an_office_outlives_its_recording(tmp_path, monkeypatch):
     assert replay(life).difference is None
 
 
+@pytest.mark.slow
 def test_a_recording_that_was_cut_off_is_replayed_as_far_as_it_goes(tmp_path):
     life = recorded(tmp_path, "raft")[0]
     whole = replay(life)

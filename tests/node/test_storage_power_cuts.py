@@ -125,6 +125,7 @@ def test_a_slot_that_is_believed_to_be_on_the_disk_is_seen():
         assert StoreState.WITNESS_DAMAGED in [found_after_torn_slots(write) for write in (1, 2)]
 
 
+@pytest.mark.sampled(3)
 @pytest.mark.parametrize(
     "mistake",
     [

@@ -64,6 +64,7 @@ REFUSED_FOR = {
 }  # fmt: skip
 
 
+@pytest.mark.sampled(10)
 @pytest.mark.parametrize("name", SAMPLES)
 def test_a_value_just_outside_the_range_of_any_field_is_refused(name):
     message, tried = SAMPLES[name], 0
@@ -90,6 +91,7 @@ def test_a_value_at_either_end_of_a_numbers_range_is_admitted(name):
                 assert reason_for(name, payload) is None, (path, value)
 
 
+@pytest.mark.sampled(16)
 @pytest.mark.parametrize("name", SAMPLES)
 def test_a_value_of_another_type_in_any_place_is_refused(name):
     """Lists in place of structs, numbers in place of lists, and so on; also the tags."""
@@ -111,6 +113,7 @@ def admissible(message, path, value):
     return allowed.admits(value)
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("name", SAMPLES)
 @pytest.mark.parametrize("change", ["one too few", "one too many", "another tag", "swapped ends", "nothing"])
 def test_a_message_of_another_shape_is_refused(name, change):

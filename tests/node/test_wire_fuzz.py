@@ -152,6 +152,7 @@ def timed(wire, frame):
         return answer, (time.thread_time_ns() - begun) // 1_000
 
 
+@pytest.mark.sampled(2)
 @pytest.mark.parametrize("name", BOMBS)
 def test_a_members_bomb_is_refused_within_its_limits(name):
     """These attacks cost 0.08 to 5.7 s and up to 76 MB where nothing scans first. Here: under 50 ms and 2 MB."""

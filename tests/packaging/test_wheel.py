@@ -98,12 +98,14 @@ def test_the_installed_command_runs_a_scenario_by_name(installed, tmp_path):
     assert json.loads((folder / "summary.json").read_text()) == summary
 
 
+@pytest.mark.slow
 def test_the_installed_command_lists_the_offices(installed, tmp_path):
     listed = call(installed / "ipchain", "list", "offices", cwd=tmp_path).stdout
 
     assert all(code in listed for code in ("EM", "RU", "AU"))
 
 
+@pytest.mark.slow
 def test_the_installed_command_explains_a_word_of_the_glossary(installed, tmp_path):
     assert "(glossary: ledger)" in call(installed / "ipchain", "explain", "ledger", cwd=tmp_path).stdout
 

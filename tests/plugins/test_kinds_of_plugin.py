@@ -265,7 +265,6 @@ def test_an_installed_entry_point_needs_no_flag(tmp_path, monkeypatch, request):
         ipchain.load(tmp_path / "small.ipchain.yaml")
 
 
-@pytest.mark.slow
 def test_each_of_several_ledgers_can_have_its_own(tmp_path):
     (tmp_path / "own.py").write_text(PRIMARY_BACKUP)
     text = "ipchain: 1\ntitle: Two\noffices: [EM, JP, US, AU]\nduration: 5 s\n"

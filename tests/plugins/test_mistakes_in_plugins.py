@@ -29,6 +29,7 @@ def refusal(folder, lines, code, more=""):
     return said
 
 
+@pytest.mark.sampled(3)
 @pytest.mark.parametrize(
     ("line", "words"),
     [
@@ -55,6 +56,7 @@ def test_a_timer_that_lets_no_time_pass_is_stopped(tmp_path, monkeypatch):
     assert "own.py:9: no time passes" in refusal(tmp_path, "consensus: own.py:Own", PROTOCOL % "yield SetTimer('a', 0)")
 
 
+@pytest.mark.sampled(5)
 @pytest.mark.parametrize(
     ("lines", "code", "words"),
     [
@@ -96,7 +98,6 @@ def test_the_line_comes_back_from_other_processes(more, tmp_path):
     assert "own.py:11: KeyError" in refusal(tmp_path, "consensus: own.py:Own", PROTOCOL % "yield {}[1]", more)
 
 
-@pytest.mark.slow
 def test_the_fuzzer_keeps_such_a_mistake_as_a_finding(tmp_path):
     small_in(tmp_path, "consensus: own.py:Own", PROTOCOL % "yield {}[1]")
     code, said = command("fuzz small.ipchain.yaml --allow-code --seeds 0", tmp_path)

@@ -112,7 +112,6 @@ def test_seals_that_are_verified_too_late_split_the_ledger(folder):
     assert (code, "same-ledger" in said, "fault-in-" in said) == (1, True, False), said
 
 
-@pytest.mark.slow
 def test_the_diagram_shows_the_forgery_that_was_accepted_and_whose_signatures_were_relabelled(folder):
     shutil.copy(Path(__file__).with_name("qbft_bugs.py"), folder)
     (folder / "found.ipchain.yaml").write_text(RELABELLED, encoding="utf-8")
@@ -131,7 +130,6 @@ def test_a_schedule_with_changed_messages_is_played_and_read_again(draw, folder)
     assert (code in {0, 1}, "fault-in-" in said) == (True, False), said
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("model", ["qbft.py:Qbft", "terse.py:Qbft"])
 def test_every_behaviour_lies_within_the_types_and_splits_no_correct_ledger(model, folder):
     unheard = "\n  - {at: 1 s, for: 5 s, partition: {from: QP}}"

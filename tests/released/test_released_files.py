@@ -233,7 +233,6 @@ def test_a_program_that_speaks_version_1_of_the_bridge_protocol_still_runs(comma
     assert {"filed": "holds", "found": "holds"}.items() <= read_verdicts("again/latest").items()
 
 
-@pytest.mark.slow
 @of("e59e4f6")
 def test_a_saved_story_shows_its_violation(command, monkeypatch):
     monkeypatch.setattr(rules, "vote_refusal", lambda *_: None)
@@ -326,7 +325,6 @@ def test_a_local_network_keeps_its_law_although_the_newest_one_reads_its_steps_o
     assert network(story).scenario.law == law
 
 
-@pytest.mark.slow
 @of("e59e4f6")
 def test_a_backup_is_restored(command):
     restore(command)

@@ -12,6 +12,8 @@ from ipchain.report.findings.shown import shown
 from ipchain.sentences.catalogue import LANGUAGES
 from ipchain.sentences.localized import LocalizedText
 
+pytestmark = pytest.mark.slow
+
 CROWDED = """() => [...document.querySelectorAll('.fig')].flatMap((figure) => {
   const box = (one) => one.getBoundingClientRect(), all = (tags) => [...figure.querySelectorAll(tags)];
   const meet = (a, b) => a.left < b.right && b.left < a.right && a.top + 3 < b.bottom && b.top + 3 < a.bottom;
@@ -40,7 +42,6 @@ def with_first(**changes):
     return replace(whole, findings=(replace(whole.findings[0], **changes), *whole.findings[1:]))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_it_prints_on_two_sheets_at_nine_points(browser, tmp_path, language):
     with opened(browser, tmp_path, briefing(language)) as reading:
@@ -70,7 +71,6 @@ def test_a_text_that_is_too_long_for_its_sheet_or_its_figure_would_be_found(brow
         assert len(printed(reading.page, tmp_path / "long.pdf").sheets) == 3
 
 
-@pytest.mark.slow
 def test_it_fits_a_phone(browser, tmp_path):
     with opened(browser, tmp_path, briefing("en"), viewport={"width": 320, "height": 640}) as reading:
         assert reading.page.evaluate("document.documentElement.scrollWidth") == 320

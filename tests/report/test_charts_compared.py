@@ -54,6 +54,7 @@ def every(words):
     )
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("letters", [DESKTOP, PHONE])
 @pytest.mark.parametrize("language", ["en", "zh"])
 @pytest.mark.parametrize("place", range(5))

@@ -11,6 +11,8 @@ from ipchain.report.data.messages import gather_messages
 from ipchain.report.data.run import collect_run_data
 from ipchain.report.page.render import page
 
+pytestmark = pytest.mark.slow
+
 SVG = "#space-time-arrows svg"
 
 
@@ -54,7 +56,6 @@ def press(opened, name):
     wait_for_frame(opened)
 
 
-@pytest.mark.slow
 def test_the_script_draws_the_window_that_the_page_drew(browser, file):
     with Reading(browser, file, java_script_enabled=False) as bare:
         drawn, names = shafts(bare.page), lanes(bare.page)
@@ -72,7 +73,6 @@ def test_the_script_draws_the_window_that_the_page_drew(browser, file):
         assert lively.heard == []
 
 
-@pytest.mark.slow
 def test_buttons_move_and_zoom_and_lead_back(browser, file):
     with Reading(browser, file) as reading:
         opened = reading.page
@@ -93,7 +93,6 @@ def test_buttons_move_and_zoom_and_lead_back(browser, file):
         assert reading.heard == []
 
 
-@pytest.mark.slow
 def test_an_office_or_a_kind_that_is_hidden_is_not_drawn(browser, file):
     with Reading(browser, file) as reading:
         opened = reading.page
@@ -131,7 +130,6 @@ def test_keys_choose_events_and_say_what_they_are(browser, file):
         assert reading.heard == []
 
 
-@pytest.mark.slow
 def test_pointing_at_a_mark_says_what_it_is(browser, file):
     with Reading(browser, file) as reading:
         opened = reading.page

@@ -28,6 +28,8 @@ from ipchain.report.page.sheet import Sheet, sheet_figures, sheet_page
 from ipchain.scenario.loader import load
 from ipchain.scenario.needs.reading import load_needs
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture(scope="module")
 def browser():
@@ -55,7 +57,6 @@ def wide_sheet():
     return Sheet(top=Top("Tab", "Question?", ["Answer."]), tables=[grid])
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("language", ["en", "zh"])
 @pytest.mark.parametrize("scripts", [True, False], ids=["with scripts", "without"])
 def test_the_page_opens_without_a_word_on_the_console_and_without_a_request(browser, files, language, scripts):
@@ -115,7 +116,6 @@ def test_a_page_that_the_browser_shrinks_would_be_found(browser, files, tmp_path
         assert printed(reading.page, tmp_path / "b.pdf").smallest < 9
 
 
-@pytest.mark.slow
 def test_every_sheet_of_a_single_run_says_that_it_is_simulated_and_has_letters_of_nine_points(browser, tmp_path):
     (tmp_path / "run.html").write_bytes(page_of_run("failing"))
     with Reading(browser, tmp_path / "run.html") as reading:
@@ -124,7 +124,6 @@ def test_every_sheet_of_a_single_run_says_that_it_is_simulated_and_has_letters_o
     assert paper.smallest >= 9
 
 
-@pytest.mark.slow
 def test_raft_and_pbft_has_its_bars_on_the_first_screen_and_prints_on_three_sheets(browser, tmp_path):
     """The file is `data/comparison.json` after all 30 seeds: few seeds give no intervals, and so a shorter page."""
     stored = lzma.decompress(Path(__file__).with_name("raft-and-pbft.json.xz").read_bytes())
@@ -138,7 +137,6 @@ def test_raft_and_pbft_has_its_bars_on_the_first_screen_and_prints_on_three_shee
             assert paper.smallest >= 9
 
 
-@pytest.mark.slow
 def test_advice_prints_on_one_sheet_and_its_exclusions(browser, tmp_path):
     (tmp_path / "advice.html").write_bytes(
         advice_page(advise(load_needs("three-offices"), where=WorkerPool(jobs=1)).advice)
@@ -152,7 +150,6 @@ def test_advice_prints_on_one_sheet_and_its_exclusions(browser, tmp_path):
     assert paper.smallest >= 9
 
 
-@pytest.mark.slow
 def test_title_in_transit_says_nothing_twice(browser, tmp_path):
     """Tables are left out, whose rows may be alike, and the author's own words."""
     found = compare(load("title-in-transit"), where=WorkerPool(jobs=1), seeds=(1,), reader=short_reply)
@@ -166,7 +163,6 @@ def test_title_in_transit_says_nothing_twice(browser, tmp_path):
     assert [said for said, count in sentences.items() if count > 1 and len(said.split()) > 3] == []
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("language", "scheme"), [("en", "light"), pytest.param("zh", "dark", marks=pytest.mark.slow)])
 def test_an_automatic_audit_finds_nothing_serious(browser, files, language, scheme):
     with Reading(browser, files[language], color_scheme=scheme) as reading:
@@ -174,7 +170,6 @@ def test_an_automatic_audit_finds_nothing_serious(browser, files, language, sche
         assert serious_findings(reading.page) == []
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("language", ["en", "zh", "wide"])
 def test_the_page_is_never_wider_than_its_window(browser, files, language):
     with Reading(browser, files[language]) as reading:

@@ -121,6 +121,7 @@ def test_every_office_keeps_its_own_copy_which_can_be_checked_from_the_file_alon
     assert len({tuple(lines[1:]) for lines in copies.values()}) == 1
 
 
+@pytest.mark.sampled(2)
 @pytest.mark.parametrize("name", ["data/dossier.json", "summary.json", "summary.md", "junit.xml", "ledger/AU.jsonl"])
 def test_prose_says_that_it_is_simulated(tmp_path, name):
     assert b"Simulated, no legal effect." in files(filed(result(), tmp_path))[name]

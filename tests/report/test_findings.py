@@ -78,6 +78,7 @@ def test_a_law_that_forgets_the_day_of_receipt_contradicts_the_finding(monkeypat
 # ---- how a value is read ---------------------------------------------------------------------------
 
 
+@pytest.mark.sampled(7)
 @pytest.mark.parametrize(
     ("value", "found"),
     [
@@ -104,6 +105,7 @@ def test_stating_nothing_does_not_hold_either():
     assert contradicted(own(f"is: {NOTHING}, step: no-such-step"))
 
 
+@pytest.mark.sampled(2)
 @pytest.mark.parametrize(
     ("value", "found"),
     [("is: 1", "1 or 2"), ("is: 1.4, mean: true", "1.5"), ("is: 2, runs: 2", "1"), ("is: 1, runs: all", "2")],

@@ -152,6 +152,7 @@ def test_a_planted_mistake_in_an_answer_is_found(name):
         assert finds(name, seed)
 
 
+@pytest.mark.sampled(5)
 @pytest.mark.parametrize("name", MISTAKES)
 def test_a_planted_mistake_is_found(name):
     shown_by = {"stale-answer": "stale-certificate-valid", "effect-at-wipo": "central-attack", "no-day": "unfreeze"}
@@ -305,6 +306,7 @@ def test_a_division_keeps_no_act_alive_at_an_office_where_it_has_no_part(office,
 # ---- what drawn stories seldom reach -------------------------------------------------------------
 
 
+@pytest.mark.sampled(2)
 @pytest.mark.parametrize(
     ("steps", "step", "said"),
     [
@@ -347,6 +349,7 @@ def test_a_step_line_tells_what_the_law_made_of_the_step(steps, step, said):
     assert said in lines_of(answer_to(played(story(*steps))))[step]
 
 
+@pytest.mark.sampled(5)
 @pytest.mark.parametrize(
     ("steps", "said"),
     [
@@ -615,6 +618,7 @@ TOUCHING = {
 }
 
 
+@pytest.mark.sampled(9)
 @pytest.mark.parametrize("row", OMISSIONS, ids=lambda row: row.key)
 def test_an_omission_is_told_before_and_after_a_run_that_touches_it(row):
     result, said = played(TOUCHING[row.key]), section("en", "left-out")[row.key]

@@ -15,6 +15,8 @@ from page_reader import (
     without_scripts,
 )
 
+pytestmark = pytest.mark.slow
+
 PAGES = [(name, language) for name in ("holding", "failing", "untested") for language in ("en", "zh")]
 
 
@@ -34,7 +36,6 @@ def files(tmp_path_factory):
     return made
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("case", PAGES, ids="-".join)
 def test_a_page_opens_without_a_word_on_the_console_and_without_a_request(browser, files, case):
     with Reading(browser, files[case]) as reading:
@@ -44,7 +45,6 @@ def test_a_page_opens_without_a_word_on_the_console_and_without_a_request(browse
         assert reading.heard == []
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("case", [("holding", "en"), ("failing", "zh")], ids="-".join)
 def test_without_scripts_every_word_and_every_drawing_is_there(browser, files, case):
     with Reading(browser, files[case]) as reading:
@@ -68,7 +68,6 @@ def test_without_scripts_every_word_and_every_drawing_is_there(browser, files, c
         assert bare.heard == []
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("case", "scheme"),
     [
@@ -86,7 +85,6 @@ def test_an_automatic_audit_finds_nothing_serious(browser, files, case, scheme):
         assert serious_findings(reading.page) == []
 
 
-@pytest.mark.slow
 def test_the_audit_finds_nothing_serious_without_scripts(browser, tmp_path):
     (tmp_path / "bare.html").write_bytes(without_scripts(html("holding")))
     with Reading(browser, tmp_path / "bare.html") as reading:
@@ -118,7 +116,6 @@ def test_on_a_phone_no_column_of_chinese_is_a_tower_of_single_signs(browser, fil
         assert reading.page.evaluate("document.documentElement.scrollWidth") <= 400
 
 
-@pytest.mark.slow
 def test_the_audit_finds_what_is_planted(browser, tmp_path):
     planted = tmp_path / "planted.html"
     planted.write_bytes(html("holding").replace(b"--muted: #55606f;", b"--muted: #d8dde4;"))
@@ -228,7 +225,6 @@ def test_answer_bars_sentence_and_story_fit_the_window_of_a_laptop(browser, file
         assert story["x"] > sentence["x"] + sentence["width"]
 
 
-@pytest.mark.slow
 def test_the_picture_plays_from_the_start_and_stops_when_asked(browser, files):
     with Reading(browser, files["holding", "en"]) as reading:
         page = reading.page
@@ -245,7 +241,6 @@ def test_the_picture_plays_from_the_start_and_stops_when_asked(browser, files):
         assert (shown(page)[0], page.inner_text(".play")) == ("10:00", "Play")
 
 
-@pytest.mark.slow
 def test_the_checks_can_be_narrowed_to_what_needs_attention(browser, files):
     with Reading(browser, files["failing", "en"]) as reading:
         page, rows = reading.page, reading.page.locator("#must-hold table").first.locator("tbody tr:visible")
@@ -257,7 +252,6 @@ def test_the_checks_can_be_narrowed_to_what_needs_attention(browser, files):
         assert rows.count() == before
 
 
-@pytest.mark.slow
 def test_all_sections_close_and_open_and_a_link_opens_the_one_it_leads_to(browser, files):
     with Reading(browser, files["holding", "en"]) as reading:
         page = reading.page
@@ -295,14 +289,12 @@ def test_on_paper_the_folds_are_open_and_the_answer_stands_on_the_first_sheet(br
         assert page.evaluate("getComputedStyle(document.body).backgroundColor") == "rgb(255, 255, 255)"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("size", ["A4", "Letter"])
 def test_the_page_prints_on_both_sizes_of_paper(browser, files, size):
     with Reading(browser, files["holding", "zh"]) as reading:
         assert reading.page.pdf(format=size)[:5] == b"%PDF-"
 
 
-@pytest.mark.slow
 def test_motion_is_only_for_those_who_want_it(browser, files):
     for wish, duration in (("reduce", "0s"), ("no-preference", "0.25s")):
         with Reading(browser, files["holding", "en"], reduced_motion=wish) as reading:

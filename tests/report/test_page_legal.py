@@ -122,6 +122,7 @@ class TestTheOtherTables:
         assert len(found.rows) == 5
 
 
+@pytest.mark.sampled(2)
 @pytest.mark.parametrize(
     "name", ["licence-record-matrix", "cross-office-transfer", "opposition-mix", "licence-conflict"]
 )

@@ -73,6 +73,7 @@ def test_every_element_is_closed_where_it_was_opened(outline):
     assert outline.open == []
 
 
+@pytest.mark.sampled(3)
 def test_no_two_elements_share_an_id(outline):
     ids = [attributes["id"] for _, attributes, _ in outline.elements if "id" in attributes]
     assert sorted(ids) == sorted(set(ids))

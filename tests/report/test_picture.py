@@ -124,7 +124,6 @@ def test_a_refusal_by_an_unverified_rule_is_marked_in_the_scene_the_story_and_th
         assert re.search(r'refused[^<]*(</span>)? <span class="doubt">', body), section
 
 
-@pytest.mark.slow
 def test_after_a_split_the_offices_show_their_ledgers_and_page_and_tab_raise_the_alarm():
     data = played(LIE)
     shown = view(data)
@@ -138,7 +137,6 @@ def test_after_a_split_the_offices_show_their_ledgers_and_page_and_tab_raise_the
     assert '<body class="alarm">' not in page(dossier("holding"), "en").decode()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("fault", "lines", "broken"),
     [
@@ -311,7 +309,6 @@ def test_a_copy_that_loses_a_final_sale_shows_the_earlier_owner_again():
     assert {tuple(one.owners == track[0].owners for one in track[:3]) for track in tracks} == {(True, False, True)}
 
 
-@pytest.mark.slow
 def test_a_vote_shows_the_motion_each_ballot_and_who_is_no_member_yet():
     data = played("who-may-join")
     motion, *offices = view(data).bars.rows

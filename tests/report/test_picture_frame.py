@@ -7,6 +7,8 @@ import ipchain
 from ipchain.api.result import reading_of
 from ipchain.report.page.alone import picture_alone, picture_frame
 
+pytestmark = pytest.mark.slow
+
 HOST = """<!doctype html><iframe sandbox="allow-scripts" src="picture.html" width="690" height="700"></iframe>
 <script>const told = {}; onmessage = ({data}) => Object.assign(told, data);</script>"""
 
@@ -45,7 +47,6 @@ def sent(page, answer, **message):
     return page.evaluate("(name) => told[name]", answer)
 
 
-@pytest.mark.slow
 def test_it_tells_its_height_and_its_row_and_moves_to_a_step(page, pictures):
     frame = page.frame_locator("iframe")
     assert sent(page, "height", picture=pictures[1]) > page.evaluate("told.bars") > 50
@@ -68,7 +69,6 @@ def test_the_earlier_bar_is_drawn_on_the_axis_of_the_new_one_if_it_differs(page,
     assert frame.locator(".ghost").count() == 0
 
 
-@pytest.mark.slow
 def test_the_asked_bar_stands_alone(page, pictures):
     assert 20 <= sent(page, "height", picture=pictures[1], only="bar") <= 26
     assert page.frame_locator("iframe").locator(".bar:visible").count() == 2

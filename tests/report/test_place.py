@@ -98,6 +98,7 @@ def test_a_whole_run_takes_the_place_of_an_interrupted_one(tmp_path):
     assert (whole.folder.name, whole.outcome) == ("story-7", "replaced")
 
 
+@pytest.mark.sampled(3)
 @pytest.mark.parametrize("content", [None, b"", b"{}", b"not json", b'{"schema": "ipchain.summary/9"}', b"\xff\xfe"])
 def test_a_folder_that_is_not_ours_is_never_touched(tmp_path, content):
     foreign = tmp_path / "story-7"
@@ -142,6 +143,7 @@ def test_another_trace_of_changed_code_is_no_fault(tmp_path, monkeypatch):
     assert summary_of(filed(result(), tmp_path).folder)["differs"]["what"] == ["code"]
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("name", ["../../escape", "/etc/passwd", "C:\\x", "CON", "a" * 300, "注册", "x\0y", "\x1b[2J"])
 def test_no_name_leads_out_of_the_folder_of_runs(tmp_path, name):
     runs = tmp_path / "runs"

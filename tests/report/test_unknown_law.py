@@ -80,6 +80,7 @@ def test_the_model_finds_a_default_that_is_given_as_law():
         assert list(falsehoods_in(played(STORY), Counter()))
 
 
+@pytest.mark.sampled(2)
 @pytest.mark.parametrize("seed", range(1, 5))
 def test_a_drawn_story_with_such_an_office_holds(seed):
     assert list(misses(seed, Counter())) == []

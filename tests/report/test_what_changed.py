@@ -65,7 +65,6 @@ def test_a_mark_that_is_filed_at_two_offices_is_told_apart():
     assert played(FILE, twin).ask("owner", "nova", at_office="EM").question.en.startswith("Who owns NOVA at ")
 
 
-@pytest.mark.slow
 def test_a_court_that_undoes_a_forged_sale_changes_the_owner_first():
     found = edited(
         "stolen-key",

@@ -62,7 +62,6 @@ def test_only_use_within_the_period_saves_a_class():
     )
 
 
-@pytest.mark.slow
 def test_a_revocation_may_count_from_the_end_of_the_years_of_non_use():
     facts = NON_USE | {"challenges.non-use.counts_from": "period-end", "challenges.non-use.runs_from": "registration"}
     story = [filed(), "jump: 7 years", named("x", attack("non-use")), decided("x")]

@@ -39,6 +39,7 @@ def last_line(offices, steps, language="en", **other):
     return result.answer.steps[-1].became.in_language(language)
 
 
+@pytest.mark.sampled(2)
 @pytest.mark.parametrize(
     ("offices", "steps", "said"),
     [

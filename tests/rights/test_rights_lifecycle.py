@@ -176,6 +176,7 @@ def lapsed(kind, mode, row):
     return harness
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize(("kind", "mode", "row"), ROWS)
 def test_a_row_of_a_table_is_what_the_register_does(kind, mode, row):
     cycle = TABLES[kind][mode]
@@ -271,6 +272,7 @@ CATEGORY_BY_PHASES = {
 }
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize(("kind", "mode", "row"), ROWS)
 def test_the_category_letter_fits_what_the_row_does(kind, mode, row):
     """WIPO ST.27 categories by their effect: A files, B discontinues, F grants, H ceases."""

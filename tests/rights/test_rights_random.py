@@ -18,6 +18,7 @@ def test_an_extension_that_is_accepted_after_its_term_is_expired_at_once(seed):
     assert seen["answer", "final"]
 
 
+@pytest.mark.sampled(6)
 @pytest.mark.parametrize("seed", SEEDS)
 def test_whatever_is_asked_the_statements_on_rights_hold_and_replay_gives_the_same_root(seed):
     harness, _ = play(seed)

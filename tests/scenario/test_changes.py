@@ -70,6 +70,7 @@ def test_a_setting_that_the_story_has_is_empty():
     assert change_of("consensus.model=raft", load("cable-cut"), OWNER, reread).is_empty
 
 
+@pytest.mark.sampled(2)
 @pytest.mark.parametrize(
     ("name", "text", "said"),
     [

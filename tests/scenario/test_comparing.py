@@ -246,6 +246,7 @@ WRITTEN = {
 }
 
 
+@pytest.mark.sampled(3)
 @pytest.mark.parametrize("piece", WRITTEN.values(), ids=WRITTEN)
 def test_a_comparison_written_out_is_the_same_comparison(piece):
     scenario = valid_scenario(piece)

@@ -30,6 +30,7 @@ def without_remarks(scenario):
     return [line.partition(" #")[0].rstrip() for line in resolved(scenario).splitlines()]
 
 
+@pytest.mark.sampled(8)
 @pytest.mark.parametrize(
     ("frame", "written", "proper"),
     [

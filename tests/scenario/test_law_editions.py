@@ -148,6 +148,7 @@ expect: [{{id: too-late, outcome: {{step: late, is: refused}}}}]
 """
 
 
+@pytest.mark.sampled(2)
 @pytest.mark.parametrize(
     ("more", "is_told"), [("", True), ("law: 2027-01", False), ("dated_by: receipt", False), ("law: 2026-12", False)]
 )

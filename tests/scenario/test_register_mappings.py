@@ -884,7 +884,6 @@ def test_a_written_mapping_serves_the_preview_a_scenario_and_its_archive(tmp_pat
     assert examine("s.yaml")[1][0].spot.source.name == "g.mapping.yaml"
 
 
-@pytest.mark.slow
 def test_a_folder_of_a_release_repeats_with_its_misreading_and_warns(tmp_path, monkeypatch, capsys):
     """02b1c81b made the run `s`, which loses an owner, the comparison `v`, and their archive."""
     monkeypatch.chdir(tmp_path)

@@ -52,6 +52,7 @@ def answer(refused, names):
     return with_mapping(Hints(), "a.yaml", lambda _: setting.encode()).owners
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("form", FORMS)
 @pytest.mark.parametrize(("cell", "separator"), UNCLEAR)
 def test_unclear_owners_refuse_their_record_until_they_are_named(form, cell, separator):
@@ -159,7 +160,6 @@ def test_the_printed_answer_settles_any_text(text, separator):
     assert read(register, owner_separator=separator, owners=answer(refused, ["Bo"])).taken[0].owners == ("Bo",)
 
 
-@pytest.mark.slow
 def test_a_written_guess_counts_once_it_is_confirmed_and_goes_into_the_archive(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     Path("a.csv").write_text(owned_by("table", "Aurora AG, Drumil GmbH", "Aurora AG, Ann Kelvor"))

@@ -35,6 +35,7 @@ def test_short_names_are_unique():
     assert len(short) == len(set(short))
 
 
+@pytest.mark.sampled(16)
 @pytest.mark.parametrize("name", NAMES)
 def test_a_shipped_scenario_is_valid_and_without_advice(name):
     scenario, problems = examine(name, allow_large=True)
@@ -48,6 +49,7 @@ def test_a_shipped_scenario_is_valid_and_without_advice(name):
     assert sum(bool(one.why) for one in expected.values()) >= 2
 
 
+@pytest.mark.slow
 def test_every_shipped_scenario_with_four_offices_is_valid_under_pbft_too():
     """A comparison says itself which models it is for."""
     scenarios = {name: load(name, allow_large=True) for name in NAMES}
@@ -60,6 +62,7 @@ def test_every_shipped_scenario_with_four_offices_is_valid_under_pbft_too():
         assert scenario.consensus.model == "pbft", name
 
 
+@pytest.mark.sampled(14)
 @pytest.mark.parametrize("name", NAMES)
 def test_every_step_and_fault_of_a_shipped_scenario_has_a_caption_of_its_own(name):
     raw = dict(shipped_scenarios(with_large=True))[name].read_bytes().decode()

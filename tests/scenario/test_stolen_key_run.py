@@ -12,6 +12,7 @@ from ipchain.report.summary import made_from, summarise
 from ipchain.scenario.loader import load
 
 
+@pytest.mark.sampled(2)
 @pytest.mark.parametrize("model", MODELS)
 def test_every_expectation_holds(model):
     result = run(load("stolen-key", overrides=(f"consensus.model={model}",)))

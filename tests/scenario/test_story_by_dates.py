@@ -30,6 +30,7 @@ def play(text: str, tmp_path, **days: str):
     return result
 
 
+@pytest.mark.sampled(5)
 @pytest.mark.parametrize("model", ["hub", "pbft"])
 @pytest.mark.parametrize(
     "steps",

@@ -110,6 +110,7 @@ def judged_again(facts, change):
 SCHEMA = motion("schema", 1, "decision: upgrade, version: schema 2")
 
 
+@pytest.mark.sampled(2)
 @pytest.mark.parametrize(("model", "transport"), [*((model, "simulated") for model in MODELS), ("pbft", "memory")])
 def test_a_late_office_stops_and_catches_up_without_loss(model, transport):
     facts = played(SCHEMA, filing("mark", 15), upgrade("US", 30), model=model, transport=transport)
@@ -124,6 +125,7 @@ def test_a_late_office_stops_and_catches_up_without_loss(model, transport):
     assert not broken(facts)
 
 
+@pytest.mark.sampled(2)
 @pytest.mark.parametrize("model", MODELS)
 def test_the_ledger_stands_while_too_many_are_late(model):
     facts = played(SCHEMA, filing("mark", 15), *(upgrade(one, 30) for one in ("JP", "KR", "US")), model=model)
@@ -359,6 +361,7 @@ def test_two_of_five_go_on_after_three_crashes(model):
     assert {"refounded", "refounded-no-loss"} <= told(facts)
 
 
+@pytest.mark.sampled(2)
 @pytest.mark.parametrize("model", MODELS)
 def test_absent_offices_that_are_a_quorum_continue_a_second_ledger(model):
     clause, refound = "{emergency: {signers: [EM], after: 10 s}}", REFOUND.replace(", GB", "")

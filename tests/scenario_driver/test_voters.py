@@ -91,7 +91,6 @@ def test_a_voter_of_ones_own_is_asked_at_every_office(tmp_path):
         ipchain.run(file, voters={"odd": lambda _motion: "maybe"})
 
 
-@pytest.mark.slow
 def test_the_resolved_file_has_the_same_voters_and_the_page_has_their_table(tmp_path):
     voters = "voters: {turnout: 2/3, blocs: {b: {offices: [KE, DE], support: 1/3}}, offices: {KE: {turnout: 100 %}}}"
     (file := tmp_path / "t.ipchain.yaml").write_text(HEAD + MOTIONS + voters)

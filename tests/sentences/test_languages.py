@@ -126,6 +126,7 @@ def test_both_languages_show_the_same_digits():
         assert re.findall(r"[\d.]+", translate(say("allowed", within=us), "zh")) == digits
 
 
+@pytest.mark.sampled(16)
 @pytest.mark.parametrize("name", [name for name, _ in shipped_scenarios()])
 def test_every_shipped_scenario_is_told_in_chinese(name):
     scenario = load(name)

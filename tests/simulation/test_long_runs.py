@@ -86,6 +86,7 @@ def test_a_packed_run_leaves_the_same_files(file, tmp_path, monkeypatch, all_pac
     assert len(packed.trace) == len(records)
 
 
+@pytest.mark.sampled(3)
 @pytest.mark.parametrize(
     "fault",
     [
@@ -113,7 +114,6 @@ def test_only_recent_executions_are_shared_whoever_is_behind_or_restarts(file, m
     assert not any(vars(entry) for record in ledger[:-4] for entry in record.batch.entries)
 
 
-@pytest.mark.slow
 def test_run_and_report_unpack_only_the_messages_that_the_page_shows(file, tmp_path, monkeypatch):
     pack_early(monkeypatch)
     monkeypatch.setattr(messages, "MOST", 100)

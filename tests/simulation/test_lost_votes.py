@@ -82,7 +82,6 @@ def test_a_leader_that_leaves_a_repaired_office_behind_fails_every_check_of_agre
     assert lost_votes(result.trace.compact) == ()
 
 
-@pytest.mark.slow
 def test_terminal_page_and_summary_name_the_offices_without_a_vote(tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
     assert main(["run", str(DATA / f"{FORGOTTEN}.ipchain.yaml")]) == 1

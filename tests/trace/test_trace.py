@@ -183,6 +183,7 @@ def test_a_journal_is_one_json_object_a_line_and_holds_everything():
     assert read[4]["owners"] == [["anna", 1, 2], ["boris", 1, 2]]
 
 
+@pytest.mark.slow
 @given(st.text(), st.text(), st.integers(0, 2**63 - 1))
 def test_no_name_breaks_a_journal_line(scenario, why, now):
     lines = list(told((now, RunStarted(scenario, 0, why, ()))).journal_lines())

@@ -45,6 +45,7 @@ def test_a_schedule_is_a_function_of_its_seed():
     assert first.counts == second.counts
 
 
+@pytest.mark.sampled(15)
 @pytest.mark.parametrize(
     ("mutant", "n"),
     [(mutant, n) for mutant in MUTANTS for n in ((3,) if mutant.id == "m12" else (3, 5))],
@@ -55,6 +56,7 @@ def test_a_planted_fault_is_caught(monkeypatch, mutant: Mutant, n: int):
     assert hunt(HUNT_SEEDS, n) is not None
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("mutant", IN_CHANGES, ids=lambda mutant: mutant.says)
 def test_a_planted_fault_in_a_change_of_members_is_caught(monkeypatch, mutant: Mutant):
     mutant.plant(monkeypatch)
