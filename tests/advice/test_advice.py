@@ -85,6 +85,7 @@ def test_the_slowest_trial_of_the_choice_has_ten_seeds():
     assert [row["seed"] for row in runs] == list(range(1, 11))
 
 
+@pytest.mark.slow
 def test_a_central_database_wins_when_it_suffices():
     assert advised("votes").register == "hub"
     assert ipchain.advise({"filings": {"MT": 0}}, jobs=1).fits
@@ -98,6 +99,7 @@ def test_both_sides_of_a_cut_go_on_only_with_two_ledgers():
     assert not any(row.fits for row in rows if not row.name.endswith("-linked"))
 
 
+@pytest.mark.slow
 def test_when_nothing_fits_only_the_needs_in_conflict_are_named():
     assert (advised("liar").fits, advised("liar").conflict) == (False, ("dishonest",))
     assert "note-left-out" in [fact.key for _, fact in wording.facts(advised("liar").data)]

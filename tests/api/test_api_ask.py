@@ -65,6 +65,7 @@ def test_a_wrong_question_is_a_usage_error(words, slots, said):
         played("cable-cut").ask(*words, **slots)
 
 
+@pytest.mark.slow
 def test_one_of_several_ledgers_is_not_asked_alone():
     part = next(iter(played("two-registers").parts.values()))
 

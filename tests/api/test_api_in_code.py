@@ -85,6 +85,7 @@ def test_the_lines_of_a_plot_are_the_means_and_intervals_of_the_summary():
     assert figure._repr_png_().startswith(b"\x89PNG")
 
 
+@pytest.mark.slow
 def test_a_distribution_has_every_run_and_a_panel_for_each_other_setting():
     figure = swept().plot("time_to_final.max", kind="distribution", line="network")
     assert [axes.get_title() for axes in figure.axes] == ["offices = 5", "offices = 2"]

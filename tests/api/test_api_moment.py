@@ -115,6 +115,7 @@ def test_an_office_that_is_stopped_is_told_so_and_comes_back():
     assert r.at(back).office(office).running == "up"
 
 
+@pytest.mark.slow
 def test_suspension_and_motions_are_those_of_the_moment():
     r = played("two-votes")
     before, between, after = (r.at(moment).office("QM").state for moment in ("10 s", "1 min 10 s", "5 min"))

@@ -52,6 +52,7 @@ def test_yes_and_no_are_written_as_the_format_has_them():
         ipchain.load("cable-cut").set("duration", True)
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize(
     ("path", "value"),
     [

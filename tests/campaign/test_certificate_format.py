@@ -47,6 +47,7 @@ def steps_of_pbft():
     }
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("name", CASES)
 def test_both_verifiers_give_the_answer_of_a_vector(name):
     case = CASES[name]

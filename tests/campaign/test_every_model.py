@@ -32,7 +32,7 @@ def choose_other_model(name):
     return next(model for model in candidates if (name, model) not in LESS and allowed(name, model))
 
 
-@pytest.mark.sampled(16)
+@pytest.mark.sampled(32)
 @pytest.mark.parametrize("name", STORIES)
 def test_what_a_scenario_expects_holds_under_other_models_too(name):
     model = choose_other_model(name)

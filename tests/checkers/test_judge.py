@@ -204,7 +204,7 @@ PLANTED = [
 ]  # fmt: skip
 
 
-@pytest.mark.sampled(16)
+@pytest.mark.sampled(32)
 @MODELS
 @pytest.mark.parametrize(("guarantee", "plant"), PLANTED)
 def test_a_trace_changed_in_one_place_breaks_its_guarantee(model, guarantee, plant):

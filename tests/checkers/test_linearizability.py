@@ -45,6 +45,7 @@ def labelled():
             yield pytest.param(verdict, history, id=name)
 
 
+@pytest.mark.sampled(3)
 @pytest.mark.parametrize(("verdict", "text"), list(labelled()))
 def test_a_labelled_history_gets_its_verdict(verdict, text):
     found = linearize(parsed(text), step, "0")

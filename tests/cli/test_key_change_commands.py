@@ -365,6 +365,7 @@ def terminal(monkeypatch):
     return typed
 
 
+@pytest.mark.sampled(3)
 @pytest.mark.usefixtures("terminal")
 @pytest.mark.parametrize("role", ["event", "consensus"])
 @pytest.mark.parametrize("damage", [lambda file: file.unlink(), lambda file: file.write_text("{")])

@@ -200,6 +200,7 @@ def test_an_archive_of_an_earlier_release_is_reproduced_by_its_outcomes(old, tmp
     assert output.out.endswith("Reproduced study.zip: same outcomes and verdicts in 1 of 1.\n")
 
 
+@pytest.mark.sampled(3)
 @pytest.mark.parametrize(
     ("file", "change", "named"),
     [

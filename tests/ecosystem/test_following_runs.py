@@ -47,6 +47,7 @@ def registry(more):
     return REGISTRY.replace("role: registry", f"{more}, role: ⟦registry⟧")
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize(
     ("code", "pieces"),
     [

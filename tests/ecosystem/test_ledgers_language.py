@@ -64,6 +64,7 @@ BAD = [
 ]
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize(("code", "piece", "said"), BAD, ids=[f"{code}-{n}" for n, (code, *_) in enumerate(BAD)])
 def test_bad_input_gets_one_error_with_its_place_and_a_remedy(code, piece, said):
     before, _, after = text_of(piece).partition("⟦")

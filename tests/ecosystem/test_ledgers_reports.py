@@ -116,6 +116,7 @@ def test_the_authors_text_stays_text_in_the_picture():
     assert page.count("</svg>") == page.count("<svg")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("language", ["en", "zh"])
 def test_the_picture_has_an_arrow_for_each_packet_and_no_words_overlap(two_registers, language):
     data = collect_ledgers_data(two_registers._facts, two_registers._summary, language)

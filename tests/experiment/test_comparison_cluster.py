@@ -54,6 +54,7 @@ def test_without_the_extra_the_remedy_is_reported(monkeypatch):
         compare(small(), where=WorkerPool(scheduler="tcp://127.0.0.1:1"))
 
 
+@pytest.mark.slow
 @pytest.mark.filterwarnings("ignore")
 def test_where_no_scheduler_answers_the_remedy_is_reported(monkeypatch):
     monkeypatch.setattr("ipchain.experiment.workers.CONNECT_WITHIN_S", 0.5)

@@ -40,7 +40,7 @@ def test_the_storm_is_over_before_the_core_has_to_go_on(model):
         assert scenario.duration_us < 60 * SECOND
 
 
-@pytest.mark.sampled(3)
+@pytest.mark.sampled(6)
 @pytest.mark.parametrize("model", [name for name in MODELS if name != "hub"])
 def test_the_core_is_a_quorum_and_not_always_more(model):
     sizes = [(len(one.offices), len(core_of(one))) for one in hundred(model)]
@@ -50,6 +50,7 @@ def test_the_core_is_a_quorum_and_not_always_more(model):
     assert any(core == offices for offices, core in sizes)
 
 
+@pytest.mark.slow
 def test_every_kind_of_fault_is_drawn_and_no_schedule_has_only_one_mix():
     mixes = [frozenset(fault.kind for fault in one.faults) for one in hundred("raft")]
 
@@ -67,6 +68,7 @@ def test_a_schedule_written_as_a_file_leaves_the_same_trace(model, tmp_path):
         assert play(load(file)).digest == play(schedule).digest
 
 
+@pytest.mark.sampled(3)
 @pytest.mark.parametrize(
     ("model", "seed"),
     [

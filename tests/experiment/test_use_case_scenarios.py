@@ -51,6 +51,7 @@ def test_it_holds(name, model):
     assert (failed(result), untested) == (set(), [])
 
 
+@pytest.mark.sampled(3)
 @pytest.mark.parametrize("name", NAMES)
 def test_real_offices_behave_lawfully_and_parties_are_invented(name):
     made = scenario(name)
@@ -81,6 +82,7 @@ class TestTheLicenceMatrix:
         monkeypatch.setattr(recorded, "effect_of", naive)
         assert {"effect-in-three-of-eleven", "effect-since"} <= failed(run(scenario("licence-record-matrix")))
 
+    @pytest.mark.slow
     def test_the_coverage_is_three_of_eleven_with_nothing_unknown(self):
         coverage = legal_effects(played("licence-record-matrix").trace.records).coverage("record-licence")
         assert (coverage.unknown, str(coverage.share)) == ((), "3/11")

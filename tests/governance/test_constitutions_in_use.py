@@ -50,6 +50,7 @@ def all_ballots(offices):
         yield {office: choice for office, choice in zip(offices, choices, strict=True) if choice}
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("seed", range(40))
 def test_counts_and_figures_agree_with_trying_every_way_to_vote(seed):
     electorate = drawn(seed)

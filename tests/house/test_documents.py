@@ -209,6 +209,7 @@ def test_every_make_target_says_what_it_does():
 # ---- the picture --------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 def test_the_readme_shows_what_the_command_prints_and_draws(tmp_path):
     """Out of date? `make docs` renews both."""
     assert same_everywhere(in_document()) == same_everywhere(in_reality(tmp_path))

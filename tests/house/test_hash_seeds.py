@@ -43,7 +43,7 @@ def played(hash_seed, runs):
 
 
 @pytest.mark.parametrize(
-    "runs", [PLAYED[:2], pytest.param(PLAYED[2:], marks=pytest.mark.slow)], ids=["healthy", "faults"]
+    "runs", [PLAYED[:1], pytest.param(PLAYED[1:], marks=pytest.mark.slow)], ids=["first", "others"]
 )
 def test_shipped_scenarios_give_the_same_digest_under_two_hash_seeds(runs):
     one, other = played("0", runs), played("12345", runs)

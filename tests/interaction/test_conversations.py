@@ -12,6 +12,7 @@ HERE = Path(__file__).parent
 TRANSCRIPTS = sorted(HERE.glob("*.txt"))
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("transcript", TRANSCRIPTS, ids=lambda path: path.stem)
 def test_the_offices_say_what_was_recorded(transcript, request):
     recorded = transcript.read_text(encoding="utf-8")

@@ -34,6 +34,7 @@ def drawn(number):
     return [stream.below(200) - 60 for _ in range(3 + stream.below(38))]
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("call", SCIPY)
 def test_the_kept_table_is_what_scipy_says_now(call, words):
     assert plain(eval(call, words)) == pytest.approx(SCIPY[call], rel=1e-9)

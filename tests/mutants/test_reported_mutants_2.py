@@ -391,6 +391,7 @@ def w30():
     assert decides(net, 1)
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("mutant", REPORTED_2, ids=lambda one: one.id)
 def test_a_witness_holds_until_its_mistake_is_planted(mutant, monkeypatch):
     witness = globals()[mutant.id.lower()]

@@ -166,6 +166,7 @@ def test_no_room_at_any_write_is_ended_with_the_reserve_or_told_and_loses_nothin
     assert ended_with_reserve > 20
 
 
+@pytest.mark.sampled(3)
 @pytest.mark.parametrize("room", range(0, 80_000, 2_500))
 def test_a_disk_that_fills_up_loses_nothing_whatever_its_room(room):
     disk = start()

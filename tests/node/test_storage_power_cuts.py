@@ -76,6 +76,7 @@ def survives(killed_at):
 KILLED_AT = range(1, 70)
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("killed_at", KILLED_AT)
 def test_what_a_killed_process_left_in_memory_is_made_durable_before_it_is_spoken_of(killed_at):
     """Names of files too: a log that was made, but never synced, took four records with it."""
@@ -125,6 +126,7 @@ def test_a_slot_that_is_believed_to_be_on_the_disk_is_seen():
         assert StoreState.WITNESS_DAMAGED in [found_after_torn_slots(write) for write in (1, 2)]
 
 
+@pytest.mark.slow
 @pytest.mark.sampled(3)
 @pytest.mark.parametrize(
     "mistake",

@@ -81,6 +81,7 @@ def test_a_value_just_outside_the_range_of_any_field_is_refused(name):
     assert tried >= min(5, fields)
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("name", SAMPLES)
 def test_a_value_at_either_end_of_a_numbers_range_is_admitted(name):
     message = SAMPLES[name]
@@ -113,7 +114,7 @@ def admissible(message, path, value):
     return allowed.admits(value)
 
 
-@pytest.mark.sampled(4)
+@pytest.mark.sampled(8)
 @pytest.mark.parametrize("name", SAMPLES)
 @pytest.mark.parametrize("change", ["one too few", "one too many", "another tag", "swapped ends", "nothing"])
 def test_a_message_of_another_shape_is_refused(name, change):

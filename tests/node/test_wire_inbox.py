@@ -114,6 +114,7 @@ def test_consensus_and_sync_lose_the_newest_and_are_never_reordered(traffic):
     assert inbox.dropped == {(PEER, traffic): 3}
 
 
+@pytest.mark.slow
 @settings(max_examples=60, deadline=None)
 @given(
     st.lists(

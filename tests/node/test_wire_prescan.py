@@ -259,6 +259,7 @@ def test_every_beginning_of_a_message_is_truncated(message):
     assert {values_in(payload[:end]) for end in range(min(len(payload), 400))} == {Reason.TRUNCATED}
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("first", range(256))
 def test_every_first_byte_has_a_meaning(first):
     """Alone, and with zeros behind it: the answer is a count or a reason, never an exception."""
@@ -269,6 +270,7 @@ def test_every_first_byte_has_a_meaning(first):
         assert isinstance(answer, int) == reference_admits(payload)
 
 
+@pytest.mark.slow
 def test_the_scan_does_not_use_the_stack_of_python():
     limit = sys.getrecursionlimit()
     try:

@@ -52,6 +52,7 @@ def heard(name):
     return wire, message, frame
 
 
+@pytest.mark.sampled(2)
 @EVERY_KIND
 def test_across_networks(heard):
     """The same offices with the same keys run two networks."""
@@ -62,6 +63,7 @@ def test_across_networks(heard):
     assert other.reason(altered(frame, network_tag=network_tag("lagoon"))) is Reason.SIGNATURE
 
 
+@pytest.mark.sampled(3)
 @EVERY_KIND
 def test_across_protocols(heard):
     """A consortium that once ran one protocol and now runs another, under the same name and keys."""
@@ -73,6 +75,7 @@ def test_across_protocols(heard):
             assert other.reason(frame) is expected
 
 
+@pytest.mark.sampled(3)
 @EVERY_KIND
 def test_across_epochs(heard):
     wire, _, frame = heard
@@ -87,6 +90,7 @@ def test_across_epochs(heard):
     assert fresh.open(PEER, altered(frame, epoch=EPOCH + 1, sequence=99), 0).reason is Reason.SIGNATURE
 
 
+@pytest.mark.sampled(4)
 @EVERY_KIND
 @pytest.mark.parametrize("change", ["view", "height"])
 def test_across_views_and_heights(heard, change):
@@ -109,6 +113,7 @@ def test_across_views_and_heights(heard, change):
     assert wire.reason(moved) is Reason.SIGNATURE
 
 
+@pytest.mark.sampled(3)
 @EVERY_KIND
 def test_across_directions(heard):
     """A frame for one office is rejected by another, by its sender, and under another topic.
@@ -130,6 +135,7 @@ def test_across_directions(heard):
     assert wire.reason(wire.frame(message), LIAR) is Reason.TOPIC
 
 
+@pytest.mark.sampled(2)
 @EVERY_KIND
 def test_across_sessions(heard):
     """After the peer restarts, frames of its earlier instance are rejected, even those never seen."""
@@ -144,6 +150,7 @@ def test_across_sessions(heard):
     assert isinstance(wire.open(wire.frame(message, instance=INSTANCE + 1)), Envelope)
 
 
+@pytest.mark.sampled(3)
 @EVERY_KIND
 def test_of_a_revoked_key(heard):
     """From the epoch on in which an office has another key, the old one says nothing new and nothing old."""
@@ -160,6 +167,7 @@ def test_of_a_revoked_key(heard):
     assert isinstance(opener.open(PEER, fresh, 0), Envelope)
 
 
+@pytest.mark.sampled(4)
 @EVERY_KIND
 def test_across_kinds(heard):
     """A payload says its kind itself, and the header's kind is signed: neither can stand for another."""
@@ -172,6 +180,7 @@ def test_across_kinds(heard):
         assert wire.reason(wire.frame(message, kind=kind)) is Reason.SHAPE, "not even its own signer can"
 
 
+@pytest.mark.sampled(2)
 @EVERY_KIND
 def test_across_purposes(heard):
     """A frame's signature is none of a vote or a transaction over the same bytes."""

@@ -56,6 +56,7 @@ def relay_of(payload_bytes):
 # ---- what goes out comes in ---------------------------------------------------------------------
 
 
+@pytest.mark.sampled(3)
 @pytest.mark.parametrize("name", SAMPLES)
 def test_what_one_office_seals_every_other_opens(name):
     message = SAMPLES[name]
@@ -282,6 +283,7 @@ def test_a_publish_has_no_more_pieces_than_smallest_frames_fit():
     assert len(pieces) == MOST_FRAME_BYTES // LEAST_FRAME_BYTES
 
 
+@pytest.mark.sampled(2)
 @pytest.mark.parametrize("name", SAMPLES)
 def test_no_frame_holds_a_byte_of_the_secret(name):
     """K-03: what signs neither prints nor travels."""

@@ -41,7 +41,7 @@ def installed(wheel, tmp_path_factory):
     (packages,) = (home / "env" / "lib").glob("python*/site-packages")
     call(
         sys.executable, "-m", "pip", "--python", python, "install",
-        "--quiet", "--no-deps", "--no-index", "--disable-pip-version-check", wheel, cwd=home,
+        "--quiet", "--no-compile", "--no-deps", "--no-index", "--disable-pip-version-check", wheel, cwd=home,
     )  # fmt: skip
     # Behind the environment's own packages, and without running path files: the checkout does not come with them.
     (packages / "borrowed.pth").write_text("\n".join(site.getsitepackages()) + "\n")

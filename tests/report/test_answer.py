@@ -407,7 +407,7 @@ def test_the_events_of_a_folder_give_the_same_answer_again(text, tmp_path):
 # ---- the oracle and the catalogue ----------------------------------------------------------------
 
 
-@pytest.mark.sampled(4)
+@pytest.mark.sampled(8)
 @pytest.mark.parametrize(
     ("name", "true", "false"),
     [

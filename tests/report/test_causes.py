@@ -241,7 +241,7 @@ def under_load(request):
     return RunFacts(run(replace(story("owner: m", FILING, faults=[CUT], more=more), duration_us=80_000_000)))
 
 
-@pytest.mark.sampled(16)
+@pytest.mark.sampled(32)
 @pytest.mark.parametrize("name", [name for name, one in METRICS.items() if not one.unavailable])
 def test_a_replay_measures_a_figure_as_the_run_does(under_load, name):
     question = Question("metric", name=name)

@@ -22,6 +22,7 @@ EVERY = [(name, language, place) for name in RUNS for language in ("en", "zh") f
 HOSTILE = "</script><script>alert(1)</script><img src=x onerror=alert(1)> & \" ' \x1b[2J \u202eevil\x00"
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize(("name", "language", "place"), EVERY)
 def test_a_chart_parses_and_nothing_in_it_leaves_the_drawing(name, language, place):
     figure = charts_of(name, language)[place]
@@ -30,6 +31,7 @@ def test_a_chart_parses_and_nothing_in_it_leaves_the_drawing(name, language, pla
     assert len(figure.svg.encode()) < 60_000
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("letters", [DESKTOP, PHONE])
 @pytest.mark.parametrize(("name", "language", "place"), EVERY)
 def test_no_text_covers_another_on_a_wide_page_or_on_a_phone(name, language, place, letters):

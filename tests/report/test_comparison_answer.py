@@ -134,6 +134,7 @@ def test_a_split_is_the_answer_whether_or_not_the_file_expected_it(text):
     assert "分裂" in summary.answer.text("zh")
 
 
+@pytest.mark.slow
 def test_a_summary_that_was_stored_without_an_answer_gives_the_same_one():
     summary = shown(EXPECTED).summary
     stored = msgspec.to_builtins(summary)
@@ -143,6 +144,7 @@ def test_a_summary_that_was_stored_without_an_answer_gives_the_same_one():
     assert answer_of(msgspec.convert(stored, ComparisonSummary)) == summary.answer
 
 
+@pytest.mark.slow
 def test_without_guarantees_a_whole_register_is_not_claimed():
     summary = shown(LIED_TO).summary
     unchecked = msgspec.structs.replace(summary, checks=tuple(one for one in summary.checks if not one.built_in))

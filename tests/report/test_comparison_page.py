@@ -103,6 +103,7 @@ def test_a_metric_that_the_page_does_not_know_is_shown():
     assert grid_of(msgspec.json.decode(raw, type=ComparisonShown))["qqpbft · far"]["Zeal"].bar
 
 
+@pytest.mark.slow
 def test_where_all_holds_it_says_how_sure_that_is():
     text = text_of(html(text=HOLDING))
     assert Words("en").say("comparison.checks-lead", runs=4, share="52.7 %") in text, "0 of 4"
@@ -143,6 +144,7 @@ def test_it_says_what_it_rests_on():
     assert wording("comparison.warm-up-unsettled", count=16, total=16) in text
 
 
+@pytest.mark.slow
 def test_left_over_runs_are_said():
     found = comparison()
     partly = gather_comparison(

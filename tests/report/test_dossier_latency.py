@@ -90,6 +90,7 @@ def test_a_99th_percentile_needs_a_thousand_samples():
     assert cut(gather_latency(RunFacts(busy())), "office", "AU").p99_us is None or many.samples >= 3_000
 
 
+@pytest.mark.slow
 def test_a_curve_goes_through_equal_steps_of_rank_from_the_first_to_the_last():
     spread = cut(gather_latency(RunFacts(busy())), "all")
     values = times_by_hand(busy())

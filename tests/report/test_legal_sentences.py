@@ -412,6 +412,7 @@ def test_an_answer_names_the_days_that_decided_it(steps, said):
     assert "holidays" not in told
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize(("day", "is_marked"), [("88 days", False), ("91 days", True)])
 @pytest.mark.parametrize("confidence", ["verified", "unverified"])
 def test_a_step_that_only_an_unverified_weekend_keeps_in_time_is_marked(day, is_marked, confidence):

@@ -122,6 +122,7 @@ class TestTheOtherTables:
         assert len(found.rows) == 5
 
 
+@pytest.mark.slow
 @pytest.mark.sampled(2)
 @pytest.mark.parametrize(
     "name", ["licence-record-matrix", "cross-office-transfer", "opposition-mix", "licence-conflict"]
@@ -182,6 +183,7 @@ def test_where_no_act_deal_claim_or_opposition_was_seen_there_is_no_such_section
     assert section_of(replace(made, legal=None), "legal") is None
 
 
+@pytest.mark.slow
 def test_it_is_filed_and_read_again_without_loss():
     made = dossier("cross-office-transfer")
     assert json.decode(json.encode(made), type=RunData).legal == made.legal

@@ -79,6 +79,7 @@ def test_no_two_elements_share_an_id(outline):
     assert sorted(ids) == sorted(set(ids))
 
 
+@pytest.mark.sampled(4)
 def test_every_reference_leads_to_an_element_of_the_page(outline):
     ids = {attributes["id"] for _, attributes, _ in outline.elements if "id" in attributes}
     links = {attributes["href"] for tag, attributes, _ in outline.elements if tag == "a"}
@@ -166,6 +167,7 @@ def test_nothing_on_the_page_comes_from_or_leads_to_a_network():
         assert addresses <= {"http://www.w3.org"}, addresses
 
 
+@pytest.mark.slow
 def test_every_page_says_that_it_is_simulated_and_sends_nothing():
     for name, _ in ALL:
         english, chinese = html(name, "en").decode(), html(name, "zh").decode()

@@ -180,6 +180,7 @@ def test_compiled_templates_are_kept_and_a_damaged_one_is_compiled_again(tmp_pat
     assert pages[0] == pages[1]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("faults", "has_map"), [("", False), ("faults: [{at: 2 s, for: 1 s, crash: EM}]\n", True)])
 def test_one_office_has_a_map_only_with_a_fault(faults, has_map):
     shown = view(played(f"{HEAD}offices: [EM]\nduration: 5 s\n{faults}"))
@@ -351,6 +352,7 @@ def test_the_picture_alone_is_that_of_the_report_without_its_land():
 # ---- the story as rows
 
 
+@pytest.mark.slow
 def test_the_first_sheet_shows_the_rows_that_concern_the_question_and_folds_the_others():
     sheet = played("priority-race").first_sheet
     shown = [row.id for row in sheet.rows]

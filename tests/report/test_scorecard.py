@@ -48,6 +48,7 @@ def test_what_the_run_gave_no_occasion_for_is_not_measured_and_has_no_value():
         assert (found[name, ""].word, found[name, ""].value) == ("not-measured", None)
 
 
+@pytest.mark.slow
 def test_a_broken_guarantee_is_not_met(result):
     broken = tuple(replace(one, finding=Finding.DOES_NOT_HOLD) if "owner" in one.id else one for one in result.verdicts)
     assert card(replace(result, verdicts=broken))["one-owner", ""].word == "not-met"

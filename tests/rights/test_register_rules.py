@@ -316,6 +316,7 @@ def test_it_agrees_with_every_entry_of_the_ledger():
     assert breach(scenario, enumerate(events)) is None
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("reason", sorted(JUDGED))
 def test_an_entry_that_is_taken_despite_this_reason_is_found(reason):
     scenario, events = ledger()
@@ -326,6 +327,7 @@ def test_an_entry_that_is_taken_despite_this_reason_is_found(reason):
     assert f"had to refuse it as {reason}" in breach(scenario, enumerate([*events[:place], taken]))
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("reason", sorted(JUDGED))
 def test_a_lawful_entry_that_is_refused_for_this_reason_is_found(reason):
     scenario, events = ledger()

@@ -38,6 +38,7 @@ def test_no_term_that_an_entry_may_state_raises(day, years, months, days):
     assert add_term(day, Term(years, months, days)) >= day
 
 
+@pytest.mark.slow
 @given(st.dates(max_value=date(9000, 1, 1)), st.integers(0, 10_000))
 def test_days_alone_are_counted_one_by_one(day, days):
     assert add_term(day, Term(days=days)) == day + timedelta(days=days)

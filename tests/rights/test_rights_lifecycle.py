@@ -176,7 +176,7 @@ def lapsed(kind, mode, row):
     return harness
 
 
-@pytest.mark.sampled(4)
+@pytest.mark.sampled(8)
 @pytest.mark.parametrize(("kind", "mode", "row"), ROWS)
 def test_a_row_of_a_table_is_what_the_register_does(kind, mode, row):
     cycle = TABLES[kind][mode]
@@ -217,6 +217,7 @@ def test_an_act_without_a_row_is_refused_and_changes_nothing(kind, mode):
     assert refused > 20
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize(
     "event", [e for e in Event if e not in {*BY_DATE, *OPENING, Event.DECLINE, Event.CORRECT, Event.RESTORE}]
 )
@@ -272,7 +273,7 @@ CATEGORY_BY_PHASES = {
 }
 
 
-@pytest.mark.sampled(4)
+@pytest.mark.sampled(8)
 @pytest.mark.parametrize(("kind", "mode", "row"), ROWS)
 def test_the_category_letter_fits_what_the_row_does(kind, mode, row):
     """WIPO ST.27 categories by their effect: A files, B discontinues, F grants, H ceases."""

@@ -330,6 +330,7 @@ def once_only():
     return filed(profile("EM", renewable=False))
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize(("code", "provoke"), CASES, ids=[f"{i}-{code}" for i, (code, _) in enumerate(CASES)])
 def test_an_entry_that_cannot_stand_is_refused_with_its_reason(code, provoke):
     assert provoke() == code

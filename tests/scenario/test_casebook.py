@@ -62,7 +62,7 @@ def played(text, folder):
     return ipchain.run(file, strict=True, keep_messages=False)
 
 
-@pytest.mark.sampled(5)
+@pytest.mark.sampled(10)
 @pytest.mark.parametrize("name", CASES)
 def test_a_case_is_complete_and_gets_its_answer(name):
     assert lacks(CASES[name]) == []

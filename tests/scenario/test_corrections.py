@@ -108,6 +108,7 @@ def test_one_meaning_is_taken_with_advice_and_can_be_written_back(frame, written
     assert fixed(whole(frame % written)) == whole(frame % proper)
 
 
+@pytest.mark.sampled(3)
 @pytest.mark.parametrize(
     ("piece", "named"),
     [

@@ -162,6 +162,7 @@ def test_the_timeline_puts_steps_under_what_they_wait_for():
     ]
 
 
+@pytest.mark.sampled(2)
 @pytest.mark.parametrize("code", error_pages())
 def test_every_code_has_a_page_that_can_be_read(code):
     page = explain(code.lower())

@@ -63,6 +63,7 @@ def read(text):
     return fault
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("written", FAULTS)
 def test_a_fault_is_read_captioned_and_written_again(written):
     fault = read(f"{HEAD}  - {{id: it, at: 1 min, for: 30 s, {written}}}\n")

@@ -260,6 +260,7 @@ CASES = [
 ]  # fmt: skip
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize(("code", "piece", "said"), CASES, ids=[f"{n}-{code}" for n, (code, *_) in enumerate(CASES)])
 def test_what_cannot_be_is_reported_once_and_at_its_place(code, piece, said):
     text, line, column, length = marked(piece)

@@ -300,7 +300,7 @@ BESIDE = {"E690", "E691", "E693", "E695", "W601"}
 """What may come with another code: parts that are not available yet, and the advice on dishonest offices."""
 
 
-@pytest.mark.sampled(4)
+@pytest.mark.sampled(8)
 @pytest.mark.parametrize(("code", "piece", "said"), CASES, ids=[f"{code}-{n}" for n, (code, *_) in enumerate(CASES)])
 def test_a_problem_is_reported_once_and_at_its_place(code, piece, said):
     text, line, column, length = marked(piece)
@@ -351,7 +351,7 @@ def test_every_code_in_the_package_has_a_page_and_every_page_a_use():
     assert used == set(error_pages())
 
 
-@pytest.mark.sampled(4)
+@pytest.mark.sampled(8)
 @pytest.mark.parametrize("code", [code for code, page in error_pages().items() if not page.told])
 def test_the_bad_example_of_a_page_gives_its_code_and_the_good_one_does_not(code):
     page = error_pages()[code]

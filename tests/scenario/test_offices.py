@@ -252,6 +252,7 @@ class TestDamagedFiles:
         (problem,) = problems_of(spoilt("EM", whole, whole.replace(part, "")))
         assert problem.code == "E203"
 
+    @pytest.mark.sampled(4)
     @pytest.mark.parametrize(
         ("before", "after", "code"),
         [

@@ -139,6 +139,7 @@ BAD = [
 ]
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize(("ask", "code", "marked", "remedy"), BAD)
 def test_a_wrong_question_is_one_error_with_its_place_and_a_remedy(ask, code, marked, remedy):
     scenario, problems = parsed(ask)

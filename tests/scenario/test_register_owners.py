@@ -52,7 +52,7 @@ def answer(refused, names):
     return with_mapping(Hints(), "a.yaml", lambda _: setting.encode()).owners
 
 
-@pytest.mark.sampled(4)
+@pytest.mark.sampled(8)
 @pytest.mark.parametrize("form", FORMS)
 @pytest.mark.parametrize(("cell", "separator"), UNCLEAR)
 def test_unclear_owners_refuse_their_record_until_they_are_named(form, cell, separator):
@@ -65,6 +65,7 @@ def test_unclear_owners_refuse_their_record_until_they_are_named(form, cell, sep
     assert len(read(text, owner_separator=separator, unclear_owners="take").taken) == 2
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("form", FORMS)
 @pytest.mark.parametrize(
     ("cell", "separator", "count"),

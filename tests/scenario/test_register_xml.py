@@ -91,6 +91,7 @@ HARMFUL = {
 }
 
 
+@pytest.mark.sampled(3)
 @pytest.mark.parametrize("name", HARMFUL)
 def test_a_harmful_or_damaged_file_is_refused_with_its_cause(name):
     content, cause = HARMFUL[name]

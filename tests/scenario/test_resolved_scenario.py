@@ -39,7 +39,7 @@ def again(scenario):
     return read, text
 
 
-@pytest.mark.sampled(16)
+@pytest.mark.sampled(32)
 @pytest.mark.parametrize("model", ["raft", "pbft"])
 @pytest.mark.parametrize("name", [name for name, _ in shipped_scenarios()])
 def test_a_shipped_scenario_written_out_is_the_same_scenario(name, model):

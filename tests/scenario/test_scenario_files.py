@@ -96,6 +96,7 @@ OUTSIDE = [
 ]  # fmt: skip
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("named", OUTSIDE)
 def test_a_file_outside_the_scenarios_folder_is_not_read(folder, named):
     """`extends` and tables of delays use the same reader."""

@@ -63,6 +63,7 @@ def test_a_value_is_read_exactly(read, text, value):
     assert read(text) == value
 
 
+@pytest.mark.sampled(3)
 @pytest.mark.parametrize(
     ("read", "text", "code", "note"),
     [

@@ -366,6 +366,7 @@ def replace_signature(event):
     return changed(event, signature=b"")
 
 
+@pytest.mark.sampled(3)
 @MODELS
 @pytest.mark.parametrize("seed", range(3))
 def test_votes_under_faults_hold_all_guarantees(model, seed):

@@ -342,6 +342,7 @@ def test_an_office_that_is_late_on_one_of_several_ledgers_is_told():
 # ---- the emergency clause -------------------------------------------------------------------------
 
 
+@pytest.mark.sampled(3)
 @pytest.mark.parametrize("model", MODELS)
 def test_two_of_five_go_on_after_three_crashes(model):
     steps = (
@@ -449,6 +450,7 @@ def test_a_drawn_schedule_is_written_as_a_file_that_plays_alike(drawn):
         assert run(again, measured=False).digest == run(schedule, measured=False).digest
 
 
+@pytest.mark.slow
 def test_an_office_that_is_admitted_again_moves_to_the_new_ledger_with_its_entries():
     faults = [CUT_THEN_GONE[0], "{at: 11 s, crash: [KR, US], for: 49 s}", "{at: 11 s, crash: JP, for: 29 s}"]
     back = motion("back", 30, "decision: admit-office, office: JP", ("EM", "GB"))

@@ -104,6 +104,7 @@ def test_the_words_of_a_mark_are_never_translated():
     assert CHINESE[words] not in page
 
 
+@pytest.mark.sampled(3)
 @pytest.mark.parametrize(
     ("right", "wrong", "named"),
     [

@@ -79,6 +79,7 @@ def commits(world):
     }
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("members", SIZES)
 @pytest.mark.parametrize("model", PUBLISHED)
 def test_messages_per_decision_are_the_published_number(model, members):

@@ -6,6 +6,8 @@ from authority_schedule import ledgers_agree, play
 from ipchain.consensus.authority.lap_change import LapChange
 from ipchain.trace import OfficeHalted
 
+pytestmark = pytest.mark.slow
+
 SCHEDULES = 100
 WITHIN = 500
 
@@ -18,7 +20,6 @@ def test_hostile_schedules_never_make_two_ledgers_differ():
     assert sum(max(cluster.heights()) >= 5 for cluster in played) >= SCHEDULES // 3
 
 
-@pytest.mark.slow
 def test_an_office_that_opens_a_lap_on_its_own_chain_alone_is_found_out(monkeypatch):
     """Planted: it asks that more than half gave the lap before up, and not what they hold."""
 

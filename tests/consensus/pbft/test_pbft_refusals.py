@@ -291,6 +291,7 @@ CASES = {
 }
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("what", CASES)
 def test_a_bad_message_is_refused_with_its_reason_and_changes_nothing(what):
     sender, make, reason = CASES[what]

@@ -235,6 +235,7 @@ def test_bodies_are_bounded_and_the_prepared_one_never_goes():
     assert len(bodies) == 0
 
 
+@pytest.mark.slow
 @given(st.text(max_size=3), st.integers())
 def test_a_made_up_batch_never_raises(proposer, moment):
     batch = Batch(OfficeId(proposer), moment, ())

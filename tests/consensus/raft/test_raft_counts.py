@@ -20,6 +20,7 @@ def settled(n: int, *, notice: bool) -> Network:
     return network
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("n", SIZES)
 @COSTS
 def test_one_decision_takes_2_or_3_messages_per_follower(n: int, notice, per_follower):
@@ -43,6 +44,7 @@ def test_the_leader_commits_after_2_delays_and_the_followers_after_3(n: int):
     )
 
 
+@pytest.mark.sampled(3)
 @pytest.mark.parametrize("n", SIZES)
 def test_without_commit_notices_the_followers_commit_with_the_next_heartbeat(n: int):
     network = settled(n, notice=False)

@@ -133,6 +133,7 @@ MALFORMED = [
 ]
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize("make", [follower, leader, candidate])
 @pytest.mark.parametrize("message", MALFORMED, ids=str)
 def test_a_malformed_message_is_refused_and_changes_nothing(make: Callable[[], RaftCore], message: Struct):

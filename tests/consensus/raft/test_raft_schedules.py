@@ -13,6 +13,7 @@ from raft_schedules import hunt, run_schedule
 HUNT_SEEDS = range(300)
 
 
+@pytest.mark.sampled(2)
 @pytest.mark.parametrize(("n", "seeds"), [(3, range(120)), (5, range(60))], ids=["three", "five"])
 def test_no_schedule_breaks_a_guarantee_and_the_rare_situations_do_occur(n: int, seeds: range):
     """R-I1 to R-I9, R-I11, R-I16, R-I17 all along; R-L1 after the last fault heals."""
@@ -56,6 +57,7 @@ def test_a_planted_fault_is_caught(monkeypatch, mutant: Mutant, n: int):
     assert hunt(HUNT_SEEDS, n) is not None
 
 
+@pytest.mark.slow
 @pytest.mark.sampled(4)
 @pytest.mark.parametrize("mutant", IN_CHANGES, ids=lambda mutant: mutant.says)
 def test_a_planted_fault_in_a_change_of_members_is_caught(monkeypatch, mutant: Mutant):

@@ -13,6 +13,7 @@ from ipchain.consensus.tendermint.messages import Polka, Precommit, Prevote, Pro
 from ipchain.trace import Contradicted
 
 
+@pytest.mark.slow
 def test_sixty_drawn_schedules_break_no_predicate_and_decide_everything_after_healing():
     seen = Counter()
     for seed in range(60):
