@@ -75,6 +75,10 @@ class Playable(Protocol):
 class PlayedWorld(Playable, Protocol):
     """The run of one ledger."""
 
+    def listen(self, listeners: Listeners) -> None:
+        """Add listeners that get events as soon as they are known. Those of other processes enter `trace` later."""
+        ...
+
     def ledgers(self) -> Mapping[OfficeId, tuple[BlockRecord, ...]]:
         """Each office's own copy of the ledger."""
         ...

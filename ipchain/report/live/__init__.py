@@ -1,0 +1,1 @@
+"""Shows a live run while it goes on: a table in a terminal, plain lines in a pipe."""

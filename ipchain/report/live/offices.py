@@ -1,0 +1,126 @@
+"""Follows each office of one ledger through the events of a run: its keys, round, ledger and waiting requests.
+
+Not here: its role, which the timeline knows (`ipchain.report.timeline`).
+"""
+
+from dataclasses import dataclass, field
+from typing import Final, Literal
+
+from ipchain.consensus.catalogue import model_of
+from ipchain.experiment.runner import Signatures
+from ipchain.identity.purposes import KeyRole
+from ipchain.ledger.key_registry import KEY_FAULTS
+from ipchain.names import Height, OfficeId
+from ipchain.scenario.model import Scenario
+from ipchain.scenario.sections.faults import KeyFault
+from ipchain.scenario_driver.clients import WAITING
+from ipchain.scenario_driver.office_keys import public_half
+from ipchain.trace import (
+    BlockCommitted,
+    EntryExecuted,
+    Event,
+    FaultBegan,
+    KeyChanged,
+    LeaderChosen,
+    OfficeStarted,
+    Requested,
+    RoundEntered,
+    StepDecided,
+)
+
+SigningKey = bytes | Literal["ideal", "lost", "revoked"]
+"""An Ed25519 public key, or the reason why the office signs with none."""
+
+
+@dataclass(slots=True)
+class OfficeStatus:
+    """What an office last reported. `round` is None and `head` is empty until its first report.
+
+    It signs entries with the event key of `keys`, and protocol messages with the consensus key. `waiting` has the
+    references of the requests that were submitted to it, and that it has neither executed nor answered.
+    """
+
+    name: str
+    keys: dict[KeyRole, SigningKey]
+    round: int | None = None
+    height: Height = 0
+    head: str = ""
+    waiting: set[str] = field(default_factory=set)
+    key_changes: list[KeyChanged] = field(default_factory=list)
+    """Changes of its keys that are on its ledger, but apply only from a later block."""
+
+
+class LedgerStatus:
+    """The status of every office of one ledger, in the order of the scenario."""
+
+    watches: Final = (
+        OfficeStarted, BlockCommitted, RoundEntered, LeaderChosen,
+        Requested, EntryExecuted, StepDecided,
+        KeyChanged, FaultBegan,
+    )  # fmt: skip
+
+    def __init__(self, scenario: Scenario, signatures: Signatures) -> None:
+        self.round_word: Final = model_of(scenario.consensus.settings).round_word
+        self.has_real_keys: Final = signatures == "ed25519"
+        self.has_changed_consensus_key = False
+        self.offices: Final[dict[OfficeId, OfficeStatus]] = {}
+        for office in scenario.offices:
+            # An office of a scenario begins with one key for both roles.
+            first_key: SigningKey = public_half(scenario, office.code, KeyRole.EVENT) if self.has_real_keys else "ideal"
+            keys = dict.fromkeys((KeyRole.EVENT, KeyRole.CONSENSUS), first_key)
+            self.offices[office.code] = OfficeStatus(office.name, keys)
+        self._key_losses = {
+            fault.id: fault.what
+            for fault in scenario.faults
+            if isinstance(fault.what, KeyFault) and fault.what.event == "lost"
+        }
+
+    def observe(self, event: Event) -> None:
+        """Update the office that the event concerns."""
+        match event:
+            case EntryExecuted() if event.office == event.signer:
+                # An entry whose key has ended meanwhile is signed again, so its request still waits.
+                if event.reason not in KEY_FAULTS:
+                    self.offices[event.office].waiting.discard(event.reference)
+            case BlockCommitted():
+                self._move_head(self.offices[event.office], event.height, event.block)
+            case OfficeStarted():
+                self._move_head(self.offices[event.office], event.height, event.head)
+            case RoundEntered() | LeaderChosen():
+                self.offices[event.office].round = event.round
+            case Requested():
+                self.offices[event.office].waiting.add(event.request)
+            case StepDecided():
+                self._end_step(event)
+            case KeyChanged() if event.office == event.owner:
+                status = self.offices[event.office]
+                status.key_changes.append(event)
+                self._apply_key_changes(status)
+            case FaultBegan() if event.fault in self._key_losses:
+                loss = self._key_losses[event.fault]
+                self._set_key(self.offices[loss.office], loss.role, "lost")
+
+    def _move_head(self, status: OfficeStatus, height: Height, head: str) -> None:
+        status.height = height
+        status.head = head
+        self._apply_key_changes(status)
+
+    def _end_step(self, event: StepDecided) -> None:
+        """End a request that needs no entry, such as a query. A ballot may still wait when its vote is over."""
+        for code, status in self.offices.items():
+            if (code, WAITING) not in event.by_office:
+                status.waiting.discard(event.step)
+
+    def _apply_key_changes(self, status: OfficeStatus) -> None:
+        """Switch to the keys for the office's next block."""
+        for change in tuple(status.key_changes):
+            if change.height <= status.height:
+                status.key_changes.remove(change)
+                self._set_key(status, KeyRole(change.role), bytes.fromhex(change.new) or "revoked")
+
+    def _set_key(self, status: OfficeStatus, role: KeyRole, key: SigningKey) -> None:
+        if role is KeyRole.RECOVERY:
+            return  # it is kept offline, and signs only key changes
+        if role is KeyRole.CONSENSUS:
+            self.has_changed_consensus_key = True
+        status.keys[role] = "ideal" if isinstance(key, bytes) and not self.has_real_keys else key

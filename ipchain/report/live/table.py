@@ -1,0 +1,146 @@
+"""Lays out the table of the offices for the size of a terminal.
+
+A narrow terminal loses the least important columns first. A short one keeps the offices that do not simply follow.
+Cells are `Text`, so rich reads no markup in them.
+"""
+
+from collections import Counter
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Final, NamedTuple
+
+from rich.cells import cell_len
+from rich.console import RenderableType
+from rich.padding import Padding
+from rich.table import Table
+from rich.text import Text
+
+from ipchain.identity.purposes import KeyRole
+from ipchain.names import OfficeId
+from ipchain.node.keys.cards import fingerprint
+from ipchain.report.live.offices import LedgerStatus, OfficeStatus, SigningKey
+from ipchain.report.visible_text import visible_text
+from ipchain.sentences.sentence import Section
+
+say: Final = Section("terminal")
+
+INDENT: Final = 2
+_GAP: Final = 2
+_HEAD_DIGITS: Final = 8
+_ROLE_WIDTH: Final = len("cut off")
+"""Wide enough for the usual roles, so that the columns do not move when a role changes."""
+
+_FOLLOWS: Final = "follows"
+_ROLE_STYLES: Final = {"leads": "green", _FOLLOWS: "", "down": "bold red", "outside": "dim"}
+_KEY_COLUMNS: Final = ("key", "consensus key")
+_NUMBER_COLUMNS: Final = ("round", "height", "waiting")
+
+
+class OfficeRow(NamedTuple):
+    """One office on one ledger. `ledger` is empty if the run has only one."""
+
+    ledger: str
+    code: OfficeId
+    role: str
+    status: OfficeStatus
+
+
+class _Layout(NamedTuple):
+    """The columns that are left out, and the number of groups of four digits in a fingerprint."""
+
+    hidden: tuple[str, ...]
+    key_groups: int
+
+
+_LAYOUTS: Final = (
+    _Layout((), 4),
+    _Layout(("name",), 4),
+    _Layout(("name",), 2),
+    _Layout(("name",), 1),
+    _Layout(("name", *_KEY_COLUMNS), 1),
+    _Layout(("name", *_KEY_COLUMNS, "head"), 1),
+)
+"""From the widest to the narrowest."""
+
+
+def build_table(
+    rows: Sequence[OfficeRow], ledgers: Mapping[str, LedgerStatus], *, width: int, height: int
+) -> tuple[RenderableType, ...]:
+    """Build a table of at most `height` lines, but at least two. If offices are left out, its last line counts them."""
+    kept, omitted = _split_rows(rows, height)
+    headings = _find_headings(ledgers)
+
+    for layout in _LAYOUTS:
+        cells = [_format_cells(row, layout.key_groups) for row in kept]
+        widths = {
+            column: max(cell_len(text) for text in (heading, *(row[column] for row in cells)))
+            for column, heading in headings.items()
+            if column not in layout.hidden
+        }
+        if INDENT + sum(widths.values()) + _GAP * (len(widths) - 1) <= width:
+            break
+
+    table = Table(box=None, padding=(0, _GAP, 0, 0), pad_edge=False, header_style="dim")
+    for column, column_width in widths.items():
+        is_number = column in _NUMBER_COLUMNS
+        table.add_column(
+            Text(headings[column]), width=column_width, no_wrap=True, justify="right" if is_number else "left"
+        )
+    for row, texts in zip(kept, cells, strict=True):
+        role_style = _ROLE_STYLES.get(row.role, "yellow")
+        table.add_row(*(Text(texts[column], role_style if column == "role" else "") for column in widths))
+
+    return (Padding.indent(table, INDENT), *_describe_omitted(omitted))
+
+
+def _split_rows(rows: Sequence[OfficeRow], height: int) -> tuple[Sequence[OfficeRow], Sequence[OfficeRow]]:
+    """Return the rows that fit below the headings, in their order, and the others."""
+    if len(rows) < height:
+        return rows, ()
+    by_importance = sorted(range(len(rows)), key=lambda index: _rank(rows[index]))
+    count = max(0, height - 2)
+    return [rows[index] for index in sorted(by_importance[:count])], [rows[index] for index in by_importance[count:]]
+
+
+def _rank(row: OfficeRow) -> tuple[bool, bool]:
+    """Put leaders first, then offices in trouble."""
+    return row.role != "leads", row.role in (_FOLLOWS, "outside")
+
+
+def _find_headings(ledgers: Mapping[str, LedgerStatus]) -> dict[str, str]:
+    """Return the heading of each column that this run needs."""
+    columns = ("ledger", "office", "name", *_KEY_COLUMNS, "role", "round", "height", "head", "waiting")
+    headings = {column: column for column in columns}
+    headings["round"] = "/".join(dict.fromkeys(ledger.round_word for ledger in ledgers.values()))
+    if len(ledgers) == 1:
+        del headings["ledger"]
+    if not any(ledger.has_changed_consensus_key for ledger in ledgers.values()):
+        del headings["consensus key"]
+    return headings
+
+
+def _format_cells(row: OfficeRow, key_groups: int) -> dict[str, str]:
+    status = row.status
+    return {
+        "ledger": visible_text(row.ledger),
+        "office": visible_text(row.code),
+        "name": visible_text(status.name),
+        "key": _format_key(status.keys[KeyRole.EVENT], key_groups),
+        "consensus key": _format_key(status.keys[KeyRole.CONSENSUS], key_groups),
+        "role": row.role.ljust(_ROLE_WIDTH),
+        "round": "-" if status.round is None else str(status.round),
+        "height": str(status.height),
+        "head": status.head[:_HEAD_DIGITS] or "-".ljust(_HEAD_DIGITS),
+        "waiting": str(len(status.waiting)),
+    }
+
+
+def _format_key(key: SigningKey, groups: int) -> str:
+    return " ".join(fingerprint(key).split()[:groups]) if isinstance(key, bytes) else key
+
+
+def _describe_omitted(omitted: Sequence[OfficeRow]) -> Iterator[Text]:
+    if not omitted:
+        return
+    roles = ", ".join(f"{role}: {count}" for role, count in Counter(row.role for row in omitted).items())
+    line = say("live-more-offices", count=len(omitted), roles=roles)
+    yield Text(" " * INDENT + line, "dim", no_wrap=True, overflow="ellipsis")
