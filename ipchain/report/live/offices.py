@@ -16,6 +16,7 @@ from ipchain.scenario.sections.faults import KeyFault
 from ipchain.scenario_driver.clients import WAITING
 from ipchain.scenario_driver.office_keys import public_half
 from ipchain.trace import (
+    TURN_OVER,
     BlockCommitted,
     EntryExecuted,
     Event,
@@ -26,6 +27,7 @@ from ipchain.trace import (
     Requested,
     RoundEntered,
     StepDecided,
+    VoteCast,
 )
 
 SigningKey = bytes | Literal["ideal", "lost", "revoked"]
@@ -54,7 +56,7 @@ class LedgerStatus:
     """The status of every office of one ledger, in the order of the scenario."""
 
     watches: Final = (
-        OfficeStarted, BlockCommitted, RoundEntered, LeaderChosen,
+        OfficeStarted, BlockCommitted, RoundEntered, LeaderChosen, VoteCast,
         Requested, EntryExecuted, StepDecided,
         KeyChanged, FaultBegan,
     )  # fmt: skip
@@ -69,6 +71,8 @@ class LedgerStatus:
             first_key: SigningKey = public_half(scenario, office.code, KeyRole.EVENT) if self.has_real_keys else "ideal"
             keys = dict.fromkeys((KeyRole.EVENT, KeyRole.CONSENSUS), first_key)
             self.offices[office.code] = OfficeStatus(office.name, keys)
+        self._turn_after: dict[Height, int] = {}
+        """Where leaders take turns: the turn that follows the block at each height."""
         self._key_losses = {
             fault.id: fault.what
             for fault in scenario.faults
@@ -82,12 +86,16 @@ class LedgerStatus:
                 # An entry whose key has ended meanwhile is signed again, so its request still waits.
                 if event.reason not in KEY_FAULTS:
                     self.offices[event.office].waiting.discard(event.reference)
+            case VoteCast():
+                # HotStuff goes from view to view with no other event.
+                status = self.offices[event.office]
+                status.round = max(status.round or 0, event.round)
             case BlockCommitted():
                 self._move_head(self.offices[event.office], event.height, event.block)
             case OfficeStarted():
                 self._move_head(self.offices[event.office], event.height, event.head)
             case RoundEntered() | LeaderChosen():
-                self.offices[event.office].round = event.round
+                self._enter_round(event)
             case Requested():
                 self.offices[event.office].waiting.add(event.request)
             case StepDecided():
@@ -103,7 +111,21 @@ class LedgerStatus:
     def _move_head(self, status: OfficeStatus, height: Height, head: str) -> None:
         status.height = height
         status.head = head
+        self._follow_turn(status)
         self._apply_key_changes(status)
+
+    def _enter_round(self, event: RoundEntered | LeaderChosen) -> None:
+        status = self.offices[event.office]
+        status.round = event.round
+        if isinstance(event, RoundEntered) and event.why == TURN_OVER and status.height not in self._turn_after:
+            self._turn_after[status.height] = event.round
+            for other in self.offices.values():
+                self._follow_turn(other)
+
+    def _follow_turn(self, status: OfficeStatus) -> None:
+        """Only its leader records a regular turn. Every office with the same blocks has reached it too."""
+        if status.height in self._turn_after:
+            status.round = max(status.round or 0, self._turn_after[status.height])
 
     def _end_step(self, event: StepDecided) -> None:
         """End a request that needs no entry, such as a query. A ballot may still wait when its vote is over."""
