@@ -14,12 +14,12 @@ from ipchain.cli.deadline import Deadline
 from ipchain.cli.exit_codes import Exit
 from ipchain.experiment.plan import Plan, PlannedComparison, PlannedRun
 from ipchain.experiment.run_facts import RunFacts
-from ipchain.experiment.runner import Progress, Signatures, run
+from ipchain.experiment.runner import Observer, Progress, Signatures, run
 from ipchain.experiment.transports import Speed, Transport, budget_us
 from ipchain.names import Micros
 from ipchain.report.answer.causes import causes_of
 from ipchain.report.document.blocks import Block
-from ipchain.report.progress import OnProgress
+from ipchain.report.progress import RunDisplay
 from ipchain.report.provenance import Stopwatch, reproduce_run
 from ipchain.report.run_files import file_run
 from ipchain.report.summary import Summary
@@ -77,7 +77,7 @@ class Batch(Struct, frozen=True):
 ShouldStop = Callable[[Done], bool]
 """True when no more runs shall begin after this one."""
 
-ProgressDisplay = Callable[[PlannedRun], AbstractContextManager[OnProgress]]
+ProgressDisplay = Callable[[PlannedRun], AbstractContextManager[RunDisplay]]
 
 
 def one_by_one(
@@ -87,10 +87,15 @@ def one_by_one(
     for planned, scenario in plan:
         if deadline.is_over:
             return
-        with progress_display(planned) as on_progress:
-            left_us = deadline.left_us()
+        with progress_display(planned) as display:
             done = play(
-                planned, settings, scenario=scenario, progress=on_progress, writes=on_progress, wall_time_us=left_us
+                planned,
+                settings,
+                scenario=scenario,
+                progress=display.on_progress,
+                writes=display.on_progress,
+                observer=display.observer,
+                wall_time_us=deadline.left_us(),
             )
         yield done
         if should_stop(done):
@@ -104,6 +109,7 @@ def play(
     scenario: Scenario | None = None,
     progress: Callable[[Progress], None] | None = None,
     writes: Callable[[Progress], None] | None = None,
+    observer: Observer | None = None,
     wall_time_us: Micros | None = None,
 ) -> Done:
     """Load (unless it is loaded), play, judge and file one run.
@@ -123,6 +129,7 @@ def play(
         wall_time_us=_smaller(wall_time_us, budget_us(scenario, settings.transport, settings.speed)),
         transport=settings.transport,
         speed=settings.speed,
+        observer=observer,
     )
     invocation = stopwatch.invocation(*settings.command)
     if writes is not None:

@@ -2,8 +2,8 @@
 
 import os
 import sys
-from collections.abc import Iterable, Sequence
-from contextlib import AbstractContextManager, nullcontext
+from collections.abc import Iterable, Iterator, Sequence
+from contextlib import AbstractContextManager, contextmanager
 from dataclasses import replace
 from math import ceil
 from pathlib import Path
@@ -74,14 +74,32 @@ class Printer:
         if settings.transport != "simulated" and settings.speed != "max" and not self.output.quiet:
             print(f"  {transport_label(settings, duration_us)}", file=sys.stderr, flush=True)
 
-    def progress_display(self, planned: PlannedRun) -> AbstractContextManager[progress.OnProgress]:
+    @contextmanager
+    def progress_display(self, planned: PlannedRun) -> Iterator[progress.RunDisplay]:
         """The progress display of this run. In a pipe it goes to standard error, so that the answer comes first."""
-        if self.output.quiet:
-            return nullcontext(progress.silence)
         name = "running" if self._alone else f"{visible_text(Path(planned.scenario).name)} seed {planned.seed}"
+        if self.output.quiet:
+            yield progress.RunDisplay(progress.silence)
+        elif self._is_live:
+            with self._open_live_display(name) as display:
+                yield display
+        else:
+            with self._open_simulated_display(name) as on_progress:
+                yield progress.RunDisplay(on_progress)
+
+    def _open_live_display(self, name: str) -> AbstractContextManager[progress.RunDisplay]:
+        if self.is_terminal:
+            from ipchain.report.live.screen import show_on_screen  # noqa: PLC0415 - rich, which a pipe does not need
+
+            return show_on_screen(self.terminal, name)
+        from ipchain.report.live.lines import show_as_lines  # noqa: PLC0415 - a simulation does not need it
+
+        return show_as_lines(sys.stderr, name)
+
+    def _open_simulated_display(self, name: str) -> AbstractContextManager[progress.OnProgress]:
         if self.is_terminal:
             return progress.bar(self.terminal.stream, name)
-        is_watched = self._is_live or sys.stderr.isatty() or is_ci()
+        is_watched = sys.stderr.isatty() or is_ci()
         return progress.plain_lines(sys.stderr, name, first_us=SECOND if is_watched else _UNWATCHED_US)
 
     def print_run(self, done: Done) -> None:

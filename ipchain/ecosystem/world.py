@@ -213,6 +213,10 @@ class Ecosystem(ABC, Generic[World_co]):
         """Add an event to the ecosystem's own trace."""
         self.trace.record(now, event)
 
+    def listen(self, listeners: Listeners) -> None:
+        """Add listeners that get the ecosystem's own events as soon as they are known."""
+        self.trace.listen(listeners)
+
     def _begin(self) -> None:
         scenario = self.scenario
         offices = tuple(sorted(office.code for office in scenario.offices))

@@ -67,6 +67,10 @@ class Playable(Protocol):
         """How late the run was so far; None for a simulated one."""
         ...
 
+    def listen(self, listeners: Listeners) -> None:
+        """Add listeners that get events as soon as they are known. Those of other processes enter `trace` later."""
+        ...
+
     def run(self, progress: Callable[[Micros], None] | None = None) -> None:
         """Play it once, to its end or until it is interrupted. `progress` may raise StopRun."""
         ...
@@ -74,10 +78,6 @@ class Playable(Protocol):
 
 class PlayedWorld(Playable, Protocol):
     """The run of one ledger."""
-
-    def listen(self, listeners: Listeners) -> None:
-        """Add listeners that get events as soon as they are known. Those of other processes enter `trace` later."""
-        ...
 
     def ledgers(self) -> Mapping[OfficeId, tuple[BlockRecord, ...]]:
         """Each office's own copy of the ledger."""

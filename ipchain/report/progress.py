@@ -7,9 +7,9 @@ prints none. The idea of growing intervals is Shadow's.
 import time
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, contextmanager
-from typing import Final, TextIO, TypeVar
+from typing import Final, NamedTuple, TextIO, TypeVar
 
-from ipchain.experiment.runner import Progress
+from ipchain.experiment.runner import Observer, Progress
 from ipchain.names import MINUTE, SECOND, Micros
 from ipchain.report.moments import clock, wall
 from ipchain.scenario.checking.estimate import rough_time
@@ -80,22 +80,32 @@ OnProgress = Callable[[Progress], None]
 """The progress callback of a run."""
 
 
+class RunDisplay(NamedTuple):
+    """What shows one run. Only the display of a live run observes events."""
+
+    on_progress: OnProgress
+    observer: Observer | None = None
+
+
 def silence(_progress: Progress) -> None:
     """Show nothing."""
 
 
 def bar(stream: TextIO, name: str) -> AbstractContextManager[OnProgress]:
     """The bar of a run."""
-    return redrawn_bar(stream, name, _describe, lambda progress: (progress.now_us, progress.duration_us), per_s=10)
+    return redrawn_bar(
+        stream, name, describe_progress, lambda progress: (progress.now_us, progress.duration_us), per_s=10
+    )
 
 
 @contextmanager
 def plain_lines(stream: TextIO, name: str, *, first_us: Micros = SECOND) -> Iterator[OnProgress]:
     """A line after `first_us`, and then ever more rarely."""
-    yield periodic_lines(stream, name, _describe, first_us=first_us)
+    yield periodic_lines(stream, name, describe_progress, first_us=first_us)
 
 
-def _describe(progress: Progress, elapsed_us: Micros) -> str:
+def describe_progress(progress: Progress, elapsed_us: Micros) -> str:
+    """Format the progress line of a run."""
     if progress.is_over:
         return f"writing the report · {wall(elapsed_us)}"
     faults = counted(progress.faults_begun, "fault")

@@ -17,7 +17,7 @@ from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.ledgers import LedgerLink
 from ipchain.scenario_driver.host import Action
 from ipchain.scenario_driver.progress import ReportProgress
-from ipchain.trace import Event
+from ipchain.trace import Event, Listeners
 from ipchain.trace.lateness import Lateness
 
 
@@ -75,3 +75,7 @@ class ProcessEcosystem(Ecosystem[ProcessWorld]):
     def record(self, now: Micros, event: Event) -> None:
         """Add an event to the ecosystem's own trace."""
         self._merger.add(now, event)
+
+    def listen(self, listeners: Listeners) -> None:
+        """Add listeners that get the ecosystem's own events as they arrive, before they enter the trace."""
+        self._merger.listen(listeners)

@@ -23,14 +23,14 @@ from ipchain.sentences.sentence import Section
 
 say: Final = Section("terminal")
 
-INDENT: Final = 2
+_INDENT: Final = 2
 _GAP: Final = 2
 _HEAD_DIGITS: Final = 8
 _ROLE_WIDTH: Final = len("cut off")
 """Wide enough for the usual roles, so that the columns do not move when a role changes."""
 
 _FOLLOWS: Final = "follows"
-_ROLE_STYLES: Final = {"leads": "green", _FOLLOWS: "", "down": "bold red", "outside": "dim"}
+_ROLE_STYLES: Final = {"leads": "green", _FOLLOWS: "", "down": "bold red", "not a member": "dim"}
 _KEY_COLUMNS: Final = ("key", "consensus key")
 _NUMBER_COLUMNS: Final = ("round", "height", "waiting")
 
@@ -76,7 +76,7 @@ def build_table(
             for column, heading in headings.items()
             if column not in layout.hidden
         }
-        if INDENT + sum(widths.values()) + _GAP * (len(widths) - 1) <= width:
+        if _INDENT + sum(widths.values()) + _GAP * (len(widths) - 1) <= width:
             break
 
     table = Table(box=None, padding=(0, _GAP, 0, 0), pad_edge=False, header_style="dim")
@@ -89,7 +89,7 @@ def build_table(
         role_style = _ROLE_STYLES.get(row.role, "yellow")
         table.add_row(*(Text(texts[column], role_style if column == "role" else "") for column in widths))
 
-    return (Padding.indent(table, INDENT), *_describe_omitted(omitted))
+    return (Padding.indent(table, _INDENT), *_describe_omitted(omitted))
 
 
 def _split_rows(rows: Sequence[OfficeRow], height: int) -> tuple[Sequence[OfficeRow], Sequence[OfficeRow]]:
@@ -103,7 +103,7 @@ def _split_rows(rows: Sequence[OfficeRow], height: int) -> tuple[Sequence[Office
 
 def _rank(row: OfficeRow) -> tuple[bool, bool]:
     """Put leaders first, then offices in trouble."""
-    return row.role != "leads", row.role in (_FOLLOWS, "outside")
+    return row.role != "leads", row.role in (_FOLLOWS, "not a member")
 
 
 def _find_headings(ledgers: Mapping[str, LedgerStatus]) -> dict[str, str]:
@@ -143,4 +143,4 @@ def _describe_omitted(omitted: Sequence[OfficeRow]) -> Iterator[Text]:
         return
     roles = ", ".join(f"{role}: {count}" for role, count in Counter(row.role for row in omitted).items())
     line = say("live-more-offices", count=len(omitted), roles=roles)
-    yield Text(" " * INDENT + line, "dim", no_wrap=True, overflow="ellipsis")
+    yield Text(" " * _INDENT + line, "dim", no_wrap=True, overflow="ellipsis")

@@ -1,0 +1,46 @@
+"""Shows a live run in a pipe or a CI log: each row of the timeline as a plain line, and progress now and then."""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from typing import Final, TextIO
+
+from ipchain.names import SECOND
+from ipchain.report.document.blocks import Paragraph
+from ipchain.report.document.terminal import Terminal
+from ipchain.report.live.ticker import ticking
+from ipchain.report.live.view import LiveView
+from ipchain.report.moments import clock
+from ipchain.report.progress import RunDisplay, describe_progress, periodic_lines
+from ipchain.sentences.catalogue import ENGLISH
+from ipchain.sentences.sentence import Section
+
+say: Final = Section("terminal")
+
+MAX_ROWS: Final = 100
+"""Keeps the log of a long run short."""
+
+
+@contextmanager
+def show_as_lines(stream: TextIO, name: str, *, max_rows: int = MAX_ROWS) -> Iterator[RunDisplay]:
+    """Print the first `max_rows` rows of the timeline as they happen, and say so if there are more."""
+    view = LiveView()
+    terminal = Terminal(stream, colour=False)
+    print_progress = periodic_lines(stream, name, describe_progress, first_us=SECOND)
+
+    def print_news(*, is_last: bool = False) -> None:
+        if view.progress is None:
+            return
+        printed = len(view.rows)
+        view.catch_up(is_last=is_last)
+
+        rows = view.rows[printed:max_rows]
+        lines = [f"  {clock(row.at_us)}  {row.text.in_language(ENGLISH)}" for row in rows]
+        if printed <= max_rows < len(view.rows):
+            lines.append("  " + say("live-rows-end"))
+        terminal.draw(map(Paragraph, lines))
+        if not is_last:
+            print_progress(view.progress)
+
+    with ticking(print_news):
+        yield RunDisplay(view.on_progress, view)
+    print_news(is_last=True)

@@ -1,0 +1,87 @@
+"""What a display knows of a live run: the status of each office, and the timeline so far.
+
+The run only queues its events. The thread of the display applies them, in `catch_up`.
+"""
+
+from collections import deque
+from collections.abc import Collection
+from dataclasses import replace
+from operator import itemgetter
+
+from ipchain.experiment.runner import Progress, Signatures
+from ipchain.names import Micros
+from ipchain.report.live.offices import LedgerStatus
+from ipchain.report.timeline.model import TimelineRow
+from ipchain.report.timeline.recorder import TimelineRecorder
+from ipchain.report.timeline.wording import say
+from ipchain.scenario.model import Scenario
+from ipchain.scenario.parts import ledgers_of
+from ipchain.sentences.clauses import as_sentence
+from ipchain.trace import Event
+
+_QueuedEvent = tuple[Micros, Event, str]
+"""An event with its time and its ledger."""
+
+
+class LiveView:
+    """The observer of one run. Read `ledgers`, `recorder` and `rows` only after the first `progress`."""
+
+    def __init__(self) -> None:
+        self.ledgers: dict[str, LedgerStatus] = {}
+        self.rows: list[TimelineRow] = []
+        self._progress: Progress | None = None
+        self._inbox: deque[_QueuedEvent] = deque()
+        self._held_back: list[_QueuedEvent] = []
+        self._now: Micros = 0
+
+    # ---- called by the run -----------------------------------------------------------------------
+
+    def begin(self, scenario: Scenario, signatures: Signatures) -> Collection[type[Event]]:
+        """Prepare for the run, and return the kinds of event to observe."""
+        self.ledgers = {part.ledger: LedgerStatus(part, signatures) for part in ledgers_of(scenario)}
+        self.recorder = TimelineRecorder(scenario)
+        as_sentence(say("waiting"))  # reads the language files now, while that delays no office
+        self._progress = Progress(0, scenario.duration_us, 0, 0, is_live=True)
+        return {*LedgerStatus.watches, *TimelineRecorder.watches}
+
+    def observe(self, ledger: str, now: Micros, event: Event) -> None:
+        """Queue an event."""
+        self._inbox.append((now, event, ledger))
+
+    def on_progress(self, progress: Progress) -> None:
+        """Keep the newest report."""
+        self._progress = progress
+
+    # ---- called by the display -------------------------------------------------------------------
+
+    @property
+    def progress(self) -> Progress | None:
+        """The newest report, but not older than the newest event shown. None until the run begins."""
+        progress = self._progress
+        return progress and replace(progress, now_us=max(progress.now_us, self._now))
+
+    def catch_up(self, *, is_last: bool = False) -> None:
+        """Apply the queued events in the order of time.
+
+        An event waits for one more call, because an earlier one may still be on its way from another process.
+        """
+        due_until = self._held_back[-1][0] if self._held_back else self._now
+        arrived = [self._inbox.popleft() for _ in range(len(self._inbox))]
+        events = sorted(self._held_back + arrived, key=itemgetter(0))
+
+        self._held_back = []
+        for now, event, ledger in events:
+            if now <= due_until or is_last:
+                self._apply(now, event, ledger)
+            else:
+                self._held_back.append((now, event, ledger))
+
+        self.recorder.flush()
+        self.rows += [happening.to_row() for happening in self.recorder.happenings[len(self.rows) :]]
+
+    def _apply(self, now: Micros, event: Event, ledger: str) -> None:
+        self._now = max(self._now, now)
+        if ledger in self.ledgers:
+            self.ledgers[ledger].observe(event)
+        if type(event) in self.recorder.watches:
+            self.recorder.observe(self._now, event, ledger)
