@@ -17,7 +17,7 @@ from ipchain.experiment.transports import BY_PROCESSES
 from ipchain.names import SECOND, Micros
 from ipchain.report import progress
 from ipchain.report.document.blocks import Paragraph
-from ipchain.report.document.terminal import Terminal
+from ipchain.report.document.terminal import Terminal, find_width
 from ipchain.report.github import annotations, is_github
 from ipchain.report.summary import together
 from ipchain.report.terminal import ShownRun, conclusion, failures, header, one_of_several, one_run
@@ -52,7 +52,7 @@ class Printer:
         stream = sys.stderr if output.json else sys.stdout
         self.is_terminal = stream.isatty() and os.environ.get("TERM") != "dumb" and not is_ci()
         colour = self.is_terminal and not output.no_color and not os.environ.get("NO_COLOR")
-        self.terminal = Terminal(stream, colour=colour)
+        self.terminal = Terminal(stream, colour=colour, width=find_width(stream))
         self._head: Paragraph | None = None
         self._is_live = False
         self._before: ShownRun | None = None
@@ -65,7 +65,8 @@ class Printer:
         self.announce(settings, sum(scenario.duration_us for _, scenario in planned))
         if self._alone:
             run, scenario = planned[0]
-            self._head = header(replace(scenario, seed=run.seed), VERSION, transport_label(settings))
+            signatures = "ed25519" if settings.transport in BY_PROCESSES else settings.signatures
+            self._head = header(replace(scenario, seed=run.seed), VERSION, transport_label(settings), signatures)
         elif self._is_live:
             self._head = Paragraph(f"ipchain {VERSION} · {transport_label(settings)}", "faint")
 

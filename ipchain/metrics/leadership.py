@@ -22,6 +22,7 @@ from ipchain.trace import (
     OfficePaused,
     OfficeResumed,
     OfficeStopped,
+    Refounded,
     RoundEntered,
     SteppedDown,
 )
@@ -43,21 +44,25 @@ class Reign(Struct):
 
 
 class Leadership:
-    """The periods of leadership so far, in order."""
+    """The periods of leadership so far, in order. `elected_at` is when one began other than by routine rotation."""
 
-    __slots__ = ("_paused", "_rounds_restart", "_turns", "reigns")
+    __slots__ = ("_highest_round", "_paused", "_refoundings", "_rounds_restart", "_turns", "elected_at", "reigns")
     watches: Final[tuple[type[Event], ...]] = (
         LeaderChosen,
         OfficeHalted,
         OfficePaused,
         OfficeResumed,
         OfficeStopped,
+        Refounded,
         RoundEntered,
         SteppedDown,
     )
 
     def __init__(self) -> None:
         self.reigns: list[Reign] = []
+        self.elected_at: list[Micros] = []
+        self._highest_round: int | None = None
+        self._refoundings: set[str] = set()
         self._paused: Reign | None = None
         self._rounds_restart = False
         self._turns: dict[OfficeId, int] = {}
@@ -67,11 +72,11 @@ class Leadership:
         """Note that an office begins or ceases to lead."""
         last = self.reigns[-1] if self.reigns else None
         if isinstance(event, LeaderChosen):
-            if last is None or event.round >= last.round or self._rounds_restart:
-                self._end(now)
-                self._paused = None
-                follows = last is not None and last.is_over and self._turns.get(event.office) == event.round
-                self.reigns.append(Reign(event.office, event.round, now, follows=follows))
+            self._begin(now, event)
+        elif isinstance(event, Refounded) and event.step not in self._refoundings:
+            # A refounded ledger counts its rounds from the start.
+            self._refoundings.add(event.step)
+            self._highest_round = None
         elif isinstance(event, RoundEntered):
             self._rounds_restart |= event.why == ROUNDS_RESTART
             if event.why == TURN_OVER:
@@ -100,38 +105,34 @@ class Leadership:
             free_since = reign.until
         return (*gaps, *(() if free_since is None else ((free_since, end),)))
 
+    def _begin(self, now: Micros, event: LeaderChosen) -> None:
+        # A primary that restarts from its disk announces the view that the others have left.
+        is_obsolete = self._highest_round is not None and event.round < self._highest_round
+        if is_obsolete and not self._rounds_restart:
+            return
+        self._end(now)
+        self._paused = None
+        self._highest_round = event.round
+
+        is_routine = self._turns.get(event.office) == event.round
+        follows = is_routine and bool(self.reigns) and self.reigns[-1].is_over
+        self.reigns.append(Reign(event.office, event.round, now, follows=follows))
+        if not is_routine:
+            self.elected_at.append(now)
+
     def _end(self, now: Micros) -> None:
         if self.reigns and self.reigns[-1].until is None:
             self.reigns[-1].until = now
 
 
-class Choices:
-    """When offices began to lead, other than because their turn had come."""
-
-    __slots__ = ("_turns", "at")
-    watches: Final[tuple[type[Event], ...]] = (RoundEntered, LeaderChosen)
-
-    def __init__(self) -> None:
-        self.at: list[Micros] = []
-        self._turns: dict[OfficeId, int] = {}
-
-    def observe(self, now: Micros, event: Event) -> None:
-        """An office enters a round, and says why; then it may begin to lead it."""
-        if isinstance(event, RoundEntered):
-            if event.why == TURN_OVER:
-                self._turns[event.office] = event.round
-        elif isinstance(event, LeaderChosen) and self._turns.get(event.office) != event.round:
-            self.at.append(now)
-
-
-def leader_changes(choices: Choices, _stat: str, cut: Cut) -> Figure:
+def leader_changes(leadership: Leadership, _stat: str, cut: Cut) -> Figure:
     """The number of leader changes inside the windows, without the first election and regular rotation.
 
     None if the run never had a leader. The samples are the windows.
     """
-    if not choices.at:
+    if not leadership.elected_at:
         return None, 0
-    return Fraction(sum(count_inside(choices.at[1:], cut.windows))), len(cut.windows)
+    return Fraction(sum(count_inside(leadership.elected_at[1:], cut.windows))), len(cut.windows)
 
 
 def time_without_leader(leadership: Leadership, stat: str, cut: Cut) -> Figure:
@@ -146,6 +147,6 @@ def time_without_leader(leadership: Leadership, stat: str, cut: Cut) -> Figure:
 
 
 RULES: Final[Mapping[str, MakeRule]] = {
-    "leader_changes": over(Choices, leader_changes),
+    "leader_changes": over(Leadership, leader_changes),
     "time_without_leader": over(Leadership, time_without_leader),
 }

@@ -22,9 +22,11 @@ from ipchain.report.document.blocks import (
     Verbatim,
 )
 from ipchain.report.document.markdown import as_markdown
+from ipchain.report.measures import MeasureLine, name_topic
 from ipchain.report.moments import clock, figure
 from ipchain.report.provenance import reproduce_run
 from ipchain.report.summary import SIMULATED, FaultStruck, Judged, Measured, PlayedLive, StepTaken, Summary, VerdictWord
+from ipchain.report.timeline.layout import format_for_markdown
 from ipchain.report.visible_text import visible_text
 from ipchain.sentences.amounts import counted
 from ipchain.sentences.catalogue import ENGLISH, Language
@@ -190,15 +192,11 @@ def _run(summary: Summary, file: str, language: Language) -> Iterator[Block]:
     origin, answer = summary.made_from, summary.answer
     yield Heading(translated(summary.title, language), level=1)
     if answer is not None:
-        layout = layout_of(answer)
-        yield from (Paragraph(Strong(line) if is_answer else line) for is_answer, line in first_lines(answer, language))
-        for one in layout.questions:
-            if further := [ground.in_language(language) for ground in one.further]:
-                yield Details(
-                    Verbatim(one.fold().in_language(language)),
-                    (Paragraph(one.question.in_language(language)), Bullets(further)),
-                )
-        yield from (Paragraph(remark.in_language(language)) for remark in layout.remarks)
+        yield from (Paragraph(Strong(line)) for is_answer, line in first_lines(answer, language) if is_answer)
+        if summary.timeline is not None:
+            yield from format_for_markdown(summary.timeline, language)
+        yield from _format_grounds(answer, language)
+        yield Bullets([_format_measure(line, language) for line in summary.measures])
     yield Lines([(Strong(headword(summary)), f" · {expected(summary, language)}."), *map(Verbatim, _remarks(summary))])
     played = (
         f"{counted(len(summary.offices), 'office')} ({', '.join(summary.offices)}), {summary.model}, "
@@ -220,6 +218,25 @@ def _run(summary: Summary, file: str, language: Language) -> Iterator[Block]:
     yield Command(reproduce_run(summary, file))
     trace = [("trace ", Code(summary.trace_sha256))] if summary.trace_sha256 else []
     yield Bullets([f"ipchain {origin.ipchain}", *trace, ("scenario file ", Code(origin.scenario_sha256))])
+
+
+def _format_grounds(answer: Answer, language: Language) -> Iterator[Block]:
+    """Format the grounds and causes of each answer, then the remarks. One of several questions is repeated."""
+    layout = layout_of(answer)
+    if layout.law is not None:
+        yield Paragraph(_labelled(say("label-law").stored(), (layout.law,), language))
+    for question in layout.questions:
+        wording = Paragraph(question.question.in_language(language))
+        if len(layout.questions) > 1 and question.lines():
+            yield wording
+        yield from (Paragraph(_labelled(label, texts, language)) for label, texts in question.lines())
+        if further := [ground.in_language(language) for ground in question.further]:
+            yield Details(Verbatim(question.fold().in_language(language)), (wording, Bullets(further)))
+    yield from (Paragraph(remark.in_language(language)) for remark in (*answer.left_out, *layout.remarks))
+
+
+def _format_measure(line: MeasureLine, language: Language) -> str:
+    return say("labelled", label=name_topic(line.topic), text=line.text).text(language)
 
 
 def _remarks(summary: Summary) -> Iterator[str]:

@@ -22,11 +22,14 @@ from ipchain.experiment.transports import LiveRun, Transport
 from ipchain.metrics.metric import Measurement
 from ipchain.names import Micros
 from ipchain.report.answer.causes import Causes
-from ipchain.report.answer.compose import answer_of
+from ipchain.report.answer.compose import answer_of, draft_of
 from ipchain.report.answer.model import Answer
 from ipchain.report.costs import cost_remarks
 from ipchain.report.link_summary import LedgerRun, LinkMeasured, links_measured
+from ipchain.report.measures import MeasureLine, describe_measures
 from ipchain.report.registry_summary import FitMeasured, RegistryMeasured, fits_measured, registry_measured
+from ipchain.report.timeline.build import build_timeline
+from ipchain.report.timeline.model import Timeline
 from ipchain.scenario.completing.guarantees import byzantine_offices, links_promise, promises
 from ipchain.scenario.describing.writer import kept_source
 from ipchain.scenario.model import Scenario
@@ -222,6 +225,8 @@ class Summary(Struct, frozen=True, kw_only=True):
     lost_votes: tuple[LostVote, ...] = ()
     notices: Annotated[tuple[str, ...], Meta(description="lost_votes and skipped time, as sentences")] = ()
     skipped_us: Annotated[int | None, Meta(description="with skip_quiet: the time that was not played")] = None
+    timeline: Annotated[Timeline | None, Meta(description="what the network did; null before version 0.4.0")] = None
+    measures: Annotated[tuple[MeasureLine, ...], Meta(description="the main metrics in words")] = ()
 
     @property
     def has_failed(self) -> bool:
@@ -313,12 +318,14 @@ def summarise(
     ledgers = run.parts.values() or (run,)
     lost = (said for one in ledgers for said in lost_vote_notices(one.scenario, one.trace, one.lost_votes))
     skipped_us = _skipped_us(next(iter(result.parts.values()), result))
+    draft = draft_of(run)
+    answer = answer_of(run, causes, draft)
     return Summary(
         schema=FORMAT,
         note=note_of((result.scenario,), is_live=result.live is not None),
         title=scenario.title,
         description=scenario.description,
-        answer=answer_of(run, causes),
+        answer=answer,
         ledgers=tuple(map(_ledger_run, result.parts.values())),
         links=links_measured(run),
         fits=fits_measured(result),
@@ -346,6 +353,8 @@ def summarise(
         lost_votes=tuple(vote for one in ledgers for vote in one.lost_votes),
         notices=tuple(map(str, (*lost, *skip_notices(skipped_us, result.ended_at_us)))),
         skipped_us=skipped_us,
+        timeline=build_timeline(run, draft.steps, answer.step),
+        measures=describe_measures(run),
     )
 
 

@@ -1,10 +1,9 @@
-"""Terminal output of a run: the answer, the steps, what does not hold, and the command to reproduce it."""
+"""Terminal output of a run: answer, timeline, what does not hold, measures, and the command to reproduce it."""
 
 from collections.abc import Iterable, Iterator, Sequence
-from itertools import product
+from itertools import chain
 from pathlib import Path
 from typing import Final
-from unicodedata import east_asian_width
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -13,8 +12,8 @@ from ipchain.diagram.model import Diagram
 from ipchain.names import Micros
 from ipchain.report.answer.layout import GROUNDS_SHOWN, Explained, explained, layout_of
 from ipchain.report.answer.model import Answer, Asked, StepLine, as_text
-from ipchain.report.document.blocks import Block, Content, Paragraph, Span
-from ipchain.report.document.terminal import BLANK, Tone, labelled, text_of
+from ipchain.report.document.blocks import Block, Content, Hanging, Paragraph, Span
+from ipchain.report.document.terminal import BLANK, Tone, count_columns, labelled
 from ipchain.report.folder import PAGE, Outcome
 from ipchain.report.markdown import (
     ENDED,
@@ -26,15 +25,19 @@ from ipchain.report.markdown import (
     how_played,
     lateness,
 )
+from ipchain.report.measures import MeasureLine, name_topic
 from ipchain.report.moments import clock, wall
 from ipchain.report.summary import Judged, Summary, VerdictWord, shows_a_break
+from ipchain.report.timeline.condense import condense
+from ipchain.report.timeline.layout import STEP_TONES, format_for_terminal, list_footnotes
+from ipchain.report.timeline.model import Timeline
 from ipchain.report.visible_text import visible_text
 from ipchain.scenario.model import Scenario
 from ipchain.sentences.amounts import counted
 from ipchain.sentences.catalogue import ENGLISH, Language
 from ipchain.sentences.clauses import ask, say
 from ipchain.sentences.localized import LocalizedText
-from ipchain.sentences.sentence import Section, translate
+from ipchain.sentences.sentence import Section
 
 english: Final = Section("terminal")
 
@@ -46,14 +49,11 @@ TONES: Final[dict[VerdictWord, Tone]] = {
 }
 
 _SHORT: Final[dict[VerdictWord, str]] = {**VERDICTS, "does-not-hold": "NOT HELD"}
-_STEP_TONES: Final[dict[str, Tone]] = {"done": "", "doubt": "doubt", "refused": "bad", "open": "doubt"}
 _ROW_TONES: Final[dict[str, Tone]] = {"": "", "fault": "doubt", "lie": "doubt", "violation": "bad"}
 _WIDEST_NAME: Final = 36
 _LABEL_WIDTH: Final = 8
-_MOST_WORDS: Final = 120
-"""Before the steps."""
-_MOST_STEPS: Final = 8
-"""Of more steps, those that simply went through share one line."""
+_TOPIC_WIDTH: Final = len("Interoperability")
+_MAX_TIMELINE_ROWS: Final = 20
 
 
 class ShownRun(Struct, frozen=True):
@@ -71,8 +71,8 @@ class ShownRun(Struct, frozen=True):
     diagram: Diagram | None = None
 
 
-def header(scenario: Scenario, version: str, played: str = "simulated") -> Paragraph:
-    """What is going to be run: version, how it is played, seed, offices, models, overrides."""
+def header(scenario: Scenario, version: str, played: str = "simulated", signatures: str = "ideal") -> Paragraph:
+    """Say what is run: version, transport, seed, offices, models, real signatures if any, and overrides."""
     parts = [
         f"ipchain {version}",
         played,
@@ -82,23 +82,34 @@ def header(scenario: Scenario, version: str, played: str = "simulated") -> Parag
             [f"{one.name}: {one.consensus.name}" for one in scenario.ledgers]
             or (scenario.consensus.name, scenario.governance.model)
         ),
+        *(["Ed25519 keys"] if signatures == "ed25519" else []),
         *scenario.overrides,
     ]
     return Paragraph(" · ".join(parts), "strong")
 
 
 def one_run(shown: ShownRun, *, verbose: int, head: Paragraph | None = None) -> Iterator[Block]:
-    """The answer of one run, then the checks that need attention; all of them if `verbose`. `head` is its header.
+    """Format one run: answer, timeline, grounds, the checks that need attention (all if `verbose`), measures.
 
-    A failed check is followed by its requirement.
+    `head` is its header. A failed check is followed by its requirement.
     """
-    summary, answer = shown.summary, shown.summary.answer
-    if answer is not None:
-        first, rest = _first_screen(answer, shown.language, verbose=verbose)
-        yield from (*first, BLANK)
-        yield from _below(answer, shown.language, _steps_to_show(answer, verbose=verbose), with_count=True)
-        yield from rest
-        yield BLANK
+    summary, language = shown.summary, shown.language
+    timeline = summary.timeline
+    if timeline is not None and not verbose:
+        timeline = condense(timeline, _MAX_TIMELINE_ROWS)
+
+    parts = (
+        _format_answers(summary.answer, language),
+        chain(
+            format_for_terminal(timeline, language, more="" if verbose else english("more-rows")) if timeline else (),
+            _format_grounds(summary.answer, timeline, language, verbose=verbose),
+        ),
+        _format_steps(summary.answer.steps, language) if summary.answer and verbose else (),
+    )
+    for part in parts:
+        if blocks := list(part):
+            yield from (*blocks, BLANK)
+
     checks = [check for check in summary.checks if verbose or _is_remarkable(check)]
     yield from _checks(checks, verbose=verbose, whole=True)
     if checks:
@@ -106,11 +117,12 @@ def one_run(shown: ShownRun, *, verbose: int, head: Paragraph | None = None) -> 
     if shown.diagram and (verbose or not shown.diagram.is_expected):
         yield from diagram_lines(shown.diagram, shown.language)
         yield BLANK
+    yield from _format_measures(summary.measures, language)
     if head:
-        yield Paragraph(("  ", head.text), "faint")
-    played = f"{clock(summary.ended_at_us)} of {clock(summary.duration_us)} {how_played(summary.live)}"
-    more = "" if verbose else "; -v shows every check"
-    yield Paragraph(f"  played {played} in {wall(shown.took_us)}{more}", "faint")
+        yield Hanging("  ", Span(head.text, "faint"))
+    extent = f"{clock(summary.ended_at_us)} of {clock(summary.duration_us)} {how_played(summary.live)}"
+    ran = english("ran" if verbose else "ran-more", extent=extent, took=wall(shown.took_us))
+    yield Hanging("  ", Span(" ".join((ran, *summary.cautions, summary.note)), "faint"))
     yield from _remarks(shown)
 
 
@@ -125,9 +137,9 @@ def one_of_several(shown: ShownRun, *, verbose: int, before: ShownRun | None = N
     if answer is not None:
         yield labelled(f"{name}: ", "faint", _first_line(answer, shown.language))
         if verbose or before is None or _details(before.summary) != _details(summary):
-            steps = [step for step in answer.steps if verbose or step.tone in ("refused", "open")]
-            yield _labelled(ask("label-because"), answer.law, shown.language)
-            yield from _below(answer, shown.language, steps, with_count=False)
+            yield _labelled(ask("label-because").text(shown.language), answer.law.in_language(shown.language))
+            yield from _format_steps(answer.steps, shown.language) if verbose else _format_failed_steps(shown)
+            yield from _format_remarks(answer.left_out + answer.remarks, shown.language)
     counts = expected(summary, shown.language)
     yield labelled(f"{headword(summary):<16}", _tone(summary), f"{name:<40} {counts} · {shown.folder}")
     wanted = [check for check in summary.checks if verbose or _is_remarkable(check)]
@@ -188,60 +200,75 @@ def _first_line(answer: Answer, language: Language) -> Paragraph:
     return Paragraph(answer.text(language), "strong" if answer.register == "whole" else "bad")
 
 
-def question_lines(asked: Asked, language: Language = ENGLISH, *, verbose: int = 0) -> Iterator[Paragraph]:
-    """A question, its answer, its grounds, all of them if `verbose`, and its causes."""
-    return _question(_unfolded(explained(asked)) if verbose else explained(asked), language)
+def question_lines(asked: Asked, language: Language = ENGLISH, *, verbose: int = 0) -> Iterator[Block]:
+    """Format a question, its answer, its grounds (all if `verbose`) and its causes."""
+    question = explained(asked)
+    yield from _format_question(question, language)
+    yield from _format_explanation(_unfold(question) if verbose else question, language)
 
 
-def _question(one: Explained, language: Language) -> Iterator[Paragraph]:
-    yield Paragraph(one.question.in_language(language))
-    yield Paragraph(as_text(one.answer, language), "strong")
-    yield from _explanation(one, language)
+def _format_question(question: Explained, language: Language) -> Iterator[Block]:
+    yield Hanging("", question.question.in_language(language))
+    yield Hanging("", Span(as_text(question.answer, language), "strong"))
 
 
-def _explanation(one: Explained, language: Language) -> Iterator[Paragraph]:
-    for label, texts in one.lines():
-        word = label.in_language(language).lower()
-        yield from (_labelled("" if place else word, text, language) for place, text in enumerate(texts))
+def _format_explanation(question: Explained, language: Language) -> Iterator[Block]:
+    for label, texts in question.lines():
+        for index, text in enumerate(texts):
+            yield _labelled("" if index else label.in_language(language).lower(), text.in_language(language))
 
 
-def _unfolded(one: Explained) -> Explained:
-    return replace(one, because=(*one.because[:GROUNDS_SHOWN], *one.further, *one.because[GROUNDS_SHOWN:]))
+def _unfold(question: Explained) -> Explained:
+    """Show all grounds, and then the ids of the steps on which the answer rests."""
+    first, step_ids = question.because[:GROUNDS_SHOWN], question.because[GROUNDS_SHOWN:]
+    return replace(question, because=(*first, *question.further, *step_ids))
 
 
-def _labelled(label: str, text: LocalizedText, language: Language) -> Paragraph:
-    return _line(translate(label, language), text.in_language(language), _LABEL_WIDTH)
+def _labelled(label: str, text: Content, width: int = _LABEL_WIDTH) -> Hanging:
+    padding = " " * (width - count_columns(label))
+    return Hanging(Span(f"  {label}{padding}  ", "faint"), text)
 
 
-def _line(label: str, text: Content, width: int) -> Paragraph:
-    columns = sum(2 if east_asian_width(sign) == "W" else 1 for sign in label)
-    return labelled(f"  {label}{' ' * (width - columns)}  ", "faint", text)
-
-
-def _first_screen(answer: Answer, language: Language, *, verbose: int) -> tuple[list[Paragraph], list[Paragraph]]:
-    """What stands before the steps, and the causes that find no room there. Further grounds give way first."""
+def _format_answers(answer: Answer | None, language: Language) -> Iterator[Block]:
+    """Format a failure of the register, then each question with its answer."""
+    if answer is None:
+        return
     layout = layout_of(answer)
-
-    def screen(questions: Iterable[Explained], language: Language) -> list[Paragraph]:
-        opening = [Paragraph(one.in_language(language), "bad") for one in layout.opening]
-        return [*opening, *(line for one in questions for line in _question(one, language))]
-
-    if verbose:
-        return screen(map(_unfolded, layout.questions), language), []
-
-    def cut(size: tuple[bool, int]) -> list[Explained]:
-        has_causes, most = size
-        shown = [replace(one, because=one.because[:most]) for one in layout.questions]
-        return shown if has_causes else [replace(one, but_for=(), same=()) for one in shown]
-
-    sizes = product((True, False), range(GROUNDS_SHOWN + 1, 0, -1))
-    size = next((one for one in sizes if _words(screen(cut(one), ENGLISH)) <= _MOST_WORDS), (False, 0))
-    rest = () if size[0] else (replace(one, because=()) for one in layout.questions if one.but_for or one.same)
-    return screen(cut(size), language), [line for one in rest for line in (BLANK, *_question(one, language))]
+    for sentence in layout.opening:
+        yield Hanging("", Span(sentence.in_language(language), "bad"))
+    for question in layout.questions:
+        yield from _format_question(question, language)
 
 
-def _words(lines: Sequence[Paragraph]) -> int:
-    return sum(len(text_of(line.text).split()) for line in lines)
+def _format_grounds(
+    answer: Answer | None, timeline: Timeline | None, language: Language, *, verbose: int
+) -> Iterator[Block]:
+    """Format the footnotes of the timeline, the grounds and causes of each answer, and the remarks."""
+    for mark, text in list_footnotes(timeline.rows if timeline else (), language):
+        yield _labelled(mark, text)
+    if answer is None:
+        return
+
+    layout = layout_of(answer)
+    for asked, question in zip(answer.questions, layout.questions, strict=True):
+        grounds = _unfold(question) if verbose else replace(question, because=asked.because[:GROUNDS_SHOWN])
+        if len(layout.questions) > 1 and grounds.lines():
+            yield Hanging("  ", question.question.in_language(language))
+        yield from _format_explanation(grounds, language)
+    yield from _format_remarks(answer.left_out + layout.remarks, language)
+
+
+def _format_remarks(remarks: Iterable[LocalizedText], language: Language) -> Iterator[Block]:
+    for remark in remarks:
+        yield _labelled(say("label-note").text(language), Span(remark.in_language(language), "doubt"))
+
+
+def _format_measures(lines: Sequence[MeasureLine], language: Language) -> Iterator[Block]:
+    previous_topic = ""
+    for line in lines:
+        label = "" if line.topic == previous_topic else name_topic(line.topic).text(language)
+        previous_topic = line.topic
+        yield _labelled(label, line.text.in_language(language), _TOPIC_WIDTH)
 
 
 def _details(summary: Summary) -> object:
@@ -253,24 +280,22 @@ def _details(summary: Summary) -> object:
     return summary.made_from.scenario, answer.left_out, answer.law, answer.remarks, steps
 
 
-def _steps_to_show(answer: Answer, *, verbose: int) -> Sequence[StepLine]:
-    if verbose or len(answer.steps) <= _MOST_STEPS:
-        return answer.steps
-    return [step for step in answer.steps if step.tone != "done" or step.step == answer.step]
-
-
-def _below(answer: Answer, language: Language, steps: Sequence[StepLine], *, with_count: bool) -> Iterator[Block]:
-    """These steps, and the remarks. If `with_count`, a line says how many other steps there are."""
-    left = max([len("note"), *(len(step.when.en) for step in steps)])
-    width = min(_WIDEST_NAME, max((len(visible_text(step.step)) for step in steps), default=0))
+def _format_steps(steps: Sequence[StepLine], language: Language) -> Iterator[Block]:
+    """List the steps by id, with their outcomes and reason codes."""
+    time_width = max((len(step.when.en) for step in steps), default=0)
+    id_width = min(_WIDEST_NAME, max((len(visible_text(step.step)) for step in steps), default=0))
     for step in steps:
-        became = Span(step.became.in_language(language), _STEP_TONES[step.tone])
-        name = f"{visible_text(step.step):<{width}}  "
-        yield labelled(f"  {step.when.in_language(language):>{left}}  ", "faint", (name, became))
-    if with_count and (others := len(answer.steps) - len(steps)):
-        yield Paragraph(f"  {'':{left}}  {say('other-steps', count=others).text(language)}", "faint")
-    for remark in (*answer.left_out, *answer.remarks):
-        yield _line(say("label-note").text(language), Span(remark.in_language(language), "doubt"), left)
+        time = Span(f"  {step.when.in_language(language):>{time_width}}  ", "faint")
+        outcome = Span(step.became.in_language(language), STEP_TONES[step.tone])
+        yield Hanging((time, f"{visible_text(step.step):<{id_width}}  "), outcome)
+
+
+def _format_failed_steps(shown: ShownRun) -> Iterator[Block]:
+    """List the steps that were refused or never decided, as the timeline words them."""
+    timeline = shown.summary.timeline
+    for row in timeline.rows if timeline else ():
+        if row.kind == "step" and row.tone in ("refused", "open"):
+            yield _labelled(clock(row.at_us), Span(row.text.in_language(shown.language), STEP_TONES[row.tone]))
 
 
 def _checks(checks: Sequence[Judged], *, verbose: int, whole: bool = False) -> Iterator[Block]:
@@ -281,23 +306,22 @@ def _checks(checks: Sequence[Judged], *, verbose: int, whole: bool = False) -> I
         tone = "bad" if is_expected_break else TONES[check.verdict]
         mark = "  (should)" if check.severity == "should" and check.verdict != "holds" else ""
         line = f"  line {check.line}" if check.line and check.verdict != "holds" else ""
-        yield labelled(word, tone, f"{visible_text(check.id):<{width}}  {check.observed}", f"{mark}{line}")
+        label = (Span(word, tone), f"{visible_text(check.id):<{width}}  ")
+        yield Hanging(label, (check.observed, Span(f"{mark}{line}", "faint")))
         if verbose or (whole and check.verdict == "does-not-hold"):
-            yield Paragraph(f"              required: {check.required}", "faint")
+            yield Hanging(Span("              required: ", "faint"), Span(check.required, "faint"))
         if verbose > 1 and check.why:
-            yield Paragraph(f"              why: {check.why}", "faint")
+            yield Hanging(Span("              why: ", "faint"), Span(check.why, "faint"))
 
 
 def _notices(summary: Summary) -> Iterator[Block]:
     for notice in summary.notices:
-        yield Paragraph(f"  {notice}", "doubt")
+        yield Hanging("  ", Span(notice, "doubt"))
 
 
 def _remarks(shown: ShownRun) -> Iterator[Block]:
     summary = shown.summary
     yield from _notices(summary)
-    for caution in (*summary.cautions, summary.note):
-        yield Paragraph(f"  {caution}", "faint")
     if summary.live is not None:
         yield Paragraph(f"  {lateness(summary.live)}", "doubt" if summary.live.was_late else "faint")
     if summary.ended in ENDED:

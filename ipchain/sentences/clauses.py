@@ -68,17 +68,18 @@ def joined(clauses: Iterable[Sentence | None]) -> Sentence:
 
 def dated(clause: Sentence, on: date, key: str = "as-of") -> Sentence:
     """The clause with the day of which it speaks, if it makes a legal claim."""
-    return say(key, clause=clause, day=day(on), iso=on.isoformat()) if _needs_day(clause) else clause
+    return say(key, clause=clause, day=day(on), iso=on.isoformat()) if makes_legal_claim(clause) else clause
 
 
-def _needs_day(fact: object) -> bool:
+def makes_legal_claim(fact: object) -> bool:
+    """True for a clause, or any of several, that states the law as of the last day of the run."""
     if isinstance(fact, tuple):
-        return any(map(_needs_day, fact))
+        return any(map(makes_legal_claim, fact))
     if not isinstance(fact, Sentence):
         return False
     if fact.section == law.name:
         return not fact.key.startswith(_OF_THEIR_OWN_DAY)
-    return any(map(_needs_day, fact.facts.values()))
+    return any(map(makes_legal_claim, fact.facts.values()))
 
 
 def as_sentence(clause: Sentence, key: str = "sentence") -> LocalizedText:

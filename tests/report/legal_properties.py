@@ -289,6 +289,6 @@ MISTAKES = {
     "stale-certificate-valid": lambda: patch.object(RunLaw, "outdated", lambda *_: None),
     "stale-answer": lambda: patch.object(queries, "_behind", lambda *_: None),
     "effect-at-wipo": lambda: patch.object(recorded_dealings, "INTERNATIONAL_BUREAU", "nowhere"),
-    "no-day": lambda: patch.object(clauses, "_needs_day", lambda _: False),
+    "no-day": lambda: patch.object(clauses, "makes_legal_claim", lambda _: False),
 }
 """By the name of the file in `answers/` that shows it, if there is one."""

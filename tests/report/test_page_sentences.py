@@ -22,11 +22,11 @@ from ipchain.metrics.packets import PARTS
 from ipchain.report.data import subjects
 from ipchain.report.data.scorecard import Stream, Word
 from ipchain.report.data.story import reason_said
-from ipchain.report.data.tracks import CONDITIONS
 from ipchain.report.page import governance, legal, measured, scenes, story
 from ipchain.report.page.render import page
 from ipchain.report.page.words import Words
 from ipchain.report.summary import CheckWord, VerdictWord
+from ipchain.report.timeline.conditions import CONDITIONS
 from ipchain.rights import clauses
 from ipchain.rights.acts import ACTS
 from ipchain.rights.legal_effect import EFFECT_REASONS, Standing
@@ -46,7 +46,7 @@ REPORT = Path(ipchain.report.__file__).parent
 NOT_OF_THE_PAGE = ("language.", "caption.", "required.", "observed.", "answer.", "terminal.", "terms.", "word-")
 NOT_OF_THE_PAGE += ("messages.", "reasons.", "vote-reasons.", "unread.", "request-reasons.", "metrics.")
 NOT_OF_THE_PAGE += ("guarantees.", "breaches.", "behaviours.", "models.", "law.", "law-changes.", "left-out.")
-NOT_OF_THE_PAGE += ("workbench", "rows.", "short.", "settings.")
+NOT_OF_THE_PAGE += ("workbench", "rows.", "short.", "settings.", "timeline.", "measures.")
 NOT_OF_THE_PAGE += ("verification.", "ask.", "but-for.", "what-changed.", "asking.", "rerun.")
 PAGE_KEYS = {key for key in catalogue("en") if not key.startswith(NOT_OF_THE_PAGE)}
 SECTIONS_OF_WORDS = {key.partition(".")[0] for key in PAGE_KEYS}

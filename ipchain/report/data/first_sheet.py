@@ -9,8 +9,8 @@ from ipchain.report.answer.model import Answer, Tone
 from ipchain.report.answer.replies import reply_to
 from ipchain.report.answer.rows import Kind, Row, rows_of
 from ipchain.report.answer.short import short_of
+from ipchain.report.captions import caption_fault, caption_step
 from ipchain.report.data.localized import authors_text
-from ipchain.report.data.story import caption_of_fault, caption_of_step
 from ipchain.scenario.completing.questions import questions_of
 from ipchain.sentences.clauses import as_sentence, joined
 from ipchain.sentences.localized import LocalizedText
@@ -77,9 +77,9 @@ def _shown(run: RunFacts, row: Row) -> RowShown:
     """The author's own caption stays marked as the author's."""
     said = row.said
     if row.kind == "step" and row.switch in run.steps:
-        said = caption_of_step(run, run.steps[row.switch])
+        said = caption_step(run.steps[row.switch], run.scenario, run.names)
     elif fault := next((one for one in run.scenario.faults if (row.kind, row.switch) == ("fault", one.id)), None):
-        said = caption_of_fault(run, fault)
+        said = caption_fault(fault, run.scenario, run.names)
     return RowShown(
         id=row.switch,
         kind=row.kind,

@@ -14,11 +14,12 @@ from ipchain.metrics.packets import Journey
 from ipchain.names import Micros
 from ipchain.report.answer.model import StepLine
 from ipchain.report.answer.moves import lies_entered
+from ipchain.report.captions import caption_fault, caption_step
 from ipchain.report.data.first_sheet import FirstSheet, gather_first_sheet
 from ipchain.report.data.head import Named, gather_named
 from ipchain.report.data.must_hold import MustHold, gather_must_hold
 from ipchain.report.data.picture import Picture, gather_picture
-from ipchain.report.data.story import Story, caption_of_fault, caption_of_step, gather_story
+from ipchain.report.data.story import Story, gather_story
 from ipchain.report.data.title_places import Tone, title_places
 from ipchain.report.provenance import reproduce_run
 from ipchain.report.summary import Summary
@@ -148,7 +149,7 @@ def collect_ledgers_data(
             from_us=one.from_us,
             until_us=one.until_us,
             ledgers=_struck(scenario, one.fault),
-            label=caption_of_fault(run, one.fault),
+            label=caption_fault(one.fault, run.scenario, run.names),
             word=_word(one.fault, len(one.offices)).stored(),
         )
         for one in run.faults
@@ -181,7 +182,7 @@ def collect_ledgers_data(
         and len(faults) <= _MOST_FAULTS_DRAWN
         and len(titles) <= _MOST_TITLES_DRAWN,
         steps=tuple(
-            StepRow(say=caption_of_step(run, step), ledgers=_way(run, step), became=_became(run, line))
+            StepRow(say=caption_step(step, run.scenario, run.names), ledgers=_way(run, step), became=_became(run, line))
             for step, line in zip(scenario.steps, summary.answer.steps, strict=True)
         ),
         diagram=diagram,

@@ -19,7 +19,8 @@ from ipchain.report.answer.model import Answer
 from ipchain.report.data.series import spread_out
 from ipchain.report.data.story import Story
 from ipchain.report.data.subjects import Asking, Subjects
-from ipchain.report.data.tracks import AT_ONCE, Lines, Pair, Subject, Track, Tracks, When, change_at
+from ipchain.report.data.tracks import AT_ONCE, Lines, Subject, Track, Tracks, When, change_at
+from ipchain.report.timeline.conditions import Pair, list_links
 from ipchain.scenario.completing.questions import questions_of
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.faults import RelayFault
@@ -110,11 +111,7 @@ def gather_picture(run: RunFacts, story: Story, answer: Answer | None, question:
     scenes = tuple(_scene(moment, story, run, held) for moment in kept)
     is_asked = [moment.rank == _ASKED_ABOUT for moment in kept]
     lines = [one.lines() for one in ledgers]
-    conditions = {
-        office: track
-        for one, hit in zip(ledgers, lines, strict=True)
-        for office, track in one.conditions(hit, _links(one.run.scenario)).items()
-    }
+    conditions = {office: track for ledger in ledgers for office, track in ledger.conditions().items()}
     sides = () if split is None else split.sides
     entries = frozenset[str]().union(*(side.entries for side in sides))
     return Picture(
@@ -139,10 +136,7 @@ def _links(scenario: Scenario) -> tuple[Pair, ...] | None:
         pairs = ((one, pair) for one in scenario.ledgers for pair in combinations(sorted(one.offices), 2))
         within = (pair for one, pair in pairs if len(one.offices) <= ALL_LINES or one.offices[0] in pair)
         return tuple(sorted({*within, *(_ends(scenario, link.between) for link in scenario.links)}))
-    if scenario.network.topology == "mesh":
-        return None
-    ends = ((link.first, link.second) for link in scenario.network.links)
-    return tuple(sorted({(min(pair), max(pair)) for pair in ends}))
+    return list_links(scenario)
 
 
 def _ends(scenario: Scenario, ledgers: Sequence[str]) -> Pair:

@@ -2,21 +2,18 @@
 
 from collections import Counter
 from collections.abc import Iterator
-from functools import partial
 from typing import Annotated
 
 from msgspec import Meta, Struct
 
 from ipchain.experiment.run_facts import RunFacts
 from ipchain.report.answer.rewrites import certified_against
-from ipchain.report.data.localized import authors_text
+from ipchain.report.captions import caption_fault, caption_step
 from ipchain.report.summary import Summary
 from ipchain.rights.certificates import OUTDATED
-from ipchain.scenario.completing.captions import fault_caption, step_caption
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.sections.faults import Fault
 from ipchain.scenario.sections.load_shape import load_of
-from ipchain.scenario.sections.steps import Disclose, Prove, Step, Verify
+from ipchain.scenario.sections.steps import Disclose, Prove, Verify
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.reasons import OF_REQUESTS, of_step
 from ipchain.sentences.sentence import Section
@@ -108,7 +105,7 @@ def _steps(run: RunFacts) -> Iterator[StepShown]:
         yield StepShown(
             id=step.id,
             verb=step.verb,
-            say=caption_of_step(run, step),
+            say=caption_step(step, run.scenario, run.names),
             why=step.why,
             office=step.office,
             right=right_of[step.id],
@@ -132,25 +129,13 @@ def rights_of_steps(scenario: Scenario) -> dict[str, str]:
     return found
 
 
-def caption_of_step(run: RunFacts, step: Step) -> LocalizedText:
-    """The author's caption, else a generated one. With a switch off, the author's may tell of what does not happen."""
-    generated = run.names.written(partial(step_caption, step.verb, step.act, readers=step.readers))
-    return generated if generated.en == step.say or run.scenario.switched_off else authors_text(step.say)
-
-
-def caption_of_fault(run: RunFacts, fault: Fault) -> LocalizedText:
-    """As `caption_of_step`."""
-    generated = run.names.written(partial(fault_caption, fault))
-    return generated if generated.en == fault.say or run.scenario.switched_off else authors_text(fault.say)
-
-
 def _faults(run: RunFacts, summary: Summary) -> Iterator[FaultShown]:
     times = {event.fault: event.times for _, event in run.events(FaultHit)}
     for fault, struck in zip(run.scenario.faults, summary.faults, strict=True):
         yield FaultShown(
             id=fault.id,
             kind=fault.kind,
-            say=caption_of_fault(run, fault),
+            say=caption_fault(fault, run.scenario, run.names),
             began_us=struck.began_us,
             ended_us=struck.ended_us,
             offices=struck.offices,

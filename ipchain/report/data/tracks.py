@@ -6,9 +6,8 @@ a jump of the calendar share one time.
 
 from bisect import bisect_right
 from collections import Counter
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from datetime import date
-from itertools import combinations
 from operator import itemgetter
 from typing import Annotated, Final, Literal
 
@@ -20,26 +19,15 @@ from ipchain.names import DAY, SECOND, Micros, OfficeId
 from ipchain.report.answer.effects import standing
 from ipchain.report.answer.rights import has_ended
 from ipchain.report.data.rights import Owners
-from ipchain.scenario.sections.faults import Broker, Fault, KeyFault, LinkFault, Partition
-from ipchain.scenario_driver.partitions import cut_links
+from ipchain.report.timeline.conditions import OfficeConditions, Pair, find_affected_links
 from ipchain.trace import (
     BlockCommitted,
-    DecisionEnacted,
     EffectShown,
     EntryExecuted,
-    FaultBegan,
-    FaultEnded,
-    OfficeHalted,
-    OfficePaused,
-    OfficeResumed,
-    OfficeStarted,
-    OfficeStopped,
     Refounded,
 )
 
 When = tuple[date, Micros]
-Pair = tuple[str, str]
-"""Two offices in the order of their codes."""
 
 SubjectKind = Literal["owner", "status", "effect", "ballot", "ledger", "leader"]
 
@@ -48,18 +36,6 @@ AT_ONCE: Final[Micros] = 5 * SECOND
 
 _MOST_REIGNS: Final = 40
 
-CONDITIONS: Final = ("stopped", "paused", "lying", "cut-off", "expelled", "suspended", "outside", "troubled")
-"""What can be wrong with an office. If several apply, the first is shown."""
-
-_MEMBERSHIP: Final = {
-    "suspend-office": "suspended",
-    "expel-office": "expelled",
-    "readmit-office": "",
-    "admit-office": "",
-}
-_CHANGE_CONDITIONS: Final = (
-    OfficeStopped, OfficeHalted, OfficePaused, OfficeStarted, OfficeResumed, DecisionEnacted, FaultBegan, FaultEnded,
-)  # fmt: skip
 _OF_EFFECT: Final = {"in-effect": "effect", "no-effect": "no-effect"}
 
 
@@ -264,53 +240,21 @@ class Tracks:
 
     def lines(self) -> tuple[Lines, ...]:
         """The faults of lines that struck."""
-        found = (Lines(one.from_us, one.ended_us, *self._hit(one.fault, one.targets)) for one in self.run.faults)
-        return tuple(one for one in found if one.pairs)
+        lines = []
+        for span in self.run.faults:
+            is_cut, pairs = find_affected_links(span.fault, span.targets, self.offices)
+            if pairs:
+                lines.append(Lines(span.from_us, span.ended_us, is_cut, pairs))
+        return tuple(lines)
 
-    def _hit(self, fault: Fault, targets: tuple[OfficeId, ...]) -> tuple[bool, tuple[Pair, ...]]:
-        """A partition that flaps counts as a disturbance."""
-        what, offices = fault.what, sorted(self.offices)
-        every = tuple(combinations(offices, 2))
-        if isinstance(what, Partition):
-            cut = {frozenset(pair) for pair in cut_links(what, targets, offices)}
-            return not what.every_us, tuple(pair for pair in every if frozenset(pair) in cut)
-        if isinstance(what, Broker):
-            return what.state == "down", every
-        if isinstance(what, LinkFault):
-            ends = 1 if what.link is None else 2
-            return False, tuple(pair for pair in every if sum(office in targets for office in pair) >= ends)
-        return False, ()
-
-    def conditions(self, lines: Sequence[Lines], links: Sequence[Pair] | None) -> dict[str, Track]:
-        """What is wrong with each office. `links` are the lines that exist; None means all."""
-        down: dict[str, str] = {}
-        joining = (one.opened.concerns for one in self.run.motions.values() if one.opened.kind == "admit-office")
-        barred: dict[str, str] = {one: "outside" for one in joining if one not in self.run.scenario.consensus.members}
-        of_keys = {one.fault.id for one in self.run.faults if isinstance(one.fault.what, KeyFault)}
-        struck: dict[str, FaultBegan] = {}
-        cut_off: set[str] = set()
-        changes = [(office, Change(self.start, "outside")) for office in barred if office in self.offices]
-        for at, event in self.run.trace.only(*_CHANGE_CONDITIONS):
-            match event:
-                case OfficeStopped() | OfficeHalted():
-                    down[event.office] = "stopped"
-                case OfficePaused():
-                    down[event.office] = "paused"
-                case OfficeStarted() | OfficeResumed():
-                    down.pop(event.office, None)
-                case DecisionEnacted(obstacle="") if event.kind in _MEMBERSHIP:
-                    barred[event.concerns] = _MEMBERSHIP[event.kind]
-                case FaultBegan() | FaultEnded() if event.fault not in of_keys:
-                    struck.pop(event.fault, None)
-                    struck.update({event.fault: event} if isinstance(event, FaultBegan) else {})
-                    cut = {pair for one in lines if one.is_cut and one.is_on(at) for pair in one.pairs}
-                    cut_off = _without_majority(self.offices, links, cut)
-                case _:
-                    continue
+    def conditions(self) -> dict[str, Track]:
+        """What is wrong with each office."""
+        conditions = OfficeConditions(self.run.scenario)
+        changes = [(office, Change(self.start, conditions.find_condition(office))) for office in self.offices]
+        for at, event in self.run.trace.only(*conditions.watches):
+            conditions.observe(event)
             when = self.when(at)
-            for office in self.offices:
-                applies = {down.get(office), barred.get(office), *_by_faults(office, struck, cut_off)}
-                changes.append((office, Change(when, next((one for one in CONDITIONS if one in applies), ""))))
+            changes += [(office, Change(when, conditions.find_condition(office))) for office in self.offices]
         return _by_office(changes)
 
 
@@ -321,27 +265,6 @@ def _with_owners(states: Track, owners: Track) -> Iterator[Change]:
             owner = change_at(owners, when) or next(iter(owners), state)
             code = "contested" if owner.code == "contested" and not has_ended(state.code) else state.code
             yield Change(when, code, () if has_ended(state.code) else owner.owners)
-
-
-def _by_faults(office: str, struck: Mapping[str, FaultBegan], cut_off: set[str]) -> Iterator[str]:
-    """Faults of lines show on the lines, and a crash shows when the office stops."""
-    if office in cut_off:
-        yield "cut-off"
-    for fault in struck.values():
-        if office in fault.targets and fault.kind not in {"partition", "crash", "pause"}:
-            yield "lying" if fault.kind == "byzantine" else "troubled"
-
-
-def _without_majority(offices: Sequence[str], links: Sequence[Pair] | None, cut: set[Pair]) -> set[str]:
-    """The offices whose remaining lines lead to no more than half of all."""
-    if not cut:
-        return set()
-    groups = {office: {office} for office in offices}
-    for one, other in combinations(sorted(offices), 2) if links is None else links:
-        if (one, other) not in cut and groups[one] is not groups[other]:
-            joined = groups[one] | groups[other]
-            groups.update(dict.fromkeys(joined, joined))
-    return {office for office in offices if 2 * len(groups[office]) <= len(offices)}
 
 
 def _by_office(changes: Iterable[tuple[str, Change]]) -> dict[str, Track]:

@@ -98,6 +98,13 @@ class Paragraph(Struct, frozen=True):
     style: str = ""
 
 
+class Hanging(Struct, frozen=True):
+    """A line of the terminal whose text, where it is wrapped, continues below its own beginning."""
+
+    label: "Content"
+    text: "Content"
+
+
 class Lines(Struct, frozen=True):
     """A paragraph that Markdown writes with one sentence on each line. Empty sentences are left out."""
 
@@ -214,8 +221,9 @@ class Group(Struct, frozen=True):
 
 
 Block = (
-    Finding | Heading | Paragraph | Lines | Bullets | Facts | Table | Grid | Figure | Command | Details | Group | Markup
-)
+    Finding | Heading | Paragraph | Hanging | Lines | Bullets | Facts | Table | Grid | Figure | Command | Details
+    | Group | Markup
+)  # fmt: skip
 """`Markup` is HTML that only the page's script uses, such as buttons."""
 
 Inline = str | LocalizedText | Span | Strong | Code | Own | Verbatim | Marked | Data | Link | SectionLink

@@ -1,10 +1,13 @@
 """Draws blocks on a terminal. Control characters in text are shown, never obeyed; colour only repeats the words."""
 
+import os
+import re
 from collections.abc import Iterable, Iterator
 from typing import Final, Literal, TextIO
+from unicodedata import east_asian_width
 
 from ipchain.errors import InvariantViolation
-from ipchain.report.document.blocks import Block, Content, Paragraph, Span, Table
+from ipchain.report.document.blocks import Block, Content, Hanging, Paragraph, Span, Table
 from ipchain.report.visible_text import visible_text
 
 Tone = Literal["", "good", "bad", "doubt", "faint", "strong"]
@@ -14,21 +17,30 @@ BLANK: Final = Paragraph("")
 
 _COLOURS: Final = {"good": "green", "bad": "bold red", "doubt": "yellow", "faint": "dim", "strong": "bold", "": ""}
 
+Piece = tuple[str, str]
+"""A text and its tone."""
+
+_MIN_TEXT_WIDTH: Final = 30
+_CHINESE_CHARACTER: Final = r"[\u3400-\u9fff][\u3001\u3002\uff09\uff0c\uff1a\uff1b]*"
+_WORD_AND_UNIT: Final = r"[^ \u3400-\u9fff]+(?: (?:%|m?s|min)(?!\w)\S*)?"
+_WORD: Final = re.compile(rf" *(?:{_CHINESE_CHARACTER}|{_WORD_AND_UNIT})| +")
+"""What is never broken, with the spaces before it and its punctuation."""
+
 
 class Terminal:
-    """A stream that takes paragraphs, each as one line, and tables."""
+    """A stream that takes paragraphs, each as one line, and tables.
 
-    def __init__(self, stream: TextIO, *, colour: bool) -> None:
+    With a `width`, the text of a `Hanging` line is wrapped. Without one it stays on one line, where grep finds it.
+    """
+
+    def __init__(self, stream: TextIO, *, colour: bool, width: int | None = None) -> None:
         self.stream = stream
         self.colour = colour
+        self.width = width
 
     def draw(self, document: Iterable[Block]) -> None:
         """Print the blocks."""
-        lines = (
-            _pieces(line, "")
-            for block in document
-            for line in (aligned(block) if isinstance(block, Table) else [block])
-        )
+        lines = (line for block in document for line in split_lines(block, self.width))
         if not self.colour:
             for line in lines:
                 self.stream.write("".join(text for text, _ in line).rstrip() + "\n")
@@ -40,6 +52,51 @@ class Terminal:
         console = Console(file=self.stream, force_terminal=True, soft_wrap=True, highlight=False)
         for line in lines:
             console.print(Text.assemble(*((text, _COLOURS[tone]) for text, tone in line)))
+
+
+def find_width(stream: TextIO) -> int | None:
+    """Return the width that `COLUMNS` states, else that of the terminal; None for a pipe."""
+    stated = os.environ.get("COLUMNS", "")
+    if stated.isascii() and stated.isdigit() and int(stated):
+        return int(stated)
+    try:
+        return os.get_terminal_size(stream.fileno()).columns or None
+    except (OSError, ValueError):
+        return None
+
+
+def split_lines(block: Block, width: int | None) -> Iterator[list[Piece]]:
+    """Yield the lines of a block, each as texts with their tones."""
+    if isinstance(block, Table):
+        yield from (list(_pieces(row, "")) for row in aligned(block))
+    elif isinstance(block, Hanging) and width is not None:
+        yield from _wrap(list(_pieces(block.label, "")), list(_pieces(block.text, "")), width)
+    else:
+        yield list(_pieces(block, ""))
+
+
+def _wrap(label: list[Piece], pieces: list[Piece], width: int) -> Iterator[list[Piece]]:
+    """Break the text between words, and indent what follows. On a narrow terminal the indentation gives way."""
+    used = count_columns("".join(text for text, _ in label))
+    indent = min(used, max(0, width - _MIN_TEXT_WIDTH))
+    line = label
+    has_text = False
+    for text, tone in pieces:
+        for word in _WORD.findall(text):
+            if used + count_columns(word.rstrip()) > width and (has_text or used > indent):
+                yield line
+                line = [(" " * indent, "")]
+                used = indent
+                word = word.lstrip()  # noqa: PLW2901 - a line begins without a space
+            line.append((word, tone))
+            used += count_columns(word)
+            has_text = True
+    yield line
+
+
+def count_columns(text: str) -> int:
+    """Count the columns that a text takes on a terminal. A Chinese character takes two."""
+    return sum(2 if east_asian_width(character) in "WF" else 1 for character in text)
 
 
 def labelled(label: str, tone: Tone, text: Content, remark: str = "") -> Paragraph:
@@ -61,7 +118,7 @@ def text_of(content: Content) -> str:
     return "".join(text for text, _ in _pieces(content, ""))
 
 
-def _pieces(it: Content, tone: str) -> Iterator[tuple[str, str]]:
+def _pieces(it: Content, tone: str) -> Iterator[Piece]:
     """The texts of one line, safe to print, each with its tone."""
     match it:
         case str():
@@ -69,6 +126,8 @@ def _pieces(it: Content, tone: str) -> Iterator[tuple[str, str]]:
         case tuple():
             for one in it:
                 yield from _pieces(one, tone)
+        case Hanging(label, text):
+            yield from _pieces((label, text), tone)
         case Span(text, style) | Paragraph(text, style):
             yield from _pieces(text, style)
         case _:

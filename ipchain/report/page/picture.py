@@ -16,10 +16,11 @@ from ipchain.report.charts import office_map
 from ipchain.report.charts.office_map import CODED, FEW, NAMED, WIDTH
 from ipchain.report.charts.svg import XY, fitted, width_of
 from ipchain.report.data.picture import ALL_LINES, Scene
-from ipchain.report.data.tracks import Pair, When, change_at
+from ipchain.report.data.tracks import When, change_at
 from ipchain.report.page.bars import Bars, anchor, bars_of
 from ipchain.report.page.frame import rendered
 from ipchain.report.page.scenes import Caption, Scenes, Told
+from ipchain.report.timeline.conditions import Pair
 from ipchain.report.visible_text import visible_text
 from ipchain.sentences.catalogue import Language, language_tag
 

@@ -1,0 +1,27 @@
+"""What reports call a step or a fault: its author's caption, or else a generated one, in every language."""
+
+from functools import partial
+
+from ipchain.report.data.localized import authors_text
+from ipchain.scenario.completing.captions import fault_caption, step_caption
+from ipchain.scenario.completing.run_names import RunNames
+from ipchain.scenario.model import Scenario
+from ipchain.scenario.sections.faults import Fault
+from ipchain.scenario.sections.steps import Step
+from ipchain.sentences.localized import LocalizedText
+
+
+def caption_step(step: Step, scenario: Scenario, names: RunNames) -> LocalizedText:
+    """Return the caption of a step."""
+    generated = names.written(partial(step_caption, step.verb, step.act, readers=step.readers))
+    return _choose(generated, step.say, scenario)
+
+
+def caption_fault(fault: Fault, scenario: Scenario, names: RunNames) -> LocalizedText:
+    """Return the caption of a fault."""
+    return _choose(names.written(partial(fault_caption, fault)), fault.say, scenario)
+
+
+def _choose(generated: LocalizedText, written: str, scenario: Scenario) -> LocalizedText:
+    """With a switch off, the author's caption may describe something that does not happen."""
+    return generated if generated.en == written or scenario.switched_off else authors_text(written)

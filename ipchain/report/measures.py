@@ -1,0 +1,161 @@
+"""Sums a run up in three lines: consensus, interoperability and governance."""
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from typing import Annotated, Final, Literal
+
+from msgspec import Meta, Struct
+
+from ipchain.experiment.run_facts import RunFacts
+from ipchain.governance.constitution import KINDS, Constitution, RotatingChair, electorates_over_turns
+from ipchain.governance.electorate import Chamber, Electorate
+from ipchain.governance.game import blocking_game
+from ipchain.metrics.metric import Measurement
+from ipchain.scenario.completing.run_names import RunNames
+from ipchain.sentences.amounts import share
+from ipchain.sentences.clauses import joined, listed, rounded
+from ipchain.sentences.localized import LocalizedText
+from ipchain.sentences.sentence import Count, Section, Sentence
+
+say: Final = Section("measures")
+
+Topic = Literal["consensus", "interoperability", "governance"]
+
+_AMENDMENTS: Final = KINDS.keys() - {"upgrade", "revoke-entry"}
+"""The decisions that change who votes, or how."""
+
+
+class MeasureLine(Struct, frozen=True):
+    """The main metrics of one topic, in words. `metrics` has their exact values."""
+
+    topic: Topic
+    text: Annotated[LocalizedText, Meta(description="with several ledgers, it begins with the name of one")]
+
+
+def describe_measures(run: RunFacts) -> tuple[MeasureLine, ...]:
+    """Describe each topic, for each ledger. A metric without a sample is called not measured, never 0."""
+    return (
+        *_describe_each_ledger(run, "consensus", _describe_consensus),
+        *_describe_each_ledger(run, "interoperability", _describe_interoperability),
+        *([MeasureLine("interoperability", _describe_links(run).stored())] if run.parts else []),
+        *_describe_each_ledger(run, "governance", _describe_governance),
+    )
+
+
+def name_topic(topic: Topic) -> Sentence:
+    """Return the label of a line."""
+    return say(topic)
+
+
+def _describe_each_ledger(run: RunFacts, topic: Topic, describe: Callable[[RunFacts], Sentence]) -> list[MeasureLine]:
+    if not run.parts:
+        return [MeasureLine(topic, describe(run).stored())]
+    clauses = (say("on-ledger", ledger=name, clause=describe(ledger)) for name, ledger in run.parts.items())
+    return [MeasureLine(topic, clause.stored()) for clause in clauses]
+
+
+def _join_metrics(clauses: Sequence[Sentence]) -> Sentence:
+    """Join the clauses. The metrics that were not measured share the last one."""
+    measured = [clause for clause in clauses if clause.key != "not-measured"]
+    missing = tuple(clause.facts["metric"] for clause in clauses if clause.key == "not-measured")
+    return joined((*measured, say("several-not-measured", metrics=missing) if missing else None))
+
+
+def _index_metrics(run: RunFacts) -> Mapping[str, Measurement]:
+    return {measurement.name: measurement for measurement in run.result.measurements}
+
+
+def _describe_share(metrics: Mapping[str, Measurement], name: str) -> Sentence:
+    value = metrics[name].value if name in metrics else None
+    if value is None:
+        return say("not-measured", metric=say(name))
+    return say("at-most" if name == "round_trip_loss" and value else "share", metric=say(name), share=share(value))
+
+
+def _describe_time(metrics: Mapping[str, Measurement], name: str, stat: str) -> Sentence:
+    value = metrics[name].stats.get(stat) if name in metrics else None
+    if value is None:
+        return say("not-measured", metric=say(name))
+    return say("time", metric=say(name), time=rounded(int(value)), stat=stat)
+
+
+def _describe_consensus(run: RunFacts) -> Sentence:
+    metrics = _index_metrics(run)
+    changes = metrics["leader_changes"].value if "leader_changes" in metrics else None
+    if changes is None:
+        leaders = say("not-measured", metric=say("leader_changes"))
+    else:
+        leaders = say("leader-changes", count=Count(changes))
+    latency = _describe_time(metrics, "time_to_final", "p95")
+    return _join_metrics((latency, _describe_share(metrics, "availability"), leaders))
+
+
+def _describe_interoperability(run: RunFacts) -> Sentence:
+    metrics = _index_metrics(run)
+    return _join_metrics([_describe_share(metrics, name) for name in ("round_trip_loss", "weakest_link", "divergence")])
+
+
+def _describe_links(run: RunFacts) -> Sentence:
+    metrics = _index_metrics(run)
+    clauses = (_describe_share(metrics, "recognised"), _describe_time(metrics, "crossing_time", "median"))
+    return say("links", clause=_join_metrics(clauses))
+
+
+def _describe_governance(run: RunFacts) -> Sentence:
+    """Describe the constitution at the start of the run, and what became of the motions."""
+    constitution = run.scenario.governance.constitution
+    electorates = list(dict.fromkeys(_list_electorates(constitution)))
+    outcomes = [motion.decided.outcome if motion.decided else "" for motion in run.motions.values()]
+
+    motions = say("no-motion")
+    if outcomes:
+        motions = say("motions", adopted=Count(outcomes.count("adopted")), count=Count(len(outcomes)))
+    if undecided := outcomes.count(""):
+        motions = say("undecided", motions=motions, count=Count(undecided))
+    rule = _describe_rule(constitution, run.names)
+    if any(motion.enacted and motion.opened.kind in _AMENDMENTS for motion in run.motions.values()):
+        rule = say("at-first", rule=rule)
+    return joined((rule, _describe_blockers(electorates, run.names), motions))
+
+
+def _list_electorates(constitution: Constitution) -> Iterator[Electorate]:
+    for kind in KINDS:
+        yield from electorates_over_turns(constitution, kind)
+
+
+def _describe_rule(constitution: Constitution, names: RunNames) -> Sentence:
+    """Describe the default rule, and say if some kinds of decision have another."""
+    if isinstance(constitution.model, RotatingChair):
+        return say("rotating-chair")
+    own_rules = {kind for kind, rule in constitution.rules if rule != constitution.default}
+    usual_kind = next((kind for kind in KINDS if kind not in own_rules), next(iter(KINDS)))
+    electorate = electorates_over_turns(constitution, usual_kind)[0]
+
+    rule = say(
+        "needs", majorities=listed(_describe_majority(electorate, chamber, names) for chamber in electorate.chambers)
+    )
+    has_exceptions = any(constitution.rule_for(kind) != electorate.rule for kind in KINDS)
+    return say("by-default", rule=rule) if has_exceptions else rule
+
+
+def _describe_majority(electorate: Electorate, chamber: Chamber, names: RunNames) -> Sentence:
+    if len(chamber.weights) == 1:
+        return say("consent", office=names.office(chamber.weights[0][0]))
+    if electorate.rule.quota_of == "cast":
+        own_quota = chamber.quota is not None
+        more_than = chamber.more_than if own_quota else electorate.rule.more_than
+        quota = chamber.quota if own_quota else electorate.rule.quota
+        return say("more-than-cast" if more_than else "of-cast", quota=str(quota))
+    is_weighted = any(weight != 1 for _, weight in chamber.weights)
+    needed = electorate.needed(chamber, chamber.total)
+    return say("weighted-votes" if is_weighted else "votes", needed=Count(needed), total=Count(chamber.total))
+
+
+def _describe_blockers(electorates: list[Electorate], names: RunNames) -> Sentence:
+    """Name the offices that can block some decision alone, or else count the fewest that can together."""
+    games = [blocking_game(electorate) for electorate in electorates]
+    alone = list(dict.fromkeys(office for game in games for office in game.veto_players))
+    if len(alone) == len(electorates[0].members) > 1:
+        return say("each-blocks")
+    if alone:
+        return say("blocks-alone", offices=names.offices(alone), count=len(alone))
+    return say("block-together", count=min(game.fewest_to_block for game in games))

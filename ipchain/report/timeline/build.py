@@ -1,0 +1,160 @@
+"""Builds the timeline of a finished run: the recorder's rows, with what only the end of the run shows."""
+
+import heapq
+from collections.abc import Iterator, Mapping
+from dataclasses import replace
+from itertools import pairwise
+from operator import attrgetter, itemgetter
+from typing import Final
+
+from msgspec import structs
+
+from ipchain.experiment.run_facts import RunFacts
+from ipchain.names import SECOND, Micros
+from ipchain.report.answer.model import Tone
+from ipchain.report.timeline.condense import condense, merge_elections
+from ipchain.report.timeline.model import Timeline, TimelineRow
+from ipchain.report.timeline.outcomes import describe_outcome
+from ipchain.report.timeline.recorder import Happening, TimelineRecorder
+from ipchain.report.timeline.wording import describe_final_copies, describe_ledger, say
+from ipchain.scenario.sections.steps import Jump, Vote
+from ipchain.sentences.clauses import as_sentence, day, joined, rounded
+from ipchain.sentences.sentence import Count, Sentence
+from ipchain.trace import Event
+
+MAX_STORED_ROWS: Final = 200
+
+_NOTABLE_LATENCY_US: Final = 3 * SECOND
+"""A step that took longer says how long. If something happened meanwhile, its submission gets a row too."""
+
+_SAME_ROW_US: Final = 5 * SECOND
+"""Copies that agree so soon after a recovery share its row."""
+
+StepLines = Mapping[str, tuple[Sentence, Tone]]
+
+
+def build_timeline(run: RunFacts, step_lines: StepLines, asked_step: str = "") -> Timeline:
+    """Build the timeline. `step_lines` says what became of each step; the row of `asked_step` is never left out."""
+    recorder = _record(run)
+    happenings = _add_waiting_steps(run, recorder)
+    happenings = _merge_agreements(_drop_repeated_decisions(run, happenings))
+    rows = [_make_row(run, recorder, happening, step_lines, asked_step) for happening in happenings]
+
+    introduction = [
+        recorder.name_ledger(name, describe_ledger(ledger, run.names)) for name, ledger in recorder.ledgers.items()
+    ]
+    if run.calendar.marks[1:]:
+        introduction[-1] = joined((introduction[-1], say("first-date", day=day(run.calendar.marks[0][1]))))
+    timeline = Timeline(
+        introduction=tuple(map(as_sentence, introduction)), seats=recorder.seats, rows=tuple(merge_elections(rows))
+    )
+    return condense(timeline, MAX_STORED_ROWS)
+
+
+def _record(run: RunFacts) -> TimelineRecorder:
+    """Show the recorder all events, and add each fork and the end of the run."""
+    recorder = TimelineRecorder(run.scenario, run.names)
+    ledgers = run.parts or {run.scenario.ledger: run}
+    forks = sorted(_list_forks(ledgers, recorder), key=itemgetter(0))
+
+    for now, event, ledger in _merge_traces(run):
+        while forks and forks[0][0] <= now:
+            fork_at, clause = forks.pop(0)
+            recorder.add(fork_at, "fork", clause, "refused")
+        recorder.observe(now, event, ledger)
+    recorder.flush()
+
+    copies = []
+    for name, facts in ledgers.items():
+        is_forked = facts.split is not None and len(facts.split.sides) > 1
+        clause = describe_final_copies(recorder.ledgers[name], run.names, is_forked=is_forked)
+        copies.append(recorder.name_ledger(name, clause))
+    never_due = sum(result.due_us is None for result in run.results.values())
+    if never_due:
+        copies.append(say("never-due", count=never_due))
+    recorder.add(run.end_us, "end", say("end" if run.result.complete else "early-end", copies=joined(copies)))
+    recorder.flush()
+    return recorder
+
+
+def _merge_traces(run: RunFacts) -> Iterator[tuple[Micros, Event, str]]:
+    """Yield the events of all ledgers in the order of time, each with its ledger."""
+
+    def read(facts: RunFacts) -> Iterator[tuple[Micros, Event, str]]:
+        for now, event in facts.trace.only(*TimelineRecorder.watches):
+            yield now, event, facts.scenario.ledger
+
+    return heapq.merge(read(run), *map(read, run.parts.values()), key=itemgetter(0))
+
+
+def _list_forks(ledgers: Mapping[str, RunFacts], recorder: TimelineRecorder) -> Iterator[tuple[Micros, Sentence]]:
+    for name, facts in ledgers.items():
+        if (split := facts.split) is not None:
+            key = "fork" if len(set(split.offices)) > 1 else "fork-of-one"
+            clause = say(key, offices=facts.names.offices(split.offices), height=Count(split.height))
+            yield split.at_us, recorder.name_ledger(name, clause)
+
+
+def _add_waiting_steps(run: RunFacts, recorder: TimelineRecorder) -> list[Happening]:
+    """Add the submission of each step that was never decided, or that waited while other things happened."""
+    previous_row_at = {
+        later.subject: earlier.at_us for earlier, later in pairwise(recorder.happenings) if later.kind == "step"
+    }
+    waiting = []
+    for step_id, submission in recorder.submissions.items():
+        decided_us = run.results[step_id].decided_us
+        if decided_us is None:
+            waiting.append(replace(submission, kind="step"))
+        elif decided_us - submission.at_us > _NOTABLE_LATENCY_US and previous_row_at.get(step_id, 0) > submission.at_us:
+            waiting.append(submission)
+
+    *events, end = recorder.happenings
+    return [*heapq.merge(events, waiting, key=attrgetter("at_us")), end]
+
+
+def _drop_repeated_decisions(run: RunFacts, happenings: list[Happening]) -> list[Happening]:
+    """Drop the row of a motion where a step of ballots reports the same outcome."""
+    reported = set()
+    for step in run.steps.values():
+        if isinstance(step.act, Vote) and run.outcome(step.id) in ("adopted", "rejected", "lapsed"):
+            reported.add(step.act.proposal)
+    return [happening for happening in happenings if happening.kind != "motion" or happening.subject not in reported]
+
+
+def _merge_agreements(happenings: list[Happening]) -> list[Happening]:
+    """Tell a recovery and the agreement that follows it at once in one row."""
+    merged: list[Happening] = []
+    for happening in happenings:
+        previous = merged[-1] if merged else None
+        if previous is None or (previous.kind, happening.kind) != ("recovery", "agreement"):
+            merged.append(happening)
+            continue
+        delay_us = happening.at_us - previous.at_us
+        if delay_us > _SAME_ROW_US:
+            merged.append(happening)
+            continue
+        clause = say("then-agree", recovery=previous.clause, delay=rounded(delay_us), agreement=happening.clause)
+        merged[-1] = replace(previous, kind="agreement", clause=clause)
+    return merged
+
+
+def _make_row(
+    run: RunFacts, recorder: TimelineRecorder, happening: Happening, step_lines: StepLines, asked_step: str
+) -> TimelineRow:
+    if happening.kind != "step":
+        return structs.replace(happening.to_row(), is_essential=happening.kind in ("fork", "end"))
+
+    step = run.steps[happening.subject]
+    if isinstance(step.act, Jump):
+        return happening.to_row()
+
+    line, tone = step_lines[step.id]
+    result = run.results[step.id]
+    latency_us = 0 if result.decided_us is None or result.due_us is None else result.decided_us - result.due_us
+    outcome, notes = describe_outcome(run, step, line)
+    if latency_us > _NOTABLE_LATENCY_US:
+        clause = say("slow-step", step=recorder.caption(step), latency=rounded(latency_us), outcome=outcome)
+    else:
+        clause = say("step", step=recorder.caption(step), outcome=outcome)
+    row = replace(happening, clause=clause, tone=tone).to_row()
+    return structs.replace(row, notes=tuple(map(as_sentence, notes)), is_essential=step.id == asked_step)

@@ -1,0 +1,65 @@
+"""Shortens a long timeline. What it leaves out is counted."""
+
+from collections import Counter
+from collections.abc import Iterable, Iterator
+from itertools import chain, groupby, islice, zip_longest
+from typing import Final
+
+from msgspec.structs import replace
+
+from ipchain.report.moments import clock
+from ipchain.report.timeline.model import RowKind, Timeline, TimelineRow
+from ipchain.report.timeline.wording import say
+from ipchain.sentences.clauses import as_clause, as_sentence
+from ipchain.sentences.sentence import Count
+
+_MAX_ELECTIONS_IN_A_ROW: Final = 2
+
+_TOPICS: Final[dict[RowKind, str]] = {
+    "fault": "faults",
+    "outage": "faults",
+    "recovery": "faults",
+    "agreement": "faults",
+    "election": "elections",
+    "motion": "governance",
+    "membership": "governance",
+}
+
+
+def merge_elections(rows: Iterable[TimelineRow]) -> Iterator[TimelineRow]:
+    """Replace a series of leader changes with nothing between them by the last one, which says how many there were."""
+    for (kind, _), group in groupby(rows, key=lambda row: (row.kind, row.subject)):
+        series = list(group)
+        if kind != "election" or len(series) <= _MAX_ELECTIONS_IN_A_ROW:
+            yield from series
+            continue
+        last = series[-1]
+        clause = say("elections", count=Count(len(series)), since=clock(series[0].at_us), last=as_clause(last.text))
+        yield replace(last, text=as_sentence(clause), count=len(series))
+
+
+def condense(timeline: Timeline, max_rows: int) -> Timeline:
+    """Keep the essential rows, then the earliest of each topic in turn, so that no topic crowds out another."""
+    rows = timeline.rows
+    if len(rows) <= max_rows:
+        return timeline
+
+    kept = {index for index, row in enumerate(rows) if row.is_essential}
+    by_topic: dict[str, list[int]] = {}
+    for index, row in enumerate(rows):
+        if index not in kept:
+            by_topic.setdefault(_find_topic(row), []).append(index)
+    in_turn = (index for index in chain.from_iterable(zip_longest(*by_topic.values())) if index is not None)
+    kept.update(islice(in_turn, max(0, max_rows - len(kept))))
+
+    omitted = Counter(timeline.omitted)
+    for index, row in enumerate(rows):
+        if index not in kept:
+            omitted[row.kind] += row.count
+    return replace(timeline, rows=tuple(rows[index] for index in sorted(kept)), omitted=dict(omitted))
+
+
+def _find_topic(row: TimelineRow) -> str:
+    if row.kind in _TOPICS:
+        return _TOPICS[row.kind]
+    return "plain steps" if row.tone == "done" else "notable steps"

@@ -1,0 +1,144 @@
+"""Tracks what is wrong with each office of one ledger. The timeline and the page of a run both show it."""
+
+from collections.abc import Iterable, Sequence
+from itertools import combinations
+from typing import Final
+
+from ipchain.names import OfficeId
+from ipchain.scenario.model import Scenario
+from ipchain.scenario.sections.faults import Broker, Fault, LinkFault, Partition
+from ipchain.scenario_driver.partitions import cut_links
+from ipchain.trace import (
+    DecisionEnacted,
+    Event,
+    FaultBegan,
+    FaultEnded,
+    OfficeHalted,
+    OfficePaused,
+    OfficeResumed,
+    OfficeStarted,
+    OfficeStopped,
+)
+
+Pair = tuple[str, str]
+"""Two offices in the order of their codes."""
+
+CONDITIONS: Final = ("stopped", "paused", "lying", "cut-off", "expelled", "suspended", "outside", "troubled")
+"""What can be wrong with an office. If several apply, the first counts."""
+
+MEMBERSHIP_AFTER: Final = {
+    "suspend-office": "suspended",
+    "expel-office": "expelled",
+    "readmit-office": "",
+    "admit-office": "",
+}
+"""The condition in which each decision on membership leaves the office."""
+
+_NOT_A_TROUBLE: Final = frozenset({"partition", "crash", "pause", "key"})
+"""A partition shows as `cut-off`, a crash or pause when the office stops, and a key fault leaves the node working."""
+
+
+class OfficeConditions:
+    """The condition of each office after the events observed so far."""
+
+    watches: Final[tuple[type[Event], ...]] = (
+        OfficeStopped, OfficeHalted, OfficePaused, OfficeStarted, OfficeResumed,
+        DecisionEnacted, FaultBegan, FaultEnded,
+    )  # fmt: skip
+
+    def __init__(self, scenario: Scenario) -> None:
+        self._offices = tuple(office.code for office in scenario.offices)
+        self._faults = {fault.id: fault for fault in scenario.faults}
+        self._links = list_links(scenario)
+        self._not_running: dict[str, str] = {}
+        self._membership: dict[str, str] = dict.fromkeys(scenario.governance.constitution.observers, "outside")
+        self._enacted_motions: set[str] = set()
+        self._active_faults: dict[str, FaultBegan] = {}
+        self._severed_by_fault: dict[str, tuple[Pair, ...]] = {}
+        self._cut_off: set[str] = set()
+
+    def observe(self, event: Event) -> None:
+        """Apply one event. Kinds that it does not watch are ignored."""
+        match event:
+            case OfficeStopped() | OfficeHalted():
+                self._not_running[event.office] = "stopped"
+            case OfficePaused():
+                self._not_running[event.office] = "paused"
+            case OfficeStarted() | OfficeResumed():
+                self._not_running.pop(event.office, None)
+            case DecisionEnacted(obstacle="") if event.kind in MEMBERSHIP_AFTER:
+                # An office that catches up reports old decisions, which later ones may have reversed.
+                if event.motion not in self._enacted_motions:
+                    self._enacted_motions.add(event.motion)
+                    self._membership[event.concerns] = MEMBERSHIP_AFTER[event.kind]
+            case FaultBegan():
+                self._begin_fault(event)
+            case FaultEnded():
+                self._active_faults.pop(event.fault, None)
+                if self._severed_by_fault.pop(event.fault, None):
+                    self._update_cut_off()
+
+    def find_condition(self, office: OfficeId) -> str:
+        """Return the first of `CONDITIONS` that applies; empty if nothing is wrong with the office."""
+        applicable = {self._not_running.get(office), self._membership.get(office)}
+        if office in self._cut_off:
+            applicable.add("cut-off")
+        for fault in self._active_faults.values():
+            if office in fault.targets and fault.kind not in _NOT_A_TROUBLE:
+                applicable.add("lying" if fault.kind == "byzantine" else "troubled")
+        return next((condition for condition in CONDITIONS if condition in applicable), "")
+
+    def _begin_fault(self, event: FaultBegan) -> None:
+        self._active_faults[event.fault] = event
+        if event.fault not in self._faults:
+            return
+        is_severed, pairs = find_affected_links(self._faults[event.fault], event.targets, self._offices)
+        if is_severed:
+            self._severed_by_fault[event.fault] = pairs
+            self._update_cut_off()
+
+    def _update_cut_off(self) -> None:
+        severed = {pair for pairs in self._severed_by_fault.values() for pair in pairs}
+        self._cut_off = _find_offices_without_majority(self._offices, self._links, severed)
+
+
+def list_links(scenario: Scenario) -> tuple[Pair, ...] | None:
+    """List the links between the offices of one ledger; None for a full mesh."""
+    if scenario.network.topology == "mesh":
+        return None
+    ends = ((link.first, link.second) for link in scenario.network.links)
+    return tuple(sorted({(min(pair), max(pair)) for pair in ends}))
+
+
+def find_affected_links(
+    fault: Fault, targets: tuple[OfficeId, ...], offices: Iterable[OfficeId]
+) -> tuple[bool, tuple[Pair, ...]]:
+    """Return whether a fault severs links or only disturbs them, and which. A flapping partition disturbs them."""
+    details = fault.what
+    if not isinstance(details, LinkFault):
+        return False, ()
+
+    codes = sorted(offices)
+    all_pairs = tuple(combinations(codes, 2))
+    if isinstance(details, Broker):
+        return details.state == "down", all_pairs
+    if isinstance(details, Partition):
+        severed = {frozenset(pair) for pair in cut_links(details, targets, codes)}
+        return not details.every_us, tuple(pair for pair in all_pairs if frozenset(pair) in severed)
+
+    ends_needed = 1 if details.link is None else 2
+    return False, tuple(pair for pair in all_pairs if sum(office in targets for office in pair) >= ends_needed)
+
+
+def _find_offices_without_majority(
+    offices: Sequence[str], links: Sequence[Pair] | None, severed: set[Pair]
+) -> set[str]:
+    """Find the offices whose remaining links reach no more than half of all offices."""
+    if not severed:
+        return set()
+    groups = {office: {office} for office in offices}
+    for first, second in combinations(sorted(offices), 2) if links is None else links:
+        if (first, second) not in severed and groups[first] is not groups[second]:
+            joined = groups[first] | groups[second]
+            groups.update(dict.fromkeys(joined, joined))
+    return {office for office in offices if 2 * len(groups[office]) <= len(offices)}

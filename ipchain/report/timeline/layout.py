@@ -1,0 +1,157 @@
+"""Lays a timeline out for the terminal and for Markdown."""
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from itertools import groupby
+from operator import attrgetter
+from typing import Final
+
+from msgspec import Struct
+
+from ipchain.report.document.blocks import Block, Bullets, Code, Hanging, Lines, Paragraph, Span, Table
+from ipchain.report.document.terminal import Tone
+from ipchain.report.moments import clock
+from ipchain.report.timeline.model import FOLLOWS, LEADS, SIGNS, Seat, Timeline, TimelineRow
+from ipchain.report.timeline.wording import say
+from ipchain.report.visible_text import visible_text
+from ipchain.sentences.catalogue import ENGLISH, Language
+from ipchain.sentences.clauses import as_sentence, listed
+from ipchain.sentences.sentence import Count
+
+MAX_OFFICE_COLUMNS: Final = 8
+"""With more seats, the columns name the leader and count the offices in each state."""
+
+STEP_TONES: Final[dict[str, Tone]] = {"done": "", "doubt": "doubt", "refused": "bad", "open": "doubt"}
+_OMITTED_KINDS: Final = ("step", "fault", "election", "motion")
+
+
+class _Column(Struct, frozen=True):
+    """One column of states: its ledger, its heading, and a cell for each row."""
+
+    ledger: str
+    heading: str
+    cells: list[str]
+
+    @property
+    def width(self) -> int:
+        return max(2, len(self.heading), *map(len, self.cells))
+
+
+def format_for_terminal(timeline: Timeline, language: Language = ENGLISH, *, more: str = "") -> Iterator[Block]:
+    """Format the introduction, the rows and the count of what is left out. `more` says where to find that."""
+    for sentence in timeline.introduction:
+        yield Hanging("", sentence.in_language(language))
+    yield from format_rows(timeline.seats, timeline.rows, language)
+    if omitted := _describe_omitted(timeline, language):
+        yield Hanging("  ", Span(f"{omitted} {more}".rstrip(), "faint"))
+
+
+def format_rows(seats: Sequence[Seat], rows: Sequence[TimelineRow], language: Language = ENGLISH) -> Iterator[Block]:
+    """Format a heading with the legend, and one line per row."""
+    columns = _make_columns(seats, rows)
+    groups = [list(group) for _, group in groupby(columns, key=attrgetter("ledger"))]
+    time_width = max((len(clock(row.at_us)) for row in rows), default=0)
+    margin = " " * (time_width + 4)
+
+    def join_cells(cells: Sequence[str]) -> str:
+        padded = iter(cell.ljust(column.width) for cell, column in zip(cells, columns, strict=True))
+        return " | ".join(" ".join(next(padded) for _ in group) for group in groups) + "  "
+
+    if seats[0].ledger:
+        widths = [sum(column.width + 1 for column in group) - 1 for group in groups]
+        names = (_fit(visible_text(group[0].ledger), width) for group, width in zip(groups, widths, strict=True))
+        yield Paragraph(margin + " | ".join(names), "faint")
+    heading = join_cells([column.heading for column in columns])
+    yield Hanging(Span(margin + heading, "faint"), Span(_describe_signs(seats, rows, language), "faint"))
+
+    numbers = _number_footnotes(rows, language)
+    for index, row in enumerate(rows):
+        time = Span(f"  {clock(row.at_us):>{time_width}}  ", "faint")
+        text = Span(row.text.in_language(language), STEP_TONES[row.tone])
+        marks = _mark_footnotes(row, numbers, language)
+        yield Hanging((time, join_cells([column.cells[index] for column in columns])), (text, Span(marks, "faint")))
+
+
+def list_footnotes(rows: Sequence[TimelineRow], language: Language = ENGLISH) -> list[tuple[str, str]]:
+    """List the mark and text of each footnote that these rows refer to."""
+    return [(f"[{number}]", text) for text, number in _number_footnotes(rows, language).items()]
+
+
+def format_for_markdown(timeline: Timeline, language: Language = ENGLISH) -> Iterator[Block]:
+    """Format the timeline as a table, with its legend and footnotes below."""
+    yield Lines([sentence.in_language(language) for sentence in timeline.introduction])
+
+    rows = timeline.rows
+    columns = _make_columns(timeline.seats, rows)
+    numbers = _number_footnotes(rows, language)
+    headings = (f"{column.heading} ({column.ledger})" if column.ledger else column.heading for column in columns)
+    lines = []
+    for index, row in enumerate(rows):
+        text = row.text.in_language(language) + _mark_footnotes(row, numbers, language)
+        lines.append((clock(row.at_us), *(Code(column.cells[index]) for column in columns), text))
+    yield Table((say("time").text(language), *headings, say("event").text(language)), lines)
+
+    yield Lines((_describe_signs(timeline.seats, rows, language), _describe_omitted(timeline, language)))
+    yield Bullets([f"{mark} {text}" for mark, text in list_footnotes(rows, language)])
+
+
+def _make_columns(seats: Sequence[Seat], rows: Sequence[TimelineRow]) -> list[_Column]:
+    states_by_row = [row.states.split() for row in rows]
+    office_columns = [
+        _Column(seat.ledger, seat.office, [states[index] for states in states_by_row])
+        for index, seat in enumerate(seats)
+    ]
+    if len(seats) <= MAX_OFFICE_COLUMNS:
+        return office_columns
+
+    columns = []
+    for ledger, group in groupby(office_columns, key=attrgetter("ledger")):
+        columns += _count_states(ledger, list(group))
+    return columns
+
+
+def _count_states(ledger: str, office_columns: Sequence[_Column]) -> list[_Column]:
+    """Make a column that names the leader, and one that counts the offices for each other state that occurs."""
+    leaders = []
+    counts = []
+    for signs in zip(*(column.cells for column in office_columns), strict=True):
+        leading = (column.heading for column, sign in zip(office_columns, signs, strict=True) if sign.endswith(LEADS))
+        leaders.append("+".join(leading) or "--")
+        counts.append(Counter(sign[0] for sign in signs))
+
+    occurring = {FOLLOWS}.union(*counts) - {LEADS}
+    counted = (sign for sign in SIGNS.values() if sign in occurring)
+    return [
+        _Column(ledger, LEADS, leaders),
+        *(_Column(ledger, sign, [str(count[sign]) for count in counts]) for sign in counted),
+    ]
+
+
+def _describe_signs(seats: Sequence[Seat], rows: Sequence[TimelineRow], language: Language) -> str:
+    """Explain the signs that occur."""
+    used = {LEADS, FOLLOWS}.union(*(row.states for row in rows))
+    prefix = "state" if len(seats) <= MAX_OFFICE_COLUMNS else "count"
+    meanings = {sign: say(f"{prefix}-{state}").text(language) for state, sign in SIGNS.items() if sign in used}
+    return ", ".join(f"{sign} {meaning}" for sign, meaning in meanings.items())
+
+
+def _describe_omitted(timeline: Timeline, language: Language) -> str:
+    """Count what the timeline leaves out; empty if it is complete."""
+    omitted = timeline.omitted
+    counts = [say(f"omitted-{kind}", count=Count(count)) for kind, count in omitted.items() if kind in _OMITTED_KINDS]
+    if others := sum(count for kind, count in omitted.items() if kind not in _OMITTED_KINDS):
+        counts.append(say("omitted-other", count=Count(others)))
+    return as_sentence(say("omitted", counts=listed(counts))).in_language(language) if counts else ""
+
+
+def _number_footnotes(rows: Sequence[TimelineRow], language: Language) -> dict[str, int]:
+    texts = dict.fromkeys(note.in_language(language) for row in rows for note in row.notes)
+    return {text: number for number, text in enumerate(texts, 1)}
+
+
+def _mark_footnotes(row: TimelineRow, numbers: dict[str, int], language: Language) -> str:
+    return "".join(f" [{numbers[note.in_language(language)]}]" for note in row.notes)
+
+
+def _fit(text: str, width: int) -> str:
+    return text.ljust(width) if len(text) <= width else text[: width - 1] + "~"

@@ -1,0 +1,130 @@
+"""Tracks one ledger through a run: the state of each office, the leader, and whether the copies agree."""
+
+from collections.abc import Sequence
+from typing import Final, NamedTuple
+
+from ipchain.metrics.leadership import Leadership, Reign
+from ipchain.names import Height, Micros, OfficeId
+from ipchain.report.timeline.conditions import OfficeConditions
+from ipchain.report.timeline.model import FOLLOWS, LEADS, SIGNS
+from ipchain.scenario.completing.guarantees import byzantine_offices
+from ipchain.scenario.model import Scenario
+from ipchain.trace import BlockCommitted, Event, FaultEnded, LedgerShown, OfficeResumed, OfficeStarted, Refounded
+
+_STATE_OF_CONDITION: Final = {
+    "stopped": "down",
+    "paused": "paused",
+    "lying": "byzantine",
+    "cut-off": "cut-off",
+    "expelled": "not-a-member",
+    "suspended": "not-a-member",
+    "outside": "not-a-member",
+}
+"""An office under any other fault, such as a slow link, still leads or follows."""
+
+_TAKING_PART: Final = ("leads", "follows")
+
+
+class Head(NamedTuple):
+    """The newest block of one copy of the ledger."""
+
+    height: Height
+    block: str
+
+
+class LedgerState:
+    """What the events observed so far say about the offices of one ledger."""
+
+    watches: Final[tuple[type[Event], ...]] = (
+        *OfficeConditions.watches, *Leadership.watches, BlockCommitted, LedgerShown,
+    )  # fmt: skip
+
+    def __init__(self, scenario: Scenario) -> None:
+        self.scenario = scenario
+        self.offices = tuple(office.code for office in scenario.offices)
+        self.heads = dict.fromkeys(self.offices, Head(0, ""))
+        self.has_rotated = False
+        """True once the lead has passed on because a turn was over."""
+        self._byzantine = byzantine_offices(scenario)
+        self._conditions = OfficeConditions(scenario)
+        self._leaderships = {"": Leadership()}
+        """By the step that refounded the ledger; the original has no name. Each branch elects its own leader."""
+        self._branches: dict[str, str] = dict.fromkeys(self.offices, "")
+        self._has_recovered = False
+        self._is_catching_up = False
+
+    @property
+    def leaders(self) -> list[OfficeId]:
+        """The office that leads the highest round: none during an election, and several only after a refounding."""
+        last_reigns = (leadership.reigns[-1] for leadership in self._leaderships.values() if leadership.reigns)
+        return [reign.office for reign in last_reigns if reign.until is None]
+
+    @property
+    def honest_members(self) -> list[OfficeId]:
+        """The offices whose copies ought to agree in the end."""
+        return [
+            office
+            for office in self.offices
+            if office not in self._byzantine and self._conditions.find_condition(office) not in ("expelled", "outside")
+        ]
+
+    def observe(self, now: Micros, event: Event) -> Reign | None:
+        """Apply one event. Return the new reign if it begins one other than by routine rotation."""
+        if isinstance(event, BlockCommitted):
+            self.heads[event.office] = Head(event.height, event.block)
+            return None
+
+        self._conditions.observe(event)
+        if isinstance(event, OfficeStarted | LedgerShown):
+            self.heads[event.office] = Head(event.height, event.head if event.height else "")
+        is_restart = isinstance(event, OfficeStarted) and event.again
+        if is_restart or isinstance(event, FaultEnded | OfficeResumed | Refounded):
+            self._has_recovered = True
+        if isinstance(event, Refounded):
+            self._branches[event.office] = event.step
+            self._leaderships.setdefault(event.step, Leadership())
+        return self._observe_leadership(now, event)
+
+    def find_state(self, office: OfficeId) -> str:
+        """Return the office's state, a key of `SIGNS`. A fault goes before the role."""
+        role = "leads" if office in self.leaders else "follows"
+        return _STATE_OF_CONDITION.get(self._conditions.find_condition(office), role)
+
+    def format_states(self) -> list[str]:
+        """Return the signs of each office."""
+        signs = []
+        for office in self.offices:
+            sign = SIGNS[self.find_state(office)]
+            if office in self.leaders and sign not in (LEADS, FOLLOWS):
+                sign += LEADS
+            signs.append(sign)
+        return signs
+
+    def take_new_agreement(self) -> Sequence[OfficeId]:
+        """Return the reachable honest offices if their copies differed after a recovery and now agree again.
+
+        Call it when all events of one moment have been observed. It reports each agreement once, and else nothing.
+        """
+        if not (self._has_recovered or self._is_catching_up):
+            return ()
+        self._has_recovered = False
+
+        reachable = [office for office in self.honest_members if self.find_state(office) in _TAKING_PART]
+        if len({self.heads[office] for office in reachable}) > 1:
+            self._is_catching_up = True
+            return ()
+        has_caught_up = self._is_catching_up and len(reachable) > 1
+        self._is_catching_up = False
+        return reachable if has_caught_up else ()
+
+    def _observe_leadership(self, now: Micros, event: Event) -> Reign | None:
+        leadership = self._leaderships[self._branches.get(getattr(event, "office", ""), "")]
+        reigns_before = len(leadership.reigns)
+        elections_before = len(leadership.elected_at)
+        leadership.observe(now, event)
+        if len(leadership.reigns) == reigns_before or isinstance(event, OfficeResumed):
+            return None
+
+        is_routine = reigns_before > 0 and len(leadership.elected_at) == elections_before
+        self.has_rotated |= is_routine
+        return None if is_routine else leadership.reigns[-1]

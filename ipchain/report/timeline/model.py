@@ -1,0 +1,63 @@
+"""The timeline as a value. `summary.json` stores it."""
+
+from typing import Annotated, Final, Literal
+
+from msgspec import Meta, Struct
+
+from ipchain.report.answer.model import Tone
+from ipchain.sentences.localized import LocalizedText
+
+RowKind = Literal[
+    "step", "request", "fault", "outage", "recovery", "agreement", "election", "motion", "membership", "fork", "end"
+]  # fmt: skip
+"""`request` is the submission of a step that had to wait. `outage` is a stop that no `fault` row announces."""
+
+LEADS: Final = "*"
+FOLLOWS: Final = "o"
+
+SIGNS: Final = {
+    "leads": LEADS,
+    "follows": FOLLOWS,
+    "cut-off": "x",
+    "down": ".",
+    "paused": "z",
+    "byzantine": "!",
+    "not-a-member": "-",
+}
+"""The sign of each state. An office that leads while it is cut off, for example, has both signs: `x*`."""
+
+
+class Seat(Struct, frozen=True, array_like=True):
+    """One office on one ledger. The ledger has no name if it is the only one."""
+
+    ledger: str
+    office: str
+
+
+class TimelineRow(Struct, frozen=True, kw_only=True, omit_defaults=True):
+    """One event, and the state of every office once all events of that microsecond have happened."""
+
+    at_us: int
+    kind: RowKind
+    states: Annotated[
+        str,
+        Meta(
+            description="one word per seat: * leads, o follows, x cut off, . down, z paused, ! Byzantine, "
+            "- not a member; a leader in one of the last five states has both signs"
+        ),
+    ]
+    text: LocalizedText
+    tone: Tone = "done"
+    subject: Annotated[str, Meta(description="the id of the step, fault or motion, or the ledger of an election")] = ""
+    notes: Annotated[tuple[LocalizedText, ...], Meta(description="legal effect and grounds of a step")] = ()
+    count: Annotated[int, Meta(description="how many leader changes the row stands for")] = 1
+    is_essential: Annotated[bool, Meta(description="it stays when the timeline is shortened")] = False
+
+
+class Timeline(Struct, frozen=True, kw_only=True):
+    """What the network did, in the order of time."""
+
+    introduction: Annotated[tuple[LocalizedText, ...], Meta(description="the offices and protocol of each ledger")]
+    seats: tuple[Seat, ...]
+    rows: tuple[TimelineRow, ...]
+    omitted: Annotated[dict[RowKind, int], Meta(description="events that a long timeline leaves out, by kind")] = {}

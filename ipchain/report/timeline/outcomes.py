@@ -1,0 +1,69 @@
+"""Rewrites the answer's line on a step for the timeline: reasons in words, and the law in footnotes."""
+
+from collections.abc import Iterator
+
+from ipchain.experiment.run_facts import RunFacts
+from ipchain.report.answer.steps import rules_of
+from ipchain.report.timeline.wording import say
+from ipchain.scenario.sections.steps import Step
+from ipchain.sentences import clauses
+from ipchain.sentences.clauses import dated, joined, listed, makes_legal_claim, reason
+from ipchain.sentences.sentence import Section, Sentence
+
+
+def describe_outcome(run: RunFacts, step: Step, line: Sentence) -> tuple[Sentence, list[Sentence]]:
+    """Split the line into what happened on the ledger, and footnotes on its legal effect and the rule behind it."""
+    rules = rules_of(run, step)
+    if line.key == "line-as-of":
+        line = _get_clause(line.facts["clause"])
+    first, *others = (clause for clause in _list_clauses(line, rules) if clause not in rules)
+
+    outcome = [first, *(clause for clause in others if not makes_legal_claim(clause))]
+    legal_effects = [clause for clause in others if makes_legal_claim(clause)]
+    notes = [dated(_reword(run, step, joined(legal_effects)), run.day)] if legal_effects else []
+    # A rule without a source or a date only repeats the reason.
+    notes += [rule for rule in rules if not rule.endswith(f"({clauses.say('rule-of-the-model')})")]
+    return dated(_reword(run, step, joined(outcome)), run.day, "line-as-of"), notes
+
+
+def _list_clauses(line: Sentence, rules: list[Sentence]) -> Iterator[Sentence]:
+    parts = line.facts.get("clauses")
+    if line in rules or line.key != "clauses" or not isinstance(parts, tuple):
+        yield line
+        return
+    for part in parts:
+        yield from _list_clauses(_get_clause(part), rules)
+
+
+def _get_clause(fact: object) -> Sentence:
+    assert isinstance(fact, Sentence), fact
+    return fact
+
+
+def _reword(run: RunFacts, step: Step, clause: Sentence) -> Sentence:
+    """Replace reason codes and step ids by words. The timeline's own template wins where it has the same key."""
+    facts: dict[str, object] = {}
+    for name, fact in clause.facts.items():
+        if name == "code" or (name == "reason" and clause.key.startswith("crossed-due-")):
+            facts[name] = joined(reason(code, step.verb) for code in str(fact).split(", "))
+        elif name == "steps" and clause.key == "line-conflicts":
+            facts[name] = _name_conflicts(run, step)
+        else:
+            facts[name] = _reword_fact(run, step, fact)
+    section = say if clause.key.startswith("line-") and clause.key in say else Section(clause.section)
+    return section(clause.key, **facts)
+
+
+def _reword_fact(run: RunFacts, step: Step, fact: object) -> object:
+    if isinstance(fact, Sentence):
+        return _reword(run, step, fact)
+    if isinstance(fact, tuple):
+        return tuple(_reword_fact(run, step, part) for part in fact)
+    return fact
+
+
+def _name_conflicts(run: RunFacts, step: Step) -> Sentence:
+    references = dict.fromkeys(other for effect in run.effects[step.id] for other in effect.conflicts)
+    return listed(
+        run.names.act(run.steps[other]) if other in run.steps else clauses.plain(other) for other in references
+    )

@@ -1,0 +1,261 @@
+"""Turns the events of a run into the rows of its timeline, one event at a time, so that a live run can show them."""
+
+from collections.abc import Hashable
+from dataclasses import dataclass
+from datetime import date
+from typing import Final
+
+from ipchain.metrics.leadership import Reign
+from ipchain.names import Micros, OfficeId
+from ipchain.report.answer.model import Tone
+from ipchain.report.captions import caption_step
+from ipchain.report.timeline import wording
+from ipchain.report.timeline.conditions import MEMBERSHIP_AFTER
+from ipchain.report.timeline.ledger_state import LedgerState
+from ipchain.report.timeline.model import RowKind, Seat, TimelineRow
+from ipchain.report.timeline.wording import say
+from ipchain.scenario.completing.guarantees import byzantine_offices
+from ipchain.scenario.completing.run_names import RunNames
+from ipchain.scenario.model import Scenario
+from ipchain.scenario.parts import ledgers_of
+from ipchain.scenario.sections.faults import Crash, Pause
+from ipchain.scenario.sections.steps import Step
+from ipchain.sentences.clauses import as_clause, as_sentence, day, plain, reason
+from ipchain.sentences.sentence import Sentence
+from ipchain.trace import (
+    CalendarJumped,
+    DecisionEnacted,
+    Event,
+    FaultBegan,
+    FaultEnded,
+    MotionDecided,
+    OfficeHalted,
+    OfficeResumed,
+    OfficeStarted,
+    OfficeStopped,
+    Requested,
+    SchemaUnread,
+    StepDecided,
+)
+
+_FAILED_OUTCOMES: Final = ("refused", "invalid", "outdated")
+_CONSEQUENCES: Final = ("membership", "fork", "agreement")
+"""Of rows at the same moment, these come last."""
+
+
+@dataclass(slots=True)
+class Happening:
+    """A row whose sentence is still a clause with its facts. `states` is set when its moment is over."""
+
+    at_us: Micros
+    kind: RowKind
+    clause: Sentence
+    tone: Tone = "done"
+    subject: str = ""
+    states: str = ""
+
+    def to_row(self) -> TimelineRow:
+        """Write the sentence in every language."""
+        return TimelineRow(
+            at_us=self.at_us,
+            kind=self.kind,
+            states=self.states,
+            text=as_sentence(self.clause),
+            tone=self.tone,
+            subject=self.subject,
+        )
+
+
+class TimelineRecorder:
+    """Collects the happenings of one run. Give it the events of all ledgers in the order of time.
+
+    `happenings` only grows. Those of the newest moment join it when a later event arrives, or at `flush`.
+    `submissions` has one for each step that was submitted; it belongs in a timeline only if the step had to wait.
+    """
+
+    watches: Final[tuple[type[Event], ...]] = tuple(
+        dict.fromkeys((*LedgerState.watches, Requested, StepDecided, CalendarJumped, MotionDecided, SchemaUnread))
+    )
+
+    def __init__(self, scenario: Scenario, names: RunNames | None = None) -> None:
+        self.scenario = scenario
+        self.names = names or RunNames(scenario)
+        self.ledgers = {part.ledger: LedgerState(part) for part in ledgers_of(scenario)}
+        self.seats = tuple(Seat(name, office) for name, ledger in self.ledgers.items() for office in ledger.offices)
+        self.happenings: list[Happening] = []
+        self.submissions: dict[str, Happening] = {}
+
+        self._steps = {step.id: step for step in scenario.steps}
+        self._faults = {fault.id: fault for fault in scenario.faults}
+        self._byzantine = byzantine_offices(scenario)
+        self._now: Micros = 0
+        self._pending: dict[Hashable, Happening] = {}
+        self._offices_by_change: dict[str, list[OfficeId]] = {}
+        self._reported: set[Hashable] = set()
+        self._active_targets: dict[str, tuple[OfficeId, ...]] = {}
+        self._last_elections: dict[str, Reign] = {}
+        self._legal_dates: dict[str, date] = {}
+
+    def observe(self, now: Micros, event: Event, ledger: str = "") -> None:
+        """Apply one event. With several ledgers, `ledger` is empty for an event of the trace between them."""
+        if type(event) is Requested and not event.step:
+            return
+        if now > self._now:
+            self.flush()
+            self._now = now
+
+        match event:
+            case Requested():
+                self._note_submission(event.request)
+            case StepDecided():
+                self._note_step(event)
+            case CalendarJumped():
+                self._legal_dates[event.step] = date.fromisoformat(event.to)
+            case FaultBegan():
+                self._note_fault(event)
+            case FaultEnded():
+                self._note_fault_end(event.fault)
+            case OfficeStopped() | OfficeHalted() | OfficeStarted() | OfficeResumed() | SchemaUnread():
+                self._note_office(event)
+            case MotionDecided() | DecisionEnacted() if event.office not in self._byzantine:
+                self._note_decision(event, ledger)
+
+        if ledger in self.ledgers and (reign := self.ledgers[ledger].observe(now, event)):
+            self._note_election(reign, ledger)
+
+    def add(self, now: Micros, kind: RowKind, clause: Sentence, tone: Tone = "done", subject: str = "") -> None:
+        """Add a happening that no single event reports. It must not be earlier than the last event."""
+        if now > self._now:
+            self.flush()
+            self._now = now
+        self._pending[kind, subject, clause] = Happening(now, kind, clause, tone, subject)
+
+    def flush(self) -> None:
+        """Close the newest moment: its happenings get the states that the offices have now."""
+        for name, ledger in self.ledgers.items():
+            if offices := ledger.take_new_agreement():
+                self._note("agreement", self.name_ledger(name, wording.describe_agreement(ledger, offices, self.names)))
+        if not self._pending:
+            return
+
+        self._group_office_changes()
+        states = " ".join(sign for ledger in self.ledgers.values() for sign in ledger.format_states())
+        for happening in sorted(self._pending.values(), key=lambda happening: happening.kind in _CONSEQUENCES):
+            happening.states = states
+            if happening.kind == "request":
+                self.submissions[happening.subject] = happening
+            else:
+                self.happenings.append(happening)
+        self._pending = {}
+        self._offices_by_change = {}
+
+    def name_ledger(self, ledger: str, clause: Sentence) -> Sentence:
+        """Put the ledger's name before a clause, if the run has several."""
+        return say("on-ledger", ledger=ledger, clause=clause) if ledger else clause
+
+    def caption(self, step: Step) -> Sentence:
+        """Say what a step does, without a full stop."""
+        return as_clause(caption_step(step, self.scenario, self.names))
+
+    def _note(self, kind: RowKind, clause: Sentence, tone: Tone = "done", subject: str = "") -> None:
+        self.add(self._now, kind, clause, tone, subject)
+
+    def _is_first_report(self, *key: Hashable) -> bool:
+        """Every office reports a decision, and every ledger a fault. Only the first report makes a row."""
+        is_first = key not in self._reported
+        self._reported.add(key)
+        return is_first
+
+    def _note_submission(self, step_id: str) -> None:
+        if step_id in self._steps and self._is_first_report("request", step_id):
+            clause = say("step", step=self.caption(self._steps[step_id]), outcome=say("waiting"))
+            self._note("request", clause, "open", step_id)
+
+    def _note_step(self, event: StepDecided) -> None:
+        step = self._steps.get(event.step)
+        if step is None or not self._is_first_report("step", step.id):
+            return
+        has_failed = event.outcome in _FAILED_OUTCOMES
+        outcome = say("confirmed") if event.outcome == "final" else say("outcome", outcome=event.outcome)
+        if has_failed and event.reason:
+            outcome = say("line-refused", outcome=event.outcome, code=reason(event.reason, step.verb))
+        if step.id in self._legal_dates:
+            outcome = say("legal-date", day=day(self._legal_dates[step.id]))
+        clause = say("step", step=self.caption(step), outcome=outcome)
+        self._note("step", clause, "refused" if has_failed else "done", step.id)
+
+    def _note_fault(self, event: FaultBegan) -> None:
+        fault = self._faults.get(event.fault)
+        if fault is None or not self._is_first_report("fault", fault.id):
+            return
+        self._active_targets[fault.id] = event.targets
+        ledgers = (ledger for name, ledger in self.ledgers.items() if fault.ledger in ("", name))
+        leaders = {office for ledger in ledgers for office in ledger.leaders}
+        clause = wording.describe_fault(fault, event.targets, leaders, self.scenario, self.names)
+        self._note("fault", clause, "doubt", fault.id)
+
+    def _note_fault_end(self, fault_id: str) -> None:
+        targets = self._active_targets.pop(fault_id, None)
+        if targets is None or self._now >= self.scenario.duration_us:
+            return
+        fault = self._faults[fault_id]
+        # The office itself reports its restart, which another fault may delay.
+        if isinstance(fault.what, Crash | Pause) or (fault.may_target_no_office and not targets):
+            return
+        clause = wording.describe_fault_end(fault, targets, len(self.scenario.offices), self.names)
+        self._note("recovery", clause, subject=fault_id)
+
+    def _note_office(self, event: OfficeStopped | OfficeHalted | OfficeStarted | OfficeResumed | SchemaUnread) -> None:
+        office = self.names.office(event.office)
+        match event:
+            case OfficeStopped() if not self._is_crash_announced(event.office):
+                self._note_change("outage", "crash", event.office)
+            case OfficeStarted(again=True):
+                self._note_change("recovery", "restart", event.office)
+            case OfficeResumed():
+                self._note_change("recovery", "resume", event.office)
+            case OfficeHalted():
+                self._note("outage", say("halt", office=office, why=plain(event.why)), "doubt")
+            case SchemaUnread() if self._is_first_report("schema", event.office, event.version):
+                self._note("outage", say("schema-unread", office=office, version=event.version), "doubt")
+
+    def _is_crash_announced(self, office: OfficeId) -> bool:
+        for fault_id, targets in self._active_targets.items():
+            details = self._faults[fault_id].what
+            if isinstance(details, Crash) and details.at is None and office in targets:
+                return True
+        return False
+
+    def _group_office_changes(self) -> None:
+        """Give one row to the offices that stopped, restarted or resumed at this moment."""
+        changes = self._offices_by_change
+        for change, changed_offices in changes.items():
+            offices = list(dict.fromkeys(changed_offices))
+            if change == "crash":
+                # An office also stops for no time at all, to start on a new store or a refounded ledger.
+                offices = [office for office in offices if office not in changes.get("restart", ())]
+            if offices:
+                self._pending[change].clause = say(change, offices=self.names.offices(offices), count=len(offices))
+            else:
+                del self._pending[change]
+
+    def _note_change(self, kind: RowKind, change: str, office: OfficeId) -> None:
+        """Reserve the row's place among those of this moment. `_group_office_changes` writes its sentence."""
+        self._offices_by_change.setdefault(change, []).append(office)
+        self._pending.setdefault(change, Happening(self._now, kind, plain(""), "doubt" if kind == "outage" else "done"))
+
+    def _note_decision(self, event: MotionDecided | DecisionEnacted, ledger: str) -> None:
+        if ledger not in self.ledgers or not self._is_first_report(type(event), ledger, event.motion):
+            return
+        if isinstance(event, MotionDecided):
+            clause = self.name_ledger(ledger, wording.describe_decision(event, self.scenario, self.names))
+            self._note("motion", clause, "done" if event.outcome == "adopted" else "doubt", event.motion)
+        elif event.kind in MEMBERSHIP_AFTER and not event.obstacle:
+            clause = self.name_ledger(ledger, say(event.kind, office=self.names.office(event.concerns)))
+            self._note("membership", clause, subject=event.motion)
+
+    def _note_election(self, reign: Reign, ledger: str) -> None:
+        previous = self._last_elections.get(ledger)
+        self._last_elections[ledger] = reign
+        clause = wording.describe_election(reign, previous, self.ledgers[ledger].scenario, self.names)
+        self._note("election", self.name_ledger(ledger, clause), subject=ledger)

@@ -1,0 +1,157 @@
+"""The sentences of the timeline for faults, elections, motions and the copies of a ledger."""
+
+from collections.abc import Sequence
+from functools import partial
+from typing import Any, Final
+
+from msgspec.structs import replace
+
+from ipchain.consensus.catalogue import MODELS
+from ipchain.metrics.leadership import Reign
+from ipchain.metrics.weak_points import fewest_by_protocol
+from ipchain.names import OfficeId
+from ipchain.report.captions import caption_fault
+from ipchain.report.timeline.ledger_state import LedgerState
+from ipchain.scenario.completing.captions import fault_caption, purpose_of
+from ipchain.scenario.completing.run_names import RunNames
+from ipchain.scenario.model import Scenario
+from ipchain.scenario.sections.faults import BEHAVIOURS, Broker, Byzantine, Crash, Fault, Pause, RelayFault, TargetRole
+from ipchain.scenario.sections.steps import Propose
+from ipchain.sentences.clauses import as_clause, joined, plain
+from ipchain.sentences.sentence import Count, Section, Sentence
+from ipchain.trace import MotionDecided
+
+say: Final = Section("timeline")
+
+_PROTOCOL_NAMES: Final = {"raft": "Raft", "pbft": "PBFT", "hotstuff": "HotStuff", "tendermint": "Tendermint"}
+_MAX_NAMED_OFFICES: Final = 5
+
+
+def name_protocol(scenario: Scenario) -> str:
+    """Return the protocol's name as its paper spells it, or else as the scenario does."""
+    return _PROTOCOL_NAMES.get(scenario.consensus.name, scenario.consensus.name)
+
+
+def describe_ledger(ledger: LedgerState, names: RunNames) -> Sentence:
+    """Say who keeps a copy of the ledger, and how many offices must confirm a block."""
+    scenario = ledger.scenario
+    count = len(ledger.offices)
+    keepers = names.offices(ledger.offices) if count <= _MAX_NAMED_OFFICES else say("offices", count=count)
+    needed = fewest_by_protocol(scenario.consensus.model, scenario.powers)
+
+    if scenario.consensus.model == "hub":
+        rule = say("rule-hub")
+    else:
+        key = "rule-quorum" if len(set(scenario.powers)) == 1 else "rule-weighted-quorum"
+        rule = say(key, protocol=name_protocol(scenario), quorum=needed.quorum, members=needed.members)
+        if needed.members < count:
+            rule = say("of-validators", rule=rule)
+    rotation = say("rotation") if ledger.has_rotated else None
+    return joined((say("copies", offices=keepers, count=count), rule, rotation))
+
+
+def describe_election(reign: Reign, previous: Reign | None, scenario: Scenario, names: RunNames) -> Sentence:
+    """Announce a new leader in the protocol's own words. `previous` is the last reign that was announced."""
+    model = scenario.consensus.model
+    office = names.office(reign.office)
+    if previous is not None and (previous.office, previous.round) == (reign.office, reign.round):
+        return say("leads-again", office=office)
+    if model == "hub":
+        return say("is-hub", office=office)
+
+    round_word = MODELS[model].round_word
+    if round_word == "term":
+        return say("elected", office=office, round=reign.round)
+    if round_word == "view":
+        return say("first-view" if previous is None else "view-change", office=office, round=reign.round)
+    return say("first-leader" if previous is None else "takes-over", office=office)
+
+
+def describe_fault(
+    fault: Fault, targets: tuple[OfficeId, ...], leaders: set[OfficeId], scenario: Scenario, names: RunNames
+) -> Sentence:
+    """Announce a fault with the offices that it hit, where the scenario named only their role."""
+    caption = as_clause(caption_fault(fault, scenario, names))
+    if not targets and not isinstance(fault.what, RelayFault):
+        return say("no-target", fault=caption)
+
+    details = fault.what
+    subject = names.offices(targets)
+    if len(targets) == 1 and targets[0] in leaders:
+        subject = say("the-leader", office=subject)
+    if isinstance(details, Crash) and details.at is not None:
+        return say("crash-point", offices=names.offices(targets), point=say(f"point-{details.at}"))
+    if isinstance(details, Crash | Pause):
+        return say(fault.kind, offices=subject, count=len(targets))
+    if isinstance(details, Byzantine):
+        behaviours = tuple(BEHAVIOURS.get(name, name) for name in details.behaviours)
+        return say("byzantine", office=subject, behaviours=behaviours)
+
+    role = fault.target
+    if not isinstance(role, TargetRole) or role.role == "all":
+        return caption
+    return plain(names.written(partial(fault_caption, _aim_at(fault, role, targets))))
+
+
+def _aim_at(fault: Fault, role: TargetRole, targets: tuple[OfficeId, ...]) -> Fault:
+    """Return the fault with these offices in the place of the role."""
+    details = fault.what
+    resolved: dict[str, Any] = {name: targets for name in details.__struct_fields__ if getattr(details, name) == role}
+    return replace(fault, what=replace(details, **resolved))
+
+
+def describe_fault_end(fault: Fault, targets: tuple[OfficeId, ...], all_offices: int, names: RunNames) -> Sentence:
+    """Say that a fault is over. Another fault may still be active, so it never says that all is well."""
+    details = fault.what
+    if isinstance(details, RelayFault):
+        return say("end-relay", link=details.link)
+    if isinstance(details, Broker):
+        return say(f"end-broker-{details.state}")
+    offices = say("all-offices") if len(targets) == all_offices > 1 else names.offices(targets)
+    return say(f"end-{fault.kind}", offices=offices)
+
+
+def describe_decision(decision: MotionDecided, scenario: Scenario, names: RunNames) -> Sentence:
+    """Say what became of a motion. One that no step proposed has only its name."""
+    proposals = (step.act for step in scenario.whole.steps if step.id == decision.motion)
+    proposal = next(proposals, None)
+    outcome = say(f"motion-{decision.outcome}")
+    if not isinstance(proposal, Propose):
+        return say("named-motion", name=decision.motion, outcome=outcome)
+    return say("motion", purpose=names.written(partial(purpose_of, proposal.content)), outcome=outcome)
+
+
+def describe_agreement(ledger: LedgerState, offices: Sequence[OfficeId], names: RunNames) -> Sentence:
+    """Say that the copies of these offices agree again."""
+    height = Count(ledger.heads[offices[0]].height)
+    return say("agree-again", copies=_name_copies(ledger, offices, names), height=height)
+
+
+def describe_final_copies(ledger: LedgerState, names: RunNames, *, is_forked: bool) -> Sentence:
+    """Say whether the honest copies agree at the end of the run, and else which are behind."""
+    offices = ledger.honest_members or ledger.offices
+    heads = {ledger.heads[office] for office in offices}
+    height = max(heads).height
+    if not height:
+        return say("no-block")
+    if len(offices) == 1:
+        return say("single-copy", office=names.office(offices[0]), height=Count(height))
+    if len(heads) == 1:
+        return say("agree", copies=_name_copies(ledger, offices, names), height=Count(height))
+    if is_forked:
+        return say("differ")
+
+    behind = [office for office in offices if ledger.heads[office].height < height]
+    if not behind:
+        return say("differ")
+    lag = height - min(heads).height
+    key = "behind" if len({ledger.heads[office].height for office in behind}) == 1 else "behind-at-most"
+    return say(key, height=Count(height), offices=names.offices(behind), count=len(behind), lag=Count(lag))
+
+
+def _name_copies(ledger: LedgerState, offices: Sequence[OfficeId], names: RunNames) -> Sentence:
+    if len(offices) == len(ledger.offices):
+        return say("both-copies") if len(offices) == 2 else say("all-copies", count=len(offices))
+    if len(offices) > _MAX_NAMED_OFFICES:
+        return say("some-copies", count=len(offices), total=len(ledger.offices))
+    return say("copies-of", offices=names.offices(offices))
