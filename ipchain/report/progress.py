@@ -109,10 +109,11 @@ def describe_progress(progress: Progress, elapsed_us: Micros) -> str:
     if progress.is_over:
         return f"writing the report · {wall(elapsed_us)}"
     faults = counted(progress.faults_begun, "fault")
+    entries = counted(progress.entries_final, "entry", "entries")
     how = "live" if progress.is_live else "simulated"
     late = " · " + say("progress-late", late=wall(progress.late_us)) if progress.late_us else ""
     left = " · " + say("progress-left", left=rough_time(progress.left_us)) if progress.left_us else ""
     return (
         f"{clock(progress.now_us)} of {clock(progress.duration_us)} {how} · {wall(elapsed_us)}{left} · "
-        f"{progress.entries_final} entries final · {faults}{late}"
+        f"{entries} final · {faults}{late}"
     )

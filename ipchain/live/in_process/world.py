@@ -118,6 +118,9 @@ class InProcessWorld:
         scenario = self.scenario
         self.record(0, RunStarted(scenario.name, scenario.seed, scenario.consensus.model, self._offices))
         self.driver.begin()
+        if scenario.consensus.plugin is None:
+            # The first office imports its protocol and reads the law. On the clock, that would make the run late.
+            Office(config_at_start(self._configs[self._offices[0]], scenario.seed, 0, ()))
 
     def start(self, clock: RunClock) -> None:
         """Start the offices."""

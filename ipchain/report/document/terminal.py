@@ -15,7 +15,8 @@ Tone = Literal["", "good", "bad", "doubt", "faint", "strong"]
 
 BLANK: Final = Paragraph("")
 
-_COLOURS: Final = {"good": "green", "bad": "bold red", "doubt": "yellow", "faint": "dim", "strong": "bold", "": ""}
+STYLES: Final = {"good": "green", "bad": "bold red", "doubt": "yellow", "faint": "dim", "strong": "bold", "": ""}
+"""The style of rich for each tone."""
 
 Piece = tuple[str, str]
 """A text and its tone."""
@@ -51,7 +52,7 @@ class Terminal:
 
         console = Console(file=self.stream, force_terminal=True, soft_wrap=True, highlight=False)
         for line in lines:
-            console.print(Text.assemble(*((text, _COLOURS[tone]) for text, tone in line)))
+            console.print(Text.assemble(*((text, STYLES[tone]) for text, tone in line)))
 
 
 def find_width(stream: TextIO) -> int | None:

@@ -28,7 +28,7 @@ def show_as_lines(stream: TextIO, name: str, *, max_rows: int = MAX_ROWS) -> Ite
     print_progress = periodic_lines(stream, name, describe_progress, first_us=SECOND)
 
     def print_news(*, is_last: bool = False) -> None:
-        if view.progress is None:
+        if not view.has_begun:
             return
         printed = len(view.rows)
         view.catch_up(is_last=is_last)

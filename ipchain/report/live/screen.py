@@ -34,7 +34,7 @@ def show_on_screen(terminal: Terminal, name: str) -> Iterator[RunDisplay]:
     started_ns = time.monotonic_ns()
 
     def redraw() -> None:
-        if view.progress is None:
+        if not view.has_begun:
             return
         view.catch_up()
         elapsed_us = (time.monotonic_ns() - started_ns) // 1000

@@ -24,12 +24,12 @@ _QueuedEvent = tuple[Micros, Event, str]
 
 
 class LiveView:
-    """The observer of one run. Read `ledgers`, `recorder` and `rows` only after the first `progress`."""
+    """The observer of one run. It is empty until `has_begun`."""
 
     def __init__(self) -> None:
+        self.has_begun = False
         self.ledgers: dict[str, LedgerStatus] = {}
         self.rows: list[TimelineRow] = []
-        self._progress: Progress | None = None
         self._inbox: deque[_QueuedEvent] = deque()
         self._held_back: list[_QueuedEvent] = []
         self._now: Micros = 0
@@ -41,7 +41,9 @@ class LiveView:
         self.ledgers = {part.ledger: LedgerStatus(part, signatures) for part in ledgers_of(scenario)}
         self.recorder = TimelineRecorder(scenario)
         as_sentence(say("waiting"))  # reads the language files now, while that delays no office
-        self._progress = Progress(0, scenario.duration_us, 0, 0, is_live=True)
+        self.progress = Progress(0, scenario.duration_us, 0, 0, is_live=True)
+        self._held_progress = self._newest_progress = self.progress
+        self.has_begun = True
         return {*LedgerStatus.watches, *TimelineRecorder.watches}
 
     def observe(self, ledger: str, now: Micros, event: Event) -> None:
@@ -50,20 +52,15 @@ class LiveView:
 
     def on_progress(self, progress: Progress) -> None:
         """Keep the newest report."""
-        self._progress = progress
+        self._newest_progress = progress
 
     # ---- called by the display -------------------------------------------------------------------
-
-    @property
-    def progress(self) -> Progress | None:
-        """The newest report, but not older than the newest event shown. None until the run begins."""
-        progress = self._progress
-        return progress and replace(progress, now_us=max(progress.now_us, self._now))
 
     def catch_up(self, *, is_last: bool = False) -> None:
         """Apply the queued events in the order of time.
 
-        An event waits for one more call, because an earlier one may still be on its way from another process.
+        An event waits for one more call, because an earlier one may still be on its way from another process. The
+        progress waits as long, so that it does not run ahead of the timeline.
         """
         due_until = self._held_back[-1][0] if self._held_back else self._now
         arrived = [self._inbox.popleft() for _ in range(len(self._inbox))]
@@ -78,6 +75,8 @@ class LiveView:
 
         self.recorder.flush()
         self.rows += [happening.to_row() for happening in self.recorder.happenings[len(self.rows) :]]
+        self.progress = replace(self._held_progress, now_us=max(self._held_progress.now_us, self._now))
+        self._held_progress = self._newest_progress
 
     def _apply(self, now: Micros, event: Event, ledger: str) -> None:
         self._now = max(self._now, now)
