@@ -3,7 +3,7 @@
 import shlex
 import sys
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from functools import partial
 from pathlib import Path
 from typing import Annotated, Final
@@ -20,7 +20,7 @@ from ipchain.report.answer.asking import Offers, answer_to, kind_of, offers_of, 
 from ipchain.report.answer.compose import warnings_of
 from ipchain.report.answer.model import Asked, Rerun
 from ipchain.report.data.stored import StoredFacts
-from ipchain.report.document.blocks import Paragraph
+from ipchain.report.document.blocks import Block, Paragraph
 from ipchain.report.document.terminal import BLANK
 from ipchain.report.folder import behind_latest
 from ipchain.report.terminal import question_lines
@@ -83,7 +83,7 @@ def ask(
     if word is None or is_list:
         told = offers_of(stored.facts(), partial(_command, command), word or "")
         told = replace(told, rerun=stored.rerun)
-        lines = _offer_lines(told, language, command, is_whole=bool(word or output.verbose))
+        lines: Iterable[Block] = _offer_lines(told, language, command, is_whole=bool(word or output.verbose))
     else:
         try:
             question = question_from(stored.scenario, word, value or None, slots, but_for)

@@ -1,6 +1,6 @@
 """Sums a run up in three lines: consensus, interoperability and governance."""
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from typing import Annotated, Final, Literal
 
 from msgspec import Meta, Struct
@@ -10,6 +10,7 @@ from ipchain.governance.constitution import KINDS, Constitution, RotatingChair, 
 from ipchain.governance.electorate import Chamber, Electorate
 from ipchain.governance.game import blocking_game
 from ipchain.metrics.metric import Measurement
+from ipchain.names import OfficeId
 from ipchain.scenario.completing.run_names import RunNames
 from ipchain.sentences.amounts import share
 from ipchain.sentences.clauses import joined, listed, rounded
@@ -103,7 +104,6 @@ def _describe_links(run: RunFacts) -> Sentence:
 def _describe_governance(run: RunFacts) -> Sentence:
     """Describe the constitution at the start of the run, and what became of the motions."""
     constitution = run.scenario.governance.constitution
-    electorates = list(dict.fromkeys(_list_electorates(constitution)))
     outcomes = [motion.decided.outcome if motion.decided else "" for motion in run.motions.values()]
 
     motions = say("no-motion")
@@ -114,12 +114,7 @@ def _describe_governance(run: RunFacts) -> Sentence:
     rule = _describe_rule(constitution, run.names)
     if any(motion.enacted and motion.opened.kind in _AMENDMENTS for motion in run.motions.values()):
         rule = say("at-first", rule=rule)
-    return joined((rule, _describe_blockers(electorates, run.names), motions))
-
-
-def _list_electorates(constitution: Constitution) -> Iterator[Electorate]:
-    for kind in KINDS:
-        yield from electorates_over_turns(constitution, kind)
+    return joined((rule, _describe_blockers(constitution, run.names), motions))
 
 
 def _describe_rule(constitution: Constitution, names: RunNames) -> Sentence:
@@ -150,12 +145,24 @@ def _describe_majority(electorate: Electorate, chamber: Chamber, names: RunNames
     return say("weighted-votes" if is_weighted else "votes", needed=Count(needed), total=Count(chamber.total))
 
 
-def _describe_blockers(electorates: list[Electorate], names: RunNames) -> Sentence:
-    """Name the offices that can block some decision alone, or else count the fewest that can together."""
-    games = [blocking_game(electorate) for electorate in electorates]
-    alone = list(dict.fromkeys(office for game in games for office in game.veto_players))
-    if len(alone) == len(electorates[0].members) > 1:
-        return say("each-blocks")
-    if alone:
-        return say("blocks-alone", offices=names.offices(alone), count=len(alone))
-    return say("block-together", count=min(game.fewest_to_block for game in games))
+def _describe_blockers(constitution: Constitution, names: RunNames) -> Sentence:
+    """Say who can block a decision most easily, and if that is not true of every kind of decision."""
+    electorates = dict.fromkeys(electorates_over_turns(constitution, kind) for kind in KINDS)
+    blockers_by_kind = {_find_blockers(turns) for turns in electorates}
+    fewest = min(count for count, _ in blockers_by_kind)
+    alone = [office for office in constitution.members if any(office in offices for _, offices in blockers_by_kind)]
+
+    if len(alone) == len(constitution.members) > 1:
+        clause = say("each-blocks")
+    elif alone:
+        clause = say("blocks-alone", offices=names.offices(alone), count=len(alone))
+    else:
+        clause = say("block-together", count=fewest)
+    return say("blocks-some", clause=clause) if len(blockers_by_kind) > 1 else clause
+
+
+def _find_blockers(turns: Sequence[Electorate]) -> tuple[int, frozenset[OfficeId]]:
+    """Return the size of the smallest blocking coalition in any turn, and the offices that can block alone."""
+    games = [blocking_game(electorate) for electorate in turns]
+    veto_players = frozenset(office for game in games for office in game.veto_players)
+    return min(game.fewest_to_block for game in games), veto_players

@@ -74,6 +74,8 @@ class Html(Struct, frozen=True):
                 return _element(f"h{level}", self._draw(text), id=name)
             case Paragraph(text, style):
                 return _element("p", self._draw(text), style) if text else ""
+            case blocks.Hanging(label, text):
+                return _element("p", self._draw((label, text)))
             case blocks.Lines(items):
                 return _element("p", self._lines(items))
             case blocks.Bullets(items):

@@ -8,7 +8,7 @@ from typing import Final
 
 from msgspec import Struct
 
-from ipchain.report.document.blocks import Block, Bullets, Code, Hanging, Lines, Paragraph, Span, Table
+from ipchain.report.document.blocks import Block, Bullets, Code, Content, Hanging, Lines, Paragraph, Span, Table
 from ipchain.report.document.terminal import Tone
 from ipchain.report.moments import clock
 from ipchain.report.timeline.model import FOLLOWS, LEADS, SIGNS, Seat, Timeline, TimelineRow
@@ -85,7 +85,7 @@ def format_for_markdown(timeline: Timeline, language: Language = ENGLISH) -> Ite
     columns = _make_columns(timeline.seats, rows)
     numbers = _number_footnotes(rows, language)
     headings = (f"{column.heading} ({column.ledger})" if column.ledger else column.heading for column in columns)
-    lines = []
+    lines: list[Sequence[Content]] = []
     for index, row in enumerate(rows):
         text = row.text.in_language(language) + _mark_footnotes(row, numbers, language)
         lines.append((clock(row.at_us), *(Code(column.cells[index]) for column in columns), text))

@@ -1,0 +1,210 @@
+"""The timeline of a run: what it says, how it is shortened and printed, and that it agrees with the trace."""
+
+import io
+from functools import cache
+from itertools import pairwise
+from pathlib import Path
+
+import pytest
+from timeline_oracle import find_disagreements, print_timeline, timeline_of
+
+import ipchain
+from ipchain.consensus.catalogue import MODELS
+from ipchain.experiment.fuzz.campaign import LEDGERS, schedule_of
+from ipchain.experiment.runner import run
+from ipchain.report.document.blocks import Hanging
+from ipchain.report.document.terminal import Terminal, count_columns
+from ipchain.report.markdown import sheet
+from ipchain.report.summary import made_from, summarise
+from ipchain.report.terminal import ShownRun, one_of_several, one_run
+from ipchain.report.timeline import condense, conditions, ledger_state, recorder
+from ipchain.report.timeline.wording import say
+from ipchain.scenario.sections.faults import FAULT_WORDS, Boundary
+from ipchain.trace import LeaderChosen
+
+SALE = """\
+ipchain: 1
+title: A sale during a crash
+offices: [EM, GB, JP, US]
+consensus: pbft
+duration: 30 s
+parties: {ann: {name: Ann, home: EM}, bob: {name: Bob, home: GB}}
+steps:
+  - {id: the-filing, register: {right: nova, kind: trade-mark, at_office: GB, owner: ann, words: NOVA}}
+  - {id: the-sale, at: 6 s, assign: {right: nova, at_office: GB, from: ann, to: bob}}
+  - {id: the-resale, at: 20 s, assign: {right: nova, at_office: GB, from: ann, to: bob}}
+faults:
+  - {at: 5 s, for: 10 s, crash: leader}
+"""
+
+
+def filings(offices, consensus, faults="", duration="12 s"):
+    return (
+        f"ipchain: 1\ntitle: Filings\noffices: {offices}\nconsensus: {consensus}\nduration: {duration}\n"
+        "load: [{register: {kind: trade-mark}, rate: 8 / s, at_offices: [QN], until: 8 s}]\n"
+        f"faults: [{faults}]\n"
+    )
+
+
+@cache
+def result_of(text):
+    return run(ipchain.load(text).value)
+
+
+def print_run(text, *, width=None, verbose=0, language="en", format_run=one_run):
+    result = result_of(text)
+    shown = ShownRun(summarise(result, made_from(result, b""), None), Path("runs/it"), "new", "", 1, language)
+    stream = io.StringIO()
+    Terminal(stream, colour=False, width=width).draw(format_run(shown, verbose=verbose))
+    return stream.getvalue()
+
+
+def rows_of(text):
+    return [(row.kind, row.states, row.text.en) for row in timeline_of(result_of(text)).rows]
+
+
+def test_a_leader_crash_is_told_from_the_first_view_to_the_agreement():
+    rows = rows_of(SALE)
+    assert [(kind, states) for kind, states, _ in rows] == [
+        ("election", "* o o o"),
+        ("step", "* o o o"),
+        ("fault", ". o o o"),
+        ("request", ". o o o"),
+        ("election", ". * o o"),
+        ("step", ". * o o"),
+        ("agreement", "o * o o"),
+        ("step", "o * o o"),
+        ("end", "o * o o"),
+    ]
+    assert rows[2][2] == "EUIPO, the leader, crashes."
+    assert rows[4][2] == "View change: UKIPO leads view 1."
+    assert rows[6][2].startswith("EUIPO restarts; ")
+    assert rows[6][2].endswith(" later, all 4 copies agree again, at block 2.")
+    assert find_disagreements(result_of(SALE), max_rows=4) == []
+
+
+def test_the_answer_comes_first_then_the_timeline_the_grounds_and_the_measures():
+    text = print_run(SALE)
+    parts = ("Who owns NOVA", "EM GB JP US", "The run ends", "because", "Consensus", "Interoperability", "Governance")
+    assert text.startswith(parts[0])
+    assert all(text.index(first) < text.index(second) for first, second in pairwise(parts))
+
+
+def test_step_ids_and_reason_codes_appear_only_with_verbose():
+    for format_run in (one_run, one_of_several):
+        plain = print_run(SALE, format_run=format_run)
+        assert "refused (the party does not own" in plain
+        verbose = print_run(SALE, verbose=1, format_run=format_run)
+        for name in ("the-resale", "not-owner"):
+            assert name not in plain
+            assert name in verbose
+
+
+def test_summary_md_has_every_row_with_its_states():
+    result = result_of(SALE)
+    text = sheet(summarise(result, made_from(result, b""), None), "sale.yaml")
+    assert "| Time | EM | GB | JP | US | Event |" in text
+    assert "| 0:05 | `.` | `o` | `o` | `o` | EUIPO, the leader, crashes. |" in text
+    assert all(sentence in text for _, _, sentence in rows_of(SALE))
+    assert "- Consensus: commit latency" in text
+
+
+@pytest.mark.parametrize("language", ["en", "zh"])
+@pytest.mark.parametrize("width", [40, 80])
+def test_wrapping_fits_the_terminal_and_loses_nothing(width, language):
+    wrapped = print_run(SALE, width=width, language=language)
+    assert max(map(count_columns, wrapped.splitlines())) <= width
+    assert "".join(wrapped.split()) == "".join(print_run(SALE, language=language).split())
+
+
+def test_a_wrapped_row_continues_below_its_text_and_keeps_a_unit_with_its_number():
+    stream = io.StringIO()
+    row = Hanging("0:01  * o  ", "The request is confirmed in 4.4 s, at last.")
+    Terminal(stream, colour=False, width=42).draw([row])
+    assert stream.getvalue() == "0:01  * o  The request is confirmed in\n           4.4 s, at last.\n"
+
+
+def test_a_caption_stays_text():
+    story = SALE.replace("{id: the-sale,", '{id: the-sale, say: "Sale [red] | <b>\\n::error::x",')
+    result = result_of(story)
+    assert "Sale [red] | <b> ::error::x: waiting." in print_run(story)
+    assert "| <b>" not in sheet(summarise(result, made_from(result, b""), None), "sale.yaml")
+
+
+def test_routine_rotation_has_no_rows():
+    story = filings(4, "tendermint")
+    assert len(result_of(story).trace.only(LeaderChosen)) > 3
+    assert [kind for kind, _, _ in rows_of(story)] == ["election", "end"]
+    assert "the lead rotates" in print_run(story)
+
+
+def test_a_series_of_leader_changes_shares_a_row_and_adds_up_to_the_metric():
+    result = result_of(filings(4, "tendermint", "{at: 1 s, crash: QP}", "40 s").replace("until: 8 s", "until: 30 s"))
+    elections = [row for row in timeline_of(result).rows if row.kind == "election" and row.at_us > 1_000_000]
+    (changes,) = (metric.value for metric in result.measurements if metric.name == "leader_changes")
+    assert [row.count for row in elections] == [changes]
+    assert elections[0].text.en.startswith(f"{changes} leader changes since ")
+
+
+def test_many_offices_are_counted_by_state():
+    story = filings(9, "{model: raft, first_leader: QM}", "{at: 3 s, for: 4 s, partition: {isolate: [QP, QR]}}")
+    lines = print_timeline(timeline_of(result_of(story))).splitlines()
+    assert lines[1].split()[:3] == ["*", "o", "x"]
+    assert next(line for line in lines if "0:03" in line).split()[:4] == ["0:03", "QM", "6", "2"]
+
+
+def test_a_fault_on_a_role_names_the_office_that_it_hit():
+    story = filings(3, "{model: raft, first_leader: QM}", "{at: 3 s, for: 1 s, skew: {office: leader, by: 1 s}}")
+    assert ("fault", "* o o", "The clock of Office QM is 1 s ahead.") in rows_of(story)
+
+
+def test_a_fork_has_a_row_and_the_end_says_that_the_copies_differ():
+    story = filings(3, "{model: raft, first_leader: QM}", "{at: 2 s, byzantine: {office: QM, behaviour: [equivocate]}}")
+    rows = rows_of(story)
+    assert [states for kind, states, _ in rows if kind == "fork"] == ["!* o o"]
+    assert rows[-1][2] == "The run ends; the copies differ."
+
+
+def test_a_shortened_timeline_keeps_each_topic_and_counts_the_rest():
+    timeline = condense.condense(timeline_of(result_of(SALE)), 5)
+    assert {row.kind for row in timeline.rows} >= {"election", "fault", "step", "end"}
+    assert len(timeline.rows) + sum(timeline.omitted.values()) == len(rows_of(SALE))
+    assert "Not shown: " in print_timeline(timeline)
+
+
+def test_every_kind_of_fault_has_its_sentences():
+    ended_by_the_office = {"crash", "pause"}
+    kinds = FAULT_WORDS.keys() - ended_by_the_office - {"broker"}
+    assert {f"end-{kind}" for kind in kinds} | {f"point-{point}" for point in Boundary.__args__} <= set(say)
+
+
+PLANTED = {
+    "a crash is not shown": (ledger_state._STATE_OF_CONDITION, "stopped", "follows"),
+    "a restart is missed": (conditions, "OfficeStarted", conditions.OfficeResumed),
+    "a fault has no row": (recorder.TimelineRecorder, "_note_fault", lambda *_: None),
+    "a step has no row": (recorder.TimelineRecorder, "_note_step", lambda *_: None),
+    "the old leader stays": (ledger_state.LedgerState, "leaders", property(lambda ledger: ledger.offices[:1])),
+    "agreement is announced at once": (ledger_state.LedgerState, "take_new_agreement", lambda ledger: ledger.offices),
+}
+
+
+@pytest.mark.parametrize("bug", PLANTED)
+def test_the_oracle_finds_a_planted_bug(bug, monkeypatch):
+    owner, name, replacement = PLANTED[bug]
+    result = result_of(SALE)
+    (monkeypatch.setitem if isinstance(owner, dict) else monkeypatch.setattr)(owner, name, replacement)
+    assert find_disagreements(result)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("target", [*MODELS, LEDGERS])
+def test_the_timeline_of_a_random_schedule_agrees_with_its_trace(target):
+    for seed in range(2):
+        schedule = schedule_of(target, seed, liars=bool(seed) and target != LEDGERS)
+        assert find_disagreements(run(schedule, keep_messages=False, measured=False)) == []
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", ["members-change", "only-cut-off", "two-registers"])
+def test_changes_of_members_a_refounding_and_two_ledgers_agree_with_the_trace(name):
+    assert find_disagreements(run(name, keep_messages=False, measured=False)) == []

@@ -1,0 +1,188 @@
+"""Compares a printed timeline with the trace of its run. It shares no code with the timeline."""
+
+import io
+import re
+from itertools import combinations
+
+import networkx as nx
+
+from ipchain.report.document.terminal import Terminal
+from ipchain.report.summary import made_from, summarise
+from ipchain.report.timeline.condense import condense
+from ipchain.report.timeline.layout import MAX_OFFICE_COLUMNS, format_for_terminal
+from ipchain.scenario.sections.faults import Broker, Partition
+from ipchain.scenario_driver.partitions import cut_links
+from ipchain.trace import (
+    BlockCommitted,
+    DecisionEnacted,
+    FaultBegan,
+    FaultEnded,
+    LeaderChosen,
+    OfficeHalted,
+    OfficePaused,
+    OfficeResumed,
+    OfficeStarted,
+    OfficeStopped,
+    Refounded,
+    StepDecided,
+    SteppedDown,
+)
+
+ROW = re.compile(r"  +(\d+(?::\d\d)+)  (.*)")
+SECOND = 1_000_000
+
+
+def timeline_of(result):
+    return summarise(result, made_from(result, b""), None).timeline
+
+
+def print_timeline(timeline):
+    stream = io.StringIO()
+    Terminal(stream, colour=False).draw(format_for_terminal(timeline))
+    return stream.getvalue()
+
+
+def find_disagreements(result, max_rows=20):
+    """List what the printed timeline says against the trace, both in full and shortened."""
+    timeline = timeline_of(result)
+    return [*_check(result, timeline), *_check(result, condense(timeline, max_rows))]
+
+
+def _check(result, timeline):
+    text = print_timeline(timeline)
+    printed = [match for line in text.splitlines() if (match := ROW.match(line))]
+    ledgers = list(result.parts.values()) or [result]
+    if [row.at_us for row in timeline.rows] != sorted(row.at_us for row in timeline.rows):
+        yield "the rows are not in the order of time"
+
+    for row, line in zip(timeline.rows, printed, strict=True):
+        seconds = sum(int(part) * 60**place for place, part in enumerate(reversed(line[1].split(":"))))
+        if seconds != row.at_us // SECOND:
+            yield f"wrong time: {line[0]}"
+        expected = [sign for ledger in ledgers for sign in _signs_at(ledger, row.at_us)]
+        is_printed = len(expected) <= MAX_OFFICE_COLUMNS
+        signs = line[2].replace("|", " ").split()[: len(expected)] if is_printed else row.states.split()
+        if signs != expected:
+            yield f"at {row.at_us} the trace has {' '.join(expected)}: {line[0]}"
+        if row.kind == "agreement" and not any(_agrees_soon(ledger, row) for ledger in ledgers):
+            yield f"the copies do not agree: {line[0]}"
+
+    faults = {event.fault for _, event in result.trace.only(FaultBegan)}
+    yield from _check_count("fault", faults, timeline, text)
+    if not timeline.omitted:
+        steps = {event.step for _, event in result.trace.only(StepDecided)} & {
+            step.id for step in result.scenario.steps
+        }
+        if missing := steps - {row.subject for row in timeline.rows if row.kind == "step"}:
+            yield f"no row for the steps {sorted(missing)}"
+
+
+def _check_count(kind, expected, timeline, text):
+    shown = [row.subject for row in timeline.rows if row.kind == kind]
+    counted = re.search(rf"Not shown:.*?([\d,]+) {kind}s?\b", text)
+    total = len(shown) + (int(counted[1].replace(",", "")) if counted else 0)
+    if total != len(expected) or not expected.issuperset(shown):
+        yield f"{len(expected)} {kind}s began, and {total} are shown or counted"
+
+
+def _events_until(ledger, moment, *kinds):
+    return [event for at, event in ledger.trace.only(*kinds) if at <= moment]
+
+
+def _signs_at(ledger, moment):
+    scenario = ledger.scenario
+    offices = [office.code for office in scenario.offices]
+    ended = {event.fault for event in _events_until(ledger, moment, FaultEnded)}
+    active = [event for event in _events_until(ledger, moment, FaultBegan) if event.fault not in ended]
+    lives = _events_until(ledger, moment, OfficeStarted, OfficeStopped, OfficeHalted, OfficePaused, OfficeResumed)
+    last_event = {event.office: type(event) for event in lives}
+    cut_off = _cut_off(scenario, offices, active)
+    outside = _outside(ledger, moment)
+    leaders = _leaders(ledger, moment)
+
+    for office in offices:
+        if last_event.get(office) in (OfficeStopped, OfficeHalted):
+            sign = "."
+        elif last_event.get(office) is OfficePaused:
+            sign = "z"
+        elif any(fault.kind == "byzantine" and office in fault.targets for fault in active):
+            sign = "!"
+        elif office in cut_off:
+            sign = "x"
+        elif office in outside:
+            sign = "-"
+        else:
+            sign = ""
+        yield sign + "*" * (office in leaders) or "o"
+
+
+def _cut_off(scenario, offices, active):
+    graph = nx.Graph()
+    graph.add_nodes_from(offices)
+    is_mesh = scenario.network.topology == "mesh"
+    graph.add_edges_from(
+        combinations(offices, 2) if is_mesh else ((link.first, link.second) for link in scenario.network.links)
+    )
+    faults = {fault.id: fault.what for fault in scenario.faults}
+    for began in active:
+        details = faults[began.fault]
+        if isinstance(details, Partition) and not details.every_us:
+            graph.remove_edges_from(cut_links(details, began.targets, offices))
+        elif isinstance(details, Broker) and details.state == "down":
+            graph.clear_edges()
+    small_groups = (group for group in nx.connected_components(graph) if 2 * len(group) <= len(offices))
+    return set().union(*small_groups)
+
+
+def _outside(ledger, moment):
+    outside = set(ledger.scenario.governance.constitution.observers)
+    decisions = {event.motion: event for event in _events_until(ledger, moment, DecisionEnacted) if not event.obstacle}
+    for decision in decisions.values():
+        if decision.kind in ("admit-office", "readmit-office"):
+            outside.discard(decision.concerns)
+        elif decision.kind in ("expel-office", "suspend-office"):
+            outside.add(decision.concerns)
+    return outside
+
+
+def _leaders(ledger, moment):
+    """Of each branch of the ledger: the last office chosen for its highest round, unless it has given up or stopped."""
+    kinds = (LeaderChosen, SteppedDown, OfficeStopped, OfficeHalted, OfficePaused, OfficeResumed, Refounded)
+    branch_of, chosen, has_left, paused = {}, {}, set(), set()
+    for event in _events_until(ledger, moment, *kinds):
+        branch = branch_of.get(event.office, "")
+        if isinstance(event, Refounded):
+            branch_of[event.office] = event.step
+        elif isinstance(event, LeaderChosen):
+            if branch not in chosen or event.round >= chosen[branch].round:
+                chosen[branch] = event
+                has_left.discard(branch)
+        elif isinstance(event, OfficePaused):
+            paused.add(event.office)
+        elif isinstance(event, OfficeResumed):
+            paused.discard(event.office)
+        else:
+            paused.discard(event.office)
+            if branch in chosen and chosen[branch].office == event.office:
+                has_left.add(branch)
+    return {event.office for branch, event in chosen.items() if branch not in has_left} - paused
+
+
+def _agrees_soon(ledger, row):
+    """True if, at the row's time or in the 5 s that it may cover, two or more copies end in the block that it names."""
+    height = int(re.search(r"at block ([\d,]+)", row.text.en)[1].replace(",", ""))
+    everybody = re.search(r"all (\d+) copies", row.text.en)
+    needed = int(everybody[1]) if everybody else 2
+    heads = {}
+    for at, event in ledger.trace.only(BlockCommitted, OfficeStarted):
+        if at > row.at_us + 5 * SECOND:
+            break
+        if at > row.at_us and _count_equal(heads, height) >= needed:
+            return True
+        heads[event.office] = (event.height, event.block if isinstance(event, BlockCommitted) else event.head)
+    return _count_equal(heads, height) >= needed
+
+
+def _count_equal(heads, height):
+    at_height = [head for head in heads.values() if head[0] == height]
+    return max(map(at_height.count, at_height), default=0)
