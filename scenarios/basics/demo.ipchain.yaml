@@ -1,67 +1,98 @@
 # To change this scenario: ipchain scenarios copy demo
 ipchain: 1
-title: Who owns a mark that is assigned while the leader is down?
+title: Does an assignment survive a leader crash, and where does it bind third parties?
 description: >
-  Four offices share one ledger. A trade mark is registered at EUIPO and UKIPO. Just before it is assigned,
-  the leader crashes. The new owner then grants a licence, and the offices vote on a rule.
+  Four offices share one ledger. A trade mark is registered at EUIPO and UKIPO. Just before it is
+  assigned, the leader crashes. The new owner then grants a licence, and the offices vote on a rule.
   Everything here is simulated and has no legal effect.
 tags: [demo, trade-mark, licence, crash, governance]
 seed: 1
-duration: 28 s
+duration: 22 s
 
+# ---- who takes part ---------------------------------------------------------
 offices: [CA, EM, GB, JP]          # WIPO ST.3 codes: Canada, European Union, United Kingdom, Japan
-parties:
-  aurora:   {name: Aurora (invented),   home: EM}
-  borealis: {name: Borealis (invented), home: GB}
-  cedar:    {name: Cedar (invented),    home: EM}
 
+parties:
+  aurora:   {name: Aurora Foods (invented),     home: EM}
+  borealis: {name: Borealis Trading (invented), home: EM}
+  cedar:    {name: Cedar Stores (invented),     home: GB}
+
+# ---- how the offices agree --------------------------------------------------
 consensus: {model: pbft}           # a block needs 3 of 4 offices; one may crash or be Byzantine
 governance: {model: one-office-one-vote, quota: 2/3}
 network: {profile: geographic}     # latency follows the distance between the offices
 
-steps:                             # a step without `at` follows the one before it
-  - at: 1 s
+# ---- what happens -----------------------------------------------------------
+steps:                             # a step without 'at' follows the one before it
+  - id: eu-filing
+    at: 1 s
     say: Aurora files the mark NOVA at EUIPO
     register: {right: nova, kind: trade-mark, at_office: EM, owner: aurora, words: NOVA, nice_classes: [30]}
 
-  - say: Aurora files NOVA directly at UKIPO too
+  - id: uk-filing                  # a national application, not a Madrid designation
+    say: Aurora also files NOVA directly at UKIPO
     extend: {right: nova, at_office: EM, to: [GB], route: direct}
 
-  - id: six-months
-    say: Six months pass unopposed; both offices register NOVA
+  - id: registration               # only the legal calendar jumps, past both opposition periods
+    say: Six months pass unopposed, and both marks are registered
     jump: 6 months
 
   - id: assignment
-    at: 9 s                        # one second after the crash
-    say: Aurora assigns both marks to Borealis at EUIPO
+    at: 7 s                        # one second after the crash (see faults)
+    say: Aurora assigns both marks to Borealis through EUIPO
     assign: {right: nova, at_office: EM, from: aurora, to: borealis}
 
   - id: licence
-    say: Borealis licenses both marks to Cedar at EUIPO
+    say: Borealis licenses both marks to Cedar through EUIPO
     license: {right: nova, at_office: EM, from: borealis, to: cedar, territory: [EM, GB]}
 
   - id: motion
-    at: 21 s
-    say: UKIPO proposes that two offices sign each assignment
+    at: 18 s
+    say: UKIPO proposes that two offices sign every assignment
     propose: {at_office: GB, decision: upgrade, endorse: {assign: 2}}
 
-  - say: Three offices vote for the motion, and JPO against
+  - id: ballots
+    say: Three offices vote for the motion, and one against
     vote: {proposal: motion, ballots: {CA: yes, EM: yes, GB: yes, JP: no}}
 
+# ---- what goes wrong --------------------------------------------------------
 faults:
-  - id: crash
-    at: 8 s
-    for: 10 s
+  - id: leader-crash
+    at: 6 s
+    for: 8 s
     say: The leader crashes
-    crash: leader                  # by role, so that the file fits any consensus model
+    crash: leader                  # by role, so that the file also fits other consensus models
 
-expect:
-  - {always: same-ledger}
-  - {limit: {metric: leader_changes, at_least: 1}}
-  - {outcome: {step: assignment, is: final}, within: 10 s}
-  - {eventually: {same_ledger: all}, after: crash ends, within: 5 s}
-  - {at_end: {right: nova, status: registered, owner: borealis, licensees: [cedar], at_offices: all}}
-  - {decision: {proposal: motion, is: adopted}}
+# ---- what must hold ---------------------------------------------------------
+expect:                            # 'workstream' groups the results in the report
+  - id: no-fork
+    always: same-ledger
+    workstream: technical-standards
 
+  - id: assignment-commits
+    limit: {metric: time_to_final, of: assign, stat: max, below: 10 s}
+    workstream: use-cases
+    why: A crash may delay a request, but must not lose it
+
+  - id: crashed-office-catches-up
+    eventually: {same_ledger: all}
+    after: leader-crash ends
+    within: 5 s
+    workstream: technical-standards
+
+  - id: every-copy-shows-the-new-owner
+    at_end: {right: nova, status: registered, owner: borealis, licensees: [cedar], at_offices: all}
+    workstream: use-cases
+
+  - id: each-office-must-record
+    legal_effect: {of: assignment, in: [EM], not_in: [GB]}
+    workstream: regulation
+    why: The shared ledger does not replace recordal at UKIPO
+
+  - id: motion-is-adopted
+    decision: {proposal: motion, is: adopted}
+    workstream: governance
+
+# ---- what is asked ----------------------------------------------------------
 ask:
   legal_effect: assignment
