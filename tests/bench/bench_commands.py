@@ -69,6 +69,12 @@ class Side(NamedTuple):
     tree: Path
     bytecode: Path
 
+    def warm_up(self) -> None:
+        """Compile the bytecode and templates, so that no measured command pays for them."""
+        compile_all = [sys.executable, "-X", f"pycache_prefix={self.bytecode}", "-m", "compileall", "-q"]
+        subprocess.run([*compile_all, self.tree / "ipchain"], check=True)
+        self.cost(("run", "healthy"))  # compiles libraries and templates
+
     def cost(self, words: Sequence[str], *, phases: bool = False) -> Cost:
         """Run the command once in an empty folder."""
         environment = {name: value for name, value in os.environ.items() if not name.startswith("IPCHAIN_")}
@@ -123,9 +129,7 @@ def long_runs(sides: Sequence[Side], lengths_min: Sequence[int], rounds: int) ->
 
 def table(sides: Sequence[Side], parts: Sequence[str], rounds: int, long_rounds: int, *, quick: bool) -> None:
     for side in sides:
-        compile_all = [sys.executable, "-X", f"pycache_prefix={side.bytecode}", "-m", "compileall", "-q"]
-        subprocess.run([*compile_all, side.tree / "ipchain"], check=True)
-        side.cost(("run", "healthy"))  # compiles libraries and templates
+        side.warm_up()
     if "run" in parts:
         row("run cable-cut", medians(sides, ("run", "cable-cut"), rounds))
     if "check" in parts:
