@@ -106,22 +106,30 @@ class Leadership:
 
 
 class Choices:
-    """When offices began to lead, other than because their turn had come."""
+    """When offices began to lead, other than because their turn had come.
 
-    __slots__ = ("_turns", "at")
+    A replaced leader that restarts in its old round leads nobody, and does not count.
+    """
+
+    __slots__ = ("_latest_round", "_rounds_restart", "_turns", "at")
     watches: Final[tuple[type[Event], ...]] = (RoundEntered, LeaderChosen)
 
     def __init__(self) -> None:
         self.at: list[Micros] = []
+        self._latest_round = 0
+        self._rounds_restart = False
         self._turns: dict[OfficeId, int] = {}
 
     def observe(self, now: Micros, event: Event) -> None:
         """An office enters a round, and says why; then it may begin to lead it."""
         if isinstance(event, RoundEntered):
+            self._rounds_restart |= event.why == ROUNDS_RESTART
             if event.why == TURN_OVER:
                 self._turns[event.office] = event.round
-        elif isinstance(event, LeaderChosen) and self._turns.get(event.office) != event.round:
-            self.at.append(now)
+        elif isinstance(event, LeaderChosen) and (event.round >= self._latest_round or self._rounds_restart):
+            self._latest_round = event.round
+            if self._turns.get(event.office) != event.round:
+                self.at.append(now)
 
 
 def leader_changes(choices: Choices, _stat: str, cut: Cut) -> Figure:

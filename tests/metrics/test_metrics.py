@@ -305,6 +305,10 @@ class TestLeadership:
         assert value(run("leader_changes", *self.STORY[:1]), "total") == 0
         assert value(run("leader_changes"), "total") is None
 
+    def test_a_replaced_leader_that_restarts_in_its_old_round_is_no_change(self):
+        restarted = (15, LeaderChosen("EM", 1))
+        assert value(run("leader_changes", *self.STORY[:3], restarted), "total") == 1
+
     def test_a_turn_that_ends_as_planned_is_no_change(self):
         planned = ((40, RoundEntered("CH", 4, "CH", TURN_OVER)), (40, LeaderChosen("CH", 4)))
         unseated = ((50, RoundEntered("CH", 6, "CH", "given up")), (50, LeaderChosen("CH", 6)))
