@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import Final
 
 from ipchain.cli.exit_codes import Exit
+from ipchain.cli.next_steps import offer_next_steps
 from ipchain.cli.options import Output
 from ipchain.cli.play import Batch, Done, RunSettings, is_ci
 from ipchain.experiment.plan import Plan, PlannedRun
@@ -54,6 +55,7 @@ class Printer:
         colour = self.is_terminal and not output.no_color and not os.environ.get("NO_COLOR")
         self.terminal = Terminal(stream, colour=colour, width=find_width(stream))
         self._head: Paragraph | None = None
+        self._next_steps: list[Paragraph] = []
         self._is_live = False
         self._before: ShownRun | None = None
 
@@ -67,6 +69,8 @@ class Printer:
             run, scenario = planned[0]
             signatures = "ed25519" if settings.transport in BY_PROCESSES else settings.signatures
             self._head = header(replace(scenario, seed=run.seed), VERSION, transport_label(settings), signatures)
+            if not self._is_live:
+                self._next_steps = list(offer_next_steps(scenario, run.scenario))
         elif self._is_live:
             self._head = Paragraph(f"ipchain {VERSION} · {transport_label(settings)}", "faint")
 
@@ -114,6 +118,8 @@ class Printer:
                 self.terminal.draw((self._head,))
             verdict = together([done.shown.summary for done in finished]).verdict
             self.terminal.draw(conclusion([done.shown for done in finished], verdict, code.value))
+            if code is Exit.HELD:
+                self.terminal.draw(self._next_steps)
 
     def print_lines(self, lines: Iterable[str]) -> None:
         """Print lines without colour. Control characters are made visible."""

@@ -336,4 +336,3 @@ def _remarks(shown: ShownRun) -> Iterator[Block]:
     if summary.differs is not None:
         what = differences(summary.differs.what)
         yield Paragraph("  " + english("beside-run", folder=summary.differs.folder, what=what), "faint")
-    yield BLANK

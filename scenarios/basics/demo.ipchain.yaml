@@ -39,11 +39,11 @@ steps:                             # a step without 'at' follows the one before 
 
   - id: assignment
     at: 7 s                        # one second after the crash (see faults)
-    say: Aurora assigns both marks to Borealis through EUIPO
+    say: Aurora assigns both to Borealis at EUIPO
     assign: {right: nova, at_office: EM, from: aurora, to: borealis}
 
   - id: licence
-    say: Borealis licenses both marks to Cedar through EUIPO
+    say: Borealis licenses both to Cedar at EUIPO
     license: {right: nova, at_office: EM, from: borealis, to: cedar, territory: [EM, GB]}
 
   - id: motion

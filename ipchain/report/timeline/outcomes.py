@@ -20,10 +20,10 @@ def describe_outcome(run: RunFacts, step: Step, line: Sentence) -> tuple[Sentenc
 
     outcome = [first, *(clause for clause in others if not makes_legal_claim(clause))]
     legal_effects = [clause for clause in others if makes_legal_claim(clause)]
-    notes = [dated(_reword(run, step, joined(legal_effects)), run.day)] if legal_effects else []
+    notes = [_reword(run, step, dated(joined(legal_effects), run.day))] if legal_effects else []
     # A rule without a source or a date only repeats the reason.
     notes += [rule for rule in rules if not rule.endswith(f"({clauses.say('rule-of-the-model')})")]
-    return dated(_reword(run, step, joined(outcome)), run.day, "line-as-of"), notes
+    return _reword(run, step, dated(joined(outcome), run.day, "line-as-of")), notes
 
 
 def _list_clauses(line: Sentence, rules: list[Sentence]) -> Iterator[Sentence]:
