@@ -1,4 +1,4 @@
-"""Renew what the README shows of the scenario cable-cut, the output and the page: `make docs` runs this."""
+"""Renew the demo's output in the README and the picture of its report in the manual: `make docs` runs this."""
 
 import hashlib
 import os
@@ -8,15 +8,14 @@ import struct
 import subprocess
 import sys
 import tempfile
-import textwrap
 import zlib
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 README = ROOT / "README.md"
-PICTURE = ROOT / "docs" / "cable-cut.png"
+PICTURE = ROOT / "docs" / "report.png"
 IPCHAIN = Path(sys.executable).with_name("ipchain")
-OUTPUT = re.compile(r"(```console\n\$ ipchain run cable-cut\n)(.*?)(```)", re.DOTALL)
+OUTPUT = re.compile(r"(```console\n\$ ipchain run demo --signatures ed25519\n)(.*?)(```)", re.DOTALL)
 PAGE = "runs/latest/report.html"
 
 
@@ -25,21 +24,20 @@ def in_document():
     return OUTPUT.search(README.read_text(encoding="utf-8"))[2]
 
 
-def in_reality(folder):
-    """What the command prints now, when it is not printing to a terminal. Its files are in `folder`."""
+def run_demo(folder):
+    """Return what the demo prints at 100 columns. Its files are in `folder`."""
     ours = {name: value for name, value in os.environ.items() if not name.startswith(("CI", "GITHUB", "IPCHAIN"))}
-    run = subprocess.run(
-        [IPCHAIN, "run", "cable-cut"], cwd=folder, env=ours, capture_output=True, text=True, check=True, timeout=120
-    )
-    lines = run.stdout.splitlines()
-    # A terminal wraps long lines, and a block of code does not.
-    return "".join(textwrap.fill(line, 110, subsequent_indent=_indent(line)) + "\n" for line in lines)
+    environment = ours | {"COLUMNS": "100", "PATH": str(IPCHAIN.parent)}
+    command = [IPCHAIN, "run", "demo", "--signatures", "ed25519"]
+    return subprocess.run(
+        command, cwd=folder, env=environment, capture_output=True, text=True, check=True, timeout=120
+    ).stdout
 
 
-def _indent(line):
-    """A wrapped line goes on below its text, not below its label."""
-    label = re.match(r"  (because|but for|the same| ) +", line)
-    return " " * (len(label[0]) if label else 8 * line.startswith(" "))
+def excerpt(output):
+    """Cut the legal grounds and the last lines, which the README has no room for."""
+    without_grounds = re.sub(r"^  because .*?\n\n", "  ...\n", output, flags=re.MULTILINE | re.DOTALL)
+    return re.sub(r"^  ipchain \d.*", "  ...\n", without_grounds, flags=re.MULTILINE | re.DOTALL)
 
 
 def words_of(folder):
@@ -65,17 +63,12 @@ def picture_of(folder):
     return png[:-12] + struct.pack(">I", len(chunk) - 4) + chunk + struct.pack(">I", zlib.crc32(chunk)) + png[-12:]
 
 
-def same_everywhere(text):
-    """Without what depends on the machine and the day: how long it took on the wall."""
-    return re.sub(r"in [\d.]+ m?s\b", "in a moment", text).strip()
-
-
 def renew():
     """Write today's output, if it differs from that in the README, and today's picture. This needs Chromium."""
     with tempfile.TemporaryDirectory() as folder:
-        real = in_reality(folder)
+        real = excerpt(run_demo(folder))
         PICTURE.write_bytes(picture_of(folder))
-    if same_everywhere(real) != same_everywhere(in_document()):
+    if real != in_document():
         text = README.read_text(encoding="utf-8")
         README.write_text(OUTPUT.sub(lambda found: found[1] + real + found[3], text), encoding="utf-8")
         print("README.md: output renewed")

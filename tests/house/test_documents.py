@@ -1,4 +1,4 @@
-"""The documents tell the truth: links lead somewhere, commands exist, the picture in the README is a real one."""
+"""The documents tell the truth: links lead somewhere, commands exist, the output and the picture are real ones."""
 
 import io
 import pkgutil
@@ -12,7 +12,10 @@ from pathlib import Path
 import pytest
 from documents import anchors, broken_links, commands, links, missing_code, missing_pages
 from house import PACKAGE, ROOT, repository_files
-from picture import PICTURE, in_document, in_reality, same_everywhere, words_of
+from picture import PICTURE, excerpt, in_document, run_demo, words_of
+
+from ipchain.experiment.runner import run
+from ipchain.scenario.loader import parse
 
 DOCUMENTS = [path for path in repository_files() if path.suffix == ".md" and "tests" not in path.parts]
 
@@ -212,9 +215,31 @@ def test_every_make_target_says_what_it_does():
 @pytest.mark.slow
 def test_the_readme_shows_what_the_command_prints_and_draws(tmp_path):
     """Out of date? `make docs` renews both."""
-    assert same_everywhere(in_document()) == same_everywhere(in_reality(tmp_path))
+    assert in_document() == excerpt(run_demo(tmp_path))
     assert words_of(tmp_path) in PICTURE.read_bytes()
-    assert PICTURE.relative_to(ROOT).as_posix() in read(ROOT / "README.md")
+    assert PICTURE.name in read(ROOT / "docs" / "results.md")
+
+
+@pytest.mark.slow
+def test_the_demo_fits_35_lines_of_100_columns_also_when_it_is_repeated(tmp_path):
+    for _ in range(2):
+        lines = run_demo(tmp_path).splitlines()
+        assert len(lines) <= 35
+        assert max(map(len, lines)) <= 100
+    assert lines[-2].endswith("ipchain run demo --signatures ed25519 --transport memory")
+    assert lines[-1].endswith("ipchain run raft-and-pbft --seeds 1-3")
+
+
+def test_the_readme_has_at_most_700_words():
+    assert len(read(ROOT / "README.md").split()) <= 700
+
+
+def test_the_scenario_of_the_readme_holds_without_advice():
+    (text,) = re.findall(r"```yaml\n(.*?)```", read(ROOT / "README.md"), re.DOTALL)
+    scenario, problems = parse(text, "sale.ipchain.yaml")
+
+    assert list(problems) == []
+    assert run(scenario, strict=True, measured=False).ok
 
 
 # ---- the project alone --------------------------------------------------------------------------

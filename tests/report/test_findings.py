@@ -188,9 +188,9 @@ def test_every_stream_has_findings_and_they_are_numbered_in_order():
     assert [one.number for stream in streams for one in stream.findings] == list(range(1, len(FINDINGS) + 1))
 
 
-def test_the_readme_has_the_claims_as_they_are():
-    readme = (Path(__file__).parents[2] / "README.md").read_text(encoding="utf-8")
-    section = readme.partition("## What the runs show\n")[2].partition("\n## ")[0]
+def test_the_manual_has_the_claims_as_they_are():
+    page = (Path(__file__).parents[2] / "docs" / "findings.md").read_text(encoding="utf-8")
+    section = page.partition("## What the runs show\n")[2].partition("\n## ")[0]
     lines = [f"- **{one.name}.** {' '.join(each.claim for each in one.findings)}" for one in shown("en").streams]
     assert [line for line in section.splitlines() if line.startswith("- ")] == lines
 
