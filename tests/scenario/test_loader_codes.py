@@ -55,7 +55,7 @@ CASES = [
     ("E202", "steps:\n  - at: 1 s\n    ⟦transfer⟧: {right: r}", "did you mean 'assign'?"),
     ("E202", "faults:\n  - at: 1 s\n    for: 1 s\n    ⟦kill⟧: EM", "did you mean 'crash'?"),
     ("E202", "expect:\n  - ⟦allways⟧: one-owner", "did you mean 'always'?"),
-    ("E203", "parties:\n  ⟦aurora⟧: {name: A}\n  borealis: {name: B, home: AU}", "needs the key 'home'"),
+    ("E203", "parties:\n  ⟦aurora⟧: {home: EM}\n  borealis: {name: B, home: AU}", "needs the key 'name'"),
     ("E203", "steps:\n  - ⟦id⟧: nothing\n    at: 1 s", "this step has no action"),
     ("E203", "faults:\n  - id: x\n    ⟦crash⟧: EM", "does not say when it begins"),
     ("E203", "expect:\n  - ⟦limit⟧: {metric: throughput}", "the limit has no bound"),

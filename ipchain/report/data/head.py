@@ -27,11 +27,11 @@ class OfficeNamed(Struct, frozen=True):
 
 
 class PartyNamed(Struct, frozen=True):
-    """One invented party, its name as the scenario gives it, and the office of its home."""
+    """One invented party, its name as the scenario gives it, and its home office, if the scenario states one."""
 
     id: str
     name: str
-    home: str
+    home: str | None
 
 
 class Named(Struct, frozen=True):

@@ -68,7 +68,8 @@ class Party(Struct, frozen=True):
 
     id: PartyId
     name: str
-    home: OfficeId
+    home: OfficeId | None = None
+    """The office of the party's home state. None means unknown: no default stands in for it."""
 
 
 class Place(NamedTuple):
@@ -372,8 +373,8 @@ def parties_of(top: ParsedMapping) -> tuple[Party, ...]:
     for name, details in group.fields.items() if group else ():
         if isinstance(details, ParsedMapping):
             called, home = details.get("name", str), details.get("home", str)
-            if called is not None and home is not None:
-                parties.append(Party(PartyId(name), called, OfficeId(home)))
+            if called is not None:
+                parties.append(Party(PartyId(name), called, None if home is None else OfficeId(home)))
     return tuple(parties)
 
 

@@ -180,8 +180,8 @@ TOP: Final = Group(
                         Key(
                             "home",
                             Scalar("home-office"),
-                            "its office at home, whether it takes part or not",
-                            required=True,
+                            "the office of its home state, whether it takes part or not",
+                            default="not known",
                         ),
                     ),
                 ),
