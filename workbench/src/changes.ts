@@ -130,7 +130,7 @@ export function lasts(list: string, word: Key): boolean {
 export function addParty(story: Story): void {
   const id = freshName(story.text, "party");
   const name = say("party-number", { number: id.replace("party-", "") });
-  story.edit(put(story.text, ["parties", id], { name, home: officesOf(story.data)[0] ?? "EM" }));
+  story.edit(put(story.text, ["parties", id], { name }));
 }
 
 /** Add the office with these details, or take it away. A fault that divides all offices into groups keeps doing so. */

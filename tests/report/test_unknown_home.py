@@ -1,0 +1,80 @@
+"""A party without a home: its acts are accepted, and the answer says where its entitlement is not known."""
+
+import json
+import re
+
+import pytest
+from commands import ipchain
+
+import ipchain as api
+from ipchain.scenario.describing.writer import resolved
+from ipchain.scenario.files import shipped_scenarios
+from ipchain.scenario.loader import load
+
+NOTE = "it is not known whether"
+SALE = """\
+ipchain: 1
+title: A right is extended, then sold
+duration: 20 s
+offices: [EM, JP, GB]
+parties:
+  alice: {{name: Alice{alice}}}
+  bob: {{name: Bob{bob}}}
+steps:
+  - {{id: filing, at: 2 s, register: {{right: lamp, kind: {kind}, at_office: EM, owner: alice}}}}
+  - {{id: extension, at: 6 s, extend: {{right: lamp, at_office: EM, to: [JP]{route}}}}}
+  - {{id: sale, at: 12 s, assign: {{right: lamp, at_office: EM, from: alice, to: bob}}}}
+"""
+
+
+def write_sale(folder, *, alice=", home: EM", bob="", kind="trade-mark", route=""):
+    file = folder / "sale.ipchain.yaml"
+    file.write_text(SALE.format(alice=alice, bob=bob, kind=kind, route=route), encoding="utf-8")
+    return file
+
+
+def find_notes(result):
+    return [remark.en for remark in result.answer.remarks if NOTE in remark.en]
+
+
+def test_a_missing_home_stays_missing_in_the_resolved_scenario(tmp_path):
+    copy = tmp_path / "copy.ipchain.yaml"
+    copy.write_text(resolved(load(write_sale(tmp_path))), encoding="utf-8")
+    assert [party.home for party in load(copy).parties] == ["EM", None]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("changes", "named"),
+    [
+        ({}, "Bob"),
+        ({"kind": "design"}, "Bob"),
+        ({"alice": ""}, "Alice and Bob"),
+        ({"alice": "", "bob": ", home: JP"}, "Alice"),
+        ({"alice": "", "route": ", route: direct"}, None),
+        ({"bob": ", home: JP"}, None),
+        ({"bob": ", home: AR"}, None),
+    ],
+)
+def test_only_holders_of_a_designation_without_a_home_are_named(tmp_path, changes, named):
+    notes = find_notes(api.run(write_sale(tmp_path, **changes)))
+    assert [re.search(r"no home office for (.*), so", note)[1] for note in notes] == ([named] if named else [])
+
+
+@pytest.mark.slow
+def test_the_sale_is_accepted_and_every_report_has_the_note(tmp_path):
+    output = ipchain("run", write_sale(tmp_path).name, cwd=tmp_path)
+    folder = tmp_path / "runs/sale-1"
+    assert output.code == 0, output
+    assert json.loads((folder / "summary.json").read_bytes())["steps"][-1]["outcome"] == "final"
+    for report in (output.out, (folder / "summary.md").read_text(), (folder / "report.html").read_text()):
+        assert NOTE in " ".join(report.split())
+    assert "same trace hash" in ipchain("run", "runs/sale-1", cwd=tmp_path).out
+
+
+@pytest.mark.slow
+def test_the_note_is_given_with_several_ledgers(tmp_path):
+    (shipped,) = (file for name, file in shipped_scenarios() if name.endswith("two-exclusive-licences"))
+    file = tmp_path / "ledgers.ipchain.yaml"
+    file.write_text(re.sub(r", home: \w+", "", shipped.read_text(encoding="utf-8")), encoding="utf-8")
+    assert len(find_notes(api.run(file))) == 1
