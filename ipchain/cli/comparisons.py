@@ -7,6 +7,7 @@ Not here: playing (`ipchain.experiment.comparison`) and filing (`ipchain.report.
 """
 
 import hashlib
+import os
 import shlex
 import sys
 from collections.abc import Callable, Iterator, Sequence
@@ -27,7 +28,9 @@ from ipchain.names import Micros
 from ipchain.report.advice.sheet import advice_lines
 from ipchain.report.advice.wording import headline
 from ipchain.report.comparison import progress
+from ipchain.report.comparison.alerts import find_cell_alerts
 from ipchain.report.comparison.folder import FiledComparison, file_comparison, junit_of
+from ipchain.report.comparison.github import format_annotations
 from ipchain.report.comparison.kept_runs import gone, keep, wanted
 from ipchain.report.comparison.markdown import comparison_sheet
 from ipchain.report.comparison.questions import short_reply
@@ -36,6 +39,7 @@ from ipchain.report.comparison.terminal import answer_lines, broken_line, compar
 from ipchain.report.document.blocks import Paragraph
 from ipchain.report.folder import PAGE
 from ipchain.report.folder_names import LONGEST, slug
+from ipchain.report.github import is_github
 from ipchain.report.provenance import Stopwatch
 from ipchain.report.visible_text import as_json
 from ipchain.scenario.describing.writer import kept_source
@@ -85,7 +89,16 @@ def run_comparison(planned: PlannedComparison, settings: RunSettings, work: Work
             printer.print_lines([f"  Beside {summary.beside}, which has other inputs."])
     if not quiet or code is not Exit.HELD:
         say(conclusion(summary, filed.folder, again, code.value))
-    return ComparisonDone(filed.folder, code, as_json(summary), junit, sheet, broken_line(summary))
+    if is_github(os.environ):
+        printer.print_lines(format_annotations(summary, planned.named))
+    alerts = tuple(
+        f"{summary.made_from.scenario}, {cell}: {alert.message}"
+        for cell, cell_alerts in find_cell_alerts(summary).items()
+        for alert in cell_alerts
+    )
+    if quiet:
+        printer.print_lines(f"  {alert}" for alert in alerts)
+    return ComparisonDone(filed.folder, code, as_json(summary), junit, sheet, broken_line(summary), alerts)
 
 
 def progress_display(printer: Printer, name: str) -> AbstractContextManager[progress.OnProgress]:

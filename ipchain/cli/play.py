@@ -55,7 +55,10 @@ class Done(Struct, frozen=True):
 
 
 class ComparisonDone(Struct, frozen=True):
-    """A finished, saved comparison, with its summary in each format. `last` says so if the register broke."""
+    """A finished, saved comparison, with its summary in each format. `last` says so if the register broke.
+
+    `alerts` are the messages of `report.alerts`, each with its scenario and cell.
+    """
 
     folder: Path
     code: Exit
@@ -63,6 +66,7 @@ class ComparisonDone(Struct, frozen=True):
     junit: bytes
     markdown: str
     last: tuple[Block, ...] = ()
+    alerts: tuple[str, ...] = ()
 
 
 class Batch(Struct, frozen=True):

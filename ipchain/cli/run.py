@@ -2,8 +2,7 @@
 
 import os
 import sys
-from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import AbstractContextManager, ExitStack, redirect_stdout
 from dataclasses import dataclass, replace
 from fractions import Fraction
@@ -14,6 +13,7 @@ from typing import TYPE_CHECKING, Annotated, Final, Literal
 import msgspec
 from cyclopts import Parameter
 
+from ipchain.cli.ci_reports import CiReports
 from ipchain.cli.deadline import Deadline, terminated_like_interrupted, time_budget_us
 from ipchain.cli.diagnostics import print_problems
 from ipchain.cli.exit_codes import Exit, strongest, under_exit_zero
@@ -34,10 +34,7 @@ from ipchain.experiment.plan import (
 )
 from ipchain.experiment.runner import Signatures
 from ipchain.experiment.transports import BY_PROCESSES, Speed, Transport
-from ipchain.report.folder import PAGE, point_latest, ready, writable, write_whole
-from ipchain.report.github import append_job_summary, is_github
-from ipchain.report.junit import Suite, junit, merged_junit
-from ipchain.report.markdown import sheets
+from ipchain.report.folder import PAGE, point_latest, ready
 from ipchain.report.moments import clock
 from ipchain.report.summary import together
 from ipchain.report.visible_text import as_json, visible_text
@@ -244,12 +241,24 @@ def run(
     output: Output = PLAIN,
 ) -> Exit:
     """Run scenarios, judge them and save the results."""
-    with ExitStack() as unpacked:
-        return _run(scenarios, choice, flags, files, output, unpacked)
+    reports = CiReports(files.junit, files.summary_md)
+    try:
+        with ExitStack() as unpacked:
+            return _run(scenarios, choice, flags, files, output, unpacked, reports)
+    except BaseException as error:
+        if not flags.dry_run:
+            reports.write_after_error(error)
+        raise
 
 
 def _run(
-    scenarios: Sequence[str], choice: Choice, flags: RunFlags, files: FileFlags, output: Output, unpacked: ExitStack
+    scenarios: Sequence[str],
+    choice: Choice,
+    flags: RunFlags,
+    files: FileFlags,
+    output: Output,
+    unpacked: ExitStack,
+    reports: CiReports,
 ) -> Exit:
     transport, speed = transport_and_speed(flags.transport, flags.speed)
     if flags.why and transport != "simulated":
@@ -275,12 +284,10 @@ def _run(
     if flags.dry_run:
         return print_plan(planned, comparisons, files.runs, as_json=output.json)
     ready(files.runs)
-    for path in filter(None, (files.junit, files.summary_md)):
-        writable(path, _ANOTHER)
+    reports.check_writable()
     printer = Printer(output, alone=len(planned) == 1 and not comparisons)
     printer.open(planned, batches[0].settings)
-    finished: list[Done] = []
-    compared: list[ComparisonDone] = []
+    finished, compared = reports.runs, reports.comparisons
     try:
         with terminated_like_interrupted(), _only_json_on_stdout(output):
             for done in _results(batches, flags, Deadline.after(budget_us), printer):
@@ -289,8 +296,8 @@ def _run(
                 else:
                     compared.append(done)
     finally:
-        # Write the reports of finished runs even after an error.
-        _write_reports(finished, compared, files)
+        _point_latest(finished, compared, files.runs)
+    reports.write(list(_find_problems(reports, len(planned), len(comparisons), archives.values())))
     code = _code(finished, compared, len(planned), len(comparisons), flags, [one.code for one in archives.values()])
     if planned:
         printer.conclude(finished, len(planned), code)
@@ -419,25 +426,23 @@ def _code(
     return under_exit_zero(code) if flags.exit_zero else code
 
 
-_ANOTHER: Final = "another file"
+def _find_problems(
+    reports: CiReports, planned: int, comparisons: int, archives: Iterable["Reproduction"]
+) -> Iterator[str]:
+    """Yield the reasons for a non-zero exit code that the checks of the finished runs may not show."""
+    if len(reports.runs) < planned:
+        yield f"Not started: {planned - len(reports.runs)} of {counted(planned, 'run')}."
+    if len(reports.comparisons) < comparisons:
+        yield f"Not started: {comparisons - len(reports.comparisons)} of {counted(comparisons, 'comparison')}."
+    if Exit.INTERRUPTED in [done.code for done in reports.runs] + [done.code for done in reports.comparisons]:
+        yield "The command was interrupted."
+    for archive in archives:
+        if archive.code is not Exit.HELD:
+            yield " ".join(archive.conclusion())
 
 
-def _write_reports(finished: Sequence[Done], compared: Sequence[ComparisonDone], files: FileFlags) -> None:
-    """Update `latest`, and write the JUnit file and the Markdown summaries."""
-    if not finished and not compared:
-        return
-    newest = compared[-1].folder if compared else finished[-1].shown.folder
-    point_latest(files.runs, newest.name)
-    if files.junit is not None:
-        suites = [Suite(done.shown.summary, done.planned.scenario, done.shown.took_us) for done in finished]
-        write_whole(files.junit, merged_junit([junit(suites), *(done.junit for done in compared)]), _ANOTHER)
-    names = Counter(Path(path).name for path in {done.planned.scenario for done in finished})
-    paths = [(done.shown.summary, Path(done.planned.scenario)) for done in finished]
-    pages = [(summary, path.name if names[path.name] == 1 else str(path)) for summary, path in paths]
-    markdown = "\n".join(
-        [*([sheets(pages, finished[0].shown.language)] if pages else []), *(done.markdown for done in compared)]
-    )
-    if files.summary_md is not None:
-        write_whole(files.summary_md, markdown, _ANOTHER)
-    if is_github(os.environ):
-        append_job_summary(os.environ, markdown)
+def _point_latest(finished: Sequence[Done], compared: Sequence[ComparisonDone], runs: Path) -> None:
+    if compared:
+        point_latest(runs, compared[-1].folder.name)
+    elif finished:
+        point_latest(runs, finished[-1].shown.folder.name)

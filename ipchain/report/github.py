@@ -23,23 +23,31 @@ def is_github(environment: Mapping[str, str]) -> bool:
 def annotations(summary: "Summary", path: str) -> Iterator[str]:
     """Workflow commands: the answer, then every check that does not hold, as an error if it is a `must`.
 
-    The answer is a notice, and a warning if the register failed.
+    The answer is a notice, and a warning if the register failed. The alerts come last.
     """
+    from ipchain.report.alerts import find_run_alerts  # noqa: PLC0415 - see above
     from ipchain.report.markdown import first_lines  # noqa: PLC0415 - see above
 
+    run_title = f"{summary.title} (seed {summary.made_from.seed})"
     if (answer := summary.answer) is not None:
         command = "notice" if answer.register == "whole" else "warning"
-        title = _property(f"{summary.title} (seed {summary.made_from.seed})")
-        text = "%0A".join(map(_text, (*(line for _, line in first_lines(answer)), answer.expected.en)))
-        yield f"::{command} file={_property(path)},line=1,title={title}::{text}"
+        lines = (*(line for _, line in first_lines(answer)), answer.expected.en)
+        yield format_annotation(command, path, 1, run_title, *lines)
     for check in summary.checks:
         if not check.needs_attention:
             continue
         command = "error" if check.severity == "must" or summary.strict else "warning"
         word = "does not hold" if check.verdict == "does-not-hold" else "not tested"
-        title = _property(f"{check.id}: {word}")
-        text = _text(f"seed {summary.made_from.seed}: {check.observed} (required: {check.required})")
-        yield f"::{command} file={_property(path)},line={max(1, check.line)},title={title}::{text}"
+        text = f"seed {summary.made_from.seed}: {check.observed} (required: {check.required})"
+        yield format_annotation(command, path, check.line, f"{check.id}: {word}", text)
+    for alert in find_run_alerts(summary):
+        yield format_annotation("error" if alert.is_error else "warning", path, 1, run_title, alert.message)
+
+
+def format_annotation(command: str, path: str, line: int, title: str, *lines: str) -> str:
+    """Format one workflow command. A check without a line in the file (0) is shown at the first."""
+    text = "%0A".join(map(_text, lines))
+    return f"::{command} file={_property(path)},line={max(1, line)},title={_property(title)}::{text}"
 
 
 def append_job_summary(environment: Mapping[str, str], text: str) -> None:

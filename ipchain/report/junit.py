@@ -8,6 +8,8 @@ command also stand in the text of a failure, because some viewers drop propertie
 The answer of the run stands in the suite's properties and output, and begins the text of every failure. A check that
 holds because the register failed as expected has it as its own output.
 
+An alert (`report.alerts`) is one more case: an error if the exit code is not 0 because of it, else skipped.
+
 The copy in a run folder has no times: equal runs leave equal bytes. A copy asked for with `--junit` has them.
 """
 
@@ -18,6 +20,7 @@ from xml.etree.ElementTree import Element, SubElement, fromstring, indent, tostr
 
 from msgspec import Struct
 
+from ipchain.report.alerts import Alert, find_run_alerts
 from ipchain.report.markdown import answer_lines, expected, headword
 from ipchain.report.provenance import reproduce_run
 from ipchain.report.summary import CheckWord, Judged, Summary, shows_a_break
@@ -41,7 +44,10 @@ _COUNTED: Final = {
 
 
 class Case(Struct, frozen=True, kw_only=True):
-    """One check, of a run or of a cell. `why` is shown unless it holds, `output` if it does."""
+    """One check, of a run or of a cell. `why` is shown unless it holds, `output` if it does.
+
+    The message of an alert is `observed` alone, without the word of the verdict.
+    """
 
     id: str
     file: str
@@ -51,6 +57,7 @@ class Case(Struct, frozen=True, kw_only=True):
     observed: str
     why: Sequence[str]
     output: str = ""
+    is_alert: bool = False
 
 
 class Suite(Struct, frozen=True):
@@ -64,6 +71,25 @@ class Suite(Struct, frozen=True):
 def junit(suites: Iterable[Suite]) -> bytes:
     """The bytes of a JUnit file over these runs, in order."""
     return document([_suite(one) for one in suites])
+
+
+def command_junit(errors: Iterable[Alert]) -> bytes:
+    """Return a JUnit file with the errors of the command itself, which belong to no run."""
+    return document([suite_element("ipchain run", {}, [alert_case(error, "") for error in errors], "")])
+
+
+def alert_case(alert: Alert, file: str, *details: str) -> Case:
+    """Return the case that shows an alert, with these lines below its message."""
+    return Case(
+        id=alert.id,
+        file=file,
+        line=0,
+        verdict="not-tested" if alert.is_error else "does-not-hold",
+        is_needed=alert.is_error,
+        observed=alert.message,
+        why=(alert.message, *details),
+        is_alert=True,
+    )
 
 
 def merged_junit(documents: Iterable[bytes]) -> bytes:
@@ -114,7 +140,8 @@ def _case_element(suite: str, case: Case) -> Element:
         element.set("line", str(case.line))
     if case.verdict != "holds":
         tag, word = _OUTCOMES[case.is_needed, case.verdict]
-        outcome = SubElement(element, tag, message=visible_text(f"{word}: {case.observed}"))
+        message = case.observed if case.is_alert else f"{word}: {case.observed}"
+        outcome = SubElement(element, tag, message=visible_text(message))
         if case.is_needed:
             outcome.set("type", case.verdict)
         outcome.text = "\n".join(visible_text(line) for line in case.why if line)
@@ -138,7 +165,10 @@ def _suite(suite: Suite) -> Element:
         "simulated_seconds": f"{summary.ended_at_us / 1_000_000:.6f}",
         "trace_sha256": summary.trace_sha256,
     }
-    cases = (_case(check, suite) for check in summary.checks)
+    cases = [_case(check, suite) for check in summary.checks]
+    for alert in find_run_alerts(summary):
+        details = (facts.get("answer", ""), f"reproduce: {reproduce_run(summary, suite.file)}")
+        cases.append(alert_case(alert, suite.file, *details))
     return suite_element(f"{origin.scenario} [seed={origin.seed}]", facts, cases, _output(summary), suite.took_us)
 
 

@@ -11,6 +11,7 @@ from msgspec.structs import replace
 
 from ipchain.diagram.model import Diagram
 from ipchain.names import Micros
+from ipchain.report.alerts import find_run_alerts
 from ipchain.report.answer.layout import GROUNDS_SHOWN, Explained, explained, layout_of
 from ipchain.report.answer.model import Answer, Asked, StepLine, as_text
 from ipchain.report.document.blocks import Block, Content, Paragraph, Span
@@ -146,10 +147,13 @@ def diagram_lines(diagram: Diagram, language: Language = ENGLISH) -> Iterator[Pa
 
 
 def failures(shown: ShownRun) -> Iterator[Block]:
-    """What `--quiet` leaves: nothing for a run that holds."""
-    if shown.summary.verdict in ("holds", "nothing-to-judge") and shown.summary.ended == "completed":
+    """What `--quiet` leaves: nothing for a run that holds, unless its register failed unexpectedly."""
+    summary = shown.summary
+    warnings = [alert for alert in find_run_alerts(summary) if not alert.is_error]
+    if summary.verdict in ("holds", "nothing-to-judge") and summary.ended == "completed" and not warnings:
         return
     yield from one_of_several(shown, verbose=0)
+    yield from (Paragraph(f"  {warning.message}", "bad") for warning in warnings)
 
 
 def conclusion(runs: Sequence[ShownRun], verdict: VerdictWord, code: int) -> Iterator[Block]:

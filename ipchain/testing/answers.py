@@ -42,6 +42,7 @@ class _RunAnswer:
     law: str = ""
     expected: str = ""
     first_lines: str = ""
+    alert: str = ""
 
     @property
     def has_failed(self) -> bool:
@@ -85,10 +86,10 @@ class Answers:
 
 
 def _told(report: pytest.TestReport) -> Iterator[_RunAnswer]:
-    """The answers among the properties of a test's call. Each begins with `answer` and ends with `register`."""
+    """The answers among the properties of a test's call. Each has an `answer` and ends with `register`."""
     found: dict[str, str] = {}
     for name, value in getattr(report, "user_properties", ()) if report.when == "call" else ():
-        if name in ("answer", "law", "expected", "first_lines"):
+        if name in ("answer", "law", "expected", "first_lines", "alert"):
             found[name] = str(value)
         elif name == "register" and "answer" in found and value in ("whole", *_COUNTED_AS):
             yield _RunAnswer(report, register=str(value), **found)
@@ -105,6 +106,8 @@ def _lines(file: str, every: Sequence[_RunAnswer], most: int | None) -> Iterator
         yield f"{told.report.nodeid}: {first}"
         yield from (f"  {line}" for line in others)
         yield f"  {told.expected}"
+        if told.alert:
+            yield f"  {told.alert}"
     if most is not None and len(runs) > most:
         yield f"{file}: {len(runs) - most} more; -v shows them"
     if len(runs) > 1 and (failures := Counter(told.register for told in runs if told.has_failed)):

@@ -21,6 +21,7 @@ from ipchain.experiment.explanation import explanation
 from ipchain.experiment.plan import cells_where, is_stored_input, seeds_of
 from ipchain.experiment.tally import Check, worst
 from ipchain.experiment.workers import WorkerPool
+from ipchain.report.alerts import find_run_alerts
 from ipchain.report.comparison.build_summary import comparison_summary
 from ipchain.report.comparison.questions import short_reply
 from ipchain.report.markdown import ENDED, VERDICTS, how_many_hold
@@ -210,7 +211,7 @@ class RunItem(_ScenarioItem):
 
     def runtest(self) -> None:
         """Play it and judge it."""
-        result = runner.run(self.scenario, seed=self.seed)
+        result = runner.run(self.scenario, seed=self.seed, strict=self.config.getoption("ipchain_strict"))
         if result.interrupted:
             raise KeyboardInterrupt
         summary = summarise(result, made_from(result, resolved(result.scenario).encode()), None)
@@ -221,6 +222,7 @@ class RunItem(_ScenarioItem):
             ("seed", str(self.seed)),
             ("verdict", word),
             ("trace_sha256", summary.trace_sha256),
+            *(("alert", alert.message) for alert in find_run_alerts(summary, "--ipchain-strict") if not alert.is_error),
             *properties(summary.answer),
         ]
         lines = result.scenario.source.decode(errors="replace").splitlines()
@@ -254,6 +256,7 @@ class TogetherItem(_ScenarioItem):
             cells=[cell.choice for cell in self.cells],
             seeds=self.seeds,
             where=WorkerPool(1, None),
+            strict=self.config.getoption("ipchain_strict"),
             reader=short_reply,
         )
         if made.ended == "interrupted":
@@ -272,7 +275,10 @@ class TogetherItem(_ScenarioItem):
     def _again(self) -> str:
         where = [part for text in self.config.getoption("ipchain_where") for part in ("--where", text)]
         seeds: str = self.config.getoption("ipchain_seeds")
-        return shlex.join(["ipchain", "run", self.scenario.path, *(["--seeds", seeds] if seeds else []), *where])
+        words = ["ipchain", "run", self.scenario.path, *(["--seeds", seeds] if seeds else []), *where]
+        if self.config.getoption("ipchain_strict"):
+            words.append("--strict")
+        return shlex.join(words)
 
 
 def _as_typed(path: Path) -> str:

@@ -37,6 +37,11 @@ def pytest_addoption(parser: pytest.Parser) -> None:
         default="fail",
         help="fail or skip a run in which a required check was not tested",
     )
+    group.addoption(
+        "--ipchain-strict",
+        action="store_true",
+        help="require the optional checks too, so that a fork fails beyond the protocol's fault tolerance as well",
+    )
     group.addoption("--ipchain-allow-code", action="store_true", help="let the Python files run that scenarios name")
     group.addoption("--ipchain-lock", action="store_true", help="fail if a trace hash differs from ipchain.lock")
     group.addoption("--ipchain-update-lock", action="store_true", help="write the traces of these runs to ipchain.lock")
@@ -93,6 +98,7 @@ def ipchain_run(request: pytest.FixtureRequest) -> "Callable[..., Result]":
     from ipchain.api import play  # noqa: PLC0415 - see above
 
     def run(scenario: "Playable", **how: Any) -> "Result":
+        how.setdefault("strict", request.config.getoption("ipchain_strict"))
         result = play.run(scenario, **how)
         request.node.user_properties += [
             ("scenario", result.scenario.name),

@@ -266,3 +266,37 @@ def test_the_commands_of_the_examples_work(tmp_path):
     assert ran.returncode == 0, ran.stdout + ran.stderr
     assert "1 passed" in ran.stdout
     assert (tmp_path / "scenarios.xml").is_file()
+
+
+FORK = """\
+ipchain: 1
+title: The ledger forks
+offices: 3
+consensus: {model: raft, first_leader: QM}
+duration: 6 s
+load:
+  - {register: {kind: trade-mark}, rate: 2 / s, until: 5 s}
+faults:
+  - {at: 2 s, byzantine: {office: QM, behaviour: [equivocate]}}
+expect:
+  - limit: {metric: time_to_final, stat: median, below: 60 s}
+"""
+
+
+@pytest.mark.slow
+def test_an_unexpected_fork_names_the_option_that_fails_it(tests, pytester):
+    lenient = tests("-q", "--disable-warnings", "--junitxml=r.xml", fork=FORK)
+    assert lenient.ret == 0
+    for report in (lenient.stdout.str(), (pytester.path / "r.xml").read_text(encoding="utf-8")):
+        assert re.search("SPLIT: .* With --ipchain-strict, this fails", report)
+
+    strict = tests("--ipchain-strict")
+    strict.assert_outcomes(failed=1)
+    assert "Reproduce: ipchain run fork.ipchain.yaml --seed 1 --strict" in strict.stdout.str()
+
+
+@pytest.mark.slow
+def test_the_fixture_follows_the_strict_option(tests, pytester):
+    pytester.makepyfile(test_own="def test_fork(ipchain_run): ipchain_run('fork.ipchain.yaml').assert_holds()")
+    tests("test_own.py", fork=FORK).assert_outcomes(passed=1)
+    tests("test_own.py", "--ipchain-strict").assert_outcomes(failed=1)

@@ -107,6 +107,10 @@ class CheckTold(Struct, frozen=True, kw_only=True):
     about: Annotated[str, Meta(description="the guarantee that it names, or the caption of its step; or empty")] = ""
     outcome: Annotated[str, Meta(description="how that step or its motion must end; or empty")] = ""
 
+    def is_idle_in(self, part: CheckInCell) -> bool:
+        """True for a built-in guarantee that found nothing to check in any run of this cell."""
+        return self.built_in and not (part.held + part.broke + part.untested + part.left_over)
+
 
 class Spread(Struct, frozen=True, kw_only=True):
     """An estimate with its interval. `no_interval` says why there is none."""

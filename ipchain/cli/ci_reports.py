@@ -1,0 +1,88 @@
+"""The reports of `ipchain run` for a build server: JUnit, the Markdown summary, and GitHub's job summary.
+
+They agree with the exit code: a command that exits non-zero leaves a failure or an error in them, also when it
+ended before its first run. Otherwise a build server would show the green report of an earlier command.
+"""
+
+import os
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from pathlib import Path
+from typing import Final
+
+from ipchain.cli.play import ComparisonDone, Done
+from ipchain.errors import ComputerError
+from ipchain.report.alerts import Alert, find_run_alerts
+from ipchain.report.document.blocks import Paragraph, Strong
+from ipchain.report.document.markdown import as_markdown
+from ipchain.report.folder import writable, write_whole
+from ipchain.report.github import append_job_summary, is_github
+from ipchain.report.junit import Suite, command_junit, junit, merged_junit
+from ipchain.report.markdown import sheets
+
+_ANOTHER: Final = "another file"
+
+
+class CiReports:
+    """Collects the results of one command, and writes the reports that it asks for."""
+
+    def __init__(self, junit_file: Path | None, markdown_file: Path | None) -> None:
+        self._junit_file = junit_file
+        self._markdown_file = markdown_file
+        self._has_job_summary = False
+        self.runs: list[Done] = []
+        self.comparisons: list[ComparisonDone] = []
+
+    def check_writable(self) -> None:
+        """Raise ComputerError before the first run if a report could not be written after the last."""
+        for path in filter(None, (self._junit_file, self._markdown_file)):
+            writable(path, _ANOTHER)
+
+    def write(self, problems: Sequence[str] = ()) -> None:
+        """Write the reports. `problems` are the command's own, which no run shows. Raises ComputerError."""
+        errors = [Alert("command", is_error=True, message=problem) for problem in problems]
+        if self._junit_file is not None:
+            write_whole(self._junit_file, self._format_junit(errors), _ANOTHER)
+
+        markdown = self._format_markdown(errors)
+        if self._markdown_file is not None:
+            write_whole(self._markdown_file, markdown, _ANOTHER)
+        if is_github(os.environ) and not self._has_job_summary:
+            self._has_job_summary = True
+            append_job_summary(os.environ, markdown)
+
+    def write_after_error(self, error: BaseException) -> None:
+        """Write the results so far, with the error that ended the command. A failure to write must not hide it."""
+        reason = "interrupted" if isinstance(error, KeyboardInterrupt) else str(error) or type(error).__name__
+        with suppress(ComputerError):
+            self.write([f"The command did not finish: {' '.join(reason.split())}"])
+
+    def _format_junit(self, errors: Sequence[Alert]) -> bytes:
+        suites = [Suite(done.shown.summary, done.planned.scenario, done.shown.took_us) for done in self.runs]
+        documents = [junit(suites), *(done.junit for done in self.comparisons)]
+        if errors:
+            documents.append(command_junit(errors))
+        return merged_junit(documents)
+
+    def _format_markdown(self, errors: Sequence[Alert]) -> str:
+        alerts = [*(error.message for error in errors), *self._describe_alerts()]
+        sections = [as_markdown([Paragraph(Strong(alert)) for alert in alerts])] if alerts else []
+
+        if self.runs:
+            name_counts = Counter(Path(path).name for path in {done.planned.scenario for done in self.runs})
+            pages = []
+            for done in self.runs:
+                path = Path(done.planned.scenario)
+                pages.append((done.shown.summary, path.name if name_counts[path.name] == 1 else str(path)))
+            sections.append(sheets(pages, self.runs[0].shown.language))
+
+        return "\n".join([*sections, *(done.markdown for done in self.comparisons)])
+
+    def _describe_alerts(self) -> Iterator[str]:
+        for run in self.runs:
+            origin = run.shown.summary.made_from
+            for alert in find_run_alerts(run.shown.summary):
+                yield f"{origin.scenario}, seed {origin.seed}: {alert.message}"
+        for comparison in self.comparisons:
+            yield from comparison.alerts

@@ -1,0 +1,74 @@
+"""What a build must be told although no required check says it. JUnit, GitHub, Markdown and pytest all show these.
+
+A register may fail while the verdict is HOLDS, and a run may exit non-zero while every check holds.
+"""
+
+from collections.abc import Iterator, Sequence
+from typing import Final, NamedTuple
+
+from ipchain.report.answer.model import RegisterState
+from ipchain.report.markdown import ENDED
+from ipchain.report.summary import CheckWord, Summary, VerdictWord, shows_a_break
+from ipchain.scenario.sections.expectations import is_needed
+from ipchain.sentences.sentence import Section
+
+_say: Final = Section("terminal")
+
+
+class Alert(NamedTuple):
+    """One message for a build. An error goes with a non-zero exit code; a warning does not change the code."""
+
+    id: str
+    is_error: bool
+    message: str
+
+
+class CheckResult(NamedTuple):
+    """A check that had something to examine, in one run or in the runs of one cell."""
+
+    id: str
+    kind: str
+    verdict: CheckWord
+    is_required: bool
+
+
+def find_run_alerts(summary: Summary, strict_flag: str = "--strict") -> list[Alert]:
+    """Return the alerts of one run. `strict_flag` is the caller's name for the strict mode."""
+    checks = [
+        CheckResult(check.id, check.kind, check.verdict, is_needed(check.severity, strict=summary.strict))
+        for check in summary.checks
+        if not check.is_idle
+    ]
+    register = "whole" if summary.answer is None else summary.answer.register
+    alerts = list(warn_of_unexpected_failure(register, summary.verdict, checks, strict_flag))
+
+    if summary.verdict != "holds" or summary.ended != "completed":
+        alerts += explain_untested(checks, ENDED.get(summary.ended, ""))
+    return alerts
+
+
+def warn_of_unexpected_failure(
+    register: RegisterState, verdict: VerdictWord, checks: Sequence[CheckResult], strict_flag: str = "--strict"
+) -> Iterator[Alert]:
+    """Warn of a register that split, broke a guarantee or stalled, unless that was expected or fails the verdict."""
+    if register == "whole" or verdict == "does-not-hold" or _is_expected(register, checks):
+        return
+
+    optional = {check.verdict for check in checks if not check.is_required}
+    fails_if_strict = "does-not-hold" in optional or (verdict == "holds" and "not-tested" in optional)
+    remedy = _say("alert-strict", flag=strict_flag) if fails_if_strict else _say("alert-add-expectation")
+    yield Alert("register", is_error=False, message=_say(f"alert-{register}", remedy=remedy).text())
+
+
+def explain_untested(checks: Sequence[CheckResult], reason: str = "") -> Iterator[Alert]:
+    """Give a result that does not pass an error, unless a required check already explains it."""
+    if all(check.verdict == "holds" for check in checks if check.is_required):
+        yield Alert("verdict", is_error=True, message=reason or _say("alert-nothing-tested").text())
+
+
+def _is_expected(register: RegisterState, checks: Sequence[CheckResult]) -> bool:
+    """True if a `violates` saw the failure. Expecting another guarantee to break does not excuse a split."""
+    breaks = [check for check in checks if shows_a_break(check.kind, check.verdict)]
+    if register == "split" and any(check.id == "same-ledger" and check.kind != "violates" for check in breaks):
+        return False
+    return any(check.kind == "violates" for check in breaks)

@@ -1,0 +1,30 @@
+"""What GitHub Actions shows of a comparison beside the lines of its scenario."""
+
+from collections.abc import Iterator
+
+from ipchain.report.comparison.alerts import find_cell_alerts
+from ipchain.report.comparison.answer import answer_of
+from ipchain.report.comparison.summary import ComparisonSummary
+from ipchain.report.comparison.wording import count_of
+from ipchain.report.github import format_annotation
+from ipchain.report.markdown import VERDICTS
+
+
+def format_annotations(summary: ComparisonSummary, path: str) -> Iterator[str]:
+    """Yield workflow commands: the answer, each required check that fails in a cell, and the alerts."""
+    answer = answer_of(summary)
+    yield format_annotation(
+        "notice" if answer.register == "whole" else "warning", path, 1, summary.title, answer.text()
+    )
+
+    for check in summary.checks:
+        for part in check.cells:
+            if check.needed and part.verdict != "holds" and not check.is_idle_in(part):
+                title = f"{check.id}: {VERDICTS[part.verdict].lower()}"
+                text = f"{part.cell}: {count_of(check, part)} (required: {check.required})"
+                yield format_annotation("error", path, check.line, title, text)
+
+    for cell, alerts in find_cell_alerts(summary).items():
+        for alert in alerts:
+            command = "error" if alert.is_error else "warning"
+            yield format_annotation(command, path, 1, f"{summary.title} ({cell})", alert.message)

@@ -1,0 +1,146 @@
+"""A fork is never silent in CI, and the reports for a build server agree with the exit code."""
+
+from xml.etree import ElementTree as ET
+
+import pytest
+from commands import BROKEN, HEALTHY, WRONG, ipchain, write
+
+from ipchain.report.alerts import CheckResult, warn_of_unexpected_failure
+
+NO_EXPECTATION = """\
+ipchain: 1
+title: The ledger forks
+offices: 3
+consensus: {model: raft, first_leader: QM}
+duration: 6 s
+load:
+  - {register: {kind: trade-mark}, rate: 2 / s, until: 5 s}
+faults:
+  - {at: 2 s, byzantine: {office: QM, behaviour: [equivocate]}}
+"""
+FORK = NO_EXPECTATION + "expect:\n  - limit: {metric: time_to_final, stat: median, below: 60 s}\n"
+EXPECTED_FORK = NO_EXPECTATION + "expect:\n  - violates: same-ledger\n"
+STALL = HEALTHY.replace("20 s", "60 s") + (
+    "load:\n  - {register: {kind: trade-mark}, rate: 1 / s, until: 15 s}\nfaults:\n  - {at: 10 s, crash: [RU, AU]}\n"
+)
+COMPARE = "variants:\n  duration: {short: 6 s, long: 7 s}\ncompare: {axes: {duration: [short, long]}, seeds: 1-2}\n"
+STRICT_HINT = "With --strict, this fails."
+
+
+class Build:
+    """One quiet `ipchain run` under GitHub Actions, with everything that it leaves for the build server."""
+
+    def __init__(self, folder, *words, **scenarios):
+        write(folder, **scenarios)
+        files = [f"{name}.ipchain.yaml" for name in scenarios]
+        output = ipchain(
+            *("run", *files, "-q", "--jobs", "1", "--junit", "r.xml", "--summary-md", "r.md", *words),
+            cwd=folder,
+            GITHUB_ACTIONS="true",
+            GITHUB_STEP_SUMMARY="job.md",
+        )
+        self.code = output.code
+        lines = output.out.splitlines()
+        self.terminal = "\n".join(line for line in lines if not line.startswith("::"))
+        self.warnings = "\n".join(line for line in lines if line.startswith("::warning"))
+        self.errors = "\n".join(line for line in lines if line.startswith("::error"))
+        self.junit = ET.parse(folder / "r.xml").getroot()  # noqa: S314 - our own output
+        self.markdown = (folder / "r.md").read_text(encoding="utf-8")
+        self.job_summary = (folder / "job.md").read_text(encoding="utf-8")
+
+    @property
+    def is_red(self):
+        return int(self.junit.get("failures")) + int(self.junit.get("errors")) > 0
+
+    def messages(self, case):
+        return [outcome.get("message") for outcome in self.junit.findall(f".//testcase[@name='{case}']/*")]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("words", "scenarios", "count"),
+    [
+        ((), {"fork": FORK}, 1),
+        (("--seeds", "1-2"), {"healthy": HEALTHY, "fork": FORK}, 2),
+        ((), {"fork": FORK + COMPARE}, 2),
+    ],
+    ids=["one run", "several runs", "comparison"],
+)
+def test_an_unexpected_fork_exits_0_and_shows_everywhere(tmp_path, words, scenarios, count):
+    build = Build(tmp_path, *words, **scenarios)
+    assert (build.code, build.is_red, build.errors) == (0, False, "")
+    assert len(build.messages("register")) == count
+    assert build.job_summary == build.markdown
+    for report in (build.terminal, build.warnings, build.markdown.replace("\\", ""), *build.messages("register")):
+        assert "SPLIT" in report
+        assert STRICT_HINT in report
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("scenario", [FORK, FORK + COMPARE, NO_EXPECTATION], ids=["run", "comparison", "bare"])
+def test_strict_fails_the_fork_as_the_hint_says(tmp_path, scenario):
+    build = Build(tmp_path, "--strict", fork=scenario)
+    assert (build.code, build.is_red) == (1, True)
+    assert "same-ledger" in build.errors
+    assert STRICT_HINT not in build.terminal
+
+
+@pytest.mark.slow
+def test_an_expected_fork_stays_quiet(tmp_path):
+    build = Build(tmp_path, fork=EXPECTED_FORK)
+    assert (build.code, build.terminal, build.messages("register")) == (0, "", [])
+
+
+@pytest.mark.slow
+def test_a_stall_is_shown_without_a_hint_that_would_not_help(tmp_path):
+    build = Build(tmp_path, stall=STALL)
+    assert build.code == 0
+    assert "STALLED" in build.terminal
+    assert "--strict" not in build.terminal
+    assert Build(tmp_path, "--strict", stall=STALL).code == 0
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("words", "scenarios", "code", "case", "message"),
+    [
+        ((), {"fork": NO_EXPECTATION}, 3, "verdict", "No required check was tested."),
+        ((), {"fork": NO_EXPECTATION + COMPARE}, 3, "verdict", "No required check was tested."),
+        ((), {"unchecked": HEALTHY.partition("expect:")[0] + "built_in: off\n"}, 3, "verdict", "No required check"),
+        (("--fail-fast",), {"broken": BROKEN, "healthy": HEALTHY}, 1, "command", "Not started: 1 of 2 runs."),
+        ((), {"wrong": WRONG}, 2, "command", "duration"),
+        (("--tag", "absent"), {"healthy": HEALTHY}, 5, "command", "The command did not finish"),
+    ],
+)
+def test_a_command_that_exits_non_zero_leaves_red_reports(tmp_path, words, scenarios, code, case, message):
+    build = Build(tmp_path, *words, **scenarios)
+    assert (build.code, build.is_red) == (code, True)
+    assert message in build.messages(case)[0]
+    assert message in build.markdown
+
+
+@pytest.mark.slow
+def test_a_time_budget_that_runs_out_leaves_a_red_report(tmp_path):
+    build = Build(tmp_path, "--seeds", "1-3", "--time-budget", "1ms", healthy=HEALTHY)
+    assert (build.code, build.is_red) == (3, True)
+
+
+def test_a_wrong_option_replaces_the_report_of_an_earlier_command(tmp_path):
+    (tmp_path / "r.xml").write_text('<testsuites failures="0" errors="0"/>')
+    build = Build(tmp_path, "--speed", "3", healthy=HEALTHY)
+    assert (build.code, build.is_red) == (2, True)
+
+
+def test_a_dry_run_writes_no_report(tmp_path):
+    write(tmp_path, wrong=WRONG)
+    assert ipchain("run", "wrong.ipchain.yaml", "--dry-run", "--junit", "r.xml", cwd=tmp_path).code == 2
+    assert not (tmp_path / "r.xml").exists()
+
+
+def test_expecting_another_violation_does_not_excuse_a_fork():
+    checks = [
+        CheckResult("two-owners", "violates", "holds", is_required=True),
+        CheckResult("same-ledger", "always", "does-not-hold", is_required=False),
+    ]
+    assert [alert.message[:5] for alert in warn_of_unexpected_failure("split", "holds", checks)] == ["SPLIT"]
+    assert list(warn_of_unexpected_failure("broken", "holds", checks[:1])) == []
