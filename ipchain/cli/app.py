@@ -13,7 +13,7 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from difflib import get_close_matches
 from functools import partial
-from typing import Final
+from typing import Any, Final
 
 from msgspec import Struct
 
@@ -36,198 +36,196 @@ class Verb(Struct, frozen=True):
 
 
 VERBS: Final = (
-    Verb("init", "ipchain.cli.init:init", "Start here", "Create a folder with a short scenario to change."),
-    Verb(
-        "check", "ipchain.cli.check:check", "Start here", "Report errors and advice for scenarios without running them."
-    ),
-    Verb("explain", "ipchain.cli.explain:explain", "Start here", "Explain a scenario, a keyword or an error code."),
-    Verb(
-        "import",
-        "ipchain.cli.import_preview:preview",
-        "Start here",
-        "Show which rights a scenario would take from the files of a register, and which not.",
-        "Exit codes: 0 all can be taken, 1 some records cannot, 2 wrong usage or unreadable files.",
-    ),
+    Verb("init", "ipchain.cli.init:init", "Start here", "Create a folder with a short example scenario."),
     Verb(
         "run",
         "ipchain.cli.run:run",
         "Start here",
-        "Run scenarios, judge them and save the results.",
-        "Exit codes: 0 holds, 1 does not hold, 2 wrong usage or scenario, 3 not tested, 4 disk or memory problem, "
-        "5 nothing to run, 70 a bug in ipchain, 130 interrupted.",
+        "Run scenarios, check their expectations and save the results.",
+        "Exit codes: 0 holds, 1 does not hold, 2 wrong usage or scenario, 3 not tested, 4 disk or memory problem, 5 "
+        "nothing to run, 70 a bug in ipchain, 130 interrupted.",
     ),
+    Verb("check", "ipchain.cli.check:check", "Start here", "Find errors in scenarios without running them."),
     Verb(
-        "ask",
-        "ipchain.cli.ask:ask",
+        "list",
+        "ipchain.cli.listing:show",
         "Start here",
-        "Put a question to a stored run, or list the questions that it can answer.",
-        "Exit codes: 0 answered, whatever the answer is, 2 wrong question or damaged run folder, 4 disk or memory "
-        "problem, 130 interrupted.",
+        "List examples, offices, models, faults, checks, metrics and more.",
+    ),
+    Verb("explain", "ipchain.cli.explain:explain", "Scenarios", "Explain a scenario, a keyword or an error code."),
+    Verb("scenarios", "ipchain.cli.scenarios:scenarios", "Scenarios", "Copy a bundled scenario to edit it.", exits=""),
+    Verb(
+        "import",
+        "ipchain.cli.import_preview:preview",
+        "Scenarios",
+        "Preview which rights a scenario would import from register files.",
+        "Exit codes: 0 all can be taken, 1 some records cannot, 2 wrong usage or unreadable files.",
     ),
     Verb(
         "advise",
         "ipchain.cli.advise:advise",
-        "Start here",
-        "Recommend a configuration for the needs of a consortium.",
-        "Exit codes: 0 one fits, 1 nothing fits, 2 wrong usage or needs file, 4 disk or memory problem, "
-        "130 interrupted.",
-    ),
-    Verb(
-        "findings",
-        "ipchain.cli.findings:findings",
-        "Start here",
-        "Print what the shipped scenarios show, check it by playing, or write the briefing.",
-        "Exit codes: 0 done, 1 a run contradicts a finding, 2 wrong usage, 4 disk problem, 130 interrupted.",
+        "Scenarios",
+        "Recommend a configuration for a consortium's requirements.",
+        "Exit codes: 0 one fits, 1 nothing fits, 2 wrong usage or needs file, 4 disk or memory problem, 130 "
+        "interrupted.",
     ),
     Verb(
         "report",
         "ipchain.cli.report:report",
-        "Start here",
-        "Write the page of a run again, in another language or for another reader.",
+        "Results",
+        "Regenerate a run's HTML report for another language or audience.",
         "Exit codes: 0 done, 2 wrong usage or damaged run folder, 4 disk or memory problem.",
+    ),
+    Verb(
+        "ask",
+        "ipchain.cli.ask:ask",
+        "Results",
+        "Ask a question about a stored run, or list possible questions.",
+        "Exit codes: 0 answered, whatever the answer is, 2 wrong question or damaged run folder, 4 disk or memory "
+        "problem, 130 interrupted.",
+    ),
+    Verb(
+        "compare",
+        "ipchain.cli.compare:compare",
+        "Results",
+        "Show what changed between stored runs, or reanalyse a comparison.",
+        "Exit codes: 0 done or holds, 1 does not hold, 2 wrong usage, 3 not tested.",
+    ),
+    Verb(
+        "export",
+        "ipchain.cli.export:export",
+        "Results",
+        "Export tables as CSV, JSON Lines or Parquet, or registers as WIPO ST.96.",
+        "Exit codes: 0 done, 2 wrong usage, 4 disk problem or missing extra.",
+    ),
+    Verb(
+        "archive",
+        "ipchain.cli.archive:archive",
+        "Results",
+        "Pack runs into one file that others can cite and reproduce.",
+        "Exit codes: 0 done, 2 wrong usage or damaged run folder, 4 disk problem, 5 no run.",
+    ),
+    Verb(
+        "findings",
+        "ipchain.cli.findings:findings",
+        "Results",
+        "Print or verify the findings of the bundled scenarios, or write the briefing.",
+        "Exit codes: 0 done, 1 a run contradicts a finding, 2 wrong usage, 4 disk problem, 130 interrupted.",
+    ),
+    Verb(
+        "fuzz",
+        "ipchain.cli.fuzz:fuzz",
+        "Protocol testing",
+        "Run random fault schedules and look for invariant violations.",
+        "Exit codes: 0 all hold, 1 a violation was found, 2 wrong usage or scenario, 3 not everything was run or "
+        "reached, 5 nothing to run, 70 a bug in ipchain.",
+    ),
+    Verb(
+        "shrink",
+        "ipchain.cli.shrink:shrink_scenario",
+        "Protocol testing",
+        "Reduce a failing scenario to the smallest one that fails the same check.",
+        "Exit codes: 0 written, 2 wrong usage or scenario, 3 no check fails, 70 a bug in ipchain.",
+    ),
+    Verb(
+        "explore",
+        "ipchain.cli.explore:explore",
+        "Protocol testing",
+        "Model-check a protocol: try every order of events among a few offices.",
+        "Exit codes: 0 no violation, 1 a violation, 2 wrong usage, 3 a saved schedule no longer applies.",
+    ),
+    Verb(
+        "validate",
+        "ipchain.cli.validate:validate",
+        "Protocol testing",
+        "Compare the protocols with their published measurements.",
+        "Exit codes: 0 all hold, 1 one does not hold, 2 wrong usage, 3 one is not tested.",
     ),
     Verb(
         "certify",
         "ipchain.cli.certify:certify",
         "Certificates",
-        "Write certificates to files, from a run or a running office.",
+        "Issue certificates from a run or a running office.",
         "Exit codes: 0 written, 2 wrong usage or scenario, 3 written but not proven, 4 disk problem or no office.",
     ),
     Verb(
         "verify",
         "ipchain.cli.verify:verify",
         "Certificates",
-        "Check a certificate against a consortium's keys, and say what it proves.",
-        "Exit codes: 0 genuine by these keys (a run's keys prove nothing), 1 not genuine, 2 wrong usage or unreadable "
-        "file, 3 not proven.",
-    ),
-    Verb(
-        "compare",
-        "ipchain.cli.compare:compare",
-        "Study",
-        "Say what changed between stored runs, or analyse a stored comparison again.",
-        "Exit codes: 0 done or holds, 1 does not hold, 2 wrong usage, 3 not tested.",
-    ),
-    Verb(
-        "export",
-        "ipchain.cli.export:export",
-        "Study",
-        "Write tables as CSV, JSON lines or Parquet, or registers as WIPO ST.96.",
-        "Exit codes: 0 done, 2 wrong usage, 4 disk problem or missing extra.",
-    ),
-    Verb(
-        "archive",
-        "ipchain.cli.archive:archive",
-        "Study",
-        "Pack runs into one file that others can cite and reproduce.",
-        "Exit codes: 0 done, 2 wrong usage or damaged run folder, 4 disk problem, 5 no run.",
-    ),
-    Verb(
-        "validate",
-        "ipchain.cli.validate:validate",
-        "Study",
-        "Repeat published measurements of the protocols, and compare.",
-        "Exit codes: 0 all hold, 1 one does not hold, 2 wrong usage, 3 one is not tested.",
-    ),
-    Verb(
-        "explore",
-        "ipchain.cli.explore:explore",
-        "Study",
-        "Visit every order of events of a protocol among a few offices.",
-        "Exit codes: 0 nothing breaks, 1 something does, 2 wrong usage, 3 a saved story no longer applies.",
-    ),
-    Verb(
-        "fuzz",
-        "ipchain.cli.fuzz:fuzz",
-        "Study",
-        "Run random fault schedules and look for violations.",
-        "Exit codes: 0 all hold, 1 something broke, 2 wrong usage or scenario, 3 not all was played or reached, "
-        "5 nothing to play, 70 a bug in ipchain.",
-    ),
-    Verb(
-        "shrink",
-        "ipchain.cli.shrink:shrink_scenario",
-        "Study",
-        "Make the smallest scenario that still breaks the same check.",
-        "Exit codes: 0 written, 2 wrong usage or scenario, 3 nothing breaks, 70 a bug in ipchain.",
-    ),
-    Verb(
-        "list",
-        "ipchain.cli.listing:show",
-        "Study",
-        "List offices, models, faults, checks, metrics, reasons, examples, ...",
-    ),
-    Verb(
-        "scenarios",
-        "ipchain.cli.scenarios:scenarios",
-        "Study",
-        "Copy a shipped scenario to change it.",
-        exits="",
-    ),
-    Verb(
-        "calibrate",
-        "ipchain.cli.calibrate:calibrate",
-        "Real offices",
-        "Measure what offices cost on this computer, as settings for simulations.",
-        "Exit codes: 0 done, 2 wrong usage or scenario, 4 system problem, such as a missing broker.",
-    ),
-    Verb("node", "ipchain.cli.node:node", "Real offices", "Run one office for real, and make its keys.", exits=""),
-    Verb(
-        "replay",
-        "ipchain.cli.replay:replay_lives",
-        "Real offices",
-        "Replay the recording of an office and compare every output.",
-        "Exit codes: 0 all as recorded, 1 something differs, 2 wrong usage or no recording, 5 nothing to replay.",
-    ),
-    Verb(
-        "consortium",
-        "ipchain.cli.consortium:consortium",
-        "Real offices",
-        "Make and compare the file that every office of a real network has.",
-        exits="",
+        "Verify a certificate against a consortium's keys, and say what it proves.",
+        "Exit codes: 0 genuine by these keys (a run's keys prove nothing), 1 not genuine, 2 wrong usage or unreadable"
+        " file, 3 not proven.",
     ),
     Verb(
         "network",
         "ipchain.cli.network:network",
         "Real offices",
-        "Start and stop the broker and the offices of a network.",
+        "Start and stop a network: its broker and its offices.",
+        exits="",
+    ),
+    Verb(
+        "node", "ipchain.cli.node:node", "Real offices", "Run one office as a real node, and manage its keys.", exits=""
+    ),
+    Verb(
+        "consortium",
+        "ipchain.cli.consortium:consortium",
+        "Real offices",
+        "Create and compare the consortium file that all offices share.",
         exits="",
     ),
     Verb(
         "gateway",
         "ipchain.cli.gateway:gateway",
         "Real offices",
-        "Serve an office over HTTP and JSON, with a page of its network.",
+        "Serve an office's HTTP and JSON API, with a network status page.",
         "Exit codes: 2 wrong usage, 4 port or disk problem, or missing extra, 130 interrupted.",
     ),
     Verb(
         "contents",
         "ipchain.cli.contents:contents",
         "Real offices",
-        "Deposit, read, verify and erase confidential texts.",
+        "Deposit, read, verify and erase confidential documents.",
         exits="",
+    ),
+    Verb(
+        "replay",
+        "ipchain.cli.replay:replay_lives",
+        "Real offices",
+        "Replay an office's recording and compare every output.",
+        "Exit codes: 0 all as recorded, 1 something differs, 2 wrong usage or no recording, 5 nothing to replay.",
+    ),
+    Verb(
+        "calibrate",
+        "ipchain.cli.calibrate:calibrate",
+        "Real offices",
+        "Measure processing costs on this computer, for use in simulations.",
+        "Exit codes: 0 done, 2 wrong usage or scenario, 4 system problem, such as a missing broker.",
     ),
     Verb(
         "doctor",
         "ipchain.cli.doctor:doctor",
         "Tools",
-        "Check this computer and say how to fix it.",
+        "Check this computer's setup and say how to fix problems.",
         "Exit codes: 0 fit, 4 something stops ipchain from running.",
     ),
-    Verb("schema", "ipchain.cli.schema:schema", "Tools", "Print the JSON Schema of scenario, summary or events."),
+    Verb("schema", "ipchain.cli.schema:schema", "Tools", "Print the JSON Schema of scenarios, summaries or events."),
 )
+"""In the order of `ipchain --help`."""
 
-TEN_LINES: Final = """\
-ipchain plays scenarios of intellectual-property offices that share one register, and judges them.
-Everything is simulated and has no legal effect.
+_DESCRIPTION: Final = """\
+ipchain is a consensus network simulator for intellectual-property offices.
+Everything is simulated and has no legal effect."""
 
-  ipchain init demo              make a folder with a scenario that works
-  ipchain run cable-cut          run a scenario and read the verdict
+TEN_LINES: Final = f"""\
+{_DESCRIPTION}
+
+  ipchain init demo              create a folder with an example scenario
+  ipchain run cable-cut          run a bundled scenario and read the result
   ipchain check FILE             find errors in a scenario
+  ipchain list examples          list the bundled scenarios
   ipchain explain FILE           explain a scenario in plain language
-  ipchain list examples          list the shipped scenarios
 
-All verbs: ipchain --help        One verb: ipchain run --help"""
+All commands: ipchain --help     One command: ipchain run --help"""
 
 _NARROWEST: Final = 20
 """The minimum width. Wrapping help to a single column would not terminate."""
@@ -237,7 +235,10 @@ _WITHOUT_VERB: Final = ("--help", "-h", "--version")
 
 _ALLOW_CODE: Final = "--allow-code"
 _LOAD_PLUGINS: Final = ("check", "explain", "run", "ask", "fuzz", "shrink", "explore", "replay")
-_ON_CODE: Final = f"{_ALLOW_CODE} lets the Python files run that a scenario names. Read them first.\n\n"
+_ON_CODE: Final = f"{_ALLOW_CODE} lets a scenario run the Python files that it names. Read them first.\n\n"
+_ON_VARIABLES: Final = (
+    "Each option has an environment variable: --no-color is IPCHAIN_NO_COLOR, and so on. The option wins.\n\n"
+)
 
 MORE: Final = "\nMore: "
 """Separates a usage error from its hint."""
@@ -296,13 +297,19 @@ def _dispatch(asked: tuple[str, ...]) -> Exit:
 @gc_paused()  # this imports the verb, and imports leave no garbage worth collecting
 def _parsed(words: tuple[str, ...]) -> Callable[[], Exit | None]:
     """The verb's function with its arguments. Raises UsageError."""
-    from cyclopts import App, CycloptsError, Group  # noqa: PLC0415 - `--version` does not need it
+    from cyclopts import App, CycloptsError, Group, Parameter  # noqa: PLC0415 - `--version` does not need it
 
-    app = App(name="ipchain", version=version_line, help=TEN_LINES.splitlines()[0], help_format="plaintext")
+    app = App(name="ipchain", version=version_line, help=_DESCRIPTION, help_format="plaintext")
     groups = {name: Group(name, sort_key=at) for at, name in enumerate(dict.fromkeys(verb.group for verb in VERBS))}
-    for verb in VERBS:
-        page = {"help_epilogue": _ON_CODE * (verb.name in _LOAD_PLUGINS) + verb.exits} if verb.exits else {}
-        app.command(verb.function, name=verb.name, group=groups[verb.group], help=verb.help, **page)
+    app["--help"].group = app["--version"].group = Group("Options", sort_key=len(groups))
+    for index, verb in enumerate(VERBS):
+        page: dict[str, Any] = {}
+        if verb.exits:
+            page["help_epilogue"] = _ON_CODE * (verb.name in _LOAD_PLUGINS) + verb.exits
+        if verb.name == "run":  # it has too many options to name the variable of each
+            page["help_epilogue"] = _ON_VARIABLES + page["help_epilogue"]
+            page["default_parameter"] = Parameter(show_env_var=False)
+        app.command(verb.function, name=verb.name, group=groups[verb.group], sort_key=index, help=verb.help, **page)
     try:
         command, bound, _ = app.parse_args(words, exit_on_error=False, print_error=False)
     except CycloptsError as error:

@@ -1,4 +1,4 @@
-"""`ipchain init`: a folder with a scenario that works and a page that says what to do with it."""
+"""`ipchain init`: a folder with an example scenario, and a README that says how to use it."""
 
 import shlex
 from pathlib import Path
@@ -17,17 +17,17 @@ _FIRST_FILE: Final = "my-question.ipchain.yaml"
 _FIRST: Final = b"""\
 ipchain: 1
 title: Who owns a design that is sold while its office is down?
-ask:                             # what is answered first; more: ipchain explain ask
+ask:                             # the question to answer; see: ipchain explain ask
   owner: lamp
-  but_for: [sale, outage]        # the story is played again without each
-duration: 2 min
-offices: [JP, KR, GB]            # more: ipchain list offices
+  but_for: [sale, outage]        # rerun without each, to see if it mattered
+duration: 2 min                  # simulated time
+offices: [JP, KR, GB]            # one node each; see: ipchain list offices
 
 parties:
   alder: {name: Alder Lamps (invented), home: JP}
   birch: {name: Birch Interiors (invented), home: GB}
 
-steps:                           # what happens
+steps:                           # filings, assignments, licences, votes
   - id: filing
     at: 10 s
     say: Alder registers the design of a lamp in Japan
@@ -38,54 +38,54 @@ steps:                           # what happens
     say: Alder sells the design to Birch
     assign: {right: lamp, at_office: JP, from: alder, to: birch}
 
-faults:                          # what goes wrong; more: ipchain list faults
+faults:                          # what goes wrong; see: ipchain list faults
   - id: outage
     at: 30 s
     for: 30 s
-    say: The computer of the Japanese office is down
+    say: The node of the Japanese office crashes
     crash: JP                    # try KR, or [KR, GB]: does the sale still wait?
 
-expect:                          # what you believe; more: ipchain list checks
+expect:                          # what must hold; see: ipchain list checks
   - id: birch-owns-it
     at_end: {right: lamp, owner: birch, at_offices: all}
 
   - id: the-sale-waits-under-a-minute
     outcome: {step: sale, is: final}
-    within: 1 min                # try 10 s
+    within: 1 min                # try 10 s to see a check fail
 """
 
 _NEEDS: Final = b"""\
 title: Which configuration should we choose?
-filings: {JP: 160000, KR: 250000, GB: 150000, SG: 30000}  # a year; more: ipchain list offices
+filings: {JP: 160000, KR: 250000, GB: 150000, SG: 30000}  # per year; see: ipchain list offices
 # joining: {AU: 80000}     # offices that join later
 entry: 2 KB                # the size of a filing
-# central: GB              # who would keep one central database
-# validators: 3            # only the largest order the ledger
+# central: GB              # who would host a central database
+# validators: 3            # only the largest offices take part in consensus
 # rule: {quota: 2/3, quota_of: cast, present: 1/2}  # your own voting rule
 needs:                     # each is optional
-  down: 1                  # any offices, stopped at once
-  wait: 3 s                # until a filing is final, on a calm day
-  wait_in_trouble: 30 s
-  storage: 10 GB           # a year, at the smallest office
+  down: 1                  # offices that may be down at the same time
+  wait: 3 s                # latency until a filing is final, without faults
+  wait_in_trouble: 30 s    # the same during faults
+  storage: 10 GB           # per year, at the smallest office
   traffic: 50 GB
   fewest_to_block: 2       # nobody blocks a decision alone
-  # dishonest: 1           # lying, or taken over
-  # at_once: yes           # stops and lies together
-  # cut_off: [SG]          # the others go on
-  # region_goes_on: yes    # and so do these
+  # dishonest: 1           # Byzantine offices to tolerate
+  # at_once: yes           # crashes and Byzantine faults at the same time
+  # cut_off: [SG]          # the others keep working during this partition
+  # region_goes_on: yes    # and so do the offices that are cut off
   # least_power: 5 %       # small offices count
   # filings_behind: 20 %   # large ones too
   # adopted: 50 %          # of the motions that most members want
-  # rewrite_noticed: 6 h   # also if all members take part in it
+  # rewrite_noticed: 6 h   # even if all members collude
 """
 _OWN: Final = {"": (_FIRST_FILE, _FIRST), "needs": (f"our{NEEDS_SUFFIX}", _NEEDS)}
 
 _README: Final = """\
-# A scenario of ipchain
+# An ipchain scenario
 
 Everything here is simulated and has no legal effect.
 
-`{file}` says who takes part, what happens, what goes wrong and what must hold.
+`{file}` describes a network of offices, the steps they take, the faults that occur, and what must hold.
 
 Run it and read the answer:
 
@@ -93,7 +93,7 @@ Run it and read the answer:
 $ ipchain run {file}
 ```
 
-The results are in `runs/`; begin with `report.html`, which `--open` shows in your browser.
+The results are saved in `runs/`. Start with `report.html`; `--open` opens it in your browser.
 
 Read the scenario in plain language:
 
@@ -102,45 +102,54 @@ $ ipchain explain {file}
 ```
 
 Write your own question under `ask`, and change the offices, the steps or how long a fault lasts.
-An editor with a YAML language server completes and explains the words, from `{schema}`.
+An editor with a YAML language server completes and explains the keys, using `{schema}`.
 Check the file before you run it:
 
 ```console
 $ ipchain check {file}
 ```
 
-Play it on a worse network, or with other random seeds:
+Run it on a lossy network, or with other random seeds:
 
 ```console
 $ ipchain run {file} --set "network.loss=1 %"
 $ ipchain run {file} --seeds 1-3
 ```
 
-The words a scenario may use: `ipchain list faults`, `ipchain list checks`, `ipchain list metrics`.
+In CI, add `--strict`, so that optional checks count too and a fork of the ledger fails the build:
+
+```console
+$ ipchain run {file} --strict -q --junit results.xml
+```
+
+What a scenario can use: `ipchain list faults`, `ipchain list checks`, `ipchain list metrics`.
 More scenarios: `ipchain list examples`.
 """
 
 
 def init(
-    folder: Annotated[Path, Parameter(help="The folder to make.")] = Path("demo"),
+    folder: Annotated[Path, Parameter(help="The folder to create.")] = Path("demo"),
     /,
     *,
     template: Annotated[
-        str, flag("--template", help="Start from one of 'ipchain list examples', or from 'needs'.")
+        str,
+        flag(
+            "--template", help="Start from one of 'ipchain list examples'; 'needs' writes a file for 'ipchain advise'."
+        ),
     ] = "",
     force: Force = False,
 ) -> Exit:
-    """Create a folder with a short scenario to change."""
+    """Create a folder with a short example scenario."""
     file, content = _OWN.get(template) or example(template)
     if folder.exists() and not folder.is_dir():
         raise UsageError(f"{folder} is a file; name a folder to make")
     if file.endswith(NEEDS_SUFFIX):
         write_files(with_schema(folder / file, content, is_needs=True), force=force)
-        print(visible_text(f"made {folder} with {file} and its schema (for your editor)"))
-        print(visible_text(f"Now: ipchain advise {shlex.quote(str(folder / file))} --open"))
+        print(visible_text(f"Created {folder} with {file} and its schema (for your editor)"))
+        print(visible_text(f"Next: ipchain advise {shlex.quote(str(folder / file))} --open"))
         return Exit.HELD
     readme = _README.format(file=file, schema=SCHEMA_FILE).encode()
     write_files({**with_schema(folder / file, content), folder / "README.md": readme}, force=force)
-    print(visible_text(f"made {folder} with {file}, README.md and {SCHEMA_FILE} (for your editor)"))
-    print(visible_text(f"Now: ipchain run {shlex.quote(str(folder / file))} --open"))
+    print(visible_text(f"Created {folder} with {file}, README.md and {SCHEMA_FILE} (for your editor)"))
+    print(visible_text(f"Next: ipchain run {shlex.quote(str(folder / file))} --open"))
     return Exit.HELD

@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Annotated, Final
 
-from cyclopts import Parameter, Token, env_var_split
+from cyclopts import Group, Parameter, Token, env_var_split
 
 from ipchain.errors import UsageError
 
@@ -20,14 +20,17 @@ def flag(
     help: str,  # noqa: A002 - the word of the library
     count: bool = False,
     whole: bool = False,
+    group: Group | None = None,
+    metavar: str | None = None,
 ) -> Parameter:
     """A flag by its names, the long one first; its environment variable is made from that.
 
-    `whole`: the value is a whole number, and nothing is rounded to one.
+    `whole`: the value is a whole number, and nothing is rounded to one. `group` is its heading in the help, and
+    `metavar` the name of its value there.
     """
     variable = "IPCHAIN_" + names[0].removeprefix("--").replace("-", "_").upper()
     converter = _whole_number if whole else None
-    return Parameter(
+    parameter = Parameter(
         name=names,
         env_var=variable,
         env_var_split=_split,
@@ -36,7 +39,10 @@ def flag(
         help=help,
         count=count,
         converter=converter,
+        metavar=metavar,
     )
+    # An explicit `group=None` would take the flag out of every group, and so off the help page.
+    return parameter if group is None else Parameter.combine(parameter, Parameter(group=group))
 
 
 def _split(kind: object, text: str, *, delimiter: str | None = None) -> list[str]:
@@ -70,10 +76,10 @@ def check_seed(seed: int | None) -> None:
 _MOST_DIGITS: Final = 18
 """As in scenario files."""
 
-Quiet = Annotated[bool, flag("--quiet", "-q", help="Print nothing but what failed.")]
-Verbose = Annotated[int, flag("--verbose", "-v", help="Print more; repeatable.", count=True)]
-Json = Annotated[bool, flag("--json", help="Print JSON on standard output, everything else on standard error.")]
-NoColor = Annotated[bool, flag("--no-color", help="No colours (so does NO_COLOR).")]
+Quiet = Annotated[bool, flag("--quiet", "-q", help="Print only failures.")]
+Verbose = Annotated[int, flag("--verbose", "-v", help="Print more detail; repeat for even more.", count=True)]
+Json = Annotated[bool, flag("--json", help="Print JSON to stdout, and all else to stderr.")]
+NoColor = Annotated[bool, flag("--no-color", help="Turn colours off, as NO_COLOR does.")]
 
 
 @Parameter(name="*")
@@ -81,8 +87,8 @@ NoColor = Annotated[bool, flag("--no-color", help="No colours (so does NO_COLOR)
 class Output:
     """Flags for the terminal output."""
 
-    quiet: Quiet = False
     verbose: Verbose = 0
+    quiet: Quiet = False
     json: Json = False
     no_color: NoColor = False
 
@@ -91,4 +97,4 @@ PLAIN: Final = Output()
 
 RunsFolder = Annotated[Path, flag("--runs", help="The folder for the results.")]
 Force = Annotated[bool, flag("--force", help="Replace files that are there.")]
-AllowLarge = Annotated[bool, flag("--allow-large", help="Accept scenarios beyond the usual size.")]
+AllowLarge = Annotated[bool, flag("--allow-large", help="Accept scenarios beyond the size limits.")]

@@ -4,11 +4,11 @@ import os
 import sys
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import AbstractContextManager, ExitStack, redirect_stdout
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from fractions import Fraction
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated, Final, Literal
+from typing import TYPE_CHECKING, Annotated, Final
 
 import msgspec
 from cyclopts import Parameter
@@ -18,9 +18,10 @@ from ipchain.cli.deadline import Deadline, terminated_like_interrupted, time_bud
 from ipchain.cli.diagnostics import print_problems
 from ipchain.cli.exit_codes import Exit, strongest, under_exit_zero
 from ipchain.cli.json_output import print_json
-from ipchain.cli.options import PLAIN, AllowLarge, Output, RunsFolder, check_jobs, check_seed, flag
+from ipchain.cli.options import PLAIN, Output, check_jobs, check_seed
 from ipchain.cli.play import Batch, ComparisonDone, Done, RunSettings, one_by_one
 from ipchain.cli.printer import Printer
+from ipchain.cli.run_options import OUTPUT, SCENARIO, Choice, FileFlags, RunFlags
 from ipchain.errors import UsageError
 from ipchain.experiment.plan import (
     Plan,
@@ -32,7 +33,6 @@ from ipchain.experiment.plan import (
     plan,
     seeds_of,
 )
-from ipchain.experiment.runner import Signatures
 from ipchain.experiment.transports import BY_PROCESSES, Speed, Transport
 from ipchain.report.folder import PAGE, point_latest, ready
 from ipchain.report.moments import clock
@@ -155,77 +155,6 @@ def _speed(text: str) -> Speed:
     return speed
 
 
-@Parameter(name="*")
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Choice:
-    """Flags that select runs."""
-
-    seed: Annotated[int | None, flag("--seed", help="One seed instead of the file's.", whole=True)] = None
-    seeds: Annotated[str, flag("--seeds", help="Several seeds: 1-30, or 1-10,42.")] = ""
-    overrides: Annotated[
-        tuple[str, ...], flag("--set", help="Override a key: --set consensus.model=pbft. Repeatable; recorded.")
-    ] = ()
-    only: Annotated[tuple[str, ...], flag("--only", help="Only the scenarios of these names.")] = ()
-    tags: Annotated[tuple[str, ...], flag("--tag", help="Only scenarios with one of these tags.")] = ()
-    where: Annotated[
-        tuple[str, ...], flag("--where", help="Only these cells of a comparison: --where consensus=raft. Repeatable.")
-    ] = ()
-    allow_large: AllowLarge = False
-
-
-@Parameter(name="*")
-@dataclass(frozen=True, slots=True, kw_only=True)
-class RunFlags:
-    """Flags for running and judging."""
-
-    transport: Annotated[
-        Transport,
-        flag(
-            "--transport",
-            help="simulated, or live: in one process (memory), or in one per office (mqtt; mqtts with certificates).",
-        ),
-    ] = "simulated"
-    speed: Annotated[str, flag("--speed", help="How much faster than real a live run is played: 10, 0.5, max.")] = ""
-    signatures: Annotated[
-        Signatures, flag("--signatures", help="Unforgeable by construction (ideal), or real ones (ed25519).")
-    ] = "ideal"
-    jobs: Annotated[
-        int | None, flag("--jobs", help="Runs at the same time; several use all processors by default.", whole=True)
-    ] = None
-    scheduler: Annotated[
-        str, flag("--scheduler", help="Play comparisons on the Dask cluster of this address: tcp://host:8786.")
-    ] = ""
-    fresh: Annotated[bool, flag("--fresh", help="Ignore the cached runs of a comparison.")] = False
-    time_budget: Annotated[str, flag("--time-budget", help="Start no more runs after this real time: 5min.")] = ""
-    fail_fast: Annotated[bool, flag("--fail-fast", help="Stop at the first run that does not hold.")] = False
-    strict: Annotated[bool, flag("--strict", help="'should' counts as 'must', advice as error.")] = False
-    why: Annotated[bool, flag("--why", help="Search for what decided the answer: replay with one change each.")] = False
-    exit_zero: Annotated[bool, flag("--exit-zero", help="Exit 0 unless 2, 4 or 70.")] = False
-    dry_run: Annotated[bool, flag("--dry-run", help="Print the plan and run nothing.")] = False
-
-    def stops_after(self, done: Done | ComparisonDone) -> bool:
-        """Whether no more runs may start after this result."""
-        return done.code is Exit.INTERRUPTED or (self.fail_fast and done.code is not Exit.HELD)
-
-
-@Parameter(name="*")
-@dataclass(frozen=True, slots=True, kw_only=True)
-class FileFlags:
-    """Flags for the files to write."""
-
-    runs: RunsFolder = Path("runs")
-    trace: Annotated[
-        Literal["all", "failures", "none"] | None,
-        flag("--trace", help="Which runs keep every event; failures under CI and of comparisons, else all."),
-    ] = None
-    junit: Annotated[Path | None, flag("--junit", help="Also write a JUnit file here.")] = None
-    lang: Annotated[str, flag("--lang", help="The language of the page: en or zh; else the scenario's.")] = ""
-    summary_md: Annotated[Path | None, flag("--summary-md", help="Also write a Markdown summary here.")] = None
-    open_page: Annotated[
-        bool, flag("--open", help="Open the page; of several, the first that does not hold, else the last.")
-    ] = False
-
-
 _CHOICE: Final = Choice()
 _RUN_FLAGS: Final = RunFlags()
 _FILE_FLAGS: Final = FileFlags()
@@ -233,14 +162,19 @@ _FILE_FLAGS: Final = FileFlags()
 
 def run(
     *scenarios: Annotated[
-        str, Parameter(help="Scenario files, folders or shipped names; or a run folder or archive to repeat.")
+        str,
+        Parameter(
+            help="Scenario files, folders, or names from 'ipchain list examples'; or a run folder or archive to "
+            "repeat.",
+            group=SCENARIO,
+        ),
     ],
     choice: Choice = _CHOICE,
     flags: RunFlags = _RUN_FLAGS,
+    output: Annotated[Output, Parameter(group=OUTPUT)] = PLAIN,
     files: FileFlags = _FILE_FLAGS,
-    output: Output = PLAIN,
 ) -> Exit:
-    """Run scenarios, judge them and save the results."""
+    """Run scenarios, check their expectations and save the results."""
     reports = CiReports(files.junit, files.summary_md)
     try:
         with ExitStack() as unpacked:

@@ -37,6 +37,13 @@ def test_init_writes_a_short_scenario_with_a_question_of_its_own(tmp_path):
 
 
 @pytest.mark.slow
+def test_the_scenario_of_init_passes_the_strict_command_of_its_readme(tmp_path):
+    ipchain("init", cwd=tmp_path)
+    (command,) = re.findall(r"^\$ ipchain (.*--strict.*)", (tmp_path / "demo/README.md").read_text(), re.MULTILINE)
+    assert ipchain(*shlex.split(command), cwd=tmp_path / "demo") == (0, "", "")
+
+
+@pytest.mark.slow
 def test_the_command_that_init_names_opens_the_page(tmp_path, opened):
     said = ipchain("init", "my first try", cwd=tmp_path)
     assert ipchain(*shlex.split(said.out.splitlines()[-1])[2:], cwd=tmp_path).code == 0

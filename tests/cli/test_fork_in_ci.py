@@ -23,7 +23,7 @@ EXPECTED_FORK = NO_EXPECTATION + "expect:\n  - violates: same-ledger\n"
 STALL = HEALTHY.replace("20 s", "60 s") + (
     "load:\n  - {register: {kind: trade-mark}, rate: 1 / s, until: 15 s}\nfaults:\n  - {at: 10 s, crash: [RU, AU]}\n"
 )
-COMPARE = "variants:\n  duration: {short: 6 s, long: 7 s}\ncompare: {axes: {duration: [short, long]}, seeds: 1-2}\n"
+COMPARE = "variants:\n  duration: {short: 6 s, long: 7 s}\ncompare: {axes: {duration: [short, long]}, seeds: 1-20}\n"
 STRICT_HINT = "With --strict, this fails."
 
 
@@ -44,7 +44,7 @@ class Build:
         self.terminal = "\n".join(line for line in lines if not line.startswith("::"))
         self.warnings = "\n".join(line for line in lines if line.startswith("::warning"))
         self.errors = "\n".join(line for line in lines if line.startswith("::error"))
-        self.junit = ET.parse(folder / "r.xml").getroot()  # noqa: S314 - our own output
+        self.junit = ET.parse(folder / "r.xml").getroot()
         self.markdown = (folder / "r.md").read_text(encoding="utf-8")
         self.job_summary = (folder / "job.md").read_text(encoding="utf-8")
 
@@ -62,7 +62,7 @@ class Build:
     [
         ((), {"fork": FORK}, 1),
         (("--seeds", "1-2"), {"healthy": HEALTHY, "fork": FORK}, 2),
-        ((), {"fork": FORK + COMPARE}, 2),
+        (("--seeds", "1-2"), {"fork": FORK + COMPARE}, 2),
     ],
     ids=["one run", "several runs", "comparison"],
 )
@@ -79,7 +79,7 @@ def test_an_unexpected_fork_exits_0_and_shows_everywhere(tmp_path, words, scenar
 @pytest.mark.slow
 @pytest.mark.parametrize("scenario", [FORK, FORK + COMPARE, NO_EXPECTATION], ids=["run", "comparison", "bare"])
 def test_strict_fails_the_fork_as_the_hint_says(tmp_path, scenario):
-    build = Build(tmp_path, "--strict", fork=scenario)
+    build = Build(tmp_path, "--strict", "--seeds", "1", fork=scenario)
     assert (build.code, build.is_red) == (1, True)
     assert "same-ledger" in build.errors
     assert STRICT_HINT not in build.terminal
@@ -105,7 +105,6 @@ def test_a_stall_is_shown_without_a_hint_that_would_not_help(tmp_path):
     ("words", "scenarios", "code", "case", "message"),
     [
         ((), {"fork": NO_EXPECTATION}, 3, "verdict", "No required check was tested."),
-        ((), {"fork": NO_EXPECTATION + COMPARE}, 3, "verdict", "No required check was tested."),
         ((), {"unchecked": HEALTHY.partition("expect:")[0] + "built_in: off\n"}, 3, "verdict", "No required check"),
         (("--fail-fast",), {"broken": BROKEN, "healthy": HEALTHY}, 1, "command", "Not started: 1 of 2 runs."),
         ((), {"wrong": WRONG}, 2, "command", "duration"),

@@ -1,5 +1,6 @@
 """What the command imports before it knows what is asked: little."""
 
+import re
 import subprocess
 import sys
 
@@ -73,7 +74,23 @@ def test_help_names_every_verb_in_groups(tmp_path):
     assert said.code == 0
     for verb in VERBS:
         assert verb.name in said.out
-    assert said.out.index("Start here") < said.out.index("Study") < said.out.index("Tools")
+    assert said.out.index("Start here") < said.out.index("Results") < said.out.index("Tools")
+
+
+def test_help_starts_with_the_four_first_commands_and_ends_with_its_own_options(tmp_path):
+    page = ipchain("--help", cwd=tmp_path, COLUMNS="80").out
+    entries = re.findall(r"^│ (\S+)", page, re.MULTILINE)
+    assert "consensus network simulator" in page
+    assert entries[:4] == ["init", "run", "check", "list"]
+    assert entries[-2:] == ["--help", "--version"]
+
+
+def test_the_options_of_run_are_grouped(tmp_path):
+    page = ipchain("run", "--help", cwd=tmp_path, COLUMNS="80").out
+    headings = re.findall(r"^╭─ (.*?) ─", page, re.MULTILINE)
+    assert headings == ["Scenario", "Output", "Live runs", "Several runs and comparisons", "CI"]
+    assert page.count("IPCHAIN_") == 1
+    assert page.index("Output") < page.index("--quiet") < page.index("Live runs")
 
 
 def test_options_may_stand_before_the_verb(tmp_path):
@@ -137,7 +154,7 @@ def test_the_help_of_run_names_codes_flags_and_variables(tmp_path):
     )
     for name in [*flags.split(), *["signatures", "runs", "no-color", "quiet", "verbose", "json"]]:
         assert f"--{name}" in page
-        assert f"IPCHAIN_{name.replace('-', '_').upper()}" in "".join(page.split())
+    assert "IPCHAIN_NO_COLOR" in page
     for code in ("0 holds", "1 does not hold", "3 not tested", "70 a bug"):
         assert code in page
 

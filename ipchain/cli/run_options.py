@@ -1,0 +1,158 @@
+"""The options of `ipchain run`. The help lists them by group, and within a group in the order of this file."""
+
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Annotated, Final, Literal
+
+from cyclopts import Group, Parameter
+
+from ipchain.cli.exit_codes import Exit
+from ipchain.cli.options import AllowLarge, RunsFolder, flag
+from ipchain.cli.play import ComparisonDone, Done
+from ipchain.experiment.runner import Signatures
+from ipchain.experiment.transports import Transport
+
+SCENARIO: Final = Group("Scenario", sort_key=0)
+OUTPUT: Final = Group("Output", sort_key=1)
+_LIVE: Final = Group("Live runs", sort_key=2)
+_SEVERAL: Final = Group("Several runs and comparisons", sort_key=3)
+_CI: Final = Group("CI", sort_key=4)
+
+
+@Parameter(name="*")
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Choice:
+    """Flags that select runs."""
+
+    overrides: Annotated[
+        tuple[str, ...],
+        flag(
+            "--set",
+            group=SCENARIO,
+            metavar="KEY=VALUE",
+            help="Override a setting, such as consensus.model=pbft. Repeatable.",
+        ),
+    ] = ()
+    seed: Annotated[
+        int | None,
+        flag("--seed", group=SCENARIO, metavar="N", whole=True, help="Use this random seed instead of the scenario's."),
+    ] = None
+    seeds: Annotated[
+        str, flag("--seeds", group=_SEVERAL, metavar="RANGE", help="Run once per seed: 1-30, or 1-10,42.")
+    ] = ""
+    only: Annotated[
+        tuple[str, ...], flag("--only", group=_SEVERAL, metavar="NAME", help="Run only the scenarios with these names.")
+    ] = ()
+    tags: Annotated[
+        tuple[str, ...], flag("--tag", group=_SEVERAL, metavar="TAG", help="Run only scenarios with one of these tags.")
+    ] = ()
+    where: Annotated[
+        tuple[str, ...],
+        flag(
+            "--where",
+            group=_SEVERAL,
+            metavar="AXIS=VALUE",
+            help="Run only these cells of a comparison, such as consensus=raft. Repeatable.",
+        ),
+    ] = ()
+    allow_large: Annotated[AllowLarge, Parameter(group=SCENARIO)] = False
+
+
+@Parameter(name="*")
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RunFlags:
+    """Flags for running and checking."""
+
+    signatures: Annotated[
+        Signatures,
+        flag("--signatures", group=SCENARIO, metavar="KIND", help="Simulated signatures (the default) or real ones."),
+    ] = "ideal"
+    why: Annotated[
+        bool,
+        flag("--why", group=SCENARIO, help="Find what decided the answer, by rerunning with one change at a time."),
+    ] = False
+    dry_run: Annotated[bool, flag("--dry-run", group=SCENARIO, help="Print the plan and run nothing.")] = False
+
+    transport: Annotated[
+        Transport,
+        flag(
+            "--transport",
+            group=_LIVE,
+            metavar="KIND",
+            help="Run live instead of simulated: asyncio nodes in one process (memory), or one process per office "
+            "(mqtt; mqtts adds TLS).",
+        ),
+    ] = "simulated"
+    speed: Annotated[
+        str, flag("--speed", group=_LIVE, metavar="FACTOR", help="Speed relative to real time: 10, 0.5 or max.")
+    ] = ""
+
+    jobs: Annotated[
+        int | None,
+        flag("--jobs", group=_SEVERAL, metavar="N", whole=True, help="Parallel runs. Default: one per CPU; 1 if live."),
+    ] = None
+    time_budget: Annotated[
+        str,
+        flag("--time-budget", group=_SEVERAL, metavar="TIME", help="Stop after this wall-clock time, such as 5min."),
+    ] = ""
+    fresh: Annotated[bool, flag("--fresh", group=_SEVERAL, help="Ignore the cached runs of a comparison.")] = False
+    scheduler: Annotated[
+        str,
+        flag(
+            "--scheduler",
+            group=_SEVERAL,
+            metavar="URL",
+            help="Run comparisons on a Dask cluster, such as tcp://host:8786.",
+        ),
+    ] = ""
+
+    strict: Annotated[
+        bool,
+        flag(
+            "--strict",
+            group=_CI,
+            help="Require optional ('should') checks too, and treat advice as errors. Without it, a fork beyond the "
+            "protocol's fault tolerance can exit 0.",
+        ),
+    ] = False
+    fail_fast: Annotated[bool, flag("--fail-fast", group=_CI, help="Stop at the first run that does not pass.")] = False
+    exit_zero: Annotated[
+        bool, flag("--exit-zero", group=_CI, help="Exit 0 whatever the verdict; 2, 4 and 70 remain.")
+    ] = False
+
+    def stops_after(self, done: Done | ComparisonDone) -> bool:
+        """Whether no more runs may start after this result."""
+        return done.code is Exit.INTERRUPTED or (self.fail_fast and done.code is not Exit.HELD)
+
+
+@Parameter(name="*")
+@dataclass(frozen=True, slots=True, kw_only=True)
+class FileFlags:
+    """Flags for the files to write."""
+
+    open_page: Annotated[
+        bool,
+        flag(
+            "--open",
+            group=OUTPUT,
+            help="Open the HTML report in a browser. Of several runs: the first that fails, else the last.",
+        ),
+    ] = False
+    lang: Annotated[
+        str, flag("--lang", group=OUTPUT, metavar="CODE", help="Report language: en or zh. Default: the scenario's.")
+    ] = ""
+    runs: Annotated[RunsFolder, Parameter(group=OUTPUT)] = Path("runs")
+    trace: Annotated[
+        Literal["all", "failures", "none"] | None,
+        flag(
+            "--trace",
+            group=OUTPUT,
+            metavar="WHICH",
+            help="Which runs keep their event trace. Default: all; failures in CI and in comparisons.",
+        ),
+    ] = None
+
+    junit: Annotated[Path | None, flag("--junit", group=_CI, help="Write a JUnit XML report to this file.")] = None
+    summary_md: Annotated[
+        Path | None, flag("--summary-md", group=_CI, help="Write a Markdown summary to this file.")
+    ] = None
