@@ -53,7 +53,7 @@ VERBS: Final = (
         "List examples, offices, models, faults, checks, metrics and more.",
     ),
     Verb("explain", "ipchain.cli.explain:explain", "Scenarios", "Explain a scenario, a keyword or an error code."),
-    Verb("scenarios", "ipchain.cli.scenarios:scenarios", "Scenarios", "Copy a bundled scenario to edit it.", exits=""),
+    Verb("scenarios", "ipchain.cli.scenarios:scenarios", "Scenarios", "Copy a shipped scenario to edit it.", exits=""),
     Verb(
         "import",
         "ipchain.cli.import_preview:preview",
@@ -109,7 +109,7 @@ VERBS: Final = (
         "findings",
         "ipchain.cli.findings:findings",
         "Results",
-        "Print or verify the findings of the bundled scenarios, or write the briefing.",
+        "Print or verify the findings of the shipped scenarios, or write the briefing.",
         "Exit codes: 0 done, 1 a run contradicts a finding, 2 wrong usage, 4 disk problem, 130 interrupted.",
     ),
     Verb(
@@ -220,9 +220,9 @@ TEN_LINES: Final = f"""\
 {_DESCRIPTION}
 
   ipchain init demo              create a folder with an example scenario
-  ipchain run cable-cut          run a bundled scenario and read the result
+  ipchain run cable-cut          run a shipped scenario and read the result
   ipchain check FILE             find errors in a scenario
-  ipchain list examples          list the bundled scenarios
+  ipchain list examples          list the shipped scenarios
   ipchain explain FILE           explain a scenario in plain language
 
 All commands: ipchain --help     One command: ipchain run --help"""

@@ -473,5 +473,8 @@ def test_what_stops_a_later_run_does_not_lose_the_reports_of_earlier_ones(here, 
     assert said.code == 4, said
     assert "No space left" in said.err
     assert said.out == ""
-    assert [suite.attrib["name"] for suite in ET.parse(here / "all.xml").getroot()] == ["healthy [seed=1]"]
+    assert [suite.attrib["name"] for suite in ET.parse(here / "all.xml").getroot()] == [
+        "healthy [seed=1]",
+        "ipchain run",
+    ]
     assert (here / "runs/latest").resolve().name == "healthy-1"
