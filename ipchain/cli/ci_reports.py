@@ -13,6 +13,7 @@ from typing import Final
 
 from ipchain.cli.play import ComparisonDone, Done
 from ipchain.errors import ComputerError
+from ipchain.experiment.plan import is_archive
 from ipchain.report.alerts import Alert, find_run_alerts
 from ipchain.report.document.blocks import Paragraph, Strong
 from ipchain.report.document.markdown import as_markdown
@@ -54,6 +55,9 @@ class CiReports:
 
     def write_after_error(self, error: BaseException) -> None:
         """Write the results so far, with the error that ended the command. A failure to write must not hide it."""
+        # In `ipchain run --junit my.ipchain.yaml` the report's name was forgotten; the scenario must survive that.
+        if any(path and _is_input(path) for path in (self._junit_file, self._markdown_file)):
+            return
         reason = "interrupted" if isinstance(error, KeyboardInterrupt) else str(error) or type(error).__name__
         with suppress(ComputerError):
             self.write([f"The command did not finish: {' '.join(reason.split())}"])
@@ -86,3 +90,7 @@ class CiReports:
                 yield f"{origin.scenario}, seed {origin.seed}: {alert.message}"
         for comparison in self.comparisons:
             yield from comparison.alerts
+
+
+def _is_input(path: Path) -> bool:
+    return path.suffix in {".yaml", ".yml"} or is_archive(path)

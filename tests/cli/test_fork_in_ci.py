@@ -130,6 +130,13 @@ def test_a_wrong_option_replaces_the_report_of_an_earlier_command(tmp_path):
     assert (build.code, build.is_red) == (2, True)
 
 
+@pytest.mark.parametrize("option", ["--junit", "--summary-md"])
+def test_a_scenario_that_is_taken_for_the_name_of_a_report_survives(tmp_path, option):
+    write(tmp_path, healthy=HEALTHY)
+    assert ipchain("run", option, "healthy.ipchain.yaml", cwd=tmp_path).code == 2
+    assert (tmp_path / "healthy.ipchain.yaml").read_text(encoding="utf-8") == HEALTHY
+
+
 def test_a_dry_run_writes_no_report(tmp_path):
     write(tmp_path, wrong=WRONG)
     assert ipchain("run", "wrong.ipchain.yaml", "--dry-run", "--junit", "r.xml", cwd=tmp_path).code == 2
