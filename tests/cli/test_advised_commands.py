@@ -26,7 +26,7 @@ _OPTION = re.compile(r"(?<![\w(-])--[a-z][a-z-]*[a-z]\b")
 _WORD = r'"[^"]*"|[A-Za-z0-9\0=/<>_-]+(?:\.[A-Za-z0-9\0=/<>_-]+)*'
 _COMMAND = re.compile(rf"(?:^|(?<=['“`])|(?<=: )|(?<=[ $] ))ipchain ([a-z]+(?: (?:{_WORD}))*)", re.MULTILINE)
 _FIELD = re.compile(r"\{[^{}]*\}")
-_PROSE = {"plays", "does", "has", "knows"}
+_PROSE = {"is", "does", "has", "knows"}
 """Words after which "ipchain" is the subject of a sentence."""
 
 _OF_OTHERS = {"--nthreads", "--ipchain-update-lock"}

@@ -185,7 +185,7 @@ def test_init_makes_a_folder_whose_page_tells_only_commands_that_work(tmp_path):
     demo = tmp_path / "demo"
     assert sorted(path.name for path in demo.iterdir()) == ["README.md", "healthy.ipchain.yaml", "ipchain.schema.json"]
     told = [line.removeprefix("$ ") for line in (demo / "README.md").read_text().splitlines() if line.startswith("$ ")]
-    assert len(told) == 5
+    assert len(told) == 6
     for line in told:
         words = shlex.split(line)
         assert ipchain(*words[1:], cwd=demo, IPCHAIN_JOBS="1").code == 0, line
