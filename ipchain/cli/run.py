@@ -2,25 +2,26 @@
 
 import os
 import sys
-from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import AbstractContextManager, ExitStack, redirect_stdout
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from fractions import Fraction
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated, Final, Literal
+from typing import TYPE_CHECKING, Annotated, Final
 
 import msgspec
 from cyclopts import Parameter
 
+from ipchain.cli.ci_reports import CiReports
 from ipchain.cli.deadline import Deadline, terminated_like_interrupted, time_budget_us
 from ipchain.cli.diagnostics import print_problems
 from ipchain.cli.exit_codes import Exit, strongest, under_exit_zero
 from ipchain.cli.json_output import print_json
-from ipchain.cli.options import PLAIN, AllowLarge, Output, RunsFolder, check_jobs, check_seed, flag
+from ipchain.cli.options import PLAIN, Output, check_jobs, check_seed
 from ipchain.cli.play import Batch, ComparisonDone, Done, RunSettings, one_by_one
 from ipchain.cli.printer import Printer
+from ipchain.cli.run_options import OUTPUT, SCENARIO, Choice, FileFlags, RunFlags
 from ipchain.errors import UsageError
 from ipchain.experiment.plan import (
     Plan,
@@ -32,12 +33,8 @@ from ipchain.experiment.plan import (
     plan,
     seeds_of,
 )
-from ipchain.experiment.runner import Signatures
 from ipchain.experiment.transports import BY_PROCESSES, Speed, Transport
-from ipchain.report.folder import PAGE, point_latest, ready, writable, write_whole
-from ipchain.report.github import append_job_summary, is_github
-from ipchain.report.junit import Suite, junit, merged_junit
-from ipchain.report.markdown import sheets
+from ipchain.report.folder import PAGE, point_latest, ready
 from ipchain.report.moments import clock
 from ipchain.report.summary import together
 from ipchain.report.visible_text import as_json, visible_text
@@ -158,77 +155,6 @@ def _speed(text: str) -> Speed:
     return speed
 
 
-@Parameter(name="*")
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Choice:
-    """Flags that select runs."""
-
-    seed: Annotated[int | None, flag("--seed", help="One seed instead of the file's.", whole=True)] = None
-    seeds: Annotated[str, flag("--seeds", help="Several seeds: 1-30, or 1-10,42.")] = ""
-    overrides: Annotated[
-        tuple[str, ...], flag("--set", help="Override a key: --set consensus.model=pbft. Repeatable; recorded.")
-    ] = ()
-    only: Annotated[tuple[str, ...], flag("--only", help="Only the scenarios of these names.")] = ()
-    tags: Annotated[tuple[str, ...], flag("--tag", help="Only scenarios with one of these tags.")] = ()
-    where: Annotated[
-        tuple[str, ...], flag("--where", help="Only these cells of a comparison: --where consensus=raft. Repeatable.")
-    ] = ()
-    allow_large: AllowLarge = False
-
-
-@Parameter(name="*")
-@dataclass(frozen=True, slots=True, kw_only=True)
-class RunFlags:
-    """Flags for running and judging."""
-
-    transport: Annotated[
-        Transport,
-        flag(
-            "--transport",
-            help="simulated, or live: in one process (memory), or in one per office (mqtt; mqtts with certificates).",
-        ),
-    ] = "simulated"
-    speed: Annotated[str, flag("--speed", help="How much faster than real a live run is played: 10, 0.5, max.")] = ""
-    signatures: Annotated[
-        Signatures, flag("--signatures", help="Unforgeable by construction (ideal), or real ones (ed25519).")
-    ] = "ideal"
-    jobs: Annotated[
-        int | None, flag("--jobs", help="Runs at the same time; several use all processors by default.", whole=True)
-    ] = None
-    scheduler: Annotated[
-        str, flag("--scheduler", help="Play comparisons on the Dask cluster of this address: tcp://host:8786.")
-    ] = ""
-    fresh: Annotated[bool, flag("--fresh", help="Ignore the cached runs of a comparison.")] = False
-    time_budget: Annotated[str, flag("--time-budget", help="Start no more runs after this real time: 5min.")] = ""
-    fail_fast: Annotated[bool, flag("--fail-fast", help="Stop at the first run that does not hold.")] = False
-    strict: Annotated[bool, flag("--strict", help="'should' counts as 'must', advice as error.")] = False
-    why: Annotated[bool, flag("--why", help="Search for what decided the answer: replay with one change each.")] = False
-    exit_zero: Annotated[bool, flag("--exit-zero", help="Exit 0 unless 2, 4 or 70.")] = False
-    dry_run: Annotated[bool, flag("--dry-run", help="Print the plan and run nothing.")] = False
-
-    def stops_after(self, done: Done | ComparisonDone) -> bool:
-        """Whether no more runs may start after this result."""
-        return done.code is Exit.INTERRUPTED or (self.fail_fast and done.code is not Exit.HELD)
-
-
-@Parameter(name="*")
-@dataclass(frozen=True, slots=True, kw_only=True)
-class FileFlags:
-    """Flags for the files to write."""
-
-    runs: RunsFolder = Path("runs")
-    trace: Annotated[
-        Literal["all", "failures", "none"] | None,
-        flag("--trace", help="Which runs keep every event; failures under CI and of comparisons, else all."),
-    ] = None
-    junit: Annotated[Path | None, flag("--junit", help="Also write a JUnit file here.")] = None
-    lang: Annotated[str, flag("--lang", help="The language of the page: en or zh; else the scenario's.")] = ""
-    summary_md: Annotated[Path | None, flag("--summary-md", help="Also write a Markdown summary here.")] = None
-    open_page: Annotated[
-        bool, flag("--open", help="Open the page; of several, the first that does not hold, else the last.")
-    ] = False
-
-
 _CHOICE: Final = Choice()
 _RUN_FLAGS: Final = RunFlags()
 _FILE_FLAGS: Final = FileFlags()
@@ -236,20 +162,37 @@ _FILE_FLAGS: Final = FileFlags()
 
 def run(
     *scenarios: Annotated[
-        str, Parameter(help="Scenario files, folders or shipped names; or a run folder or archive to repeat.")
+        str,
+        Parameter(
+            help="Scenario files, folders, or names from 'ipchain list examples'; or a run folder or archive to "
+            "repeat.",
+            group=SCENARIO,
+        ),
     ],
     choice: Choice = _CHOICE,
     flags: RunFlags = _RUN_FLAGS,
+    output: Annotated[Output, Parameter(group=OUTPUT)] = PLAIN,
     files: FileFlags = _FILE_FLAGS,
-    output: Output = PLAIN,
 ) -> Exit:
-    """Run scenarios, judge them and save the results."""
-    with ExitStack() as unpacked:
-        return _run(scenarios, choice, flags, files, output, unpacked)
+    """Run scenarios, check their expectations and save the results."""
+    reports = CiReports(files.junit, files.summary_md)
+    try:
+        with ExitStack() as unpacked:
+            return _run(scenarios, choice, flags, files, output, unpacked, reports)
+    except BaseException as error:
+        if not flags.dry_run:
+            reports.write_after_error(error)
+        raise
 
 
 def _run(
-    scenarios: Sequence[str], choice: Choice, flags: RunFlags, files: FileFlags, output: Output, unpacked: ExitStack
+    scenarios: Sequence[str],
+    choice: Choice,
+    flags: RunFlags,
+    files: FileFlags,
+    output: Output,
+    unpacked: ExitStack,
+    reports: CiReports,
 ) -> Exit:
     transport, speed = transport_and_speed(flags.transport, flags.speed)
     if flags.why and transport != "simulated":
@@ -275,12 +218,10 @@ def _run(
     if flags.dry_run:
         return print_plan(planned, comparisons, files.runs, as_json=output.json)
     ready(files.runs)
-    for path in filter(None, (files.junit, files.summary_md)):
-        writable(path, _ANOTHER)
+    reports.check_writable()
     printer = Printer(output, alone=len(planned) == 1 and not comparisons)
     printer.open(planned, batches[0].settings)
-    finished: list[Done] = []
-    compared: list[ComparisonDone] = []
+    finished, compared = reports.runs, reports.comparisons
     try:
         with terminated_like_interrupted(), _only_json_on_stdout(output):
             for done in _results(batches, flags, Deadline.after(budget_us), printer):
@@ -289,8 +230,8 @@ def _run(
                 else:
                     compared.append(done)
     finally:
-        # Write the reports of finished runs even after an error.
-        _write_reports(finished, compared, files)
+        _point_latest(finished, compared, files.runs)
+    reports.write(list(_find_problems(reports, len(planned), len(comparisons), archives.values())))
     code = _code(finished, compared, len(planned), len(comparisons), flags, [one.code for one in archives.values()])
     if planned:
         printer.conclude(finished, len(planned), code)
@@ -419,25 +360,23 @@ def _code(
     return under_exit_zero(code) if flags.exit_zero else code
 
 
-_ANOTHER: Final = "another file"
+def _find_problems(
+    reports: CiReports, planned: int, comparisons: int, archives: Iterable["Reproduction"]
+) -> Iterator[str]:
+    """Yield the reasons for a non-zero exit code that the checks of the finished runs may not show."""
+    if len(reports.runs) < planned:
+        yield f"Not started: {planned - len(reports.runs)} of {counted(planned, 'run')}."
+    if len(reports.comparisons) < comparisons:
+        yield f"Not started: {comparisons - len(reports.comparisons)} of {counted(comparisons, 'comparison')}."
+    if Exit.INTERRUPTED in [done.code for done in reports.runs] + [done.code for done in reports.comparisons]:
+        yield "The command was interrupted."
+    for archive in archives:
+        if archive.code is not Exit.HELD:
+            yield " ".join(archive.conclusion())
 
 
-def _write_reports(finished: Sequence[Done], compared: Sequence[ComparisonDone], files: FileFlags) -> None:
-    """Update `latest`, and write the JUnit file and the Markdown summaries."""
-    if not finished and not compared:
-        return
-    newest = compared[-1].folder if compared else finished[-1].shown.folder
-    point_latest(files.runs, newest.name)
-    if files.junit is not None:
-        suites = [Suite(done.shown.summary, done.planned.scenario, done.shown.took_us) for done in finished]
-        write_whole(files.junit, merged_junit([junit(suites), *(done.junit for done in compared)]), _ANOTHER)
-    names = Counter(Path(path).name for path in {done.planned.scenario for done in finished})
-    paths = [(done.shown.summary, Path(done.planned.scenario)) for done in finished]
-    pages = [(summary, path.name if names[path.name] == 1 else str(path)) for summary, path in paths]
-    markdown = "\n".join(
-        [*([sheets(pages, finished[0].shown.language)] if pages else []), *(done.markdown for done in compared)]
-    )
-    if files.summary_md is not None:
-        write_whole(files.summary_md, markdown, _ANOTHER)
-    if is_github(os.environ):
-        append_job_summary(os.environ, markdown)
+def _point_latest(finished: Sequence[Done], compared: Sequence[ComparisonDone], runs: Path) -> None:
+    if compared:
+        point_latest(runs, compared[-1].folder.name)
+    elif finished:
+        point_latest(runs, finished[-1].shown.folder.name)
