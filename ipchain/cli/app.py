@@ -220,7 +220,7 @@ TEN_LINES: Final = f"""\
 {_DESCRIPTION}
 
   ipchain init demo              create a folder with an example scenario
-  ipchain run cable-cut          run a shipped scenario and read the result
+  ipchain run tour               run a shipped scenario and read the result
   ipchain check FILE             find errors in a scenario
   ipchain list examples          list the shipped scenarios
   ipchain explain FILE           explain a scenario in plain language

@@ -16,7 +16,7 @@ from pathlib import Path
 from bench_commands import Side
 from bench_engine import ROOT, checkout
 
-DEMO = ("run", "demo", "--signatures", "ed25519")
+DEMO = ("run", "tour", "--signatures", "ed25519")
 BASELINE = ("run", "cable-cut")
 BASELINE_COMMIT = "a5fcb29b"
 MAX_RATIO = 0.7

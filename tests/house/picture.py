@@ -15,7 +15,7 @@ ROOT = Path(__file__).resolve().parents[2]
 README = ROOT / "README.md"
 PICTURE = ROOT / "docs" / "report.png"
 IPCHAIN = Path(sys.executable).with_name("ipchain")
-OUTPUT = re.compile(r"(```console\n\$ ipchain run demo --signatures ed25519\n)(.*?)(```)", re.DOTALL)
+OUTPUT = re.compile(r"(```console\n\$ ipchain run tour --signatures ed25519\n)(.*?)(```)", re.DOTALL)
 PAGE = "runs/latest/report.html"
 
 
@@ -28,7 +28,7 @@ def run_demo(folder):
     """Return what the demo prints at 100 columns. Its files are in `folder`."""
     ours = {name: value for name, value in os.environ.items() if not name.startswith(("CI", "GITHUB", "IPCHAIN"))}
     environment = ours | {"COLUMNS": "100", "PATH": str(IPCHAIN.parent)}
-    command = [IPCHAIN, "run", "demo", "--signatures", "ed25519"]
+    command = [IPCHAIN, "run", "tour", "--signatures", "ed25519"]
     return subprocess.run(
         command, cwd=folder, env=environment, capture_output=True, text=True, check=True, timeout=120
     ).stdout

@@ -17,7 +17,7 @@ CITATION = re.compile(r" \((.+)\)\.$")
 @pytest.mark.parametrize("model", ["pbft", "raft"])
 def test_the_demo_holds_with_one_leader_change_under_ten_seeds(model):
     for seed in range(1, 11):
-        result = run(load("demo", seed=seed, overrides=(f"consensus.model={model}",)))
+        result = run(load("tour", seed=seed, overrides=(f"consensus.model={model}",)))
         changes = next(measurement for measurement in result.measurements if measurement.name == "leader_changes")
 
         assert result.finding is Finding.HOLDS, seed
@@ -25,7 +25,7 @@ def test_the_demo_holds_with_one_leader_change_under_ten_seeds(model):
 
 
 def test_both_marks_are_registered_before_the_assignment():
-    result = ipchain.run("demo")
+    result = ipchain.run("tour")
     status = result.ask("status", "nova", as_of="2026-06-30")
 
     assert result.right("nova").statuses == {"EM": "registered", "GB": "registered"}
@@ -33,7 +33,7 @@ def test_both_marks_are_registered_before_the_assignment():
 
 
 def test_the_answer_of_the_demo_cites_two_statutes():
-    (question,) = ipchain.run("demo").answer.questions
+    (question,) = ipchain.run("tour").answer.questions
     citations = {citation for ground in question.because for citation in CITATION.findall(ground.en)}
 
     assert citations == {"Trade Marks Act 1994, s. 25(3)", "Regulation (EU) 2017/1001, Art. 27(1)"}

@@ -1,4 +1,4 @@
-# To change this scenario: ipchain scenarios copy demo
+# To change this scenario: ipchain scenarios copy tour
 ipchain: 1
 title: Does an assignment survive a leader crash, and where does it bind third parties?
 description: >
