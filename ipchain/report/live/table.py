@@ -69,15 +69,9 @@ def build_table(
     kept, omitted = _split_rows(rows, height)
     headings = _find_headings(ledgers)
 
-    for layout in _LAYOUTS:
-        cells = [_format_cells(row, layout.key_groups) for row in kept]
-        widths = {
-            column: max(cell_len(text) for text in (heading, *(row[column] for row in cells)))
-            for column, heading in headings.items()
-            if column not in layout.hidden
-        }
-        if _INDENT + sum(widths.values()) + _GAP * (len(widths) - 1) <= width:
-            break
+    fitting = (layout for layout in _LAYOUTS if _fits(_measure_columns(kept, headings, layout), width))
+    layout = next(fitting, _LAYOUTS[-1])
+    widths = _measure_columns(kept, headings, layout)
 
     table = Table(box=None, padding=(0, _GAP, 0, 0), pad_edge=False, header_style="dim")
     for column, column_width in widths.items():
@@ -85,11 +79,22 @@ def build_table(
         table.add_column(
             Text(headings[column]), width=column_width, no_wrap=True, justify="right" if is_number else "left"
         )
-    for row, texts in zip(kept, cells, strict=True):
+    for row in kept:
+        texts = _format_cells(row, layout.key_groups)
         role_style = _ROLE_STYLES.get(row.role, "yellow")
         table.add_row(*(Text(texts[column], role_style if column == "role" else "") for column in widths))
 
     return (Padding.indent(table, _INDENT), *_describe_omitted(omitted))
+
+
+def _measure_columns(rows: Sequence[OfficeRow], headings: Mapping[str, str], layout: _Layout) -> dict[str, int]:
+    """Return the width of each column that the layout keeps."""
+    lines = [headings, *(_format_cells(row, layout.key_groups) for row in rows)]
+    return {column: max(cell_len(line[column]) for line in lines) for column in headings if column not in layout.hidden}
+
+
+def _fits(column_widths: Mapping[str, int], width: int) -> bool:
+    return _INDENT + sum(column_widths.values()) + _GAP * (len(column_widths) - 1) <= width
 
 
 def _split_rows(rows: Sequence[OfficeRow], height: int) -> tuple[Sequence[OfficeRow], Sequence[OfficeRow]]:
