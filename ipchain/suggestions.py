@@ -1,11 +1,11 @@
 """Suggest the known word that the author probably meant.
 
-Synonyms come first, because spelling does not lead from `transfer` to `assign`. Then `difflib` compares spellings,
+Synonyms come first, because spelling does not lead from `sell` to `assign`. Then `difflib` compares spellings,
 ignoring case, spaces and underscores.
 """
 
-from collections.abc import Iterable, Mapping
-from difflib import get_close_matches
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from difflib import SequenceMatcher, get_close_matches
 from types import MappingProxyType
 from typing import Final
 
@@ -59,28 +59,38 @@ SYNONYMS: Final[Mapping[str, tuple[str, ...]]] = MappingProxyType(
         "applicant": ("owner",),
         "holder": ("owner",),
         "proprietor": ("owner",),
-        "office": ("at_office", "offices"),
-        "offices": ("at_offices", "to"),
-        "type": ("kind", "model"),
-        "classes": ("nice_classes", "part_of"),
+        **dict.fromkeys(("office", "node"), ("at_office", "office", "isolate", "at_offices", "offices")),
+        **dict.fromkeys(("target", "server", "replica"), ("office", "isolate", "at_office")),
+        **dict.fromkeys(("offices", "nodes"), ("offices", "at_offices", "office", "isolate", "territory", "to")),
+        **dict.fromkeys(("at", "where", "registry"), ("at_office",)),
+        **dict.fromkeys(("country", "jurisdiction"), ("home", "territory", "at_office")),
+        **dict.fromkeys(("countries", "jurisdictions", "territories"), ("territory", "to", "offices")),
+        **dict.fromkeys(("nationality", "domicile", "residence"), ("home",)),
+        **dict.fromkeys(("id", "asset", "ip", "patent", "design"), ("right",)),
+        "title": ("words", "name", "say"),
+        "description": ("say", "words"),
+        "version": ("ipchain",),
+        "scenario": ("title",),
+        "type": ("kind", "model", "behaviour", "what"),
+        **dict.fromkeys(("class", "classes"), ("nice_classes", "part_of")),
         "goods": ("part_of",),
         "sublicense": ("sublicence",),
-        "time": ("at",),
+        **dict.fromkeys(("time", "t"), ("at",)),
         "when": ("at", "after"),
-        "start": ("at",),
-        "duration": ("for",),
-        "end": ("until",),
+        **dict.fromkeys(("start", "starts", "begin", "from"), ("at", "from")),
+        "duration": ("for", "term", "until", "open_for"),
+        **dict.fromkeys(("end", "ends", "recover", "restart", "heal"), ("until",)),
         "caption": ("say",),
-        "text": ("say",),
+        "text": ("say", "words"),
         "does": ("what",),
         "reason": ("because", "why", "grounds"),
-        "name": ("id", "title"),
+        "name": ("id", "title", "words", "right", "model"),
         "protocol": ("consensus", "model"),
-        "algorithm": ("model",),
-        "nodes": ("offices",),
+        "algorithm": ("consensus", "model"),
         "members": ("offices",),
-        "people": ("parties",),
-        "assertions": ("expect",),
+        **dict.fromkeys(("people", "actors", "owners", "users", "companies", "accounts"), ("parties",)),
+        **dict.fromkeys(("assert", "assertions", "invariants"), ("expect",)),
+        "invariant": ("always",),
         "expectations": ("expect",),
         "checks": ("expect",),
         "workload": ("load",),
@@ -88,9 +98,9 @@ SYNONYMS: Final[Mapping[str, tuple[str, ...]]] = MappingProxyType(
         "failures": ("faults",),
         "timeline": ("steps",),
         "actions": ("steps",),
-        "events": ("steps",),
-        "latency": ("delay", "slow"),
-        "drop": ("lose",),
+        **dict.fromkeys(("events", "transactions", "operations"), ("steps",)),
+        "latency": ("delay", "slow", "time_to_final"),
+        **dict.fromkeys(("drop", "packet-loss", "drop-rate"), ("lose", "loss")),
         "kill": ("crash",),
         "stop": ("crash",),
         "split": ("partition",),
@@ -130,8 +140,7 @@ SYNONYMS: Final[Mapping[str, tuple[str, ...]]] = MappingProxyType(
         "min": ("at_least",),
         "equals": ("exactly",),
         "validators": ("offices",),
-        "trademark": ("trade-mark",),
-        "mark": ("trade-mark",),
+        **dict.fromkeys(("trademark", "trade-mark", "mark"), ("trade-mark", "right", "words")),
         "utility": ("utility-model",),
         **dict.fromkeys(("geographical-indication", "pdo", "pgi", "appellation-of-origin"), ("gi",)),
         **dict.fromkeys(("plant-variety", "plant", "breeders-right"), ("variety",)),
@@ -167,12 +176,15 @@ SYNONYMS: Final[Mapping[str, tuple[str, ...]]] = MappingProxyType(
         "no-fork": ("same-ledger",),
         "latency-p95": ("time_to_final",),
         "finality": ("time_to_final",),
-        "tps": ("throughput",),
+        "tps": ("throughput", "rate"),
+        **dict.fromkeys(("commit-latency", "commit-time"), ("time_to_final",)),
     }
 )
 
 
 CUT_OFF = 0.6
+_CUT_OFF_WITH_OTHER_INITIAL: Final = 0.82
+"""Typing errors seldom hit the first letter: `owner` is no misspelt `power`."""
 
 _NOT_MODELLED: Final[Mapping[str, tuple[str, ...]]] = {
     "inheritance": ("inherit", "bequeath", "heir"),
@@ -184,12 +196,24 @@ _NOT_MODELLED: Final[Mapping[str, tuple[str, ...]]] = {
 def nearest(word: str, known: Iterable[str]) -> str | None:
     """The known word that was probably meant, or None."""
     words = list(dict.fromkeys(known))
-    for meant in SYNONYMS.get(_plain(word).replace("-", "_"), SYNONYMS.get(_plain(word), ())):
-        if meant in words:
-            return meant
-    plain: Mapping[str, str] = {_plain(one): one for one in reversed(words)}
-    close = get_close_matches(_plain(word)[:80], list(plain), n=1, cutoff=CUT_OFF)
-    return plain[close[0]] if close else None
+    return find_synonym(word, words) or _find_similar(word, words)
+
+
+def find_synonym(word: str, known: Collection[str]) -> str | None:
+    """Find the known word for which this one is a common other word."""
+    synonyms = SYNONYMS.get(_plain(word).replace("-", "_"), SYNONYMS.get(_plain(word), ()))
+    return next((synonym for synonym in synonyms if synonym in known), None)
+
+
+def _find_similar(word: str, known: Sequence[str]) -> str | None:
+    by_spelling = {_plain(candidate): candidate for candidate in reversed(known)}
+    written = _plain(word)[:80]
+    for spelling in get_close_matches(written, list(by_spelling), cutoff=CUT_OFF):
+        is_part = written in spelling.split("-") or spelling in written.split("-")
+        is_very_close = SequenceMatcher(None, spelling, written).ratio() >= _CUT_OFF_WITH_OTHER_INITIAL
+        if spelling[:1] == written[:1] or is_part or is_very_close:
+            return by_spelling[spelling]
+    return None
 
 
 def did_you_mean(word: str, known: Iterable[str]) -> str:

@@ -13,6 +13,7 @@ from ipchain.errors import UsageError
 from ipchain.experiment.swept import written
 from ipchain.problems import ScenarioError, has_errors
 from ipchain.scenario import model
+from ipchain.scenario.reading.binding import ALIASES
 from ipchain.scenario.sections.comparison import MOST_CELLS, MOST_COMBINATIONS
 from ipchain.scenario.yaml.writing import Data, one_line
 
@@ -23,7 +24,7 @@ def sweep_overrides(
     """The overrides that vary each path over its values. Raises UsageError and ScenarioError."""
     if not isinstance(values, Mapping):
         raise UsageError("sweep takes paths with their values: sweep({'network.loss': ['0 %', '1 %']})")
-    listed = {path: _values(path, several) for path, several in values.items()}
+    listed = {_resolve_alias(str(path)): _values(path, several) for path, several in values.items()}
     if (cells := prod(map(len, listed.values()))) > MOST_COMBINATIONS:
         raise UsageError(f"{cells:,} combinations are more than {MOST_COMBINATIONS:,}")
     if cells > MOST_CELLS and not allow_large:
@@ -38,6 +39,11 @@ def sweep_overrides(
             variants[_name(chosen, variants)] = _variant(scenario, key, dict(zip(paths, chosen, strict=True)))
         yield f"variants.{key}={one_line(variants)}"
         yield f"compare.axes.{key}={one_line([*variants])}"
+
+
+def _resolve_alias(path: str) -> str:
+    key, dot, rest = path.partition(".")
+    return f"{ALIASES.get(key, key)}{dot}{rest}"
 
 
 def _values(path: object, several: object) -> list[Data]:

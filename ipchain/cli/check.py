@@ -13,7 +13,7 @@ from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import PLAIN, AllowLarge, Output, flag
 from ipchain.errors import NothingToRun
 from ipchain.experiment.plan import found
-from ipchain.problems import IGNORED, Problem, has_errors, in_order
+from ipchain.problems import IGNORED, SPELLING, Problem, has_errors, in_order
 from ipchain.report.folder import writable, write_whole
 from ipchain.report.github import is_github
 from ipchain.report.visible_text import visible_text
@@ -38,7 +38,7 @@ def check(
     *files: Annotated[
         str, Parameter(help="Files (*.ipchain.yaml, *.needs.yaml), folders, or names of shipped scenarios.")
     ],
-    strict: Annotated[bool, flag("--strict", help="Advice counts as an error.")] = False,
+    strict: Annotated[bool, flag("--strict", help="Advice counts as an error, except on accepted spellings.")] = False,
     fix: Annotated[bool, flag("--fix", help="Rewrite the files as they were understood; comments stay.")] = False,
     allow_large: AllowLarge = False,
     form: Annotated[Format | None, flag("--format", help="The format of the messages.")] = None,
@@ -75,7 +75,7 @@ def check(
             omissions = (as_sentence(one).en for one in left_out(scenario))
             for sentence in (*describe_votes(scenario), *omissions, *describe_law_changes(scenario), cost(scenario)):
                 print(visible_text(f"  {sentence}"))
-    wrong = has_errors(problems) or (strict and any(problem.code != IGNORED for problem in problems))
+    wrong = has_errors(problems) or (strict and any(problem.code not in {IGNORED, SPELLING} for problem in problems))
     return Exit.USAGE if wrong else Exit.HELD
 
 
@@ -101,7 +101,7 @@ def _fix(where: str, problems: Sequence[Problem]) -> bool:
 def _print_fixes(where: str, problems: Sequence[Problem]) -> None:
     name = find(where).path
     for problem in problems:
-        if problem.file == name and (problem.edits or problem.code == "E109"):
+        if problem.file == name and ((problem.code == SPELLING and problem.edits) or problem.code == "E109"):
             print(visible_text(f"{problem.place}  fixed  {problem.message}"), file=sys.stderr)
 
 

@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Final
 from msgspec import Struct
 
 from ipchain.errors import NothingToRun, UsageError
-from ipchain.problems import IGNORED, InvalidValue, Problem, ScenarioError, has_errors
+from ipchain.problems import IGNORED, SPELLING, InvalidValue, Problem, ScenarioError, has_errors
 from ipchain.scenario.checking.ignored import asks_for_changes, ignored_override, keys_of
 from ipchain.scenario.files import EXCLUSIONS, SUFFIX, names_a_folder, short_name
 from ipchain.scenario.loader import examine
@@ -89,7 +89,7 @@ def plan(
     scenarios, advice = _loaded(found(named), selection, strict=strict)
     if on_corrections is not None:
         advice += _find_overruled(selection, is_live=is_live)
-        on_corrections([problem for problem in dict.fromkeys(advice) if problem.code in {"W607", "W660", IGNORED}])
+        on_corrections([problem for problem in dict.fromkeys(advice) if problem.code in {SPELLING, "W660", IGNORED}])
     chosen = [(where, scenario) for where, scenario in scenarios if _is_chosen(scenario, selection)]
     if not chosen:
         raise NothingToRun(_nothing(named, selection))
@@ -214,10 +214,11 @@ def _is_exclusion(file: Path) -> bool:
     return file.parent.name == EXCLUSIONS and is_stored_run(file.parent.parent)
 
 
-_ANSWERED_BY_STRICT: Final = frozenset({"W601", "W660", IGNORED})
+_ANSWERED_BY_STRICT: Final = frozenset({"W601", "W660", IGNORED, SPELLING})
 """Advice that stops no run under `strict`.
 
-Guarantees are then enforced, the run shows whether its budget holds, and what has no effect changes no verdict.
+Guarantees are then enforced, the run shows whether its budget holds, and neither an accepted spelling nor
+what has no effect changes a verdict.
 """
 
 

@@ -9,15 +9,18 @@ from dataclasses import replace
 from typing import Final
 
 from ipchain.names import OfficeId
-from ipchain.problems import MOST_PROBLEMS, Position, shortened
+from ipchain.problems import MOST_PROBLEMS, Edit, Position, Problem, shortened
 from ipchain.rights.actions import VERBS
-from ipchain.scenario.data.offices import is_office_code, names_of, unknown_office
+from ipchain.scenario.data.offices import ALL_INVENTED_CODES, is_office_code, names_of, unknown_office
+from ipchain.scenario.reading.edits import insert_before
 from ipchain.scenario.reading.parsed import Leaf, ParsedList, ParsedMapping, ProblemReport, Value, leaves
 from ipchain.scenario.reading.scalars import Moment
 from ipchain.scenario.sections.steps.deposits import first_dated
+from ipchain.scenario.yaml.writing import flow, quoted
 from ipchain.suggestions import did_you_mean, listed
 
 _DEPOSIT_FIRST = "write a step 'deposit' before this one, and give it this name as its 'id'"
+_DECLARE_PARTY = "add it to 'parties'"
 _FILE_FIRST = "file it with a step 'register', or deposit it with 'kind: work' or 'kind: secret'"
 _OFFICE_KINDS = frozenset({"office", "office-or-all", "office-or-any"})
 FORGED = frozenset({*VERBS, "propose"}) - {"answer"}
@@ -56,8 +59,12 @@ def check_references(
     }
     all_verbs_known = all(item.word for item in top.blocks("steps"))
     texts = {leaf.spot for block in _blocks(top.fields.values()) if (leaf := block.leaf("contents_of"))}
+    misplaced_roles = _check_roles_in_faults(top, offices, report)
+    party_uses = []
     for value in written.values():
         for leaf in leaves(value):
+            if leaf.spot in misplaced_roles:
+                continue
             if leaf.kind in _OFFICE_KINDS or (leaf.kind == "selection" and isinstance(leaf.value, str)):
                 _office(leaf, offices, report)
             elif leaf.kind == "home-office":
@@ -65,7 +72,7 @@ def check_references(
             elif leaf.kind == "party-or-office" and leaf.text not in parties and leaf.text.isupper():
                 _office(leaf, offices, report)
             elif leaf.kind in {"party", "party-or-office"}:
-                check_named(leaf, "E402", "party", parties, report)
+                party_uses.append(leaf)
             elif leaf.kind == "right" and all_verbs_known and not _is_held_or_split(leaf.text, held, divided):
                 check_named(leaf, "E403", "right", rights, report, _FILE_FIRST)
             elif leaf.kind == "step":
@@ -75,6 +82,7 @@ def check_references(
                 check_named(leaf, "E404", "fault or step", ids, report)
             elif isinstance(leaf.value, Moment):
                 check_named(replace(leaf, text=leaf.value.name), "E404", "fault or step", ids, report)
+    _check_parties(top, party_uses, report)
     _keyed_offices(top, offices, report)
     _concerned_offices(top, offices, report)
     _thieves(top, report)
@@ -82,6 +90,70 @@ def check_references(
     _rights_in_order(top, held, report)
     _votes_in_order(top, report)
     _texts_in_order(top, report)
+
+
+def merge_repeated_references(problems: Sequence[Problem]) -> tuple[Problem, ...]:
+    """Keep one error for a name that refers to nothing: at its first use, with the lines and edits of the others."""
+    groups: dict[object, list[Problem]] = {}
+    for index, problem in enumerate(problems):
+        is_reference = problem.code in {"E401", "E402", "E403", "E404"}
+        groups.setdefault((problem.file, problem.message) if is_reference else index, []).append(problem)
+
+    merged = []
+    for first, *repeats in groups.values():
+        edits = dict.fromkeys(edit for problem in (first, *repeats) for edit in problem.edits)
+        lines = dict.fromkeys(str(problem.line) for problem in repeats if problem.line != first.line)
+        also = (f"Also in line{'s' if len(lines) > 1 else ''} {listed(lines)}.",) if lines else ()
+        merged.append(replace(first, advice=(*first.advice, *also), edits=tuple(edits)))
+    return tuple(merged)
+
+
+def _check_parties(top: ParsedMapping, uses: Sequence[Leaf], report: ProblemReport) -> None:
+    """Report parties that are not declared (E402). A missing `parties` is one error, and an invalid one has its own."""
+    declared = top.block("parties")
+    if uses and "parties" not in top.key_positions:
+        names = list(dict.fromkeys(leaf.text for leaf in uses))
+        line = f"parties: {flow(names)}"
+        section = top.key_positions.get("steps")
+        edits = insert_before(section, line) if section is not None and section.column == 1 else ()
+        message = f"there is no party '{shortened(uses[0].text)}'"
+        report.add("E402", uses[0].spot, message, "list all parties under 'parties'", edits=edits)
+    if declared is None:
+        return
+
+    first_party = next(iter(declared.key_positions.values()), None)
+    for leaf in uses:
+        if leaf.text in declared.key_positions:
+            continue
+        check_named(leaf, "E402", "party", declared.key_positions, report, _DECLARE_PARTY)
+        if report.problems[-1].note == _DECLARE_PARTY and first_party is not None:
+            name = quoted(leaf.text, in_flow=True)
+            is_list = first_party.before.rstrip().endswith(("[", "-"))
+            edits = insert_before(first_party, name if is_list else f"{name}: {{}}")
+            report.problems[-1] = replace(report.problems[-1], edits=edits)
+
+
+def _check_roles_in_faults(top: ParsedMapping, offices: Sequence[OfficeId], report: ProblemReport) -> set[Position]:
+    """Report a role such as `leader` in a fault that needs a code (E401), and return the places of these roles.
+
+    The checkers must know before the run whose word and key they cannot trust.
+    """
+    places = set()
+    for fault in top.blocks("faults"):
+        details = fault.block(fault.word)
+        leaf = details.leaf("office") if details else None
+        if leaf is None or leaf.kind != "office" or leaf.text.lower().partition(" ")[0] not in {*_ROLES, "random"}:
+            continue
+        places.add(leaf.spot)
+        message = f"'{fault.word}' needs the code of an office, not the role '{shortened(leaf.text)}'"
+        candidates = [code for code in offices if fault.word != "byzantine" or code in ALL_INVENTED_CODES]
+        if not candidates:
+            report.add("E401", leaf.spot, message, "let an invented one lie: QM to QY are free")
+            continue
+        code = candidates[0]
+        advice = [f"Write 'first_leader: {code}' under consensus to make it lead."] if leaf.text == "leader" else []
+        report.add("E401", leaf.spot, message, f"write '{code}'", *advice, edits=[Edit(leaf.spot, code)])
+    return places
 
 
 def _is_held_or_split(name: str, held: Collection[str], divided: Collection[str | None]) -> bool:

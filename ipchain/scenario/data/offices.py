@@ -21,7 +21,7 @@ from msgspec.structs import replace
 
 from ipchain.errors import UsageError
 from ipchain.names import Micros, OfficeId, PartyId
-from ipchain.problems import InvalidValue, Position, Problem, ScenarioError, shortened
+from ipchain.problems import Edit, InvalidValue, Position, Problem, ScenarioError, shortened
 from ipchain.rights.legal_profile import (
     LegalProfile,
 )
@@ -367,14 +367,14 @@ def check_courts(top: ParsedMapping, profiles: Sequence[OfficeProfile], report: 
 
 
 def parties_of(top: ParsedMapping) -> tuple[Party, ...]:
-    """The parties in the order of the file."""
+    """The parties in the order of the file. One without a `name` is called by its id."""
     parties = []
     group = top.block("parties")
     for name, details in group.fields.items() if group else ():
         if isinstance(details, ParsedMapping):
-            called, home = details.get("name", str), details.get("home", str)
-            if called is not None:
-                parties.append(Party(PartyId(name), called, None if home is None else OfficeId(home)))
+            display_name, home = details.get("name", str), details.get("home", str)
+            display_name = name if display_name is None else display_name
+            parties.append(Party(PartyId(name), display_name, None if home is None else OfficeId(home)))
     return tuple(parties)
 
 
@@ -397,7 +397,9 @@ def unknown_office(text: str, spot: Position, report: ProblemReport) -> None:
         report.add("E401", spot, said, f"{shortened(text)} has the code {meant} (WIPO ST.3)")
         return
     if close := nearest(text, names_of()) if len(text) > 3 else None:
-        report.add("E401", spot, said, f"did you mean {names_of()[close]}, {real_codes()[names_of()[close]]}?")
+        code = names_of()[close]
+        edits = [Edit(spot, code)] if spot.marked == text else []
+        report.add("E401", spot, said, f"did you mean {code}, {real_codes()[code]}?", edits=edits)
         return
     report.add(
         "E401", spot, said, "", "'ipchain list offices' shows all codes; QM to QY are free for invented offices."

@@ -42,6 +42,7 @@ Every key of a scenario file, with its [type](#types) and default.
 `ipchain explain WORD` looks up a key, a value or an error code.
 Required keys are **bold**, `[type]` is a list, and `{key: type}` a group whose keys you name.
 A ledger's `consensus` and `governance` have the keys of the top level's.
+`nodes` is accepted for `offices`, `transfer` for `assign`, and an office's usual name for its code.
 Words marked \u2020 are reserved, and not available.
 """
 _GUARANTEES: Final = """\

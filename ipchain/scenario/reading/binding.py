@@ -30,6 +30,10 @@ MOST_LISTED: Final = 12
 """Words of a closed list that a sentence names; a longer list is a page of its own, under its noun."""
 
 
+ALIASES: Final[Mapping[str, str]] = {"nodes": "offices", "transfer": "assign"}
+"""Second names of keys and verbs. They are accepted wherever the first name is, also in paths and by the schema."""
+
+
 class Scalar(Struct, frozen=True):
     """A single value."""
 

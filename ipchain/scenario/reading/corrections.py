@@ -5,12 +5,11 @@
     to: EUIPO                 ->  [EM]
 
 Each correction is reported as advice (W607) with the edit that `ipchain check --fix` applies. A valid value never
-changes its meaning. Typing errors and values with two meanings are left for `reader` to report.
+changes its meaning. Typing errors and values with two meanings are left for `guesses` and `reader` to report.
 
 Not here: the spellings of quantities (`yaml.values`), and mistakes that stop the parser (`repair`).
 """
 
-import json
 import re
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
@@ -20,12 +19,13 @@ from itertools import zip_longest
 from typing import Final
 from unicodedata import normalize
 
-from ipchain.names import DAY
-from ipchain.problems import Edit, InvalidValue, Problem, shortened
+from ipchain.names import DAY, OfficeId
+from ipchain.problems import SPELLING, Edit, InvalidValue, Problem, shortened
 from ipchain.rights.calendar import add_term
 from ipchain.scenario.data.offices import ALL_INVENTED_CODES, is_office_code, is_real, offices_called
 from ipchain.scenario.model import DEFAULT_CALENDAR
 from ipchain.scenario.reading.binding import (
+    ALIASES,
     TRIAL,
     ByForm,
     Choice,
@@ -39,12 +39,14 @@ from ipchain.scenario.reading.binding import (
     Shape,
     Variants,
 )
+from ipchain.scenario.reading.edits import format_scalar, is_editable
 from ipchain.scenario.reading.parsed import ProblemReport
+from ipchain.scenario.reading.party_lists import expand_parties
 from ipchain.scenario.reading.reader import NOTE_PREFIX, trial_of
 from ipchain.scenario.reading.scalars import SCALARS
 from ipchain.scenario.sections.expectations import bound_for
 from ipchain.scenario.sections.metric_words import ANY_METRIC
-from ipchain.scenario.sections.top_level import TOP
+from ipchain.scenario.sections.top_level import PARTIES, TOP
 from ipchain.scenario.yaml import values
 from ipchain.scenario.yaml.guard import DAMAGE, damage_in
 from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNode, one_number
@@ -61,8 +63,9 @@ _SAME_WORD: Final = {
     "average": "mean", "avg": "mean", "abstention": "abstain",
     "english": "en", "chinese": "zh", "french": "fr", "spanish": "es", "russian": "ru", "arabic": "ar",
     "true": "yes", "false": "no", "yes": "on", "no": "off",
+    **ALIASES,
 }  # fmt: skip
-"""Other names for exactly the same thing. The synonyms in `yaml.suggestions` are only guesses."""
+"""Other names for exactly the same thing. The synonyms in `ipchain.suggestions` are only guesses."""
 
 _OFFICE_ROLES: Final[Mapping[str, tuple[str, ...]]] = {
     **dict.fromkeys(("office", "home-office", "concerned-office"), ()),
@@ -74,6 +77,15 @@ _OFFICE_ROLES: Final[Mapping[str, tuple[str, ...]]] = {
 
 _EXACT_KEYS: Final = frozenset({"extends", "confidential", "deposit"})
 """Never corrected: the base is merged earlier, and `writer` recognises a file with secrets by its bytes."""
+
+VARIANTS: Final = Group(
+    "variants",
+    tuple(
+        Key(key.key, Keyed(Scalar("name"), key.shape), key.meaning)
+        for key in (*TOP.fields, Key(TRIAL, trial_of(TOP), ""))
+    ),
+)
+"""`variants` as an ordinary group, for a walk along the shapes."""
 
 _NO_ENTRY: Final = frozenset({"", "all", "any", "none", "no", "null", "false", "~"})
 _CALENDAR_KEYS: Final = frozenset({"date", "start", "startdate", "today"})
@@ -143,6 +155,9 @@ class _Corrector:
         return same_word(text, [key.key for key in keys if key.key not in _EXACT_KEYS])
 
     def _value(self, node: Node, shape: Shape | None) -> Node:
+        if shape is PARTIES:
+            node = expand_parties(node, self._report)
+            return self.group(node, PARTIES.group) if isinstance(node, MapNode) and PARTIES.group else node
         if isinstance(node, ScalarNode):
             return self._scalar(node, shape)
         if isinstance(shape, ByForm):
@@ -152,8 +167,7 @@ class _Corrector:
             items = (part for item in written for part in self._joined_by_and(item, shape))
             return ListNode(node.spot, tuple(self._value(item, shape.of) for item in items))
         if isinstance(shape, Variants):
-            keys = (*TOP.fields, Key(TRIAL, trial_of(TOP), ""))
-            shape = Group("variants", tuple(replace(key, shape=Keyed(Scalar("name"), key.shape)) for key in keys))
+            shape = VARIANTS
         return (
             self.group(node, shape) if isinstance(node, MapNode) and isinstance(shape, Group | Choice | Keyed) else node
         )
@@ -167,7 +181,7 @@ class _Corrector:
         parts = [self._meaning(part, of) for part in item.text.removeprefix("and ").split(" and ")]
         if "and " not in item.text or self._meaning(item.text, of) or not all(parts) or not before.endswith((",", "[")):
             return (item,)
-        text = ", ".join(_written(part, item) for part in parts)
+        text = ", ".join(format_scalar(part, item) for part in parts)
         _advise(self._report, item, f"write '{shortened(text)}'", Edit(item.spot, text))
         return tuple(replace(item, text=part) for part in parts)
 
@@ -195,22 +209,28 @@ class _Corrector:
             or re.search(r"\d,\d{3}", node.text)
         ):
             return node
-        text = f"[{', '.join(_written(item, node) for item in items)}]"
+        text = f"[{', '.join(format_scalar(item, node) for item in items)}]"
         _advise(self._report, node, f"write '{shortened(text)}'", Edit(node.spot, text))
         return ListNode(node.spot, tuple(replace(node, text=item) for item in items))
 
     def _replaced(self, node: ScalarNode, meant: str, lead: str) -> ScalarNode:
-        _advise(self._report, node, f"{lead} '{meant}'", Edit(node.spot, _written(meant, node)))
+        _advise(self._report, node, f"{lead} '{meant}'", Edit(node.spot, format_scalar(meant, node)))
         return replace(node, text=meant)
 
     def _meaning(self, text: str, shape: Scalar | OneOf) -> str:
         """The text if it is valid, else its valid spelling; empty if there is not exactly one."""
         if isinstance(shape, OneOf):
             return text if text in shape.words else same_word(_plain(text), shape.words)
+        if shape.kind in {"switch", "change"}:
+            return _with_format_path(text)
         if SCALARS[shape.kind].prose:
             return text
         if shape.kind in _OFFICE_ROLES:
             return self._office(text, _OFFICE_ROLES[shape.kind])
+        if shape.kind == "party-or-office":
+            return self._meaning(text, Scalar("party")) or self._office(text, ())
+        if shape.kind == "axis":
+            return ALIASES.get(text, text)
         text = _plain(text)
         if shape.kind in self._ids:
             named = self._ids[shape.kind].get(text.casefold(), set())
@@ -243,11 +263,12 @@ class _Corrector:
 
 def _declared(top: MapNode, key: str) -> Mapping[str, set[str]]:
     """The ids under `offices` or `parties` and under their variants, by casefolded id and name."""
-    variants = top.get("variants")
-    groups = [
-        top.get(key),
-        *(entry.value for entry in _entries(variants.get(key) if isinstance(variants, MapNode) else None)),
-    ]
+    groups = [entry.value for entry in top.entries if same_word(entry.key.text, [key])]
+    for varied in _entries(top.get("variants")):
+        if same_word(varied.key.text, [key]):
+            groups += (variant.value for variant in _entries(varied.value))
+    if key == "parties":
+        groups = [expand_parties(group, ProblemReport()) for group in groups]
     ids: dict[str, set[str]] = {}
     for entry in (entry for group in groups for entry in _entries(group)):
         name = _text(entry.value, "name")
@@ -270,6 +291,32 @@ def _named_in_lists(top: MapNode) -> Mapping[str, Mapping[str, set[str]]]:
             for named, name in ((kind, _text(item, "id")), *(("right", right) for right in filed)):
                 ids[named].setdefault(name.casefold(), set()).add(name)
     return ids
+
+
+def find_entry(group: MapNode, key: str) -> Entry | None:
+    """Find the entry of a key under any accepted name: `nodes` for `offices`, `USPTO` for `US`, and the reverse."""
+    return group.entry(key) or next((entry for entry in group.entries if _is_same_key(entry.key.text, key)), None)
+
+
+def _is_same_key(first: str, second: str) -> bool:
+    if ALIASES.get(first, first) == ALIASES.get(second, second):
+        return True
+    code, name = sorted((first, second), key=len)
+    return len(code) == 2 and code.isupper() and len(name) > 2 and offices_called(name) == (code,)
+
+
+def _with_format_path(text: str) -> str:
+    """Use the format's own names in a switch or a change: `nodes.DPMA.review`, `central=USPTO`."""
+    path, equals, value = text.partition("=")
+    keys = path.strip().split(".")
+    if keys == ["central"] and not is_office_code(value.strip()) and len(codes := offices_called(value)) == 1:
+        return f"central={codes[0]}"
+    # A step may have the id `nodes`, but none of its keys is the name of an office.
+    if len(keys) == 3 and ALIASES.get(keys[0], keys[0]) == "offices":
+        codes = (OfficeId(keys[1]),) if is_office_code(keys[1]) else offices_called(keys[1])
+        if len(codes) == 1 and keys[:2] != ["offices", codes[0]]:
+            return f"offices.{codes[0]}.{keys[2]}{equals}{value}"
+    return text
 
 
 def same_word(text: str, words: Iterable[str]) -> str:
@@ -306,20 +353,11 @@ def _text(group: Node, key: str) -> str:
     return value.text if isinstance(value, ScalarNode) else ""
 
 
-def _written(text: str, node: ScalarNode) -> str:
-    """A text to stand in place of a node. Quotes stay, and JSON stays JSON."""
-    is_json = node.spot.source.lines[0].startswith("{")
-    is_plain = re.fullmatch(r"[+-]?\w[\w ./%-]*", text) and not node.quoted and not is_json
-    return text if is_plain else json.dumps(text, ensure_ascii=False)
-
-
 def _advise(report: ProblemReport, node: ScalarNode, how: str, *edits: Edit) -> None:
     """Report a correction. A value that spans lines or has escapes gets no edit."""
     spot = node.spot
-    written = spot.source.lines[spot.line - 1][spot.column - 1 : spot.column - 1 + spot.length]
-    can_edit = (written[1:-1] if node.quoted else written) == node.text
     said = f"'{shortened(node.text)}' is understood; {how}"
-    report.problems.append(Problem("W607", spot, said, how, edits=edits if can_edit else ()))
+    report.problems.append(Problem(SPELLING, spot, said, how, edits=edits if is_editable(node) else ()))
 
 
 # ---- dates in steps -----------------------------------------------------------------------------
@@ -366,12 +404,12 @@ def _dated_step(step: MapNode, dated: Entry, day: date, report: ProblemReport, *
     written = dated.value
     assert isinstance(written, ScalarNode)
     note = replace(dated.key, text=f"{NOTE_PREFIX}date")
-    as_note = Edit(note.spot, _written(note.text, note))
+    as_note = Edit(note.spot, format_scalar(note.text, note))
     due = [one for one in step.entries if one is not dated and one.key.text in {"at", "after", "reaches"}]
     if is_today:
         _advise(report, written, f"the legal calendar is there already, so take '{dated.key.text}' away", as_note)
     else:
-        jump = f"{_written('jump', note)}: {_written(str(day), note)}"
+        jump = f"{format_scalar('jump', note)}: {format_scalar(str(day), note)}"
         before = step.spot.source.lines[step.spot.line - 1][: step.spot.column - 1]
         inserted = f"{jump}\n{before}" if before.strip() == "-" else f"{{{jump}}}, "
         how = f"in place of '{dated.key.text}', write the step 'jump: {day}' before this one"

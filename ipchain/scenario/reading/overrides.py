@@ -12,8 +12,9 @@ from typing import Final
 
 from ipchain.problems import IGNORED, OPTION, Position, Source, shortened
 from ipchain.scenario.reading.binding import Group
-from ipchain.scenario.reading.corrections import same_word
+from ipchain.scenario.reading.corrections import find_entry, same_word
 from ipchain.scenario.reading.parsed import ProblemReport
+from ipchain.scenario.reading.party_lists import with_expanded_parties
 from ipchain.scenario.reading.reader import NOTE_PREFIX
 from ipchain.scenario.sections.consensus import CONSENSUS, MODEL_WORDS
 from ipchain.scenario.sections.governance import GOVERNANCE
@@ -25,7 +26,8 @@ ONLY_OF_THE_FILE = frozenset({"extends"})
 def extended(base: MapNode, own: MapNode, report: ProblemReport | None = None) -> MapNode:
     """Merge a file over its base: groups by key, and lists by id if all entries have one. Other values are replaced."""
     kept = tuple(entry for entry in own.entries if entry.key.text not in ONLY_OF_THE_FILE)
-    own = MapNode(own.spot, kept)
+    own = with_expanded_parties(MapNode(own.spot, kept), report or ProblemReport())
+    base = with_expanded_parties(base, report or ProblemReport())
     if own.entry("ask"):
         return _joined(_without(base, "ask"), own)  # merged, two questions would be one with two kinds
     if _names_a_check(own.get("answers")):
@@ -85,7 +87,10 @@ def _joined(base: MapNode, own: MapNode) -> MapNode:
     written = {entry.key.text: entry for entry in own.entries}
     entries = []
     for entry in base.entries:
-        over = written.pop(entry.key.text, None)
+        over = find_entry(own, entry.key.text)
+        if over is not None:
+            is_for_another = over.key.text != entry.key.text and base.entry(over.key.text) is not None
+            over = None if is_for_another else written.pop(over.key.text, None)
         entries.append(entry if over is None else Entry(over.key, _over(entry.value, over.value)))
     return MapNode(own.spot, (*entries, *written.values()))
 
@@ -130,6 +135,8 @@ def _one(tree: Node, text: str, report: ProblemReport) -> Node:
     value = _value(written, source, len(path) + 1, report)
     if value is None:
         return tree
+    if keys[0] == "parties" and keys[1:] and isinstance(tree, MapNode):
+        tree = with_expanded_parties(tree, report)
     place = ScalarNode(Position(source, 1, 1, len(path)), path)
     for meant in _paths(tree, keys):
         tree = _set(tree, meant, value, place, report)
@@ -196,7 +203,7 @@ def _set(node: Node, keys: list[str], value: Node, path: ScalarNode, report: Pro
     key = ScalarNode(path.spot, first)
     match node:
         case MapNode():
-            entry = node.entry(first)
+            entry = find_entry(node, first)
             if entry is None:
                 below = _set(MapNode(path.spot, ()), rest, value, path, report)
                 return MapNode(node.spot, (*node.entries, Entry(key, below)))

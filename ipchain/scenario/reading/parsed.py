@@ -1,17 +1,21 @@
 """Typed values with their positions, as `reader` returns them, and the report that collects problems."""
 
-from collections.abc import Iterator, Mapping
+import re
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
-from typing import TypeVar, assert_never
+from typing import Final, TypeVar, assert_never
 
 from msgspec import Struct
 
 from ipchain.plugins.plugin import Plugin
-from ipchain.problems import InvalidValue, Position, Problem
+from ipchain.problems import Edit, InvalidValue, Position, Problem
 from ipchain.scenario.yaml.tree import ScalarNode
 from ipchain.structs import replaceable
 
 Wanted = TypeVar("Wanted")
+
+_SUGGESTED_WORD: Final = re.compile(r"did you mean '([\w.-]+)'\?")
+_SUGGESTED_VALUE: Final = re.compile(r"write '([\w+][\w ./%-]*)'")
 
 
 @replaceable
@@ -113,13 +117,28 @@ class ProblemReport(Struct):
 
     problems: list[Problem] = []
 
-    def add(self, code: str, spot: Position, message: str, note: str = "", *advice: str) -> None:
-        """Note one problem; words (E1 and E2) are shown with the lines around them."""
-        self.problems.append(Problem(code, spot, message, note, advice, wide=code.startswith(("E1", "E2"))))
+    def add(
+        self, code: str, spot: Position, message: str, note: str = "", *advice: str, edits: Iterable[Edit] = ()
+    ) -> None:
+        """Note one problem. Without a correction, words (E1 and E2) are shown with the lines around them."""
+        edits = tuple(edits)
+        # A suggested key may be in the group already, so whoever reports a key decides on its edit.
+        if not edits and code.startswith("E") and code not in {"E201", "E202"}:
+            edits = _derive_edits(spot, message, _SUGGESTED_WORD.fullmatch(note))
+        wide = code.startswith(("E1", "E2")) and not edits
+        self.problems.append(Problem(code, spot, message, note, advice, wide, edits))
 
     def add_invalid(self, invalid: InvalidValue, spot: Position) -> None:
         """Report an invalid value, or the part of it that the error marks."""
         if invalid.length:
             spot = Position(spot.source, spot.line, spot.column + invalid.start, invalid.length)
-        wide = invalid.code.startswith("E2")
-        self.problems.append(Problem(invalid.code, spot, invalid.message, invalid.note, invalid.advice, wide=wide))
+        suggestion = _SUGGESTED_WORD.fullmatch(invalid.note) or _SUGGESTED_VALUE.fullmatch(invalid.note)
+        edits = _derive_edits(spot, invalid.message, suggestion)
+        wide = invalid.code.startswith("E2") and not edits
+        self.problems.append(Problem(invalid.code, spot, invalid.message, invalid.note, invalid.advice, wide, edits))
+
+
+def _derive_edits(spot: Position, message: str, suggestion: re.Match[str] | None) -> tuple[Edit, ...]:
+    """Turn a single suggestion into an edit, if the message is about exactly the marked text."""
+    is_about_marked_text = f"'{spot.marked}'" in message
+    return (Edit(spot, suggestion[1]),) if suggestion and is_about_marked_text else ()

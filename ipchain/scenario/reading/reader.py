@@ -6,7 +6,7 @@ missing values silently.
 Not here: checking that names exist (`references`).
 """
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Final, assert_never
 
@@ -26,6 +26,7 @@ from ipchain.scenario.reading.binding import (
     Shape,
     Variants,
 )
+from ipchain.scenario.reading.edits import insert_key
 from ipchain.scenario.reading.parsed import Leaf, ParsedList, ParsedMapping, PluginNode, ProblemReport, Value
 from ipchain.scenario.reading.scalars import SCALARS
 from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNode
@@ -206,9 +207,17 @@ class Reader:
         if not isinstance(node, MapNode):
             self._wrong_form(node, what, f"keys with values, such as '{shape.fields[0].key}: ...'")
             return None
+        before = len(self._report.problems)
         key_positions, fields = self._fields(node, shape, what)
         written = {**_varied(fields), **key_positions} if shape is self._top else key_positions
-        self._missing(shape.fields, written, f"'{what}'" if shape is not self._top else f"a {shape.name}", spot)
+        missing = [key for key in shape.fields if key.required and key.key not in written]
+        if missing and not self._mention_at_unknown_key(missing, node, before):
+            subject = f"'{what}'" if shape is not self._top else f"a {shape.name}"
+            for key in missing:
+                message = f"{subject} needs the key '{key.key}': {key.meaning}"
+                self._report.add(
+                    "E203", spot, message, f"write '{key.key}: ...'", edits=insert_key(node, key.key, "...")
+                )
         self._exclusive(shape.exclusive, key_positions)
         return ParsedMapping(spot, key_positions, fields)
 
@@ -248,7 +257,7 @@ class Reader:
                 continue
             known = shape.field(key)
             if known is None:
-                if whole := _cut_text(before, entry, shape):
+                if whole := find_cut_text(before, entry, shape):
                     said = f"a comma ends the text, so '{shortened(key)}' is read as a key"
                     self._report.add("E201", entry.key.spot, said, f'put the text in quotes: "{shortened(whole)}"')
                 else:
@@ -280,13 +289,16 @@ class Reader:
         said = f"unknown key '{shortened(key.text)}' {where}"
         self._report.add("E201", key.spot, said, did_you_mean(key.text, words), f"Known here: {listed(words, 24)}.")
 
-    def _missing(
-        self, fields: tuple[Key, ...], key_positions: Mapping[str, Position], what: str, spot: Position
-    ) -> None:
-        for one in fields:
-            if one.required and one.key not in key_positions:
-                said = f"{what} needs the key '{one.key}': {one.meaning}"
-                self._report.add("E203", spot, said, f"write '{one.key}: ...'")
+    def _mention_at_unknown_key(self, missing: Sequence[Key], group: MapNode, first_problem: int) -> bool:
+        """Name the missing keys in the error of an unknown key, which may be one of them. False without such a key."""
+        places = {entry.key.spot for entry in group.entries}
+        problems = self._report.problems
+        for index in range(first_problem, len(problems)):
+            if problems[index].code == "E201" and problems[index].spot in places:
+                needs = (f"The key '{key.key}' is missing: {key.meaning}." for key in missing)
+                problems[index] = replace(problems[index], advice=(*needs, *problems[index].advice))
+                return True
+        return False
 
     def _exclusive(self, groups: tuple[tuple[str, ...], ...], key_positions: Mapping[str, Position]) -> None:
         for group in groups:
@@ -399,8 +411,8 @@ def _plain_in(node: MapNode, shape: ByForm) -> str:
     return only.value.text if only.key.text in asked and len(asked) > 1 else ""
 
 
-def _cut_text(before: Entry | None, entry: Entry, shape: Group | Choice) -> str:
-    """The free text that a comma cut in two, as in `{name: Acme, Inc.}`; else empty."""
+def find_cut_text(before: Entry | None, entry: Entry, shape: Group | Choice) -> str:
+    """Find the free text that a comma cut in two, as in `{name: Acme, Inc.}`; else empty."""
     if before is None or not isinstance(before.value, ScalarNode) or getattr(entry.value, "text", None) != "":
         return ""
     known, spot = shape.field(before.key.text), entry.key.spot

@@ -147,7 +147,7 @@ def _errors(found: Repaired) -> list[Problem]:
 
 
 def rewritten(raw: bytes, name: str, problems: Sequence[Problem]) -> bytes:
-    """The file with its repairs, and with the edits of the `problems` that the loader found in it.
+    """The file with its repairs, and with the edits of the advice that the loader found in it.
 
     It is returned unchanged if it cannot be parsed with certainty, before or after the edits.
     """
@@ -155,7 +155,7 @@ def rewritten(raw: bytes, name: str, problems: Sequence[Problem]) -> bytes:
     if found.tree is None or not found.is_certain:
         return raw
     source = found.tree.spot.source
-    own = [one for one in problems if one.edits and one.spot.source == source]
+    own = [one for one in problems if one.severity == "advice" and one.edits and one.spot.source == source]
     mark, encoding = encoding_of(raw)
     ends = [*re.findall(r"\r?\n", raw.decode(encoding)), ""]
     lines = zip(_edited(source.lines, own), ends, strict=False)

@@ -37,6 +37,7 @@ ScalarName = Literal[
     "spread", "slowing", "bound", "how-often", "axis-cell", "metric-name", "path", "seeds", "selection",
     "drift", "shift", "wanted-offices", "law", "office-count", "identifier", "code", "cost", "money",
     "party-or-office", "yearly-size", "latitude", "longitude", "day-or-term", "day-or-unknown", "change", "switch",
+    "axis",
 ]  # fmt: skip
 """The kinds of single value."""
 
@@ -346,12 +347,12 @@ SCALARS: Final[Mapping[ScalarName, ScalarKind]] = MappingProxyType(
         "law": ScalarKind(as_written, "an edition, such as 2026-11", prose=True, write=quoted),
         "format-version": ScalarKind(format_version, "1", r"^1$"),
         "nice-class": ScalarKind(nice_class, "a Nice class, 1 to 45", r"^([1-9]|[1-3]\d|4[0-5])$"),
-        "office": ScalarKind(as_written, "the code of an office, such as EM", _CODE),
+        "office": ScalarKind(as_written, "the code or usual name of an office, such as EM or EUIPO", _CODE),
         "office-count": ScalarKind(office_count, "a number of invented offices, such as 100", r"^\d+$"),
         "office-or-all": ScalarKind(as_written, "all, or the code of an office", r"^(all|[A-Z][A-Z0-9])$"),
         "office-or-any": ScalarKind(as_written, "any, or the code of an office", r"^(any|[A-Z][A-Z0-9])$"),
-        "home-office": ScalarKind(as_written, "the code of an office, such as EM", _CODE),
-        "concerned-office": ScalarKind(as_written, "the code of an office, such as EM", _CODE),
+        "home-office": ScalarKind(as_written, "the code or usual name of an office, such as EM or EUIPO", _CODE),
+        "concerned-office": ScalarKind(as_written, "the code or usual name of an office, such as EM or EUIPO", _CODE),
         "party": ScalarKind(as_written, "the name of a party of this file", _NAME),
         "party-or-office": ScalarKind(as_written, "a party of this file, or the code of an office", _NAME),
         "right": ScalarKind(as_written, "the name of a right of this file", _NAME.replace("$", "(/[0-9]+)*$")),
@@ -367,6 +368,7 @@ SCALARS: Final[Mapping[ScalarName, ScalarKind]] = MappingProxyType(
         "slowing": ScalarKind(slowing, "how much slower: +200 ms or x 5", write=_slowing_text),
         "bound": ScalarKind(as_written, "a figure with the unit of the metric, such as 3 s"),
         "how-often": ScalarKind(how_often, "all, at least 1, or at least 95 %", r"^(all|at least .+)$"),
+        "axis": ScalarKind(identifier, "a key under 'variants', such as consensus", IDENTIFIER),
         "axis-cell": ScalarKind(as_written, "the name of a variant", _NAME),
         "metric-name": ScalarKind(metric_name, "a metric, if need be with a statistic: time_to_final.p95"),
         "identifier": ScalarKind(identifier, "letters, digits, hyphens and underscores", IDENTIFIER),

@@ -210,14 +210,14 @@ _Known = Mapping[str, Sequence[str]]
 """The variants that are given, by the key they are for."""
 
 
-_CELLS: Final = Keyed(Scalar("identifier"), ByForm(single=Scalar("axis-cell"), items=Items(Scalar("axis-cell"))))
+_CELLS: Final = Keyed(Scalar("axis"), ByForm(single=Scalar("axis-cell"), items=Items(Scalar("axis-cell"))))
 
 _PLOT: Final = Group(
     "plot",
     (
         Key("x", Scalar("metric-name"), "the figure from left to right", required=True),
         Key("y", Scalar("metric-name"), "the figure from bottom to top", required=True),
-        Key("along", Scalar("identifier"), "the axis whose variants a line joins", default="the first with numbers"),
+        Key("along", Scalar("axis"), "the axis whose variants a line joins", default="the first with numbers"),
         Key("log", Scalar("yes-no"), "y is logarithmic", default="no"),
     ),
 )
@@ -228,24 +228,24 @@ COMPARE: Final = Group(
     (
         Key(
             "axes",
-            Keyed(Scalar("identifier"), Items(Scalar("axis-cell"))),
+            Keyed(Scalar("axis"), Items(Scalar("axis-cell"))),
             "what varies: names of 'variants'",
             required=True,
         ),
         Key(
             "labels",
-            Keyed(Scalar("identifier"), Keyed(Scalar("axis-cell"), Scalar("text"))),
+            Keyed(Scalar("axis"), Keyed(Scalar("axis-cell"), Scalar("text"))),
             "what answers call the variants of each axis: words that can follow 'with'",
             default="the axis and the name",
         ),
-        Key("include", Items(Keyed(Scalar("identifier"), Scalar("axis-cell"))), "further cells", default="none"),
+        Key("include", Items(Keyed(Scalar("axis"), Scalar("axis-cell"))), "further cells", default="none"),
         Key("exclude", Items(_CELLS), "cells left out", default="none"),
         Key("seeds", _SEEDS, "the seeds of every cell", default=f"{DEFAULT_SEEDS[0]}-{DEFAULT_SEEDS[-1]}"),
         Key("more_seeds", Keyed(Scalar("text"), _SEEDS), "further seeds, by the name of a cell", default="none"),
         Key("needs", Scalar("path"), "the needs file that its trials answer; 'ipchain advise' writes it"),
         Key(
             "baseline",
-            Keyed(Scalar("identifier"), Scalar("axis-cell")),
+            Keyed(Scalar("axis"), Scalar("axis-cell")),
             "the cell the others are compared with",
             default="the first cell",
         ),

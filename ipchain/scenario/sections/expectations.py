@@ -683,7 +683,7 @@ CHECK: Final = Choice(
         Key("say", Scalar("text"), "the sentence in reports", default="a generated sentence"),
         Key(
             "where",
-            Keyed(Scalar("identifier"), ByForm(single=Scalar("axis-cell"), items=Items(Scalar("axis-cell")))),
+            Keyed(Scalar("axis"), ByForm(single=Scalar("axis-cell"), items=Items(Scalar("axis-cell")))),
             "only in these cells of a comparison",
             read=lambda block, _: tuple(where_of(block).items()),
         ),

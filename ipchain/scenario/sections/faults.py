@@ -17,7 +17,7 @@ from ipchain.adversary.catalogue import DECEITS, is_possible_under
 from ipchain.consensus.catalogue import MODELS
 from ipchain.identity.purposes import KeyRole
 from ipchain.names import SECOND, Micros, OfficeId
-from ipchain.scenario.data.offices import ALL_INVENTED_CODES
+from ipchain.scenario.data.offices import ALL_INVENTED_CODES, is_real
 from ipchain.scenario.reading.binding import (
     Above,
     ByForm,
@@ -457,7 +457,7 @@ def _check_skew(_fields: Fields, block: ParsedMapping, context: Context) -> None
 
 
 def _check_byzantine(fields: Fields, block: ParsedMapping, context: Context) -> None:
-    if "office" in fields and fields["office"] not in ALL_INVENTED_CODES:
+    if "office" in fields and is_real(fields["office"]):
         said = f"{fields['office']} is a real office, and no real office is shown lying"
         context.report.add("E605", block.fields["office"].spot, said, "let an invented one lie: QM to QY are free")
 
@@ -470,7 +470,7 @@ def _check_relay(fields: Fields, block: ParsedMapping, context: Context) -> None
         said = "'signers' is about lying relayers"
         context.report.add("E209", block.key_positions["signers"], said, "write 'what: lying', or take it away")
     for leaf in block.items("signers"):
-        if isinstance(leaf, Leaf) and leaf.text not in ALL_INVENTED_CODES:
+        if isinstance(leaf, Leaf) and is_real(leaf.text):
             said = f"{leaf.text} is a real office, and no real office is shown lying"
             context.report.add("E605", leaf.spot, said, "let an invented one lie, or let its key be stolen")
 

@@ -63,6 +63,21 @@ OFFICE: Final = Group(
     ),
 )
 
+PARTY: Final = Group(
+    "party",
+    (
+        Key("name", Scalar("text"), "its name; parties are invented", default="its id"),
+        Key(
+            "home",
+            Scalar("home-office"),
+            "the office of its home state, whether it takes part or not",
+            default="not known",
+        ),
+    ),
+)
+
+PARTIES: Final = ByForm(items=Items(Scalar("text"), least=0), group=Keyed(Scalar("name"), PARTY))
+"""`reading.party_lists` turns a list into the group before the file is read."""
 
 BUDGET: Final = Group(
     "budget",
@@ -169,26 +184,7 @@ TOP: Final = Group(
             "who takes part: codes of WIPO ST.3, codes with details, or a number of invented offices",
             required=True,
         ),
-        Key(
-            "parties",
-            Keyed(
-                Scalar("name"),
-                Group(
-                    "party",
-                    (
-                        Key("name", Scalar("text"), "its name; parties are invented", required=True),
-                        Key(
-                            "home",
-                            Scalar("home-office"),
-                            "the office of its home state, whether it takes part or not",
-                            default="not known",
-                        ),
-                    ),
-                ),
-            ),
-            "applicants, owners and licensees",
-            default="none",
-        ),
+        Key("parties", PARTIES, "applicants, owners and licensees: their names, or ids with details", default="none"),
         Key(
             "consensus",
             ByForm(single=CONSENSUS_MODELS, group=CONSENSUS),

@@ -1,0 +1,80 @@
+"""Build the edits that correct a scenario's text, in the style in which it is written.
+
+Each function returns no edit where the layout leaves doubt: no corrected line is better than a wrong one.
+"""
+
+import json
+import re
+from dataclasses import replace
+
+from ipchain.problems import OPTION, Edit, Position
+from ipchain.scenario.yaml.tree import MapNode, Node, ScalarNode
+
+
+def format_scalar(text: str, node: ScalarNode) -> str:
+    """Format a text to stand in place of a node. Quotes stay, and JSON stays JSON."""
+    is_plain = re.fullmatch(r"[+-]?\w[\w ./%-]*", text) and not node.quoted and not _is_json(node.spot)
+    return text if is_plain else json.dumps(text, ensure_ascii=False)
+
+
+def is_editable(node: ScalarNode) -> bool:
+    """True if the node's text stands literally at its place: on one line, and without escapes."""
+    return (node.spot.marked[1:-1] if node.quoted else node.spot.marked) == node.text
+
+
+def replace_scalar(node: ScalarNode, text: str) -> tuple[Edit, ...]:
+    """Replace a key or a single value."""
+    return (Edit(node.spot, format_scalar(text, node)),) if is_editable(node) else ()
+
+
+def insert_before(first: Position, text: str) -> tuple[Edit, ...]:
+    """Insert a key with its value, or a list item, before the one at this place."""
+    if _is_json(first) or first.source.name == OPTION:
+        return ()
+    place = replace(first, length=0)
+    if first.before.rstrip().endswith(("{", "[")):
+        return (Edit(place, f"{text}, "),)
+    if first.before.strip() in {"", "-"} and not _follows_open_bracket(first):
+        return (Edit(place, f"{text}\n{first.before}"),)
+    return ()
+
+
+def insert_key(group: MapNode, key: str, value: str) -> tuple[Edit, ...]:
+    """Add a key to a group: last in braces that close on their line, else first."""
+    if not group.entries or _is_json(group.spot):
+        return ()
+    first, last = group.entries[0].key.spot, group.entries[-1].value
+    if isinstance(last, ScalarNode) and last.text and is_editable(last) and group.spot.marked == "{":
+        end = replace(last.spot, column=last.spot.column + last.spot.length, length=0)
+        if replace(end, length=2).marked.lstrip().startswith("}"):
+            return (Edit(end, f", {key}: {value}"),)
+    if first.before.strip() == "-":
+        return (Edit(replace(first, length=0), f"{key}: {value}\n{' ' * len(first.before)}"),)
+    return insert_before(first, f"{key}: {value}")
+
+
+def replace_item(item: Node, text: str) -> tuple[Edit, ...]:
+    """Replace all lines of a list item that begins with a hyphen. An empty text deletes them."""
+    start = item.spot
+    if start.before.strip() != "-":
+        return ()
+    lines = start.source.lines
+    last = start.line
+    for number in range(start.line + 1, len(lines) + 1):
+        content = lines[number - 1].lstrip()
+        if not content or content.startswith("#"):
+            continue
+        if len(lines[number - 1]) - len(content) <= start.before.index("-"):
+            break
+        last = number
+    length = len("\n".join(lines[start.line - 1 : last]))
+    return (Edit(Position(start.source, start.line, 1, length), start.before + text if text else ""),)
+
+
+def _follows_open_bracket(spot: Position) -> bool:
+    above = (line.partition(" #")[0].rstrip() for line in reversed(spot.source.lines[: spot.line - 1]))
+    return next(filter(None, above), "").endswith(("{", "["))
+
+
+def _is_json(spot: Position) -> bool:
+    return spot.source.lines[0].startswith("{")

@@ -1,0 +1,175 @@
+"""Guess the layout of a step, fault or expectation whose keys stand on the wrong level.
+
+    {action: assign, at: 5 s, right: P1}      ->  {at: 5 s, assign: {right: P1}}
+    {crash: {office: US, for: 20 s}}          ->  {for: 20 s, crash: US}
+    {owner: {P1: Bob}}                        ->  {at_end: {right: P1, owner: Bob}}
+
+`guesses` reports the mistake, and corrects the names of the keys.
+"""
+
+from collections.abc import Collection, Sequence
+from dataclasses import replace
+from typing import Final, NamedTuple
+
+from ipchain.problems import shortened
+from ipchain.scenario.reading.binding import ByForm, Choice, Group, Key
+from ipchain.scenario.reading.corrections import same_word
+from ipchain.scenario.reading.reader import NOTE_PREFIX
+from ipchain.scenario.yaml.tree import Entry, MapNode, Node, ScalarNode
+from ipchain.suggestions import did_you_mean, find_synonym, nearest
+
+_KEYS_FOR_THE_WORD: Final = frozenset({"action", "type", "kind", "op", "operation", "do", "event", "fault", "check"})
+_KEYS_FOR_THE_VALUE: Final = frozenset({"is", "equals", "value", "party"})
+
+
+class Layout(NamedTuple):
+    """The rearranged entry, and the key at which the mistake is reported."""
+
+    entry: MapNode
+    cause: ScalarNode
+    message: str
+
+
+def guess_key(text: str, keys: Collection[str]) -> str:
+    """Guess which of the keys is meant. Empty if none is, or if ipchain does not model what the text names."""
+    if meant := same_word(text, keys):
+        return meant
+    return (nearest(text, keys) or "") if did_you_mean(text, keys).endswith("?") else ""
+
+
+def group_of(word: Key) -> Group | None:
+    """The keys that can stand below a key, if it takes any."""
+    shape = word.shape.group if isinstance(word.shape, ByForm) else word.shape
+    return shape if isinstance(shape, Group) else None
+
+
+def rearrange(node: MapNode, shape: Choice) -> Layout | None:
+    """Guess the layout of an entry. None if its keys are on the right levels, or nothing can be guessed."""
+    unknown = [entry for entry in node.entries if _is_unknown(entry, shape)]
+    common = [key.key for key in shape.common]
+    words = [entry for entry in node.entries if entry.key.text not in common and shape.field(entry.key.text)]
+    if words:
+        return _move_between_levels(node, words[0], unknown, shape) if len(words) == 1 else None
+    return _nest_under_named_word(node, unknown, shape) or _nest_under_implied_word(node, unknown, shape)
+
+
+def _move_between_levels(node: MapNode, word: Entry, unknown: Sequence[Entry], shape: Choice) -> Layout | None:
+    """Move details that stand beside the word below it, and common keys that stand below it beside it."""
+    key = shape.word(word.key.text)
+    group = group_of(key)
+    is_empty = isinstance(word.value, ScalarNode) and not word.value.text
+    if group is None or not (isinstance(word.value, MapNode) or is_empty):
+        return None
+    details = word.value.entries if isinstance(word.value, MapNode) else ()
+    strays = [entry for entry in details if _is_unknown(entry, group)]
+    if not unknown and not strays:
+        return None
+
+    free_inside = [field.key for field in group.fields if all(entry.key.text != field.key for entry in details)]
+    free_outside = [field.key for field in shape.common if node.entry(field.key) is None]
+    inward = [entry for entry in unknown if _belongs(entry, free_inside, rather_than=free_outside)]
+    outward = [entry for entry in strays if _is_time(entry) and _belongs(entry, free_outside, rather_than=())]
+    outward = [entry for entry in outward if entry.key.text == "at" or not find_synonym(entry.key.text, free_inside)]
+    if not inward and not outward:
+        return None
+
+    cause = (inward or outward)[0].key
+    message = f"'{shortened(cause.text)}' belongs {'under' if inward else 'beside'} '{key.key}'"
+    outer = [entry for entry in node.entries if entry is not word and entry not in inward]
+    inner = [entry for entry in details if entry not in outward]
+    return Layout(_build(node, shape, [*outer, *outward], word.key, [*inner, *inward]), cause, message)
+
+
+def _nest_under_named_word(node: MapNode, unknown: Sequence[Entry], shape: Choice) -> Layout | None:
+    """Rearrange a flat entry that names its word as a value: `action: register`."""
+    words = [word.key for word in shape.words]
+    for naming in unknown:
+        if naming.key.text not in _KEYS_FOR_THE_WORD or not isinstance(naming.value, ScalarNode):
+            continue
+        word = same_word(naming.value.text, words) or find_synonym(naming.value.text, words)
+        if word:
+            outer, inner = _split([entry for entry in node.entries if entry is not naming], shape, word)
+            message = f"'{word}' is written as a key, not as the value of '{naming.key.text}'"
+            return Layout(_build(node, shape, outer, replace(naming.value, text=word), inner), naming.key, message)
+    return None
+
+
+def _nest_under_implied_word(node: MapNode, unknown: Sequence[Entry], shape: Choice) -> Layout | None:
+    """Rearrange an entry without a word, if one of its keys exists under exactly one word: `owner`, of `at_end`."""
+    words = [word.key for word in shape.words]
+    if any(find_synonym(entry.key.text, words) for entry in unknown):
+        return None
+    for detail in unknown:
+        parents = [word.key for word in shape.words if (group := group_of(word)) and group.field(detail.key.text)]
+        if len(parents) != 1 or guess_key(detail.key.text, [key.key for key in shape.common]):
+            continue
+        flat = [part for entry in node.entries for part in (_unfold(entry) if entry is detail else (entry,))]
+        outer, inner = _split(flat, shape, parents[0])
+        message = f"'{detail.key.text}' belongs under '{parents[0]}'"
+        return Layout(_build(node, shape, outer, replace(detail.key, text=parents[0]), inner), detail.key, message)
+    return None
+
+
+def _unfold(detail: Entry) -> Sequence[Entry]:
+    """Flatten `owner: {P1: Bob}` and `owner: {right: P1, is: Bob}` to `right: P1, owner: Bob`."""
+    if not isinstance(detail.value, MapNode):
+        return (detail,)
+    entries = detail.value.entries
+    if len(entries) == 1:
+        right = entries[0].key
+        return Entry(replace(right, text="right"), right), Entry(detail.key, entries[0].value)
+    value = next((entry for entry in entries if entry.key.text in {*_KEYS_FOR_THE_VALUE, detail.key.text}), None)
+    if value is None:
+        return (detail,)
+    return [Entry(detail.key, entry.value) if entry is value else entry for entry in entries]
+
+
+def _split(entries: Sequence[Entry], shape: Choice, word: str) -> tuple[list[Entry], list[Entry]]:
+    """Divide the keys of a flat entry into the common ones and the details of the word."""
+    group = group_of(shape.word(word))
+    written = {entry.key.text for entry in entries}
+    common = [key.key for key in shape.common]
+    details = [key.key for key in group.fields] if group else []
+    # A flat `id` names the right, unless another key does.
+    has_right = any(key != "id" and (key == "right" or find_synonym(key, ["right"])) for key in written - {"name"})
+    if "right" in details and "id" in common and not has_right:
+        common.remove("id")
+    outer = [
+        entry
+        for entry in entries
+        if entry.key.text.startswith(NOTE_PREFIX) or _belongs(entry, common, rather_than=details)
+    ]
+    return outer, [entry for entry in entries if entry not in outer]
+
+
+def _belongs(entry: Entry, keys: Collection[str], *, rather_than: Collection[str]) -> bool:
+    """True if the entry's key is one of the keys, or means one of them and none of the others."""
+    text = entry.key.text
+    if same_word(text, keys) or (find_synonym(text, keys) == "at" and _is_time(entry)):
+        return True
+    return bool(find_synonym(text, keys)) and not (same_word(text, rather_than) or find_synonym(text, rather_than))
+
+
+def _build(node: MapNode, shape: Choice, outer: Sequence[Entry], word: ScalarNode, inner: Sequence[Entry]) -> MapNode:
+    """Build the entry from its two levels. A word that takes a single value gets its only detail as that value."""
+    entries: dict[str, Entry] = {}
+    for entry in outer:
+        free = [key.key for key in shape.common if key.key not in entries and node.entry(key.key) is None]
+        name = (_is_unknown(entry, shape) and guess_key(entry.key.text, free)) or entry.key.text
+        entries[name] = Entry(replace(entry.key, text=name), entry.value)
+
+    key = shape.word(word.text)
+    value: Node = MapNode(word.spot, tuple(inner))
+    takes_single_value = group_of(key) is None or (isinstance(key.shape, ByForm) and key.shape.single is not None)
+    if len(inner) == 1 and takes_single_value:
+        value = inner[0].value
+    return MapNode(node.spot, (*entries.values(), Entry(word, value)))
+
+
+def _is_unknown(entry: Entry, shape: Group | Choice) -> bool:
+    return shape.field(entry.key.text) is None and not entry.key.text.startswith(NOTE_PREFIX)
+
+
+def _is_time(entry: Entry) -> bool:
+    """True for a value such as `20 s`. Other common keys, such as `id` and `at`, also pass for details."""
+    return isinstance(entry.value, ScalarNode) and entry.value.text[:1].isdigit() and entry.key.text != "id"

@@ -1,0 +1,301 @@
+"""Report keys that are wrong, misplaced or missing, and go on with what was probably meant.
+
+    register: {id: P1, type: patent}          ->  register: {right: P1, kind: patent}
+    - {action: crash, node: US, at: 5 s}      ->  - {at: 5 s, crash: US}
+
+Each guess is an error with its corrected line, so nothing runs on a guess. The later passes read the guessed tree:
+they neither repeat the mistake as a missing key, nor skip the mistakes below it.
+
+Not here: spellings that are accepted (`corrections`), and mistakes without a guess (`reader`).
+"""
+
+from collections.abc import Collection, Sequence
+from dataclasses import replace
+from typing import Final
+
+from ipchain.problems import MOST_PROBLEMS, Edit, Position, shortened
+from ipchain.scenario.data.offices import is_office_code, offices_called
+from ipchain.scenario.reading.binding import ByForm, Choice, Group, Items, Key, Keyed, OneOf, Scalar, Shape, Variants
+from ipchain.scenario.reading.corrections import VARIANTS, corrected, same_word
+from ipchain.scenario.reading.edits import insert_before, insert_key, replace_item, replace_scalar
+from ipchain.scenario.reading.entry_layout import group_of, guess_key, rearrange
+from ipchain.scenario.reading.parsed import ProblemReport
+from ipchain.scenario.reading.reader import NOTE_PREFIX, find_cut_text
+from ipchain.scenario.sections.faults import FAULT
+from ipchain.scenario.sections.steps import STEP
+from ipchain.scenario.sections.top_level import TOP
+from ipchain.scenario.settings import data_of
+from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNode
+from ipchain.scenario.yaml.values import damaged
+from ipchain.scenario.yaml.writing import Data, one_line
+from ipchain.suggestions import find_synonym
+
+_MOST_GUESSES: Final = 5 * MOST_PROBLEMS
+"""A guess compares with every key, which is too slow for thousands of errors."""
+
+_NAMES: Final = (Scalar("party"), Scalar("right"), Scalar("new-right"))
+
+
+def with_guesses(top: MapNode, report: ProblemReport) -> Node:
+    """Return the tree of a scenario with the guesses made. A tree without such mistakes is returned as it is."""
+    guesses = ProblemReport()
+    guesser = _Guesser(guesses)
+    tree: Node = guesser.guess_sections(top)
+    if guesses.problems:
+        tree = corrected(tree, report)
+    assert isinstance(tree, MapNode), tree
+    tree = guesser.guess_below_sections(tree)
+    if not guesses.problems:
+        return top
+    report.problems.extend(guesses.problems)
+    return corrected(tree, report)
+
+
+class _Guesser:
+    """Walks a tree along the shapes of the format, in the order of the file."""
+
+    def __init__(self, report: ProblemReport) -> None:
+        self._report = report
+        self._filing_offices: dict[str, str] = {}
+        self._owners: dict[str, str] = {}
+        self._parties: set[str] = set()
+        self._faults_among_steps: list[tuple[MapNode, str]] = []
+
+    def guess_sections(self, top: MapNode) -> MapNode:
+        """Guess the keys at the top. They come first, because they say which offices and parties there are."""
+        return self._guess_keys(top, TOP, "", top.spot)
+
+    def guess_below_sections(self, top: MapNode) -> MapNode:
+        """Guess everything else."""
+        if isinstance(parties := top.get("parties"), MapNode):
+            self._parties = {*parties.keys(), *(_text_of(party.value, "name") for party in parties.entries)} - {""}
+        guessed = self._guess_values(top, TOP)
+        for fault, word in self._faults_among_steps:
+            self._report_fault_among_steps(guessed, fault, word)
+        return guessed
+
+    def _guess_value(self, node: Node, shape: Shape | None, what: str, spot: Position) -> Node:
+        if isinstance(node, ScalarNode) or len(self._report.problems) > _MOST_GUESSES:
+            return node
+        if isinstance(shape, ByForm):
+            shape = shape.items if isinstance(node, ListNode) else shape.group
+        match node, shape:
+            case ListNode(), Items(of=of):
+                name = of.name if isinstance(of, Choice | Group) else what
+                items = (item for item in node.items if not (of is STEP and self._set_aside_if_fault(item)))
+                return ListNode(node.spot, tuple(self._guess_value(item, of, name, item.spot) for item in items))
+            case MapNode(), Keyed(value=of):
+                return MapNode(node.spot, tuple(self._guess_below(entry, of) for entry in node.entries))
+            case MapNode(), Variants():
+                return self._guess_values(node, VARIANTS)
+            case MapNode(), Group() as group:
+                guessed = self._guess_keys(node, group, what, spot)
+                self._remember_right(guessed, group)
+                return self._guess_values(guessed, group)
+            case MapNode(), Choice() as choice:
+                return self._guess_choice(node, choice)
+        return node
+
+    def _guess_below(self, entry: Entry, shape: Shape) -> Entry:
+        if entry.key.text.startswith(NOTE_PREFIX):
+            return entry
+        return Entry(entry.key, self._guess_value(entry.value, shape, entry.key.text, entry.key.spot))
+
+    def _guess_values(self, node: MapNode, shape: Group | Choice) -> MapNode:
+        entries = []
+        for entry in node.entries:
+            key = shape.field(entry.key.text)
+            entries.append(self._guess_below(entry, key.shape) if key else entry)
+        return MapNode(node.spot, tuple(entries))
+
+    # ---- groups ----------------------------------------------------------------------------------
+
+    def _guess_keys(self, node: MapNode, shape: Group, what: str, spot: Position) -> MapNode:
+        where = f"at the top of a {shape.name}" if shape is TOP else f"in '{what}'"
+        for entry in _find_unknown(node, shape)[:_MOST_GUESSES]:
+            message = f"unknown key '{shortened(entry.key.text)}' {where}"
+            is_section = shape is not TOP or find_synonym(entry.key.text, _free_keys(node, shape.fields))
+            if not is_section and (path := _find_setting(entry.key.text)):
+                self._report.add("E201", entry.key.spot, message, f"write it under '{path[0]}', as '{path[1]}'")
+                node = _rename(node, entry, NOTE_PREFIX + entry.key.text)
+            elif meant := self._guess_key(entry, node, shape):
+                edits = replace_scalar(entry.key, meant)
+                self._report.add("E201", entry.key.spot, message, f"did you mean '{meant}'?", edits=edits)
+                node = _rename(node, entry, meant)
+        return self._add_missing_keys(node, shape, what, spot)
+
+    def _guess_key(self, entry: Entry, node: MapNode, shape: Group) -> str:
+        """Guess by the key's meaning or spelling, or else by its value, if that fits only one of the missing keys."""
+        text = entry.key.text
+        free = _free_keys(node, shape.fields)
+        missing = [key for key in shape.fields if key.required and key.key in free]
+        others = [other.key.text for other in _find_unknown(node, shape)[:_MOST_GUESSES] if other is not entry]
+        # `name` is the right, unless another key stands for that; then it is the words of the mark.
+        meant = find_synonym(text, [key.key for key in missing])
+        if meant and all(find_synonym(other, free) != meant for other in others):
+            return meant
+        if meant := guess_key(text, free):
+            return meant
+
+        fitting = [key.key for key in missing if self._is_typical(entry.value, key.shape)]
+        if len(fitting) == 1:
+            return fitting[0]
+        is_name = isinstance(entry.value, ScalarNode) and entry.value.text[:1].isalpha()
+        if is_name and not others and len(missing) == 1 and missing[0].shape in _NAMES:
+            return missing[0].key
+        return ""
+
+    def _is_typical(self, value: Node, shape: Shape | None) -> bool:
+        """True if the value can hardly be meant for a key of another shape: a word of its list, or a known name."""
+        if isinstance(shape, ByForm):
+            return self._is_typical(value, shape.single) or self._is_typical(value, shape.items)
+        if isinstance(shape, Items):
+            items = value.items if isinstance(value, ListNode) else (value,)
+            return bool(items) and all(self._is_typical(item, shape.of) for item in items)
+        match value, shape:
+            case ScalarNode(text=text), OneOf(words=words):
+                return bool(same_word(text, words))
+            case ScalarNode(text=text), Scalar(kind="office"):
+                return _names_an_office(text)
+            case ScalarNode(text=text), Scalar(kind="party"):
+                return text in self._parties
+            case ScalarNode(text=text), Scalar(kind="right"):
+                return text in self._owners
+        return False
+
+    def _add_missing_keys(self, node: MapNode, shape: Group, what: str, spot: Position) -> MapNode:
+        """Report and add the required keys for which the file suggests a value. The reader reports the others."""
+        added = []
+        for key in shape.fields:
+            if not key.required or node.entry(key.key) is not None:
+                continue
+            value = self._propose_value(key, node, shape)
+            if not value:
+                continue
+            subject = f"a {shape.name}" if shape is TOP else f"'{what}'"
+            message = f"{subject} needs the key '{key.key}': {key.meaning}"
+            note = f"write '{key.key}: {shortened(one_line(value))}'"
+            self._report.add("E203", spot, message, note, edits=insert_key(node, key.key, one_line(value)))
+            added.append(Entry(ScalarNode(spot, key.key), _build_node(value, spot)))
+        return MapNode(node.spot, (*node.entries, *added))
+
+    def _propose_value(self, key: Key, node: MapNode, shape: Group) -> Data:
+        if shape is TOP:
+            return {"ipchain": "1", "title": "My scenario"}.get(key.key, "")
+        right = _text_of(node, "right")
+        office = self._filing_offices.get(right, "")
+        if key.key == "territory":
+            return [office] if office else ""
+        return {"at_office": office, "from": self._owners.get(right, "")}.get(key.key, "")
+
+    def _remember_right(self, node: MapNode, shape: Group) -> None:
+        if shape.name not in {"register", "assign"} or not (right := _text_of(node, "right")):
+            return
+        self._owners[right] = _text_of(node, "owner") or _text_of(node, "to")
+        if shape.name == "register" and _names_an_office(office := _text_of(node, "at_office")):
+            self._filing_offices[right] = office
+
+    # ---- steps, faults and expectations ----------------------------------------------------------
+
+    def _guess_choice(self, node: MapNode, shape: Choice) -> MapNode:
+        if layout := rearrange(node, shape):
+            before = len(self._report.problems)
+            entry = self._guess_values(layout.entry, shape)
+            del self._report.problems[before:]  # the rewritten entry corrects them all
+            text = one_line(data_of(entry))
+            edits = replace_item(node, text)
+            note = "" if edits else f"write '{shortened(text, 200)}'"
+            self._report.add("E202", layout.cause.spot, layout.message, note, edits=edits)
+            return entry
+
+        article = "an" if shape.name[0] in "aeiou" else "a"
+        for unknown in _find_unknown(node, shape)[:_MOST_GUESSES]:
+            keys = shape.common if _find_word(node, shape) else (*shape.words, *shape.common)
+            if meant := guess_key(unknown.key.text, _free_keys(node, keys)):
+                message = f"unknown word '{shortened(unknown.key.text)}' in {article} {shape.name}"
+                edits = replace_scalar(unknown.key, meant)
+                self._report.add("E202", unknown.key.spot, message, f"did you mean '{meant}'?", edits=edits)
+                node = _rename(node, unknown, meant)
+        return self._guess_values(node, shape)
+
+    def _set_aside_if_fault(self, item: Node) -> bool:
+        """Remember a list item under `steps` that is a fault. True if it is one."""
+        if not isinstance(item, MapNode) or _find_word(item, STEP) or rearrange(item, STEP):
+            return False
+        step_words = [word.key for word in STEP.words]
+        could_be_step = any(guess_key(entry.key.text, step_words) for entry in _find_unknown(item, STEP))
+        if could_be_step and not _find_word(item, FAULT) and not rearrange(item, FAULT):
+            return False
+        before = len(self._report.problems)
+        fault = self._guess_choice(item, FAULT)
+        del self._report.problems[before:]  # the moved entry corrects them all
+        if word := _find_word(fault, FAULT):
+            self._faults_among_steps.append((fault, word))
+        return bool(word)
+
+    def _report_fault_among_steps(self, top: MapNode, fault: MapNode, word: str) -> None:
+        """Report the fault, with the edits that move it. All such errors share the edit that adds the lines."""
+        lines = [one_line(data_of(moved)) for moved, _ in self._faults_among_steps]
+        faults, steps = top.get("faults"), top.entry("steps")
+        insertion: tuple[Edit, ...] = ()
+        if faults is None and steps is not None:
+            insertion = insert_before(steps.key.spot, "\n  - ".join(("faults:", *lines)))
+        elif isinstance(faults, ListNode) and faults.items and faults.items[0].spot.before.strip() == "-":
+            first = faults.items[0].spot
+            insertion = insert_before(replace(first, column=1), "\n".join(first.before + line for line in lines))
+        deletion = replace_item(fault, "")
+        edits = (*deletion, *insertion) if deletion and insertion else ()
+        spot = next(entry.key.spot for entry in fault.entries if entry.key.text == word)
+        self._report.add("E202", spot, f"'{word}' is a fault, not a step", "move it under 'faults'", edits=edits)
+
+
+def _find_unknown(node: MapNode, shape: Group | Choice) -> list[Entry]:
+    """Find the unknown keys, except those that the reader explains better: cut texts and typographic damage."""
+    return [
+        entry
+        for before, entry in zip((None, *node.entries), node.entries, strict=False)
+        if shape.field(entry.key.text) is None and not entry.key.text.startswith(NOTE_PREFIX)
+        if not find_cut_text(before, entry, shape) and not damaged(entry.key.text)
+    ]
+
+
+def _find_word(node: MapNode, shape: Choice) -> str:
+    written = set(node.keys())
+    return next((word.key for word in shape.words if word.key in written), "")
+
+
+def _find_setting(word: str) -> tuple[str, str] | None:
+    """Find the section and the key of a setting that is written at the top, such as `latency`."""
+    for section in TOP.fields:
+        group = group_of(section) if section.key in {"network", "consensus", "governance"} else None
+        keys = [key.key for key in group.fields] if group else []
+        if meant := same_word(word, keys) or find_synonym(word, keys):
+            return section.key, meant
+    return None
+
+
+def _free_keys(node: MapNode, keys: Sequence[Key]) -> Collection[str]:
+    written = set(node.keys())
+    return [key.key for key in keys if key.key not in written and not key.unavailable]
+
+
+def _names_an_office(text: str) -> bool:
+    return is_office_code(text) or len(offices_called(text)) == 1
+
+
+def _rename(node: MapNode, renamed: Entry, key: str) -> MapNode:
+    entries = (
+        Entry(replace(entry.key, text=key), entry.value) if entry is renamed else entry for entry in node.entries
+    )
+    return MapNode(node.spot, tuple(entries))
+
+
+def _text_of(node: Node, key: str) -> str:
+    value = node.get(key) if isinstance(node, MapNode) else None
+    return value.text if isinstance(value, ScalarNode) else ""
+
+
+def _build_node(value: Data, spot: Position) -> Node:
+    if isinstance(value, str):
+        return ScalarNode(spot, value)
+    return ListNode(spot, tuple(_build_node(item, spot) for item in value))
