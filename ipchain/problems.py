@@ -5,7 +5,7 @@ A problem has a position, a code, a message and a suggestion. `error_pages` expl
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Final, Literal, TypedDict
 from unicodedata import east_asian_width
 
@@ -13,6 +13,7 @@ from msgspec import Struct
 
 from ipchain.errors import IpchainError
 from ipchain.structs import replaceable
+from ipchain.suggestions import listed
 
 MOST_PROBLEMS: Final = 20
 """The most problems shown at once. More would hide the first."""
@@ -32,6 +33,8 @@ IGNORED: Final = "W621"
 
 SPELLING: Final = "W607"
 """The code of the advice on another accepted spelling. The file is valid, so `--strict` lets it pass."""
+
+_ERRORS_OF_NAMES: Final = frozenset({"E308", "E401", "E402", "E403", "E404"})
 
 Severity = Literal["error", "advice"]
 
@@ -247,6 +250,7 @@ def has_errors(problems: Iterable[Problem]) -> bool:
 
 def render(problems: Sequence[Problem]) -> str:
     """Format problems for people: at most `MOST_PROBLEMS` paragraphs with their corrected lines, then the count."""
+    problems = _merge_repeated_names(problems)
     groups = _group_for_display(problems)
     # Advice must not crowd out errors.
     first = sorted(range(len(groups)), key=lambda index: groups[index][0].severity == "advice")[:MOST_PROBLEMS]
@@ -267,6 +271,25 @@ def render(problems: Sequence[Problem]) -> str:
     if hidden := len(problems) - sum(map(len, visible)):
         paragraphs.append(f"... and {hidden} more. Fix these first.")
     return "\n\n".join([*paragraphs, count_line(problems)])
+
+
+def _merge_repeated_names(problems: Iterable[Problem]) -> list[Problem]:
+    """Keep one error for a wrong name: at its first use, with the lines and edits of the others.
+
+    Only the text merges them. An editor marks every use.
+    """
+    groups: dict[object, list[Problem]] = {}
+    for index, problem in enumerate(problems):
+        key = (problem.spot.source, problem.message) if problem.code in _ERRORS_OF_NAMES else index
+        groups.setdefault(key, []).append(problem)
+
+    merged = []
+    for first, *repeats in groups.values():
+        edits = dict.fromkeys(edit for problem in (first, *repeats) for edit in problem.edits)
+        lines = dict.fromkeys(str(problem.line) for problem in repeats if problem.line != first.line)
+        also = (f"Also in line{'s' if len(lines) > 1 else ''} {listed(lines)}.",) if lines else ()
+        merged.append(replace(first, advice=(*first.advice, *also), edits=tuple(edits)))
+    return merged
 
 
 def _group_for_display(problems: Iterable[Problem]) -> list[list[Problem]]:

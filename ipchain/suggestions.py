@@ -95,7 +95,7 @@ SYNONYMS: Final[Mapping[str, tuple[str, ...]]] = MappingProxyType(
         "checks": ("expect",),
         "workload": ("load",),
         "traffic": ("load",),
-        "failures": ("faults",),
+        **dict.fromkeys(("failures", "partitions", "crashes", "outages", "chaos"), ("faults",)),
         "timeline": ("steps",),
         "actions": ("steps",),
         **dict.fromkeys(("events", "transactions", "operations"), ("steps",)),

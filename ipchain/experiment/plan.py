@@ -17,6 +17,7 @@ from ipchain.scenario.checking.ignored import asks_for_changes, ignored_override
 from ipchain.scenario.files import EXCLUSIONS, SUFFIX, names_a_folder, short_name
 from ipchain.scenario.loader import examine
 from ipchain.scenario.model import Scenario
+from ipchain.scenario.reading.binding import ALIASES
 from ipchain.scenario.reading.scalars import seeds
 from ipchain.scenario.sections.comparison import Cell, ComparisonPlan, applies
 from ipchain.suggestions import did_you_mean
@@ -137,6 +138,7 @@ def cells_where(comparing: ComparisonPlan, where: Sequence[str]) -> tuple[Cell, 
     known = {axis.key: tuple(dict(cell.choice)[axis.key] for cell in comparing.cells) for axis in comparing.axes}
     for text in where:
         axis, equals, variant = (part.strip() for part in text.partition("="))
+        axis = ALIASES.get(axis, axis)
         if "," in variant:
             apart = " ".join(f"--where {part.strip()}" for part in text.split(","))
             raise UsageError(f"--where {text}: one choice each; repeat the option: {apart}")

@@ -24,7 +24,7 @@ from ipchain.names import Micros
 from ipchain.problems import InvalidValue, ScenarioError, shortened
 from ipchain.rights.parts import ADVERTISE, GRANT
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.reading.binding import Choice, Group
+from ipchain.scenario.reading.binding import ALIASES, Choice, Group
 from ipchain.scenario.reading.overrides import overridden
 from ipchain.scenario.reading.parsed import ProblemReport
 from ipchain.scenario.sections.faults import FAULT, Fault, KeyFault
@@ -151,6 +151,7 @@ def change_of(text: str, scenario: Scenario, question: Question, reread: Reread)
         keys = keys[1:]
     if keys[0] in events and len(keys) > 1:
         return _of_key(text, events[keys[0]], keys[1:], value, scenario, reread)
+    keys[0] = ALIASES.get(keys[0], keys[0])
     if not equals or TOP.field(keys[0]) is None:
         settings = [key.key for key in TOP.fields] if equals else []
         raise _unknown(

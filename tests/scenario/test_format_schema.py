@@ -71,7 +71,7 @@ def test_every_shipped_scenario_and_sample_passes_the_schema(name):
         "durations: 5 min",
         "duration: 5",
         "network: {profile: wide}",
-        "steps:\n  - {at: 1 s, transfer: {}}",
+        "steps:\n  - {at: 1 s, sell: {}}",
         "faults:\n  - {at: 1 s, for: 1 s, until: 2 s, crash: EM}",
         "faults:\n  - {at: 1 s, crash: EM, pause: EM}",
         "expect:\n  - {always: everything}",
@@ -87,7 +87,17 @@ def test_what_the_loader_refuses_by_form_the_schema_refuses_too(piece):
     assert not list(VALIDATOR.iter_errors(as_an_editor_sees_it(read_tree(whole("x-any: [1]"), "x"))))
 
 
+@pytest.mark.parametrize("parties", ["[Alice, Acme Ltd]", "[{name: Alice, home: USPTO}]", "{Alice: , Acme Ltd: {}}"])
+def test_the_accepted_second_names_and_short_forms_pass_the_schema(parties):
+    text = (
+        f"ipchain: 1\ntitle: x\nnodes: [USPTO, IP Australia]\nparties: {parties}\n"
+        "steps: [transfer: {right: P1, at_office: USPTO, from: Alice, to: Acme Ltd}]\n"
+        "expect: [limit: {metric: time_to_final, of: transfer, below: 3 s}]"
+    )
+    assert [error.message for error in VALIDATOR.iter_errors(as_an_editor_sees_it(read_tree(text, "x")))] == []
+
+
 def test_every_top_level_key_has_a_description():
     properties = scenario_schema()["properties"]
-    assert set(properties) == {field.key for field in TOP.fields}
+    assert set(properties) == {"nodes", *(field.key for field in TOP.fields)}
     assert all(properties[field.key]["description"] for field in TOP.fields if isinstance(field, Key))

@@ -90,13 +90,10 @@ def test_two_stories_is_valid_and_says_that_raft_tolerates_no_liar():
 DAMAGED = {
     "misspelt-verb": """\
 cable-cut.ipchain.yaml:55:5  error E202  unknown word 'asign' in a step
-  53 |     at: 2 min 30 s                 # the line to AU is down (see faults)
-  54 |     say: Aurora sells the mark to Borealis through EUIPO
   55 |     asign:
      |     ^^^^^ did you mean 'assign'?
-  56 |       right: aurora-mark
-  A step has exactly one action, for example register, assign, license, verify.
-  More: ipchain explain E202
+  Replace line 55 with:
+    assign:
 
 1 error. Nothing was run. (exit 2)""",
     "no-unit": """\

@@ -51,11 +51,47 @@ export function leaves(value: Value | null | undefined): string[] {
 /** All values are text, as in ipchain. Python judges repeated keys. */
 const parse = (text: string) => parseDocument(text, { schema: "failsafe", uniqueKeys: false, logLevel: "silent" });
 
+/** Second names that ipchain accepts for keys. */
+const ALIASES: Record<string, string> = { nodes: "offices", transfer: "assign" };
+
+/** The text with `offices` for `nodes`, `assign` for `transfer`, and the parties by id: the form that paths name. */
+function inFormatWords(text: string): string {
+  if (!/\b(?:nodes|transfer)["']? *:|\bparties["']? *:(?:\s|#.*\n)*[[-]/.test(text)) return text;
+  const { contents, errors } = parse(text);
+  if (errors.length > 0 || !isMap(contents)) return text;
+
+  const itemsOf = (node: unknown): unknown[] => (isCollection(node) ? node.items : []);
+  const ledgers = itemsOf(contents.get("ledgers", true)).map((pair) => (isPair(pair) ? pair.value : null));
+  const splices: [number, number, string][] = [];
+  for (const pair of [contents, ...ledgers, ...itemsOf(contents.get("steps", true))].flatMap(itemsOf)) {
+    const key = own(ALIASES, keyOf(pair));
+    if (key && isPair(pair)) splices.push([start(pair.key), end(text, pair.key), key]);
+  }
+
+  const parties = contents.get("parties", true);
+  if (isSeq(parties)) {
+    const byId = (parties.toJSON() as Value[]).map(partyById);
+    const from = parties.flow ? start(parties) : (afterKey(text, ["parties"]) ?? start(parties));
+    const group = flow(Object.fromEntries(byId));
+    splices.push([from, end(text, parties), parties.flow ? group : ` ${group}`]);
+  }
+  return splices.sort((one, other) => other[0] - one[0]).reduce((left, change) => splice(left, ...change), text);
+}
+
+/** An entry of a list of parties: `Alice`, `{name: Alice}`, `{id: alice}` or `Alice: {...}`. */
+function partyById(party: Value): [string, Value] {
+  if (!isMapping(party)) return [asText(party), {}];
+  const { id, ...details } = party;
+  const name = asText(id) || asText(party.name);
+  const [key = "", below] = Object.entries(party)[0] ?? [];
+  return name ? [name, details] : [key, below || {}];
+}
+
 /** The text as plain values; null if it is no group of keys, or too large. */
 export function read(text: string): Mapping | null {
   if (text.length > MOST_CHARACTERS) return null;
   try {
-    const document = parse(text);
+    const document = parse(inFormatWords(text));
     if (document.errors.length > 0 || !isMap(document.contents)) return null;
     const data = document.toJS({ maxAliasCount: 0 }) as Mapping;
     return leaves(data).length <= MOST_VALUES ? data : null;
@@ -65,7 +101,8 @@ export function read(text: string): Mapping | null {
 }
 
 /** Replace the value at `path`, or add it with whatever is missing above it. */
-export function put(text: string, path: Path, value: Value): string {
+export function put(original: string, path: Path, value: Value): string {
+  const text = inFormatWords(original);
   const node = nodeAt(text, path);
   if (node) {
     // A list or a group may begin on the line after its key, and no deeper than that.
@@ -97,7 +134,8 @@ export function put(text: string, path: Path, value: Value): string {
 }
 
 /** Take the key or the entry at `path` away. */
-export function drop(text: string, path: Path): string {
+export function drop(original: string, path: Path): string {
+  const text = inFormatWords(original);
   const above = path.slice(0, -1);
   const key = path.at(-1);
   const parent = nodeAt(text, above);
@@ -201,7 +239,9 @@ export function pathsAt(text: string, offsets: number[]): Path[] {
     const i = items.findIndex((one) => start(one) <= at && at <= end(text, one));
     const found = items[i];
     if (!found) return [];
-    return isPair(found) ? [keyOf(found), ...pathAt(found.value, at)] : [i, ...pathAt(found, at)];
+    return isPair(found)
+      ? [own(ALIASES, keyOf(found)) ?? keyOf(found), ...pathAt(found.value, at)]
+      : [i, ...pathAt(found, at)];
   };
   const { contents } = parse(text);
   return offsets.map((at) => pathAt(contents, at));

@@ -153,3 +153,16 @@ void test("an office is renamed in keys, values and changes, and not in words or
 
   assert.equal(renamed(text("DE"), "DE", "NO"), text("NO"));
 });
+
+for (const parties of [" [Alice, Bob]", "\n  - Alice\n  - Bob:", "\n- Alice\n- id: Bob"]) {
+  void test(`nodes, transfer and the parties ${JSON.stringify(parties)} are edited under the format's own keys`, () => {
+    const text = `nodes: [US, JP] # two\nparties:${parties}\nsteps:\n  - transfer: {right: P1, to: Bob}\n`;
+    const steps = [{ assign: { right: "P1", to: "Bob" } }];
+    assert.deepEqual(read(text), { offices: ["US", "JP"], parties: { Alice: {}, Bob: {} }, steps });
+
+    assert.deepEqual(read(put(text, ["parties", "Carol"], {}))?.parties, { Alice: {}, Bob: {}, Carol: {} });
+    assert.match(drop(text, ["offices", 1]), /^offices: \[US\] # two\n/);
+    assert.match(put(text, ["steps", 0, "assign", "to"], "Alice"), /- assign: \{right: P1, to: Alice\}\n$/);
+    assert.deepEqual(pathsAt(text, [text.indexOf("P1")]), [["steps", 0, "assign", "right"]]);
+  });
+}

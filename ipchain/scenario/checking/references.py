@@ -9,7 +9,7 @@ from dataclasses import replace
 from typing import Final
 
 from ipchain.names import OfficeId
-from ipchain.problems import MOST_PROBLEMS, Edit, Position, Problem, shortened
+from ipchain.problems import MOST_PROBLEMS, Edit, Position, shortened
 from ipchain.rights.actions import VERBS
 from ipchain.scenario.data.offices import ALL_INVENTED_CODES, is_office_code, names_of, unknown_office
 from ipchain.scenario.reading.edits import insert_before
@@ -90,22 +90,6 @@ def check_references(
     _rights_in_order(top, held, report)
     _votes_in_order(top, report)
     _texts_in_order(top, report)
-
-
-def merge_repeated_references(problems: Sequence[Problem]) -> tuple[Problem, ...]:
-    """Keep one error for a name that refers to nothing: at its first use, with the lines and edits of the others."""
-    groups: dict[object, list[Problem]] = {}
-    for index, problem in enumerate(problems):
-        is_reference = problem.code in {"E401", "E402", "E403", "E404"}
-        groups.setdefault((problem.file, problem.message) if is_reference else index, []).append(problem)
-
-    merged = []
-    for first, *repeats in groups.values():
-        edits = dict.fromkeys(edit for problem in (first, *repeats) for edit in problem.edits)
-        lines = dict.fromkeys(str(problem.line) for problem in repeats if problem.line != first.line)
-        also = (f"Also in line{'s' if len(lines) > 1 else ''} {listed(lines)}.",) if lines else ()
-        merged.append(replace(first, advice=(*first.advice, *also), edits=tuple(edits)))
-    return tuple(merged)
 
 
 def _check_parties(top: ParsedMapping, uses: Sequence[Leaf], report: ProblemReport) -> None:

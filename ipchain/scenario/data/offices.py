@@ -402,7 +402,12 @@ def unknown_office(text: str, spot: Position, report: ProblemReport) -> None:
         report.add("E401", spot, said, f"did you mean {code}, {real_codes()[code]}?", edits=edits)
         return
     report.add(
-        "E401", spot, said, "", "'ipchain list offices' shows all codes; QM to QY are free for invented offices."
+        "E401",
+        spot,
+        said,
+        "",
+        "'ipchain list offices' shows all codes; QM to QY are free for invented offices.",
+        "A number, such as 'offices: 4', gives that many invented offices.",
     )
 
 

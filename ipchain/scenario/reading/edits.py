@@ -56,15 +56,24 @@ def insert_key(group: MapNode, key: str, value: str) -> tuple[Edit, ...]:
 def replace_item(item: Node, text: str) -> tuple[Edit, ...]:
     """Replace all lines of a list item that begins with a hyphen. An empty text deletes them."""
     start = item.spot
-    if start.before.strip() != "-":
-        return ()
+    return _replace_lines(start, start.before.index("-") + 1, text) if start.before.strip() == "-" else ()
+
+
+def replace_block(group: MapNode, text: str) -> tuple[Edit, ...]:
+    """Replace all lines of a group that begins on a line of its own."""
+    start = group.spot
+    return _replace_lines(start, len(start.before), text) if start.before.isspace() else ()
+
+
+def _replace_lines(start: Position, least_indent: int, text: str) -> tuple[Edit, ...]:
+    """Replace the line of this place, and those that follow with at least this indent."""
     lines = start.source.lines
     last = start.line
     for number in range(start.line + 1, len(lines) + 1):
         content = lines[number - 1].lstrip()
         if not content or content.startswith("#"):
             continue
-        if len(lines[number - 1]) - len(content) <= start.before.index("-"):
+        if len(lines[number - 1]) - len(content) < least_indent:
             break
         last = number
     length = len("\n".join(lines[start.line - 1 : last]))

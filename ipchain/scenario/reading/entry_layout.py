@@ -30,11 +30,16 @@ class Layout(NamedTuple):
     message: str
 
 
-def guess_key(text: str, keys: Collection[str]) -> str:
-    """Guess which of the keys is meant. Empty if none is, or if ipchain does not model what the text names."""
-    if meant := same_word(text, keys):
-        return meant
-    return (nearest(text, keys) or "") if did_you_mean(text, keys).endswith("?") else ""
+def guess_key(text: str, keys: Collection[str], written: Collection[str] = ()) -> str:
+    """Guess which of the free keys is meant.
+
+    Empty if none is, if the text is nearer to a key that is `written` already, or if ipchain does not model it.
+    """
+    every_key = [*keys, *written]
+    meant = same_word(text, every_key) or find_synonym(text, keys)
+    if not meant and did_you_mean(text, every_key).endswith("?"):
+        meant = nearest(text, every_key)
+    return meant if meant is not None and meant in keys else ""
 
 
 def group_of(word: Key) -> Group | None:
@@ -68,10 +73,16 @@ def _move_between_levels(node: MapNode, word: Entry, unknown: Sequence[Entry], s
     free_inside = [field.key for field in group.fields if all(entry.key.text != field.key for entry in details)]
     free_outside = [field.key for field in shape.common if node.entry(field.key) is None]
     inward = [entry for entry in unknown if _belongs(entry, free_inside, rather_than=free_outside)]
-    outward = [entry for entry in strays if _is_time(entry) and _belongs(entry, free_outside, rather_than=())]
+    inward = [entry for entry in inward if not same_word(entry.key.text, free_outside)]
+    outward = [entry for entry in strays if is_time(entry) and _belongs(entry, free_outside, rather_than=())]
     outward = [entry for entry in outward if entry.key.text == "at" or not find_synonym(entry.key.text, free_inside)]
     if not inward and not outward:
-        return None
+        # `crash: {node: US}`: with the key corrected, the group would still lack another.
+        is_incomplete = len(details) == 1 and sum(field.required for field in group.fields) > 1
+        if unknown or not is_incomplete or not _takes_single_value(key):
+            return None
+        outer = [entry for entry in node.entries if entry is not word]
+        return Layout(_build(node, shape, outer, word.key, details), word.key, f"'{key.key}' needs no keys for that")
 
     cause = (inward or outward)[0].key
     message = f"'{shortened(cause.text)}' belongs {'under' if inward else 'beside'} '{key.key}'"
@@ -145,7 +156,7 @@ def _split(entries: Sequence[Entry], shape: Choice, word: str) -> tuple[list[Ent
 def _belongs(entry: Entry, keys: Collection[str], *, rather_than: Collection[str]) -> bool:
     """True if the entry's key is one of the keys, or means one of them and none of the others."""
     text = entry.key.text
-    if same_word(text, keys) or (find_synonym(text, keys) == "at" and _is_time(entry)):
+    if same_word(text, keys) or (find_synonym(text, keys) == "at" and is_time(entry)):
         return True
     return bool(find_synonym(text, keys)) and not (same_word(text, rather_than) or find_synonym(text, rather_than))
 
@@ -158,18 +169,20 @@ def _build(node: MapNode, shape: Choice, outer: Sequence[Entry], word: ScalarNod
         name = (_is_unknown(entry, shape) and guess_key(entry.key.text, free)) or entry.key.text
         entries[name] = Entry(replace(entry.key, text=name), entry.value)
 
-    key = shape.word(word.text)
     value: Node = MapNode(word.spot, tuple(inner))
-    takes_single_value = group_of(key) is None or (isinstance(key.shape, ByForm) and key.shape.single is not None)
-    if len(inner) == 1 and takes_single_value:
+    if len(inner) == 1 and _takes_single_value(shape.word(word.text)):
         value = inner[0].value
     return MapNode(node.spot, (*entries.values(), Entry(word, value)))
+
+
+def _takes_single_value(word: Key) -> bool:
+    return group_of(word) is None or (isinstance(word.shape, ByForm) and word.shape.single is not None)
 
 
 def _is_unknown(entry: Entry, shape: Group | Choice) -> bool:
     return shape.field(entry.key.text) is None and not entry.key.text.startswith(NOTE_PREFIX)
 
 
-def _is_time(entry: Entry) -> bool:
+def is_time(entry: Entry) -> bool:
     """True for a value such as `20 s`. Other common keys, such as `id` and `at`, also pass for details."""
     return isinstance(entry.value, ScalarNode) and entry.value.text[:1].isdigit() and entry.key.text != "id"

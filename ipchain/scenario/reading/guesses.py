@@ -9,24 +9,33 @@ they neither repeat the mistake as a missing key, nor skip the mistakes below it
 Not here: spellings that are accepted (`corrections`), and mistakes without a guess (`reader`).
 """
 
-from collections.abc import Collection, Sequence
+import re
+from collections.abc import Collection, Iterator, Sequence
+from contextlib import contextmanager
 from dataclasses import replace
 from typing import Final
 
-from ipchain.problems import MOST_PROBLEMS, Edit, Position, shortened
+from ipchain.problems import MOST_PROBLEMS, Edit, InvalidValue, Position, shortened
 from ipchain.scenario.data.offices import is_office_code, offices_called
 from ipchain.scenario.reading.binding import ByForm, Choice, Group, Items, Key, Keyed, OneOf, Scalar, Shape, Variants
 from ipchain.scenario.reading.corrections import VARIANTS, corrected, same_word
-from ipchain.scenario.reading.edits import insert_before, insert_key, replace_item, replace_scalar
-from ipchain.scenario.reading.entry_layout import group_of, guess_key, rearrange
+from ipchain.scenario.reading.edits import (
+    insert_before,
+    insert_key,
+    is_editable,
+    replace_block,
+    replace_item,
+    replace_scalar,
+)
+from ipchain.scenario.reading.entry_layout import group_of, guess_key, is_time, rearrange
 from ipchain.scenario.reading.parsed import ProblemReport
 from ipchain.scenario.reading.reader import NOTE_PREFIX, find_cut_text
 from ipchain.scenario.sections.faults import FAULT
 from ipchain.scenario.sections.steps import STEP
-from ipchain.scenario.sections.top_level import TOP
+from ipchain.scenario.sections.top_level import PARTIES, PARTY, TOP
 from ipchain.scenario.settings import data_of
+from ipchain.scenario.yaml import values
 from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNode
-from ipchain.scenario.yaml.values import damaged
 from ipchain.scenario.yaml.writing import Data, one_line
 from ipchain.suggestions import find_synonym
 
@@ -59,6 +68,7 @@ class _Guesser:
         self._filing_offices: dict[str, str] = {}
         self._owners: dict[str, str] = {}
         self._parties: set[str] = set()
+        self._invalid_ids: set[str] = set()
         self._faults_among_steps: list[tuple[MapNode, str]] = []
 
     def guess_sections(self, top: MapNode) -> MapNode:
@@ -75,8 +85,10 @@ class _Guesser:
         return guessed
 
     def _guess_value(self, node: Node, shape: Shape | None, what: str, spot: Position) -> Node:
-        if isinstance(node, ScalarNode) or len(self._report.problems) > _MOST_GUESSES:
+        if len(self._report.problems) > _MOST_GUESSES:
             return node
+        if isinstance(node, ScalarNode):
+            return self._guess_scalar(node, shape, what)
         if isinstance(shape, ByForm):
             shape = shape.items if isinstance(node, ListNode) else shape.group
         match node, shape:
@@ -84,6 +96,8 @@ class _Guesser:
                 name = of.name if isinstance(of, Choice | Group) else what
                 items = (item for item in node.items if not (of is STEP and self._set_aside_if_fault(item)))
                 return ListNode(node.spot, tuple(self._guess_value(item, of, name, item.spot) for item in items))
+            case MapNode(), Items(of=Choice() | Group() as of) if _looks_like_one_item(node, of):
+                return self._guess_list(node, of, what)
             case MapNode(), Keyed(value=of):
                 return MapNode(node.spot, tuple(self._guess_below(entry, of) for entry in node.entries))
             case MapNode(), Variants():
@@ -107,6 +121,62 @@ class _Guesser:
             key = shape.field(entry.key.text)
             entries.append(self._guess_below(entry, key.shape) if key else entry)
         return MapNode(node.spot, tuple(entries))
+
+    # ---- forms and names -------------------------------------------------------------------------
+
+    def _guess_scalar(self, node: ScalarNode, shape: Shape | None, what: str) -> Node:
+        if not node.text:
+            return node
+        if shape is PARTIES:
+            return self._guess_form(node, what, [name.strip() for name in re.split(r",| and ", node.text)])
+        if shape is PARTY:
+            return self._guess_form(node, what, {"home" if _names_an_office(node.text) else "name": node.text})
+        single = shape.single if isinstance(shape, ByForm) else shape
+        return self._guess_name(node, single) if isinstance(single, Scalar) else node
+
+    def _guess_form(self, node: ScalarNode, what: str, meant: Data) -> Node:
+        text = one_line(meant)
+        edits = [Edit(node.spot, text)] if is_editable(node) else []
+        self._report.add(
+            "E206", node.spot, f"'{what}' is a single value here", f"write '{shortened(text)}'", edits=edits
+        )
+        return _build_node(meant, node.spot)
+
+    def _guess_name(self, node: ScalarNode, shape: Scalar) -> ScalarNode:
+        """Correct an id such as `my_mark` where it is given, and wherever it is used after that."""
+        is_given = shape.kind in {"name", "new-right"}
+        is_used = shape.kind in {"right", "step", "fault"} and node.text in self._invalid_ids
+        invalid = values.name(node.text) if is_given or is_used else None
+        if not isinstance(invalid, InvalidValue) or not node.text.isascii():
+            return node
+        meant = values.hyphenate(node.text)
+        if isinstance(values.name(meant), InvalidValue):
+            return node
+        self._invalid_ids.add(node.text)
+        edits = replace_scalar(node, meant)
+        self._report.add(invalid.code, node.spot, invalid.message, invalid.note, *invalid.advice, edits=edits)
+        return replace(node, text=meant)
+
+    def _guess_list(self, node: MapNode, of: Shape, what: str) -> ListNode:
+        """Report a single list item that lacks its hyphen."""
+        with self._silently():
+            item = self._guess_value(node, of, what, node.spot)
+        edits = replace_block(node, f"- {one_line(data_of(item))}")
+        self._report.add(
+            "E206",
+            node.spot,
+            f"'{what}' is a group of keys here",
+            "write a list, with '- ' before each entry",
+            edits=edits,
+        )
+        return ListNode(node.spot, (item,))
+
+    @contextmanager
+    def _silently(self) -> Iterator[None]:
+        """Drop the errors inside an entry that is rewritten as a whole: its new text corrects them all."""
+        count = len(self._report.problems)
+        yield
+        del self._report.problems[count:]
 
     # ---- groups ----------------------------------------------------------------------------------
 
@@ -134,7 +204,7 @@ class _Guesser:
         meant = find_synonym(text, [key.key for key in missing])
         if meant and all(find_synonym(other, free) != meant for other in others):
             return meant
-        if meant := guess_key(text, free):
+        if meant := guess_key(text, free, _written_keys(node, shape)):
             return meant
 
         fitting = [key.key for key in missing if self._is_typical(entry.value, key.shape)]
@@ -199,9 +269,8 @@ class _Guesser:
 
     def _guess_choice(self, node: MapNode, shape: Choice) -> MapNode:
         if layout := rearrange(node, shape):
-            before = len(self._report.problems)
-            entry = self._guess_values(layout.entry, shape)
-            del self._report.problems[before:]  # the rewritten entry corrects them all
+            with self._silently():
+                entry = self._guess_values(layout.entry, shape)
             text = one_line(data_of(entry))
             edits = replace_item(node, text)
             note = "" if edits else f"write '{shortened(text, 200)}'"
@@ -211,7 +280,9 @@ class _Guesser:
         article = "an" if shape.name[0] in "aeiou" else "a"
         for unknown in _find_unknown(node, shape)[:_MOST_GUESSES]:
             keys = shape.common if _find_word(node, shape) else (*shape.words, *shape.common)
-            if meant := guess_key(unknown.key.text, _free_keys(node, keys)):
+            if not is_time(unknown):
+                keys = tuple(key for key in keys if key.key != "until")  # `restart: US` gives no time
+            if meant := guess_key(unknown.key.text, _free_keys(node, keys), _written_keys(node, shape)):
                 message = f"unknown word '{shortened(unknown.key.text)}' in {article} {shape.name}"
                 edits = replace_scalar(unknown.key, meant)
                 self._report.add("E202", unknown.key.spot, message, f"did you mean '{meant}'?", edits=edits)
@@ -226,9 +297,8 @@ class _Guesser:
         could_be_step = any(guess_key(entry.key.text, step_words) for entry in _find_unknown(item, STEP))
         if could_be_step and not _find_word(item, FAULT) and not rearrange(item, FAULT):
             return False
-        before = len(self._report.problems)
-        fault = self._guess_choice(item, FAULT)
-        del self._report.problems[before:]  # the moved entry corrects them all
+        with self._silently():
+            fault = self._guess_choice(item, FAULT)
         if word := _find_word(fault, FAULT):
             self._faults_among_steps.append((fault, word))
         return bool(word)
@@ -255,8 +325,15 @@ def _find_unknown(node: MapNode, shape: Group | Choice) -> list[Entry]:
         entry
         for before, entry in zip((None, *node.entries), node.entries, strict=False)
         if shape.field(entry.key.text) is None and not entry.key.text.startswith(NOTE_PREFIX)
-        if not find_cut_text(before, entry, shape) and not damaged(entry.key.text)
+        if not find_cut_text(before, entry, shape) and not values.damaged(entry.key.text)
     ]
+
+
+def _looks_like_one_item(node: MapNode, shape: Group | Choice) -> bool:
+    """False for items by name, such as `{first: {...}, second: {...}}`."""
+    if isinstance(shape, Choice) and rearrange(node, shape) is not None:
+        return True
+    return any(shape.field(entry.key.text) for entry in node.entries)
 
 
 def _find_word(node: MapNode, shape: Choice) -> str:
@@ -279,6 +356,10 @@ def _free_keys(node: MapNode, keys: Sequence[Key]) -> Collection[str]:
     return [key.key for key in keys if key.key not in written and not key.unavailable]
 
 
+def _written_keys(node: MapNode, shape: Group | Choice) -> list[str]:
+    return [entry.key.text for entry in node.entries if shape.field(entry.key.text)]
+
+
 def _names_an_office(text: str) -> bool:
     return is_office_code(text) or len(offices_called(text)) == 1
 
@@ -298,4 +379,8 @@ def _text_of(node: Node, key: str) -> str:
 def _build_node(value: Data, spot: Position) -> Node:
     if isinstance(value, str):
         return ScalarNode(spot, value)
+    if isinstance(value, dict):
+        return MapNode(
+            spot, tuple(Entry(ScalarNode(spot, key), _build_node(part, spot)) for key, part in value.items())
+        )
     return ListNode(spot, tuple(_build_node(item, spot) for item in value))

@@ -5,7 +5,6 @@
 {Acme Ltd: {home: GB}}        ->  {Acme-Ltd: {home: GB, name: Acme Ltd}}
 """
 
-import re
 from collections.abc import Collection
 from dataclasses import replace
 from itertools import count
@@ -82,7 +81,7 @@ def _with_valid_id(party: Entry, taken: Collection[str]) -> Entry:
     elif getattr(details.get("name"), "text", "") != name.text:
         return party  # the key is meant as an id, so the reader reports it
 
-    party_id = re.sub(r"[^A-Za-z0-9]+", "-", name.text).strip("-")
+    party_id = values.hyphenate(name.text)
     is_usable = name.text.isascii() and isinstance(values.name(party_id), str) and not party_id.startswith(NOTE_PREFIX)
     if not is_usable or party_id in taken:
         party_id = next(f"party-{number}" for number in count(1) if f"party-{number}" not in taken)

@@ -31,6 +31,7 @@ from ipchain.scenario.reading.parsed import Leaf, ParsedList, ParsedMapping, Plu
 from ipchain.scenario.reading.scalars import SCALARS
 from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNode
 from ipchain.scenario.yaml.values import damaged
+from ipchain.scenario.yaml.writing import flow
 from ipchain.suggestions import did_you_mean, listed
 
 NOTE_PREFIX: Final = "x-"
@@ -334,7 +335,14 @@ class Reader:
         return ParsedMapping(spot, key_positions, fields)
 
     def _group_for_list(self, node: ListNode, detailed: MapNode, what: str) -> None:
-        """Report a list entry with details, and suggest the group form."""
+        """Report a list entry with details, and suggest the group form, or the bare names if that is all there is."""
+        names = [
+            item.get("code") or item.get("id") or item.get("name") for item in node.items if isinstance(item, MapNode)
+        ]
+        if texts := [name.text for name in names if isinstance(name, ScalarNode)]:
+            note = f"write '{what}: {shortened(flow(texts))}'"
+            self._report.add("E206", detailed.spot, f"'{what}' is a list of names, without keys", note)
+            return
         parts = [
             f"{shortened(entry.key.text)}: {{...}}"
             for item in node.items

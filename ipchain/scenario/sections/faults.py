@@ -17,7 +17,7 @@ from ipchain.adversary.catalogue import DECEITS, is_possible_under
 from ipchain.consensus.catalogue import MODELS
 from ipchain.identity.purposes import KeyRole
 from ipchain.names import SECOND, Micros, OfficeId
-from ipchain.scenario.data.offices import ALL_INVENTED_CODES, is_real
+from ipchain.scenario.data.offices import is_real
 from ipchain.scenario.reading.binding import (
     Above,
     ByForm,

@@ -293,6 +293,11 @@ def _possible_dates(text: str) -> list[date]:
     return sorted(day for day in days if not weekdays or day.weekday() in weekdays)
 
 
+def hyphenate(text: str) -> str:
+    """Replace whatever cannot stand in a name with hyphens."""
+    return re.sub(r"[^A-Za-z0-9]+", "-", text).strip("-")
+
+
 def name(text: str) -> str | InvalidValue:
     """A name that other places can refer to: letters, digits and hyphens."""
     if _NAME.fullmatch(text) and len(text) <= LONGEST_NAME:
@@ -302,7 +307,7 @@ def name(text: str) -> str | InvalidValue:
     if len(text) > LONGEST_NAME:
         said = f"'{shortened(text)}' is longer than {LONGEST_NAME} characters"
         return InvalidValue("E308", said, "write a shorter name")
-    fixed = re.sub(r"[^A-Za-z0-9]+", "-", text).strip("-")
+    fixed = hyphenate(text)
     note = f"write '{fixed}'" if fixed else "write letters, digits and hyphens"
     return InvalidValue(
         "E308", f"'{shortened(text)}' is not a name", note, ("A name has letters, digits and hyphens.",)
