@@ -209,9 +209,9 @@ def test_a_court_orders_entries_in_the_register_that_it_binds():
     [
         ([attack("non-use")], "2026-12", "the law 2026-12 has no 'challenge'"),
         ([attack("revocation")], None, "did you mean 'non-use'"),
-        ([act("revoke")], None, "did you mean 'challenge'"),
-        ([act("mortgage")], None, "did you mean 'pledge'"),
-        ([act("release")], None, "did you mean 'discharge'"),
+        ([act("revoke", "by: b, ground: title")], None, "did you mean 'challenge'"),
+        ([act("mortgage", "from: a, to: b")], None, "did you mean 'pledge'"),
+        ([act("release", "by: b")], None, "did you mean 'discharge'"),
         (["decide: {at_office: DE, upheld: yes}"], None, "does not say what is decided"),
         ([decided("f")], None, "not with 'challenge' or 'oppose'"),
         ([decided("x"), named("x", attack("title"))], None, "no earlier step"),

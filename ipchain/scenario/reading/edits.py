@@ -41,9 +41,11 @@ def insert_before(first: Position, text: str) -> tuple[Edit, ...]:
 
 def insert_key(group: MapNode, key: str, value: str) -> tuple[Edit, ...]:
     """Add a key to a group: last in braces that close on their line, else first."""
-    if not group.entries or _is_json(group.spot):
+    # Entries of a base or of an override are in another text.
+    entries = [entry for entry in group.entries if entry.key.spot.source == group.spot.source]
+    if not entries or _is_json(group.spot):
         return ()
-    first, last = group.entries[0].key.spot, group.entries[-1].value
+    first, last = entries[0].key.spot, entries[-1].value
     if isinstance(last, ScalarNode) and last.text and is_editable(last) and group.spot.marked == "{":
         end = replace(last.spot, column=last.spot.column + last.spot.length, length=0)
         if replace(end, length=2).marked.lstrip().startswith("}"):
