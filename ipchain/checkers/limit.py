@@ -61,10 +61,10 @@ class LimitChecker:
         if not windows:
             return untested(say("limit.no-window"))
         value, samples = self._figure(windows, end)
+        if value is None and samples:
+            return untested(say("limit.too-few", samples=samples, stat=check.stat))
         if value is None:
-            return untested(
-                say("limit.too-few", samples=samples, stat=check.stat) if samples else say("limit.no-sample")
-            )
+            return untested(say(f"limit.{ANY_METRIC[check.metric].without_sample}"))
         low, high = check.low, check.high
         if check.of_before:
             before = self._before(end)

@@ -5,7 +5,7 @@ that it has the same code and data as the caller, so that all runs are comparabl
 """
 
 import hashlib
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from dataclasses import dataclass, replace
 from fractions import Fraction
 from functools import lru_cache
@@ -21,6 +21,7 @@ from ipchain.experiment.run_facts import RunFacts
 from ipchain.experiment.runner import Progress, Result, Signatures, run
 from ipchain.experiment.stalls import has_stalled
 from ipchain.experiment.transports import Speed, Transport
+from ipchain.metrics import interop_metrics
 from ipchain.metrics.packets import RULES as OF_PACKETS
 from ipchain.metrics.packets import WINDOW_RULES, gauge_of, measure_links
 from ipchain.metrics.requests import Requests
@@ -105,6 +106,7 @@ def do(task: Task, progress: Callable[[Progress], None] | None = None) -> Finish
         measured="later",  # the warm-up is known only afterwards
         transport=task.transport,
         speed=task.speed,
+        compared=[figure.metric for figure in task.figures],
     )
     collect_if_grown()  # the checkers, and the offices of several ledgers, are done
     finished = kept(result, task)
@@ -120,7 +122,9 @@ def kept(result: Result, task: Task) -> FinishedRun:
         settling = max(settlings, key=lambda one: (not one.settled, one.warm_up_us))
     warm_up_us = settling.warm_up_us if task.find_warm_up else result.scenario.warm_up_us
     was_late = result.live is not None and result.live.lateness.is_too_much
-    facts = RunFacts(result if was_late else _measured(result, warm_up_us))
+    requested = interop_metrics.find_requested(result.scenario, (figure.metric for figure in task.figures))
+    skipped = interop_metrics.RULES.keys() - requested  # each reads the whole trace again
+    facts = RunFacts(result if was_late else _measured(result, warm_up_us, skipped))
     figures = {} if was_late else _figures(facts.result, task.figures, warm_up_us)
     ledgers = facts.parts.values() or (facts,)
     record = FinishedRun(
@@ -152,12 +156,15 @@ def questions_in(cell: Scenario) -> tuple[Question, ...]:
     return questions_of(cell) if cell.ask or any(one.answers for one in cell.expect) else ()
 
 
-def _measured(result: Result, warm_up_us: Micros) -> Result:
+def _measured(result: Result, warm_up_us: Micros, skipped: Collection[str]) -> Result:
     """With its measurements after this warm-up, so that an answer has the same figure as the tables."""
     scenario, records = replace(result.scenario, warm_up_us=warm_up_us), result.trace.compact
     folds = metered(result.folds, result.trace)
-    found = measure_links(scenario, records) if result.parts else measure(scenario, records, folds, in_detail=False)
-    parts = {name: _measured(part, warm_up_us) for name, part in result.parts.items()}
+    if result.parts:
+        found = measure_links(scenario, records)
+    else:
+        found = measure(scenario, records, folds, in_detail=False, skipped=skipped)
+    parts = {name: _measured(part, warm_up_us, skipped) for name, part in result.parts.items()}
     return replace(result, scenario=scenario, measurements=tuple(found), parts=parts)
 
 
@@ -231,6 +238,8 @@ def _figures(result: Result, asked: tuple[Compared, ...], warm_up_us: Micros) ->
     for figure in asked:
         own = {*OF_PACKETS, *WINDOW_RULES} if result.parts else METRICS
         if figure.metric not in own or figure.stat in ANY_METRIC[figure.metric].stats:
+            continue
+        if ANY_METRIC[figure.metric].is_whole_run:  # it has no other statistic
             continue
         metric = gauge_of(figure.metric, scenario) if result.parts else gauge(figure.metric, result.folds)
         result.folds.show(records, one_by_one(metric.handlers))

@@ -8,6 +8,9 @@ from ipchain.checkers.guarantees import when_of
 from ipchain.checkers.judge import limit_checker, show_events
 from ipchain.checkers.several_ledgers import checker_over_ledgers
 from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.runner import Result
+from ipchain.metrics.interop_metrics import InteropSource
+from ipchain.metrics.interoperability import Interoperability
 from ipchain.metrics.metric import Folds
 from ipchain.metrics.usage import metered
 from ipchain.names import OfficeId
@@ -29,6 +32,11 @@ def limit_of(question: Question) -> Expectation:
     return replace(like, check=check)
 
 
+def interoperability_of(result: Result) -> Interoperability:
+    """Return the run's own measures of interoperability. Those of a stored run are taken from its trace."""
+    return result.interoperability or Interoperability(result.scenario, result.trace.compact, result.on_record)
+
+
 def figure_in(run: RunFacts, limit: Expectation) -> Figure:
     """Of several ledgers, a figure of each ledger is that of the worst."""
     check = limit.check
@@ -47,6 +55,7 @@ def figure_in(run: RunFacts, limit: Expectation) -> Figure:
     ):
         return measured.stats[check.stat], measured.samples
     folds = Folds(run.scenario)
+    folds.of(InteropSource).measures = interoperability_of(run.result)
     checker = checker_over_ledgers(limit, run.scenario) if run.parts else limit_checker(limit, run.scenario, folds)
     show_events([checker], run.trace.compact, metered(folds, run.trace))
     verdict = checker.verdict(run.end_us)

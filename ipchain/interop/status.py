@@ -203,7 +203,7 @@ class Mapped(Struct, frozen=True):
 
 
 class Conflict(Struct, frozen=True):
-    """Rows of one meaning that do not all have the same word; in the order of the labels, then of the places."""
+    """Rows of one meaning, which should all have the same word; in the order of the labels, then of the places."""
 
     meaning: str
     rows: tuple[Mapped, ...]
@@ -214,6 +214,11 @@ class Conflict(Struct, frozen=True):
         present = {row.word.value for row in self.rows}
         return tuple(word for word in Word if word in present)
 
+    @property
+    def is_contradictory(self) -> bool:
+        """True if the rows have different words."""
+        return len(self.words) > 1
+
 
 def conflicts(table: StatusTable, among: Collection[OfficeId] | None = None) -> tuple[Conflict, ...]:
     """All groups of labels with one meaning but several common words, in the order of the labels.
@@ -221,9 +226,14 @@ def conflicts(table: StatusTable, among: Collection[OfficeId] | None = None) -> 
     This finds one label with two words at two offices, two synonyms with two words at one office, and an office that
     differs from IPAS. It does not say which is right. `among` keeps only the rows of these offices and of IPAS.
     """
-    meanings = tuple(dict.fromkeys(label.meaning.value for label in table.labels.values()))
-    found = (Conflict(meaning, tuple(_rows(table, meaning, among))) for meaning in meanings)
-    return tuple(conflict for conflict in found if len(conflict.words) > 1)
+    return tuple(group for group in group_by_meaning(table, among) if group.is_contradictory)
+
+
+def group_by_meaning(table: StatusTable, among: Collection[OfficeId] | None = None) -> tuple[Conflict, ...]:
+    """Group the rows by the meaning of their labels. A meaning with fewer than two rows cannot be compared."""
+    meanings = dict.fromkeys(label.meaning.value for label in table.labels.values())
+    groups = (Conflict(meaning, tuple(_rows(table, meaning, among))) for meaning in meanings)
+    return tuple(group for group in groups if len(group.rows) > 1)
 
 
 def _rows(table: StatusTable, meaning: str, among: Collection[OfficeId] | None) -> Iterator[Mapped]:

@@ -1,6 +1,7 @@
 """The interoperability of a run: layers, agreement of labels, loss of records, divergence, staleness, deadlines.
 
-One value with everything, worked out from the trace, the profiles of the run's offices, and the shipped standards.
+They come from the trace, the profiles of the run's offices, and the shipped standards. The metrics
+(`interop_metrics`) and the page of a run read the same `Interoperability`.
 Every share is an exact fraction with its counts beside it; what a run cannot show is None, never 0 or 1.
 Definitions, units, sources and limits: docs/interoperability.md.
 
@@ -8,17 +9,18 @@ Not here: legal effect of licences and transfers (`ipchain.rights.legal_effect`)
 identity resolution: parties have one name at all offices, so that no run has anything to resolve.
 """
 
-from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Mapping, Sequence
+from functools import cached_property
 
 from msgspec import Struct
 
-from ipchain.interop.layers import Layer, Passed, Score, pass_rates, score
+from ipchain.interop.layers import Handed, Layer, Passed, Score, pass_rates, score
 from ipchain.interop.office_pairs import Pair, all_pairs, nameless, partner
 from ipchain.interop.record_shapes import Shape, shapes
 from ipchain.interop.record_shapes import shape_of as shape_of  # noqa: PLC0414 - released here
 from ipchain.interop.round_trip import Trip, there_and_back, together
-from ipchain.interop.status import Conflict, conflicts
+from ipchain.interop.status import Conflict, group_by_meaning
 from ipchain.metrics.crossings import Crossing, Deliveries, crossings, deliveries
 from ipchain.metrics.deadlines import Claim, claims_of, keep_for_claims
 from ipchain.metrics.legal_calendar import legal_calendar
@@ -27,7 +29,7 @@ from ipchain.metrics.replicas import Divergence, Staleness, divergence, stalenes
 from ipchain.names import Micros, OfficeId
 from ipchain.rights.legal_profile import LegalProfile
 from ipchain.scenario.checking.times import latest_start
-from ipchain.scenario.data.standards import Standards
+from ipchain.scenario.data.standards import Standards, load_standards
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import neighbours_of
 from ipchain.trace import Event, Sent
@@ -64,74 +66,129 @@ def losses(
     return found
 
 
-class Interoperability(Struct, frozen=True):
-    """Everything measured of one run.
+class LayerCounts(Struct, frozen=True):
+    """Of `exchanges` in a run, `through` passed all layers.
 
     `rates` are the layers from below, `by_office` those of what each office received; `stops` counts what was stopped,
-    by layer and code. `pairs` are the run's offices as trade mark registers; `losses` what the run's own records lose
-    on each route, with `records` how many there were.
+    by layer and code.
     """
 
-    crossings: tuple[Crossing, ...]
+    exchanges: int
+    through: int
     rates: tuple[Passed, ...]
     by_office: Mapping[OfficeId, tuple[Passed, ...]]
     stops: Mapping[tuple[Layer, str], int]
-    score: Score
-    deliveries: Deliveries
-    pairs: tuple[Pair, ...]
-    conflicts: tuple[Conflict, ...]
-    records: int
-    losses: Mapping[Route, Trip]
-    divergence: Divergence
-    staleness: Staleness
-    claims: tuple[Claim, ...]
+
+    @property
+    def score(self) -> Score:
+        """The strict score and the weakest link."""
+        return score(self.rates)
 
 
-def interoperability(
-    scenario: Scenario,
-    records: Sequence[tuple[Micros, Event]],
-    standards: Standards,
-    on_record: Mapping[Shape, int] | None = None,
-) -> Interoperability:
-    """Measure a run from its whole trace. Without the `shapes` of its records, its ledger is executed again."""
-    delivered = deliveries(records)
-    records = [record for record in records if type(record[1]) is not Sent]
-    profiles = {office.code: office.legal for office in scenario.offices}
-    calendar = legal_calendar(scenario.calendar, records)
-    handed = crossings(scenario, records, standards)
-    rates = pass_rates([crossing.handed for crossing in handed])
-    # Before the replay, whose registers stay in memory.
-    apart, ages = divergence(records, tuple(profiles)), staleness(records, tuple(profiles))
-    run = replay(records, profiles, latest_start(scenario), scenario.courts, neighbours_of(scenario))
-    if on_record is not None:
-        keep_for_claims(run, scenario.steps)
-    claims = claims_of(run, records, scenario.steps, calendar, profiles)
-    if on_record is None:
-        on_record = shapes(run.registers, tuple(profiles), calendar.on(records[-1][0] if records else 0))
-    return Interoperability(
-        crossings=handed,
-        rates=rates,
-        by_office={
-            office: pass_rates([crossing.handed for crossing in handed if crossing.receiver == office])
-            for office in profiles
+def count_layers(exchanges: Sequence[Crossing], offices: Iterable[OfficeId]) -> LayerCounts:
+    """Count what reached and passed each layer, in all and at each of these offices."""
+    received: defaultdict[OfficeId, list[Handed]] = defaultdict(list)
+    for exchange in exchanges:
+        received[exchange.receiver].append(exchange.handed)
+
+    outcomes = Counter((exchange.handed.stopped, exchange.why) for exchange in exchanges)
+    return LayerCounts(
+        exchanges=len(exchanges),
+        through=sum(count for (stopped, _), count in outcomes.items() if stopped is None),
+        rates=pass_rates([exchange.handed for exchange in exchanges]),
+        by_office={office: pass_rates(received[office]) for office in offices},
+        stops={
+            (layer, why): outcomes[layer, why]
+            for layer in Layer
+            for why in sorted(why for stopped, why in outcomes if stopped is layer)
         },
-        stops=_stops(handed),
-        score=score(rates),
-        deliveries=delivered,
-        pairs=all_pairs(tuple(profiles.values()), standards.model, standards.table),
-        conflicts=conflicts(standards.table, profiles),
-        records=sum(on_record.values()),
-        losses=losses(on_record, profiles, standards),
-        divergence=apart,
-        staleness=ages,
-        claims=claims,
     )
 
 
-def _stops(handed: Sequence[Crossing]) -> Mapping[tuple[Layer, str], int]:
-    counted = Counter((one.handed.stopped, one.why) for one in handed)
-    return {
-        (layer, why): counted[layer, why]
-        for layer in Layer
-        for why in sorted(why for stopped, why in counted if stopped is layer)
-    }
+class Interoperability:
+    """The measures of one finished run. Each is computed when it is first read, so a limit pays only for its own.
+
+    `records` is the whole trace. `on_record` counts the records at the end; without it the ledger is executed again.
+    """
+
+    def __init__(
+        self, scenario: Scenario, records: Sequence[tuple[Micros, Event]], on_record: Mapping[Shape, int] | None = None
+    ) -> None:
+        self._scenario = scenario
+        self._records = records
+        self._on_record = on_record
+        self._profiles = {office.code: office.legal for office in scenario.offices}
+        self.offices = tuple(self._profiles)
+
+    def find_crossings(self) -> tuple[Crossing, ...]:
+        """List every exchange. The list is not kept, because a long run has many."""
+        return crossings(self._scenario, self._events, load_standards())
+
+    @cached_property
+    def layers(self) -> LayerCounts:
+        """The pass rates of the four layers."""
+        return count_layers(self.find_crossings(), self.offices)
+
+    @cached_property
+    def deliveries(self) -> Deliveries:
+        """The messages that were sent, lost and refused."""
+        return deliveries(self._records)
+
+    @cached_property
+    def pairs(self) -> tuple[Pair, ...]:
+        """The ordered pairs of the run's offices, as trade mark registers."""
+        standards = load_standards()
+        return all_pairs(tuple(self._profiles.values()), standards.model, standards.table)
+
+    @cached_property
+    def synonyms(self) -> tuple[Conflict, ...]:
+        """The status labels of the run's offices and of IPAS, grouped by meaning."""
+        return group_by_meaning(load_standards().table, self._profiles)
+
+    @cached_property
+    def divergence(self) -> Divergence:
+        """The rights on which the copies differed for too long."""
+        return divergence(self._events, self.offices)
+
+    @cached_property
+    def staleness(self) -> Staleness:
+        """The age of what each office has from the others."""
+        return staleness(self._events, self.offices)
+
+    @property
+    def claims(self) -> tuple[Claim, ...]:
+        """The claims with a legal deadline."""
+        return self._replayed[0]
+
+    @property
+    def record_count(self) -> int:
+        """How many records the offices have at the end."""
+        return sum(self._shapes.values())
+
+    @cached_property
+    def losses(self) -> Mapping[Route, Trip]:
+        """What the run's own records lose on each route."""
+        return losses(self._shapes, self._profiles, load_standards())
+
+    @cached_property
+    def _events(self) -> Sequence[tuple[Micros, Event]]:
+        return [record for record in self._records if type(record[1]) is not Sent]
+
+    @property
+    def _shapes(self) -> Mapping[Shape, int]:
+        return self._replayed[1] if self._on_record is None else self._on_record
+
+    @cached_property
+    def _replayed(self) -> tuple[tuple[Claim, ...], Mapping[Shape, int]]:
+        """The claims, and the records at the end. One replay gives both."""
+        scenario, events = self._scenario, self._events
+        calendar = legal_calendar(scenario.calendar, events)
+        run = replay(events, self._profiles, latest_start(scenario), scenario.courts, neighbours_of(scenario))
+        if self._on_record is not None:
+            keep_for_claims(run, scenario.steps)
+        claims = claims_of(run, events, scenario.steps, calendar, self._profiles)
+
+        if self._on_record is not None:
+            return claims, self._on_record
+        last_day = calendar.on(events[-1][0] if events else 0)
+        return claims, shapes(run.registers, self.offices, last_day)

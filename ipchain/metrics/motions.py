@@ -2,8 +2,8 @@
 
 A decision counts from the moment the motion was due at the office that proposes it, in the time of the run, until
 that office knows the result; a motion that was refused is none. One that has no result when the run ends counts with
-the time it has waited, as a lower bound, so that a consortium that never decides cannot look quick. Participation
-and deadlock are over motions that came to an end.
+the time it has waited, as a lower bound, so that a consortium that never decides cannot look quick. Participation,
+deadlock and adoption are over motions that came to an end.
 
 Not here: whether the result follows from the ballots, which a checker judges.
 """
@@ -123,6 +123,9 @@ participation: Final = _over_ended(lambda motion: motion.participation)
 deadlock_rate: Final = _over_ended(lambda motion: Fraction(motion.outcome == "lapsed"))
 """Of the motions that ended, those without a result."""
 
+motions_adopted: Final = _over_ended(lambda motion: Fraction(motion.outcome == "adopted"))
+"""Of the motions that ended, those that were adopted."""
+
 
 class Record(Struct):
     """One office over the motions that ended: on how many it could vote, voted, said yes or no, and then lost."""
@@ -162,4 +165,5 @@ RULES: Final[Mapping[str, MakeRule]] = {
     "participation": over(Motions, participation),
     "deadlock_rate": over(Motions, deadlock_rate),
     "losing_share": over(Motions, losing_share),
+    "motions_adopted": over(Motions, motions_adopted),
 }

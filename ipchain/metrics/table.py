@@ -3,7 +3,7 @@
 Not here: what a good figure would be.
 """
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from fractions import Fraction
 from functools import partial
 from typing import Final
@@ -13,6 +13,7 @@ from ipchain.metrics import (
     duties,
     entries,
     imports,
+    interop_metrics,
     leadership,
     motions,
     processors,
@@ -43,6 +44,7 @@ RULES: Final[Mapping[str, MakeRule]] = {
     **imports.RULES,
     **duties.RULES,
     **witness.RULES,
+    **interop_metrics.RULES,
     **{name: lambda _folds: lambda _stat, _cut: (None, 0) for name, one in METRICS.items() if one.unavailable},
 }
 """How each metric of one ledger is counted."""
@@ -69,18 +71,24 @@ def every_fold(scenario: Scenario | None = None) -> Folds:
 
 
 def measure(
-    scenario: Scenario, records: Iterable[tuple[Micros, Event]], folds: Folds | None = None, *, in_detail: bool = True
+    scenario: Scenario,
+    records: Iterable[tuple[Micros, Event]],
+    folds: Folds | None = None,
+    *,
+    in_detail: bool = True,
+    skipped: Collection[str] = (),
 ) -> tuple[Measurement, ...]:
-    """Every metric of one run, from its whole trace, in the order of the list; the warm-up is left out.
+    """Every metric of one run but the `skipped`, from its whole trace, in the order of the list, without the warm-up.
 
     `detail` has the metric's own statistic for each office, where the metric can be taken there, and during
     and outside faults, when there were any; per decision, also each kind of message. Without `in_detail` it has only
     the kinds of message.
-    Figures about messages need a trace that kept them. `folds` may have read the run already.
+    Figures about messages need a trace that kept them. `folds` may have read the run already. The metrics of
+    interoperability need its `InteropSource` to be set.
     """
     folds = folds or Folds(scenario)
     timeline = folds.of(_Timeline)
-    metrics = {name: gauge(name, folds) for name in METRICS}
+    metrics = {name: gauge(name, folds) for name in METRICS if name not in skipped}
     own = {plugin: Recorded(plugin) for plugin in scenario.plugins if plugin.kind == "metric"}
     metrics |= {plugin.name: metric_from(plugin, fold) for plugin, fold in own.items()}
     folds.show(records, *map(reader_of, own.values()))
@@ -112,7 +120,7 @@ def _detail(name: str, metric: MetricFold, timeline: "_Timeline", warm_up_us: Mi
             value, _ = metric.figure(own, windows, end=timeline.end, office=office)
             if value is not None:
                 detail[office] = value
-    if timeline.faults and name != "recovery_time" and name in METRICS:
+    if timeline.faults and name != "recovery_time" and name in METRICS and not METRICS[name].is_whole_run:
         for word, parts, whole in (
             (DURING_FAULTS, timeline.during_faults(warm_up_us), False),
             (OUTSIDE_FAULTS, timeline.outside_faults(warm_up_us), True),

@@ -12,10 +12,17 @@ _RELEASED: Final = (
     "deadlock_rate refused_share catch_up_time refused_records recognised crossing_time transit_time legal_gap "
     "followed revocation_time holder_precision holder_recall"
 )
+_RELEASED_LATER: Final = (
+    "losing_share evidence_time wire_bytes_per_final wire_bytes_per_decision office_storage office_traffic "
+    "office_processor_time storage_per_year traffic_per_year processor_time_per_year lapsed_by_delay "
+    "charged_after_end time_to_witnessed crossed news_time"
+)
+"""In the order of their columns, which a new metric of one ledger must not come between."""
 
 
 def new_ones_last(figures: Iterable[str]) -> list[str]:
     """Figures such as `throughput.mean`, with those of newer metrics moved to the end in the order of declaration."""
     released = set(_RELEASED.split())
-    places = {metric: place for place, metric in enumerate(ANY_METRIC, 1) if metric not in released}
+    in_order = dict.fromkeys((*_RELEASED_LATER.split(), *ANY_METRIC))
+    places = {metric: place for place, metric in enumerate(in_order, 1) if metric not in released}
     return sorted(figures, key=lambda figure: places.get(figure.partition(".")[0], 0))

@@ -7,6 +7,7 @@ from msgspec import Meta, Struct
 from ipchain.experiment.run_facts import RunFacts
 from ipchain.interop.layers import score
 from ipchain.metrics.packets import PARTS, Direction, directions
+from ipchain.report.metric_summary import Measured
 
 
 class LedgerRun(Struct, frozen=True, kw_only=True):
@@ -18,6 +19,7 @@ class LedgerRun(Struct, frozen=True, kw_only=True):
     governance: str
     verdict: Annotated[str, Meta(description="over the checks that this ledger judges alone")]
     trace_sha256: str
+    metrics: Annotated[tuple[Measured, ...], Meta(description="as in its own summary; empty in older runs")] = ()
 
 
 class LayerPassed(Struct, frozen=True, kw_only=True):

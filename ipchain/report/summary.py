@@ -26,6 +26,7 @@ from ipchain.report.answer.compose import answer_of
 from ipchain.report.answer.model import Answer
 from ipchain.report.costs import cost_remarks
 from ipchain.report.link_summary import LedgerRun, LinkMeasured, links_measured
+from ipchain.report.metric_summary import Measured as Measured  # noqa: PLC0414 - part of this contract
 from ipchain.report.registry_summary import FitMeasured, RegistryMeasured, fits_measured, registry_measured
 from ipchain.scenario.completing.guarantees import byzantine_offices, links_promise, promises
 from ipchain.scenario.describing.writer import kept_source
@@ -125,18 +126,6 @@ class Judged(Struct, frozen=True, kw_only=True):
     def needs_attention(self) -> bool:
         """True for what a reader must look at: not held, or not tested although it should have been."""
         return self.verdict != "holds" and not self.is_idle
-
-
-class Measured(Struct, frozen=True, kw_only=True):
-    """One metric of the run. `stats` are figures in `unit`, the metric's own first; none when there was no sample."""
-
-    name: str
-    unit: Annotated[str, Meta(description="us are microseconds, share is a share of 1")]
-    definition: str
-    source: str
-    samples: int
-    stats: dict[str, int | float]
-    detail: Annotated[dict[str, int | float], Meta(description="the first statistic by office, and around faults")]
 
 
 class StepTaken(Struct, frozen=True, kw_only=True):
@@ -298,6 +287,7 @@ def _ledger_run(part: Result) -> LedgerRun:
         governance=scenario.governance.model,
         verdict=WORDS[part.finding] if part.verdicts else "nothing-to-judge",
         trace_sha256=part.digest,
+        metrics=tuple(map(_measured, part.measurements)),
     )
 
 

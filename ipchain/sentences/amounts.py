@@ -14,7 +14,7 @@ from ipchain.names import HOUR, MILLISECOND, MINUTE, SECOND, Micros
 from ipchain.sentences.catalogue import Language, section
 from ipchain.structs import replaceable
 
-Unit = Literal["time", "entries", "count", "share", "per second", "bytes"]
+Unit = Literal["time", "entries", "count", "share", "per second", "bytes", "kappa"]
 
 LARGE_SIZES: Final = ((10**12, "TB"), (10**9, "GB"), (10**6, "MB"))
 
@@ -82,7 +82,7 @@ def figure(value: Fraction, unit: Unit) -> str:
             return f"{number(value / each)} {name}"
         case "entries":
             return f"{number(value)} {'entry' if value == 1 else 'entries'}"
-        case "count":
+        case "count" | "kappa":
             return number(value)
 
 

@@ -9,13 +9,14 @@ from typing import Annotated, Final
 
 from msgspec import Meta, Struct
 
+from ipchain.experiment.figures import interoperability_of
 from ipchain.experiment.runner import Result
 from ipchain.interop.layers import NOT_DELIVERED, SCHEMA_FAULTS, Layer
 from ipchain.interop.office_pairs import Pair
 from ipchain.interop.round_trip import Trip, together
 from ipchain.interop.status import Kappa, conflicts
 from ipchain.metrics.deadlines import Sort, survival
-from ipchain.metrics.interoperability import Interoperability, interoperability
+from ipchain.metrics.interoperability import Interoperability
 from ipchain.scenario.data.standards import Standards, load_standards
 from ipchain.sentences.localized import LocalizedText, in_every_language
 from ipchain.sentences.reasons import OF_REGISTERS, OF_VOTES
@@ -175,38 +176,39 @@ class InteropShown(Struct, frozen=True, kw_only=True):
 
 
 def gather_interop(result: Result) -> InteropShown:
-    """Measure a run and keep what its page shows."""
-    standards = load_standards()
-    return shown(interoperability(result.scenario, result.trace.compact, standards, result.on_record), standards)
+    """Keep what the page shows of the measures that also gave the run its metrics."""
+    return shown(interoperability_of(result), load_standards())
 
 
 def shown(found: Interoperability, standards: Standards) -> InteropShown:
     """Convert the measurements to page data."""
-    offices = tuple(found.by_office)
+    offices = found.offices
+    layers = found.layers
+    score = layers.score
     stale = found.staleness
     first, senders = offices[:MOST_OFFICES], list(dict.fromkeys(home for home, _ in found.losses))[:MOST_OFFICES]
     routes = {(home, via): found.losses[home, via] for home in senders for via in first if via != home}
     others = [trip for route, trip in found.losses.items() if route not in routes]
     return InteropShown(
         offices=offices,
-        handed=len(found.crossings),
-        through=sum(one.handed.stopped is None for one in found.crossings),
+        handed=layers.exchanges,
+        through=layers.through,
         layers=tuple(
             LayerShown(layer=one.layer.value, reached=one.reached, passed=one.passed, unjudged=one.unjudged)
-            for one in found.rates
+            for one in layers.rates
         ),
         stops=tuple(
             StopShown(layer=layer.value, code=code, said=_reason(code), count=count)
-            for (layer, code), count in found.stops.items()
+            for (layer, code), count in layers.stops.items()
         ),
-        strict=_exact(found.score.strict),
-        weakest=_exact(found.score.weakest),
-        link=found.score.link.value if found.score.link is not None else "",
+        strict=_exact(score.strict),
+        weakest=_exact(score.weakest),
+        link=score.link.value if score.link is not None else "",
         messages=found.deliveries.sent,
         messages_lost=found.deliveries.lost,
         messages_refused=found.deliveries.refused,
         pairs=tuple(_pair(pair) for pair in found.pairs if pair.sender in first and pair.receiver in first),
-        records=found.records,
+        records=found.record_count,
         routes=tuple(_route(route, trip, standards) for route, trip in routes.items()),
         other_routes=_route(("", ""), together(others), standards) if others else None,
         labels=_labels(standards, offices),

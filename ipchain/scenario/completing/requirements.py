@@ -276,5 +276,5 @@ def figure(value: Fraction, unit: Unit) -> str:
             return rate_text(value) if value else "0"
         case "bytes":
             return size_text(value)
-        case "entries" | "count":
+        case "entries" | "count" | "kappa":
             return decimal_text(value)

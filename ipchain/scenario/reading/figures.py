@@ -77,6 +77,8 @@ def size_text(size: Fraction) -> str:
 
 def decimal_text(value: Fraction) -> str:
     """A number in digits, exact if its decimals end; else six of them."""
+    if value < 0:
+        return f"-{decimal_text(-value)}"
     if value.denominator == 1:
         return str(value.numerator)
     digits = 0

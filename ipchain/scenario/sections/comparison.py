@@ -537,6 +537,9 @@ def _figure(item: Value | None, report: ProblemReport) -> Compared | None:
     elif stat and stat != own and ANY_METRIC[metric].is_one_figure:
         said = f"'{metric}' is one figure for each run and has no '{stat}'"
         report.add("E205", item.spot, said, f"write '{metric}' or '{metric}.{own}'")
+    elif stat and ANY_METRIC[metric].is_whole_run and stat not in ANY_METRIC[metric].stats:
+        known = " or ".join(f"'{metric}.{name}'" for name in ANY_METRIC[metric].stats)
+        report.add("E205", item.spot, f"'{metric}' has no statistic '{stat}'", f"write {known}")
     return Compared(metric, stat or own)
 
 

@@ -360,6 +360,12 @@ def bound_of(text: str, unit: Unit) -> Fraction | InvalidValue:
             return values.rate(text)
         case "bytes":
             return _exact(values.size(text))
+        case "kappa":
+            if _DECIMAL.fullmatch(text.removeprefix("-")) and abs(Fraction(text)) <= 1:
+                return Fraction(text)
+            return InvalidValue(
+                "E301", f"'{shortened(text)}' is not a value of kappa", "write a number from -1 to 1, such as 0.6"
+            )
         case "entries" | "count":
             if _DECIMAL.fullmatch(text):
                 return Fraction(text)
@@ -402,6 +408,7 @@ def _modifiers(block: ParsedMapping, report: ProblemReport) -> None:
         if key in block.key_positions:
             said = f"this plugin sees the run as a whole, so '{key}' has no meaning"
             report.add("E209", block.key_positions[key], said, "take it away, or write the plugin as a class")
+    _refuse_windows_of_whole_run(block, report)
     details = block.block("eventually")
     if (
         details
@@ -411,6 +418,18 @@ def _modifiers(block: ParsedMapping, report: ProblemReport) -> None:
     ):
         said = "'within' needs a moment to count from"
         report.add("E203", block.key_positions["within"], said, "write 'after: ... ends' beside it")
+
+
+def _refuse_windows_of_whole_run(block: ParsedMapping, report: ProblemReport) -> None:
+    limit = block.block("limit")
+    name = limit.get("metric", str) if limit else None
+    if name is None or not ANY_METRIC[name].is_whole_run:
+        return
+    for key in _FRAMES:
+        # A resolved file may state the default.
+        if key in block.key_positions and block.get(key, bool) is not False:
+            message = f"'{name}' is measured over the whole run; '{key}' cannot narrow it"
+            report.add("E209", block.key_positions[key], message, "take it away")
 
 
 def _check_outcome(fields: Fields, details: ParsedMapping, context: Context) -> None:
@@ -542,6 +561,9 @@ def _read_limit(details: ParsedMapping, context: Context) -> Limit | None:
         of=details.get("of", str),
         at_office=OfficeId(office) if office is not None else None,
     )
+    if metric.is_whole_run and limit.stat not in metric.stats:
+        message = f"'{name}' has no statistic '{limit.stat}'"
+        report.add("E205", details.fields["stat"].spot, message, f"write {' or '.join(metric.stats)}")
     bounded = _bounded(limit, details, written[0], report)
     # The reader has already reported a metric that is not available yet.
     return None if metric.unavailable else bounded
@@ -553,6 +575,10 @@ def _bounded(limit: Limit, details: ParsedMapping, key: str, report: ProblemRepo
         return None
     share_of_before = _OF_BEFORE.fullmatch(leaves[0].text) if key != "between" else None
     read = [bound_for(leaf.text, limit.metric) for leaf in leaves]
+    if share_of_before and ANY_METRIC[limit.metric].is_whole_run:
+        message = f"'{limit.metric}' is measured over the whole run, so it has no value before a window"
+        report.add("E209", leaves[0].spot, message, "write a fixed bound")
+        return None
     if share_of_before:
         part = Fraction(share_of_before[1].removesuffix("%").strip()) / 100
         read, limit = [part], replace(limit, of_before=True)
@@ -630,7 +656,7 @@ def _bound_text(bound: Fraction, unit: Unit) -> str:
             return rate_text(bound) if bound else "0"
         case "bytes":
             return size_text(bound)
-        case "entries" | "count":
+        case "entries" | "count" | "kappa":
             return decimal_text(bound)
 
 

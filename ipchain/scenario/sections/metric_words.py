@@ -42,6 +42,10 @@ class Metric(Struct, frozen=True):
     """Decides which of several ledgers is the worst."""
     unavailable: bool = False
     source: str = "docs/results.md"
+    is_whole_run: bool = False
+    """It has no time window, and no statistic but those of `stats`."""
+    without_sample: str = "no-sample"
+    """The sentence `limit.<key>` that says why a run has no value."""
 
     @property
     def stat(self) -> str:
@@ -71,9 +75,68 @@ def _table(*metrics: Metric) -> Mapping[str, Metric]:
 _OF_REQUESTS: Final = ("p95", "median", "p90", "p99", "mean", "min", "max")
 _OF_BLOCKS: Final = ("median", "p90", "p95", "p99", "mean", "min", "max")
 _OF_OFFICES: Final = ("max", "mean", "min", "total")
+_OF_PAIRS: Final = ("min", "mean", "max")
 _COSTS: Final = "docs/costs.md"
 _LINKS: Final = "docs/several-ledgers.md"
 _REGISTRY: Final = "docs/common-identity.md"
+
+_INTEROPERABILITY: Final = (
+    Metric(
+        "round_trip_loss", "share of the fields of records that may be lost on the way to another office and back",
+        "share", ("mean",), by_office=True, without_sample="no-record",
+    ),
+    Metric(
+        "certain_round_trip_loss", "the part of 'round_trip_loss' that is certain", "share", ("mean",), by_office=True,
+        without_sample="no-record",
+    ),
+    *(
+        Metric(
+            f"{layer}_pass_rate", f"share of the exchanges reaching the {layer} layer that pass it", "share", ("mean",),
+            by_office=True, more_is_better=True, without_sample="layer-not-reached",
+        )
+        for layer in ("technical", "semantic", "organisational", "legal")
+    ),
+    Metric(
+        "strict_score", "the product of the four pass rates", "share", ("mean",), by_office=True, more_is_better=True,
+        without_sample="no-score",
+    ),
+    Metric(
+        "weakest_link", "the lowest of the four pass rates", "share", ("mean",), by_office=True, more_is_better=True,
+        without_sample="no-score",
+    ),
+    Metric(
+        "divergence", "share of rights whose status differs between two offices for over 10 s", "share", ("mean",),
+        without_sample="no-copies",
+    ),
+    Metric(
+        "staleness", "age of an office's newest entry from another office", "time", ("p95",), by_office=True,
+        without_sample="no-foreign-entry",
+    ),
+    Metric(
+        "deadlines_met", "share of the claims due within a legal deadline that also count as in time", "share",
+        ("mean",), more_is_better=True, without_sample="no-claim",
+    ),
+    Metric(
+        "mapping_coverage", "share of an office's status codes with a common word at both offices of a pair", "share",
+        _OF_PAIRS, more_is_better=True, without_sample="no-pair",
+    ),
+    Metric(
+        "sourced_mapping_coverage", "'mapping_coverage' by published sources alone", "share", _OF_PAIRS,
+        more_is_better=True, without_sample="no-pair",
+    ),
+    Metric(
+        "status_agreement", "Cohen's kappa of the status words of a pair of offices, from -1 to 1", "kappa", _OF_PAIRS,
+        more_is_better=True, without_sample="no-kappa",
+    ),
+    Metric(
+        "sourced_status_agreement", "'status_agreement' by published sources alone", "kappa", _OF_PAIRS,
+        more_is_better=True, without_sample="no-kappa",
+    ),
+    Metric(
+        "status_contradictions", "meanings whose status labels map to different common words", "count", ("total",),
+        counts="contradictions", without_sample="no-labels",
+    ),
+)  # fmt: skip
 
 _IN_A_RUN: Final = (
     Metric("office_storage", "what an office adds to its store", "bytes", _OF_OFFICES, by_office=True, source=_COSTS),
@@ -200,6 +263,14 @@ METRICS: Final = _table(
     Metric(
         "time_to_witnessed", "from final until the witness's fingerprint covers an entry; needs 'witness'", "time",
         ("max", "median", "p95", "mean", "min"), needs="witness", source="docs/dishonest-offices.md",
+    ),
+    Metric(
+        "motions_adopted", "share of adopted motions among those that ended", "share", ("mean",), needs="motions",
+        is_one_figure=True, more_is_better=True, source="docs/governance.md", without_sample="no-motion",
+    ),
+    *(
+        replace(metric, is_whole_run=True, is_one_figure=len(metric.stats) == 1, source="docs/interoperability.md")
+        for metric in _INTEROPERABILITY
     ),
 )  # fmt: skip
 """The metrics of one ledger, in the order of tables. A new one goes last."""

@@ -1,0 +1,145 @@
+"""The measures of interoperability as metrics. Each is taken over the whole run, warm-up included.
+
+Not here: how they are computed (`interoperability`).
+"""
+
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from fractions import Fraction
+from functools import partial
+from operator import attrgetter
+from statistics import mean
+from typing import Final
+
+from ipchain.interop.layers import Layer, Passed, score
+from ipchain.interop.office_pairs import Pair
+from ipchain.interop.round_trip import Trip, together
+from ipchain.metrics.deadlines import survival
+from ipchain.metrics.interoperability import Interoperability
+from ipchain.metrics.metric import Cut, Figure, Folds, MakeRule
+from ipchain.names import Micros, OfficeId
+from ipchain.scenario.model import Scenario
+from ipchain.scenario.sections.expectations import Limit
+from ipchain.trace import Event
+
+_NOT_MEASURED: Final[Figure] = (None, 0)
+_OVER_PAIRS: Final[Mapping[str, Callable[[Sequence[Fraction]], Fraction]]] = {"min": min, "mean": mean, "max": max}
+
+Rule = Callable[[Interoperability, str, OfficeId | None], Figure]
+"""Takes a statistic from the measures of a run, for one office or for all."""
+
+
+class InteropSource:
+    """The fold of these metrics. It collects nothing: set `measures` once the run is over."""
+
+    __slots__ = ("measures",)
+    watches: Final[tuple[type[Event], ...]] = ()
+
+    def __init__(self) -> None:
+        self.measures: Interoperability | None = None
+
+    def observe(self, now: Micros, event: Event) -> None:
+        """Nothing is watched."""
+
+
+def find_requested(scenario: Scenario, compared: Iterable[str] = ()) -> frozenset[str]:
+    """Find the metrics of this module that a limit or a question of the scenario names, or that are `compared`."""
+    limited = (expectation.check.metric for expectation in scenario.expect if isinstance(expectation.check, Limit))
+    asked = (question.name for question in scenario.ask if question.kind == "metric")
+    return frozenset((*limited, *asked, *compared)).intersection(RULES)
+
+
+def _round_trip(measures: Interoperability, office: OfficeId | None) -> Trip:
+    return together(trip for (home, _), trip in measures.losses.items() if office in {None, home})
+
+
+def _round_trip_loss(measures: Interoperability, _stat: str, office: OfficeId | None) -> Figure:
+    trip = _round_trip(measures, office)
+    return trip.loss, trip.fields
+
+
+def _certain_round_trip_loss(measures: Interoperability, _stat: str, office: OfficeId | None) -> Figure:
+    trip = _round_trip(measures, office)
+    return trip.least, trip.fields
+
+
+def _rates(measures: Interoperability, office: OfficeId | None) -> tuple[Passed, ...]:
+    return measures.layers.rates if office is None else measures.layers.by_office[office]
+
+
+def _pass_rate(layer: Layer, measures: Interoperability, _stat: str, office: OfficeId | None) -> Figure:
+    counts = next(counts for counts in _rates(measures, office) if counts.layer is layer)
+    return counts.rate, counts.reached
+
+
+def _strict_score(measures: Interoperability, _stat: str, office: OfficeId | None) -> Figure:
+    rates = _rates(measures, office)
+    strict = score(rates).strict
+    return _NOT_MEASURED if strict is None else (strict, rates[0].reached)
+
+
+def _weakest_link(measures: Interoperability, _stat: str, office: OfficeId | None) -> Figure:
+    rates = _rates(measures, office)
+    weakest = score(rates).weakest
+    return _NOT_MEASURED if weakest is None else (weakest, rates[0].reached)
+
+
+def _divergence(measures: Interoperability, _stat: str, _office: OfficeId | None) -> Figure:
+    if len(measures.offices) < 2:
+        return _NOT_MEASURED
+    return measures.divergence.share, measures.divergence.rights
+
+
+def _staleness(measures: Interoperability, _stat: str, office: OfficeId | None) -> Figure:
+    """Each reader is a sample. The age is cut to whole microseconds, like every other time."""
+    staleness = measures.staleness
+    age_us = staleness.p95_us if office is None else staleness.by_reader.get(office)
+    if age_us is None:
+        return _NOT_MEASURED
+    return Fraction(int(age_us)), len(staleness.by_reader) if office is None else 1
+
+
+def _deadlines_met(measures: Interoperability, _stat: str, _office: OfficeId | None) -> Figure:
+    claims = survival(measures.claims)
+    return claims.share, claims.without
+
+
+def _over_pairs(
+    value_of: Callable[[Pair], Fraction | None], measures: Interoperability, stat: str, _office: OfficeId | None
+) -> Figure:
+    """Each ordered pair of offices for which the value is defined is a sample."""
+    values = [value for value in map(value_of, measures.pairs) if value is not None]
+    if not values or stat not in _OVER_PAIRS:
+        return _NOT_MEASURED
+    return _OVER_PAIRS[stat](values), len(values)
+
+
+def _status_contradictions(measures: Interoperability, _stat: str, _office: OfficeId | None) -> Figure:
+    """Each meaning whose labels can be compared is a sample."""
+    groups = measures.synonyms
+    if not groups:
+        return _NOT_MEASURED
+    return Fraction(sum(group.is_contradictory for group in groups)), len(groups)
+
+
+def _bind(rule: Rule, folds: Folds) -> Callable[[str, Cut], Figure]:
+    source = folds.of(InteropSource)
+    return lambda stat, cut: _NOT_MEASURED if source.measures is None else rule(source.measures, stat, cut.office)
+
+
+_RULES: Final[Mapping[str, Rule]] = {
+    "round_trip_loss": _round_trip_loss,
+    "certain_round_trip_loss": _certain_round_trip_loss,
+    **{f"{layer.value}_pass_rate": partial(_pass_rate, layer) for layer in Layer},
+    "strict_score": _strict_score,
+    "weakest_link": _weakest_link,
+    "divergence": _divergence,
+    "staleness": _staleness,
+    "deadlines_met": _deadlines_met,
+    "mapping_coverage": partial(_over_pairs, attrgetter("model.coverage.share")),
+    "sourced_mapping_coverage": partial(_over_pairs, attrgetter("sources.coverage.share")),
+    "status_agreement": partial(_over_pairs, attrgetter("model.kappa.value")),
+    "sourced_status_agreement": partial(_over_pairs, attrgetter("sources.kappa.value")),
+    "status_contradictions": _status_contradictions,
+}
+
+RULES: Final[Mapping[str, MakeRule]] = {name: partial(_bind, rule) for name, rule in _RULES.items()}
