@@ -14,6 +14,7 @@ from ipchain.experiment.estimates import (
     Bootstrap,
     Difference,
     Estimates,
+    describe_how_to_measure,
     differences,
     figure_named,
     figures_of,
@@ -138,7 +139,7 @@ def _figure(comparison: Comparison, name: str) -> Compared:
     if isinstance(figure, InvalidValue):
         raise UsageError(f"{figure.message}; {figure.note}".removesuffix("; "))
     if figure.name not in known:
-        hint = did_you_mean(figure.name, known) or "c.figures has what there is"
+        hint = describe_how_to_measure(figure) or did_you_mean(figure.name, known) or "c.figures has what there is"
         raise UsageError(f"no run of this comparison has {figure.name}; {hint}")
     return figure
 

@@ -14,7 +14,7 @@ from ipchain.cli.exit_codes import Exit
 from ipchain.cli.json_output import print_json
 from ipchain.cli.options import PLAIN, Output, flag
 from ipchain.errors import UsageError
-from ipchain.experiment.estimates import figure_named, figures_of
+from ipchain.experiment.estimates import describe_how_to_measure, figure_named, figures_of
 from ipchain.problems import InvalidValue
 from ipchain.report.answer.what_changed import WhatChanged, what_changed
 from ipchain.report.comparison.build_summary import comparison_summary
@@ -126,7 +126,7 @@ def _figures(metrics: str, known: Sequence[str]) -> tuple[Compared, ...]:
         if isinstance(figure, InvalidValue):
             raise UsageError(f"--metrics {text}: {figure.message}; {figure.note or _there_is(text, known)}")
         if figure.name not in known:
-            hint = did_you_mean(figure.name, known) or _there_is(text, known)
+            hint = describe_how_to_measure(figure) or did_you_mean(figure.name, known) or _there_is(text, known)
             raise UsageError(f"--metrics {text}: no run here has {figure.name}; {hint}")
         found[figure] = None
     return tuple(found)

@@ -181,6 +181,14 @@ def _name(one: Difference) -> str:
     return f"{one.figure.name}:{one.cell}"
 
 
+def describe_how_to_measure(figure: Compared) -> str:
+    """Say how to get a figure that comparisons compute only on request; empty for any other."""
+    metric = ANY_METRIC.get(figure.metric)
+    if metric is not None and metric.is_whole_run and figure.stat in metric.stats:
+        return f"it is measured only if 'compare.metrics' lists {figure.metric}, and only in runs that give it a sample"
+    return ""
+
+
 def figure_named(name: str, known: Collection[str]) -> Compared | InvalidValue:
     """The figure that a user names. That of a plugin's metric or of a kind of message must be among the `known`."""
     metric, _, stat = name.strip().partition(".")

@@ -24,6 +24,7 @@ from ipchain.metrics import (
 )
 from ipchain.metrics.decisions import FirstCommits, per_decision_by_kind
 from ipchain.metrics.entries import Entries, Traffic, longest_lag_us
+from ipchain.metrics.interoperability import Interoperability
 from ipchain.metrics.metric import Cut, Folds, MakeRule, Measurement, MetricFold, Window, measured, reader_of
 from ipchain.metrics.plugin_metric import Recorded, metric_from
 from ipchain.metrics.requests import Requests
@@ -83,10 +84,13 @@ def measure(
     `detail` has the metric's own statistic for each office, where the metric can be taken there, and during
     and outside faults, when there were any; per decision, also each kind of message. Without `in_detail` it has only
     the kinds of message.
-    Figures about messages need a trace that kept them. `folds` may have read the run already. The metrics of
-    interoperability need its `InteropSource` to be set.
+    Figures about messages need a trace that kept them. `folds` may have read the run already.
     """
     folds = folds or Folds(scenario)
+    source = folds.of(interop_metrics.InteropSource)
+    if source.measures is None and isinstance(scenario, Scenario):  # callers may pass less than a scenario
+        records = list(records)
+        source.measures = Interoperability(scenario, records)
     timeline = folds.of(_Timeline)
     metrics = {name: gauge(name, folds) for name in METRICS if name not in skipped}
     own = {plugin: Recorded(plugin) for plugin in scenario.plugins if plugin.kind == "metric"}

@@ -5,12 +5,11 @@ from datetime import date
 import pytest
 from liars import broken, play
 
-from ipchain.metrics.interoperability import interoperability
+from ipchain.metrics.interoperability import Interoperability
 from ipchain.metrics.licence_conflicts import licence_conflicts
 from ipchain.metrics.priority import priority_claims
 from ipchain.office.own_entries import OwnEntries
 from ipchain.scenario.checking.times import latest_start
-from ipchain.scenario.data.standards import load_standards
 from ipchain.scenario_driver import office_setup as furnishing
 from ipchain.trace import EntryExecuted, RegisterShown
 
@@ -105,5 +104,5 @@ def test_measures_date_entries_as_the_registers_did(misdate, day):
     assert (claim.judged_on - result.scenario.calendar).days <= 1
     assert licence_conflicts(records, start).false_rejections == ()
     assert licence_conflicts(records, start).refused == ("again",)
-    claims = interoperability(result.scenario, records, load_standards()).claims
+    claims = Interoperability(result.scenario, records).claims
     assert {found.due_on for found in claims} <= {date(2026, 12, 31), date(2027, 1, 1)}

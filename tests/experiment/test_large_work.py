@@ -7,7 +7,7 @@ from msgspec.structs import replace as changed
 
 from ipchain.encoding import encode
 from ipchain.experiment.runner import run
-from ipchain.metrics.interoperability import interoperability
+from ipchain.metrics.interoperability import Interoperability
 from ipchain.metrics.replayed_registers import replay
 from ipchain.office import footprint
 from ipchain.office.messages import SubmissionRecord
@@ -78,16 +78,20 @@ def test_the_page_executes_no_entry_of_a_load(monkeypatch):
     assert not executed
 
 
+def replayed_measures(measures):
+    return measures.claims, measures.record_count, measures.losses
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["renewals", "priority-race", "late-refusal", "opposition-mix"])
 def test_the_figures_are_those_of_a_second_execution(name):
     renewals = f"{THREE}{MIXED % ', renew: 1'}steps: [{{at: 8 s, jump: 9 years 8 months}}]"
     result = run(parsed(renewals)[0] if name == "renewals" else load(name))
-    given = result.scenario, result.trace.compact, load_standards()
-    again = interoperability(*given)
+    given = result.scenario, result.trace.compact
+    again = Interoperability(*given)
     assert result.on_record
     assert again.claims
-    assert interoperability(*given, result.on_record) == again
+    assert replayed_measures(result.interoperability) == replayed_measures(again)
 
 
 def test_the_renewal_of_a_right_that_was_split_off_is_a_claim():
@@ -104,9 +108,9 @@ steps:
 """)
     assert scenario, problems
     result = run(scenario)
-    given = result.scenario, result.trace.compact, load_standards()
-    assert [claim.right for claim in interoperability(*given).claims] == ["r/2"]
-    assert interoperability(*given, result.on_record) == interoperability(*given)
+    given = result.scenario, result.trace.compact
+    assert [claim.right for claim in Interoperability(*given).claims] == ["r/2"]
+    assert replayed_measures(result.interoperability) == replayed_measures(Interoperability(*given))
 
 
 @pytest.mark.slow
@@ -124,7 +128,7 @@ def test_no_entry_is_left_out_if_one_was_refused_for_the_number_of_another():
 @pytest.mark.slow
 def test_a_page_of_many_offices_has_few_pairs_and_the_loss_of_all():
     result = run(parsed("offices: 24\nduration: 8 s\nload: [{register: {kind: trade-mark}, rate: 1 / s}]")[0])
-    found = interoperability(result.scenario, result.trace.compact, load_standards(), result.on_record)
+    found = Interoperability(result.scenario, result.trace.compact, result.on_record)
     page = shown(found, load_standards())
     assert len(page.pairs) == MOST_OFFICES * (MOST_OFFICES - 1) == len(page.routes) < len(found.losses)
     trips = found.losses.values()

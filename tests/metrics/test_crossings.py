@@ -19,10 +19,11 @@ from ipchain.interop.layers import (
 )
 from ipchain.metrics.crossings import crossings, deliveries
 from ipchain.metrics.deadlines import Claim, Sort, survival
-from ipchain.metrics.interoperability import interoperability
+from ipchain.metrics.interoperability import Interoperability
 from ipchain.metrics.legal_calendar import LegalCalendar, legal_calendar
 from ipchain.metrics.replayed_registers import replay
 from ipchain.names import DAY, SECOND
+from ipchain.report.data.interop import gather_interop
 from ipchain.scenario.data.standards import load_standards
 from ipchain.scenario.loader import parse
 from ipchain.trace import CalendarJumped, EntryExecuted, RegisterShown, Rejected
@@ -56,48 +57,49 @@ def played(steps, *, offices="EM, GB, AU", duration="60 s", faults=""):
 @cache
 def measured(steps, **options):
     result = played(steps, **options)
-    return interoperability(result.scenario, result.trace.records, load_standards())
+    return Interoperability(result.scenario, result.trace.records)
 
 
 def stops(found):
-    return {(one.sort, one.request if one.sort != "designation" else one.receiver): one.why for one in found.crossings}
+    exchanges = found.find_crossings()
+    return {(one.sort, one.request if one.sort != "designation" else one.receiver): one.why for one in exchanges}
 
 
 class TestWhatStopsRequests:
     def test_nothing_stops_a_sound_filing(self):
         found = measured(MARK)
         assert stops(found) == {("request", "file"): ""}
-        assert [(one.reached, one.passed) for one in found.rates] == [(1, 1)] * 4
-        assert found.score.strict == found.score.weakest == 1
+        assert [(one.reached, one.passed) for one in found.layers.rates] == [(1, 1)] * 4
+        assert found.layers.score.strict == found.layers.score.weakest == 1
 
     def test_a_filing_that_the_register_does_not_keep_is_stopped_by_meaning(self):
         found = measured(MARK.replace("trade-mark", "patent").replace(", nice_classes: [9]", ""))
         assert stops(found) == {("request", "file"): "kind-not-kept"}
-        assert found.stops == {(SEMANTIC, "kind-not-kept"): 1}
-        assert [one.rate for one in found.rates] == [1, 0, None, None]
-        assert found.score.strict is None
+        assert found.layers.stops == {(SEMANTIC, "kind-not-kept"): 1}
+        assert [one.rate for one in found.layers.rates] == [1, 0, None, None]
+        assert found.layers.score.strict is None
 
     def test_an_act_at_an_office_that_has_no_part_is_stopped_by_organisation(self):
         found = measured(MARK + "  - {id: renew, renew: {right: mark, at_office: AU}}\n")
-        assert found.stops == {(ORGANISATIONAL, "no-part-here"): 1}
+        assert found.layers.stops == {(ORGANISATIONAL, "no-part-here"): 1}
 
     def test_an_act_that_the_law_does_not_allow_is_stopped_by_law(self):
         found = measured(MARK + "  - {id: own, oppose: {right: mark, at_office: EM, by: aurora}}\n")
-        assert found.stops == {(LEGAL, "own-right"): 1}
-        assert [(one.reached, one.passed) for one in found.rates] == [(2, 2), (2, 2), (2, 2), (2, 1)]
-        assert found.score.strict == Fraction(1, 2)
-        assert found.by_office["EM"] == found.rates
-        assert [one.reached for one in found.by_office["GB"]] == [0, 0, 0, 0]
+        assert found.layers.stops == {(LEGAL, "own-right"): 1}
+        assert [(one.reached, one.passed) for one in found.layers.rates] == [(2, 2), (2, 2), (2, 2), (2, 1)]
+        assert found.layers.score.strict == Fraction(1, 2)
+        assert found.layers.by_office["EM"] == found.layers.rates
+        assert [one.reached for one in found.layers.by_office["GB"]] == [0, 0, 0, 0]
 
     def test_a_request_at_an_office_that_is_cut_off_to_the_end_is_not_delivered(self):
         faults = "faults:\n  - {id: cut, at: 4 s, partition: [[EM, GB], [AU]]}\n"
         alone = MARK.replace("at_office: EM", "at_office: AU")
-        assert measured(alone, faults=faults).stops == {(TECHNICAL, NOT_DELIVERED): 1}
+        assert measured(alone, faults=faults).layers.stops == {(TECHNICAL, NOT_DELIVERED): 1}
 
     def test_a_request_that_is_still_open_soon_after_it_was_due_is_left_out(self):
         faults = "faults:\n  - {id: cut, at: 4 s, partition: [[EM, GB], [AU]]}\n"
         alone = MARK.replace("at_office: EM", "at_office: AU").replace("at: 5 s", "at: 55 s")
-        assert measured(alone, faults=faults).crossings == ()
+        assert measured(alone, faults=faults).find_crossings() == ()
 
     def test_a_request_that_is_held_up_is_delivered_late_whatever_came_of_it(self):
         faults = "faults:\n  - {id: cut, at: 6 s, for: 24 s, partition: [[EM, GB], [AU]]}\n"
@@ -111,7 +113,7 @@ class TestDesignations:
     def test_each_office_that_is_asked_answers_for_itself(self):
         found = measured(MARK + self.EXTEND)
         assert stops(found)["designation", "GB"] == stops(found)["designation", "AU"] == ""
-        assert found.by_office["GB"][3].passed == 1
+        assert found.layers.by_office["GB"][3].passed == 1
 
     def test_an_office_that_does_not_keep_the_kind_has_no_place_for_it(self):
         patent = MARK.replace("trade-mark", "patent").replace(", nice_classes: [9]", "").replace("EM", "GB")
@@ -140,13 +142,13 @@ class TestDesignations:
             for now, event in result.trace.records
         ]
         slow.sort(key=lambda record: record[0])
-        found = interoperability(result.scenario, slow, load_standards())
+        found = Interoperability(result.scenario, slow)
         assert stops(found)["designation", "AU"] == ANSWERED_LATE
         patient = replace(
             result.scenario,
             offices=tuple(replace(office, review_us=30 * SECOND) for office in result.scenario.offices),
         )
-        assert stops(interoperability(patient, slow, load_standards()))["designation", "AU"] == ""
+        assert stops(Interoperability(patient, slow))["designation", "AU"] == ""
 
     def test_an_office_that_never_answers_is_stopped_by_organisation(self):
         result = played(MARK + self.EXTEND, offices="EM, GB, AU")
@@ -155,14 +157,14 @@ class TestDesignations:
             for now, event in result.trace.records
             if not (type(event) is EntryExecuted and event.verb == "answer" and event.signer == "AU")
         ]
-        found = interoperability(result.scenario, slow, load_standards())
+        found = Interoperability(result.scenario, slow)
         assert stops(found)["designation", "AU"] == NOT_ANSWERED
-        assert (ORGANISATIONAL, NOT_ANSWERED) in found.stops
+        assert (ORGANISATIONAL, NOT_ANSWERED) in found.layers.stops
 
     def test_shares_of_several_owners_are_unjudged(self):
         share = "  - {id: half, assign: {right: mark, at_office: EM, from: aurora, to: borealis, share: 1/2}}\n"
         found = measured(MARK + share + self.EXTEND)
-        (semantic,) = [one for one in found.rates if one.layer is SEMANTIC]
+        (semantic,) = [one for one in found.layers.rates if one.layer is SEMANTIC]
         assert semantic.unjudged == 2
         assert stops(found)["designation", "GB"] == ""
 
@@ -180,7 +182,7 @@ class TestCertificates:
     def test_an_opposed_mark_is_pending_at_one_office_and_ended_at_the_other(self):
         found = measured(MARK + self.OPPOSE + self.CERTIFY)
         assert stops(found)["certificate", "check"] == READ_OTHERWISE
-        assert found.stops == {(SEMANTIC, READ_OTHERWISE): 1}
+        assert found.layers.stops == {(SEMANTIC, READ_OTHERWISE): 1}
 
     def test_an_office_whose_marks_are_opposed_after_registration_has_no_such_status(self):
         found = measured((MARK + self.OPPOSE + self.CERTIFY).replace("GB", "DE"), offices="EM, DE, AU")
@@ -332,7 +334,7 @@ class TestReplayAndLosses:
 
     def test_each_office_with_a_record_has_a_route_to_every_other(self):
         found = measured(self.STEPS)
-        assert found.records == 3
+        assert found.record_count == 3
         assert len(found.losses) == 6
         trip = found.losses["EM", "AU"]
         assert trip.fields == 9 + 7 - 1 + 1, "no words, number, shares or priority; a licence without an end"
@@ -346,7 +348,4 @@ class TestReplayAndLosses:
     def test_the_same_run_gives_the_same_figures(self):
         first = played(self.STEPS)
         again = played(self.STEPS)
-        standards = load_standards()
-        assert interoperability(first.scenario, first.trace.records, standards) == interoperability(
-            again.scenario, again.trace.records, standards
-        )
+        assert gather_interop(first) == gather_interop(again)

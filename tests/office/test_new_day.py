@@ -9,10 +9,9 @@ import pytest
 import ipchain
 from ipchain.api.result import reading_of
 from ipchain.checkers.verdict import Finding
-from ipchain.metrics.interoperability import interoperability
+from ipchain.metrics.interoperability import Interoperability
 from ipchain.office.new_day import NEW_DAY
 from ipchain.office.office import Office
-from ipchain.scenario.data.standards import load_standards
 from ipchain.scenario.files import find
 from ipchain.trace import EntryExecuted, StepDecided
 
@@ -72,7 +71,7 @@ def test_a_block_that_was_made_in_time_keeps_its_day_however_late_it_is_final(tm
     result = played(tmp_path, *claim(), faults=PAUSED, model="{model: pbft, first_leader: CH}")
     assert reason(result) == ""
     facts = reading_of(result)[1]
-    (measured,) = interoperability(facts.scenario, list(result.trace.compact), load_standards()).claims
+    (measured,) = Interoperability(facts.scenario, list(result.trace.compact)).claims
     assert measured.final_on == facts.claims[0].judged_on == date(2026, 7, 10)
 
 

@@ -18,6 +18,8 @@ from ipchain.scenario.sections.metric_words import WITH_FRAMES
 
 _NOTABLE_RATIO: Final = 0.05
 _NOTABLE_SHARE: Final = 0.01
+_BOUNDED_UNITS: Final = frozenset({"share", "kappa"})
+"""Their values are at most 1 and are compared by difference. Kappa may be negative."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -33,16 +35,16 @@ class Shift:
 
     @property
     def ratios(self) -> tuple[float, ...]:
-        """Ascending. Empty for shares and where a mean is zero: a ratio says nothing there."""
-        if self.figure.unit == "share" or not all((*self.before, *self.after)):
+        """Ascending. Empty for shares, for kappa and where a mean is zero: a ratio says nothing there."""
+        if self.figure.unit in _BOUNDED_UNITS or not all((*self.before, *self.after)):
             return ()
         return tuple(sorted(after / before for before, after in zip(self.before, self.after, strict=True)))
 
     @property
     def size(self) -> float:
-        """From 0 to 1: the greatest difference over the greater mean; for shares, the difference."""
+        """From 0 to 1: the greatest difference over the greater mean; for shares and kappa, the difference."""
         return max(
-            abs(after - before) / (1 if self.figure.unit == "share" else max(after, before))
+            abs(after - before) / (1 if self.figure.unit in _BOUNDED_UNITS else max(after, before))
             for before, after in zip(self.before, self.after, strict=True)
         )
 
@@ -122,7 +124,7 @@ def _direction(
     if (old, before.median, old_range) == (new, after.median, new_range):
         return "same"
     is_apart = new_range[0] > old_range[1] or new_range[1] < old_range[0]
-    is_notable = abs(new - old) >= (_NOTABLE_SHARE if unit == "share" else _NOTABLE_RATIO * old)
+    is_notable = abs(new - old) >= (_NOTABLE_SHARE if unit in _BOUNDED_UNITS else _NOTABLE_RATIO * old)
     # With runs that have no partner, the means may point the other way than the pairs.
     if (tested or (is_apart and is_notable)) and paired * (new - old) > 0:
         return "up" if new > old else "down"
