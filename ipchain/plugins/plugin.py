@@ -135,6 +135,8 @@ class Plugin:
 
 _HANDED: Final[dict[str, tuple[str, object]]] = {}
 _NAMED: Final[dict[tuple[Kind, str], Plugin]] = {}
+_OF_CURRENT_SCENARIO: Final[set[tuple[Kind, str]]] = set()
+"""The plugins of the scenario that was last loaded or run. Only they hide a built-in entry of the same name."""
 
 
 def digest_of(files: Files) -> str:
@@ -158,7 +160,10 @@ def installed(kind: Kind) -> "Mapping[str, EntryPoint]":
 
 def register(plugins: tuple[Plugin, ...]) -> None:
     """Let every `catalogue` describe these plugins, in place of earlier ones of the same name."""
-    _NAMED.update({(one.kind, one.name): one for one in plugins})
+    by_name = {(plugin.kind, plugin.name): plugin for plugin in plugins}
+    _NAMED.update(by_name)
+    _OF_CURRENT_SCENARIO.clear()
+    _OF_CURRENT_SCENARIO.update(by_name)
 
 
 def prepare(plugins: tuple[Plugin, ...]) -> None:
@@ -189,7 +194,9 @@ def catalogue(kind: Kind, built_in: Mapping[str, Entry], entry_of: Callable[[Plu
     """
 
     class Catalogue(dict[str, Any]):
-        def __missing__(self, name: str) -> Entry:
+        def __getitem__(self, name: str) -> Entry:
+            if name in built_in and (kind, name) not in _OF_CURRENT_SCENARIO:
+                return built_in[name]
             return entry_of(_NAMED[kind, name])
 
     return MappingProxyType(Catalogue(built_in))

@@ -62,7 +62,9 @@ def _join_metrics(clauses: Sequence[Sentence]) -> Sentence:
 
 
 def _index_metrics(run: RunFacts) -> Mapping[str, Measurement]:
-    return {measurement.name: measurement for measurement in run.result.measurements}
+    """Index the built-in metrics by name. One that a plugin hides is missing."""
+    hidden = {plugin.name for plugin in run.scenario.plugins if plugin.kind == "metric"}
+    return {measurement.name: measurement for measurement in run.result.measurements if measurement.name not in hidden}
 
 
 def _describe_share(metrics: Mapping[str, Measurement], name: str) -> Sentence:

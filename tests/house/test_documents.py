@@ -16,6 +16,7 @@ from picture import PICTURE, excerpt, in_document, run_demo, words_of
 
 from ipchain.experiment.runner import run
 from ipchain.scenario.loader import parse
+from ipchain.scenario.sections.steps import OUTCOMES
 
 DOCUMENTS = [path for path in repository_files() if path.suffix == ".md" and "tests" not in path.parts]
 
@@ -170,6 +171,8 @@ def _fault_of_argument(words):
     name = words[2] if words[1] in {"run", "check", "explain"} and len(words) > 2 else ""
     if not re.fullmatch(r"[a-z0-9-]+", name):
         return f"no file {name}" if "/" in name and not (ROOT / name).is_file() else ""
+    if words[1] == "explain" and name in OUTCOMES:
+        return ""
     examples = {name.rpartition("/")[2] for name, _ in (*shipped_scenarios(with_large=True), *shipped_cases())}
     return "" if name in examples else f"no scenario {name}"
 

@@ -132,14 +132,12 @@ def printed(answer, *, grounds, causes, verbose=0):
 
 
 @pytest.mark.parametrize(("grounds", "causes"), [(1, 0), (5, 0), (5, 1), (5, 4)])
-def test_at_most_120_words_stand_before_the_steps_and_no_cause_is_lost(answer, grounds, causes):
+def test_only_the_answer_stands_before_the_timeline_and_no_cause_is_lost(answer, grounds, causes):
     first, _, rest = printed(answer, grounds=grounds, causes=causes).partition("\n\n")
-    assert first.startswith("Who owns NOVA, as of 13 January 2026?\nBirch")
-    assert len(first.split()) <= 120
-    assert "ground-0" in first
-    assert "ground-2" not in first + rest
-    assert "file" in rest.splitlines()[0]
-    assert all(f"cause-{number}" in first + rest for number in range(causes))
+    assert first == "Who owns NOVA, as of 13 January 2026?\nBirch, on the record and in law."
+    assert rest.index("The run ends") < rest.index("ground-0")
+    assert "ground-2" not in rest
+    assert all(f"cause-{number}" in rest for number in range(causes))
 
 
 def test_verbose_unfolds_every_ground(answer):

@@ -13,7 +13,7 @@ from ipchain.consensus.catalogue import MODELS
 from ipchain.experiment.fuzz.campaign import LEDGERS, schedule_of
 from ipchain.experiment.runner import run
 from ipchain.report.document.blocks import Hanging
-from ipchain.report.document.terminal import Terminal, count_columns
+from ipchain.report.document.terminal import Terminal, count_columns, find_width
 from ipchain.report.markdown import sheet
 from ipchain.report.summary import made_from, summarise
 from ipchain.report.terminal import ShownRun, one_of_several, one_run
@@ -208,3 +208,13 @@ def test_the_timeline_of_a_random_schedule_agrees_with_its_trace(target):
 @pytest.mark.parametrize("name", ["members-change", "only-cut-off", "two-registers"])
 def test_changes_of_members_a_refounding_and_two_ledgers_agree_with_the_trace(name):
     assert find_disagreements(run(name, keep_messages=False, measured=False)) == []
+
+
+@pytest.mark.parametrize(
+    ("columns", "lines", "width"),
+    [("", "", None), ("100", "24", 100), ("80", "", 80), ("80", "24", None), ("x", "", None)],
+)
+def test_a_pipe_is_wrapped_only_if_the_user_states_a_width(monkeypatch, columns, lines, width):
+    monkeypatch.setenv("COLUMNS", columns)
+    monkeypatch.setenv("LINES", lines)
+    assert find_width(io.StringIO()) == width

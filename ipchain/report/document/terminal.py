@@ -58,7 +58,9 @@ class Terminal:
 def find_width(stream: TextIO) -> int | None:
     """Return the width that `COLUMNS` states, else that of the terminal; None for a pipe."""
     stated = os.environ.get("COLUMNS", "")
-    if stated.isascii() and stated.isdigit() and int(stated):
+    # A parent process that has loaded GNU readline without a terminal exports this size unasked.
+    is_from_readline = (stated, os.environ.get("LINES")) == ("80", "24")
+    if stated.isascii() and stated.isdigit() and int(stated) and not is_from_readline:
         return int(stated)
     try:
         return os.get_terminal_size(stream.fileno()).columns or None

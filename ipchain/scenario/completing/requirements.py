@@ -188,7 +188,8 @@ def _limit(check: Limit, names: Names) -> Sentence:
 
 def figure_of(check: Limit, names: Names) -> Sentence:
     """The figure that a limit bounds, as a noun."""
-    what = _say(f"metric-{check.metric}") if check.metric in ANY_METRIC else _say("plugin-metric", name=check.metric)
+    is_plugin = ANY_METRIC[check.metric].is_plugin
+    what = _say("plugin-metric", name=check.metric) if is_plugin else _say(f"metric-{check.metric}")
     if check.of:
         what = _say("for-verb", what=what, verb=check.of)
     # A total or a mean is the metric itself; a percentile must be named.

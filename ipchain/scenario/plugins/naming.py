@@ -28,7 +28,7 @@ from ipchain.scenario.reading.scalars import code_reference
 from ipchain.scenario.sections.consensus import MODEL_WORDS
 from ipchain.scenario.sections.expectations import ANY_GUARANTEE
 from ipchain.scenario.sections.governance import GOVERNANCE_WORDS
-from ipchain.scenario.sections.metric_words import ANY_METRIC
+from ipchain.scenario.sections.metric_words import ANY_METRIC, OPEN_TO_PLUGINS
 from ipchain.scenario.sections.network import SHAPE_WORDS
 from ipchain.scenario.sections.steps import LOAD_WORDS
 from ipchain.scenario.sections.top_level import TOP
@@ -52,7 +52,7 @@ BUILT_IN: Final[Mapping[Kind, Collection[str]]] = {
     "protocol": MODEL_WORDS.words,
     "governance": GOVERNANCE_WORDS.words,
     "check": ANY_GUARANTEE,
-    "metric": ANY_METRIC,
+    "metric": ANY_METRIC.keys() - OPEN_TO_PLUGINS,
     "load": LOAD_WORDS.words,
     "delay": SHAPE_WORDS.words,
     "liar": DECEITS,
@@ -75,9 +75,9 @@ def with_plugins(tree: MapNode, found: Found, report: ProblemReport) -> MapNode 
                 tree = changed
     if has_errors(report.problems[before:]) or names.has_failed:
         return None
+    register(tuple(node.plugin for node in names.declared.values()))
     if not names.declared:
         return tree
-    register(tuple(node.plugin for node in names.declared.values()))
     for name, node in names.declared.items():
         if node.plugin.kind == "check" and name not in names.used:
             tree = _with_check(tree, node)

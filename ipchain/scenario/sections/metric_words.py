@@ -46,6 +46,7 @@ class Metric(Struct, frozen=True):
     """It has no time window, and no statistic but those of `stats`."""
     without_sample: str = "no-sample"
     """The sentence `limit.<key>` that says why a run has no value."""
+    is_plugin: bool = False
 
     @property
     def stat(self) -> str:
@@ -60,12 +61,14 @@ class Metric(Struct, frozen=True):
     @property
     def definition(self) -> str:
         """Exactly what is counted, in English. That of a plugin is its docstring."""
-        return str(DEFINITIONS.get(self.name, f"{self.meaning}."))
+        own_words = f"{self.meaning}."
+        return own_words if self.is_plugin else str(DEFINITIONS.get(self.name, own_words))
 
 
 def _of_plugin(plugin: Plugin) -> Metric:
     described, stats = plugin.description, ("mean", "median", "p90", "p95", "p99", "min", "max", "total")
-    return Metric(plugin.name, described.meaning or plugin.name, described.unit, stats, source=plugin.reference)
+    meaning = described.meaning or plugin.name
+    return Metric(plugin.name, meaning, described.unit, stats, source=plugin.reference, is_plugin=True)
 
 
 def _table(*metrics: Metric) -> Mapping[str, Metric]:
@@ -325,6 +328,9 @@ LINK_METRICS: Final = _table(
 """The metrics that need several ledgers. `at_office` narrows them to the receiving office."""
 
 ANY_METRIC: Final = _table(*METRICS.values(), *LINK_METRICS.values())
+
+OPEN_TO_PLUGINS: Final = frozenset({"motions_adopted", *(metric.name for metric in _INTEROPERABILITY)})
+"""Built-in metrics that are newer than plugins. A plugin may have had such a name before, so it hides the metric."""
 
 STATS: Final[Mapping[str, str]] = MappingProxyType(
     {
