@@ -100,6 +100,17 @@ def test_step_ids_and_reason_codes_appear_only_with_verbose():
             assert name in verbose
 
 
+@pytest.mark.slow
+def test_the_law_stands_in_dated_footnotes():
+    rows = timeline_of(run("priority-race", measured=False)).rows
+    late_claim = next(row for row in rows if row.subject == "mark-at-jp" and row.kind == "step")
+    effect, rule = (note.en for note in late_claim.notes)
+
+    assert late_claim.text.en.endswith(", confirmed.")
+    assert effect.startswith("As of 16 January 2027, priority lost: the priority period")
+    assert rule.endswith("(Paris Convention Art. 4); last day: 15 July 2026.")
+
+
 def test_summary_md_has_every_row_with_its_states():
     result = result_of(SALE)
     text = sheet(summarise(result, made_from(result, b""), None), "sale.yaml")

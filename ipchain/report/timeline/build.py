@@ -64,17 +64,23 @@ def _record(run: RunFacts) -> TimelineRecorder:
         recorder.observe(now, event, ledger)
     recorder.flush()
 
-    copies = []
-    for name, facts in ledgers.items():
-        is_forked = facts.split is not None and len(facts.split.sides) > 1
-        clause = describe_final_copies(recorder.ledgers[name], run.names, is_forked=is_forked)
-        copies.append(recorder.name_ledger(name, clause))
+    copies = _describe_copies_at_end(ledgers, recorder)
     never_due = sum(result.due_us is None for result in run.results.values())
     if never_due:
         copies.append(say("never-due", count=never_due))
     recorder.add(run.end_us, "end", say("end" if run.result.complete else "early-end", copies=joined(copies)))
     recorder.flush()
     return recorder
+
+
+def _describe_copies_at_end(ledgers: Mapping[str, RunFacts], recorder: TimelineRecorder) -> list[Sentence]:
+    by_ledger = {}
+    for name, facts in ledgers.items():
+        is_forked = facts.split is not None and len(facts.split.sides) > 1
+        by_ledger[name] = describe_final_copies(recorder.ledgers[name], recorder.names, is_forked=is_forked)
+    if len(by_ledger) > 1 and all(clause.key == "agree" for clause in by_ledger.values()):
+        return [say("each-ledger-agrees")]
+    return [recorder.name_ledger(name, clause) for name, clause in by_ledger.items()]
 
 
 def _merge_traces(run: RunFacts) -> Iterator[tuple[Micros, Event, str]]:

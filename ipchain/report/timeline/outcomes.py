@@ -1,38 +1,47 @@
 """Rewrites the answer's line on a step for the timeline: reasons in words, and the law in footnotes."""
 
 from collections.abc import Iterator
+from typing import Final
 
 from ipchain.experiment.run_facts import RunFacts
-from ipchain.report.answer.steps import rules_of
 from ipchain.report.timeline.wording import say
 from ipchain.scenario.sections.steps import Step
 from ipchain.sentences import clauses
 from ipchain.sentences.clauses import dated, joined, listed, makes_legal_claim, reason
 from ipchain.sentences.sentence import Section, Sentence
 
+_PARTS_OF_A_RULE: Final = ("rule", "first-day", "last-day", "right-last-day")
+
 
 def describe_outcome(run: RunFacts, step: Step, line: Sentence) -> tuple[Sentence, list[Sentence]]:
     """Split the line into what happened on the ledger, and footnotes on its legal effect and the rule behind it."""
-    rules = rules_of(run, step)
     if line.key == "line-as-of":
         line = _get_clause(line.facts["clause"])
-    first, *others = (clause for clause in _list_clauses(line, rules) if clause not in rules)
+    first, *others = _list_clauses(line)
 
-    outcome = [first, *(clause for clause in others if not makes_legal_claim(clause))]
-    legal_effects = [clause for clause in others if makes_legal_claim(clause)]
+    outcome, legal_effects, rules = [first], [], []
+    for clause in others:
+        if clause.key in _PARTS_OF_A_RULE:
+            rules.append(clause)
+        elif makes_legal_claim(clause):
+            legal_effects.append(clause)
+        else:
+            outcome.append(clause)
+
     notes = [_reword(run, step, dated(joined(legal_effects), run.day))] if legal_effects else []
     # A rule without a source or a date only repeats the reason.
-    notes += [rule for rule in rules if not rule.endswith(f"({clauses.say('rule-of-the-model')})")]
+    if any(rule.facts.get("sources") != clauses.say("rule-of-the-model") for rule in rules):
+        notes.append(joined(rules))
     return _reword(run, step, dated(joined(outcome), run.day, "line-as-of")), notes
 
 
-def _list_clauses(line: Sentence, rules: list[Sentence]) -> Iterator[Sentence]:
+def _list_clauses(line: Sentence) -> Iterator[Sentence]:
     parts = line.facts.get("clauses")
-    if line in rules or line.key != "clauses" or not isinstance(parts, tuple):
+    if line.key != "clauses" or not isinstance(parts, tuple):
         yield line
         return
     for part in parts:
-        yield from _list_clauses(_get_clause(part), rules)
+        yield from _list_clauses(_get_clause(part))
 
 
 def _get_clause(fact: object) -> Sentence:
