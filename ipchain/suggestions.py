@@ -151,6 +151,8 @@ SYNONYMS: Final[Mapping[str, tuple[str, ...]]] = MappingProxyType(
         "passed": ("adopted",),
         "failed": ("rejected", "lapsed"),
         "motion": ("propose", "proposal"),
+        "for": ("yes",),
+        "against": ("no",),
         "ballot": ("vote", "ballots"),
         "votes": ("weights", "ballots"),
         "suspend": ("suspend-office",),

@@ -195,3 +195,47 @@ def test_accepted_spellings_pass_strict(tmp_path):
     path.write_text(SHORT)
     assert check(str(path), strict=True) == 0
     assert len(plan([str(path)], Selection(), strict=True)[0]) == 1
+
+
+HEAD = "ipchain: 1\ntitle: x\noffices: [EM, GB, JP, US]\n"
+PROPOSED = "steps:\n  - {id: m, propose: {at_office: EM, decision: suspend-office, office: US}}\nexpect:\n  - "
+ADMITTED = "steps:\n  - propose: {at_office: EM, decision: admit-office, office: %s}\n"
+
+
+@pytest.mark.parametrize(
+    ("written", "corrected"),
+    [
+        ("faults:\n  - {at: 0 s, for: 9 s, loss: 10 %}", "lose: {share: 10 %}"),
+        ("load: {rate: 1 per second, kind: trade-mark}", "register: {kind: trade-mark}"),
+        ("load:\n  - {rate: 1 / second, register: trade-mark}", "register: {kind: trade-mark}"),
+        (PROPOSED + "adopted: m", "decision: {proposal: m, is: adopted}"),
+        (PROPOSED + "at_end: {motion: m, status: adopted}", "decision: {proposal: m, is: adopted}"),
+    ],
+)
+def test_a_value_is_moved_under_the_key_that_it_fits(written, corrected):
+    text = paste_corrections(HEAD + written)
+    assert corrected in text
+    assert meaning_of(text)
+
+
+@pytest.mark.parametrize(
+    ("written", "expected"),
+    [
+        ("faults:\n  - {at: 0 s, byzantine: US}", "'behaviour' is one of equivocate"),
+        ("faults:\n  - {at: 0 s, byzantine: US}", "QM: {name: Examplia, near: US}"),
+        ("faults:\n  - {at: 0 s, lose: much}", "write {share: ...}"),
+        ("steps:\n  - motion: {at_office: EM}", "did you mean 'propose'?"),
+        ("steps:\n  - vote: {proposal: m, ballots: {EM: yes}}", "a step is named with 'id:'"),
+        (ADMITTED % "CA", "A candidate is listed under 'offices'"),
+        (ADMITTED % "US", "members: [EM, GB, JP]"),
+        (ADMITTED % "CA" + "expect:\n  - at_end: {office: CA, state: up}", "members: [EM, GB, JP, US]"),
+    ],
+)
+def test_the_first_round_says_what_to_write(written, expected):
+    assert expected in render(parse(HEAD + written, "x")[1])
+
+
+def test_no_line_is_offered_that_would_be_rejected():
+    messages = render(parse(HEAD + "expect:\n  - at_ending: soon", "x")[1])
+    assert "Replace line" not in messages
+    assert "Known here:" in messages

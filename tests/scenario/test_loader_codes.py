@@ -67,7 +67,7 @@ CASES = [
     ("E205", "expect:\n  - outcome: {step: file-mark, is: ⟦valid⟧}", "never ends as 'valid'"),
     ("E205", "expect:\n  - outcome: {step: file-mark, is: refused, because: ⟦not-the-owner⟧}", "'not-owner'?"),
     ("E204", "faults:\n  - at: 1 min\n    crash: EM\n    ⟦partition⟧: [[EM], [AU]]", "'crash' and 'partition'"),
-    ("E206", "tags: ⟦trade mark⟧", "'tags' is a single value here"),
+    ("E206", "tags: ⟦trade mark⟧", "'tags' must be a list, but is a single value"),
     ("E206", "⟦steps⟧: 5", None),
     ("E206", "⟦seed⟧:\ntags: [rights]", "'seed' has no value"),
     ("E207", "language: ⟦de⟧", "'de' is not a language"),

@@ -28,6 +28,7 @@ from ipchain.rights import clauses
 from ipchain.rights.law import law_in
 from ipchain.scenario.checking.limits import at_most_a_second, most_a_second
 from ipchain.scenario.checking.link_advice import advise_on_links
+from ipchain.scenario.checking.references import explain_candidate
 from ipchain.scenario.completing.guarantees import first_schemas
 from ipchain.scenario.data.offices import OfficeProfile
 from ipchain.scenario.describing.vote_forecast import Forecast, Refusal, forecast_votes
@@ -52,6 +53,7 @@ def advise_on_votes(top: ParsedMapping, scenario: Scenario, report: ProblemRepor
     if not any(isinstance(step.act, Propose | Vote) for step in scenario.steps):
         return
     blocks = {item.spot.line: item for item in top.items("steps") if isinstance(item, ParsedMapping)}
+    offices = [office.code for office in scenario.offices]
     for step in scenario.steps:
         if isinstance(step.act, Propose) and _is_only_recorded(step.act.content, scenario):
             kind = KIND_OF[type(step.act.content)]
@@ -59,14 +61,21 @@ def advise_on_votes(top: ParsedMapping, scenario: Scenario, report: ProblemRepor
             spot = details.fields["decision"].spot if details else blocks[step.line].spot
             said = f"a decision of the kind '{kind}' is recorded, and nothing else happens"
             note = _how_to_name_a_schema(step.act.content, scenario)
-            report.add("W611", spot, said, note, "The vote itself is played in full.")
+            advice = ["The vote itself is played in full."]
+            if kind == "admit-office" and details and (code := details.get("office", str)) and code not in offices:
+                advice.append(explain_candidate(code, offices))
+            report.add("W611", spot, said, note, *advice)
     forecast = forecast_votes(scenario)
     _open_at_the_end(top, scenario, forecast, report)
     meant = {one.check.step for one in scenario.expect if isinstance(one.check, Outcome)}
     for refusal in forecast.refusals:
         if refusal.step.id not in meant:
             said = f"what {refusal.office} hands in with '{refusal.step.id}' will be refused: {refusal.reason}"
-            report.add("W612", _spot(blocks[refusal.step.line], refusal), said, "", OF_VOTES[refusal.reason].text())
+            advice = [OF_VOTES[refusal.reason].text()]
+            details = blocks[refusal.step.line].block("propose")
+            if refusal.reason == "office-is-member" and details and (code := details.get("office", str)):
+                advice.append(explain_candidate(code, offices))
+            report.add("W612", _spot(blocks[refusal.step.line], refusal), said, "", *advice)
 
 
 def _rival_groups(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:

@@ -19,6 +19,8 @@ from ipchain.scenario.sections.steps.deposits import first_dated
 from ipchain.scenario.yaml.writing import flow, quoted
 from ipchain.suggestions import did_you_mean, listed
 
+_TAKES_NO_PART = "{} takes no part in this scenario"
+_NAME_THE_STEP = "a step is named with 'id:'; add that key to the step that you mean"
 _DEPOSIT_FIRST = "write a step 'deposit' before this one, and give it this name as its 'id'"
 _DECLARE_PARTY = "add it to 'parties'"
 _FILE_FIRST = "file it with a step 'register', or deposit it with 'kind: work' or 'kind: secret'"
@@ -76,7 +78,7 @@ def check_references(
             elif leaf.kind == "right" and all_verbs_known and not _is_held_or_split(leaf.text, held, divided):
                 check_named(leaf, "E403", "right", rights, report, _FILE_FIRST)
             elif leaf.kind == "step":
-                remedy = _DEPOSIT_FIRST if leaf.spot in texts else ""
+                remedy = _DEPOSIT_FIRST if leaf.spot in texts else _NAME_THE_STEP
                 check_named(leaf, "E404", "step", steps, report, remedy)
             elif leaf.kind == "fault":
                 check_named(leaf, "E404", "fault or step", ids, report)
@@ -162,7 +164,7 @@ def check_code(code: str, spot: Position, offices: tuple[OfficeId, ...], report:
     """Report a code that is not among `offices`: it takes no part, or does not exist (E401)."""
     if is_office_code(code) or (len(code) == 2 and code.startswith("Q")):
         if offices:
-            report.add("E401", spot, f"{code} takes no part in this scenario", f"offices here: {listed(offices)}")
+            report.add("E401", spot, _TAKES_NO_PART.format(code), f"offices here: {listed(offices)}")
         return
     meant = names_of().get(code.strip().casefold())
     if meant is None and (note := did_you_mean(code, offices)):
@@ -196,8 +198,28 @@ def _concerned_offices(top: ParsedMapping, offices: tuple[OfficeId, ...], report
         details = step.block("propose")
         leaf = details.leaf("office") if details else None
         if details is not None and leaf is not None and leaf.text not in offices:
-            joins = details.get("decision", str) == "admit-office"
+            # An invalid decision has its own error, and may be a misspelt admission.
+            joins = details.get("decision", str) in {"admit-office", None}
             check_code(leaf.text, leaf.spot, () if joins else offices, report)
+            if joins:
+                _advise_on_candidate(leaf.text, offices, report)
+
+
+def _advise_on_candidate(code: str, offices: Sequence[OfficeId], report: ProblemReport) -> None:
+    """Add to the errors about an unlisted office that is to be admitted how it can take part."""
+    advice = explain_candidate(code, offices)
+    for index, problem in enumerate(report.problems):
+        if problem.message == _TAKES_NO_PART.format(code) and advice not in problem.advice:
+            report.problems[index] = replace(problem, advice=(*problem.advice, advice))
+
+
+def explain_candidate(code: str, offices: Sequence[OfficeId]) -> str:
+    """Say how to declare an office that takes part, but is not a member yet."""
+    members = listed(office for office in offices if office != code)
+    return (
+        f"A candidate is listed under 'offices' and left out of the members: "
+        f"write 'members: [{members}]' under 'consensus', beside 'model'. See the scenario 'members-change'."
+    )
 
 
 def _thieves(top: ParsedMapping, report: ProblemReport) -> None:

@@ -46,6 +46,8 @@ def insert_key(group: MapNode, key: str, value: str) -> tuple[Edit, ...]:
     if not entries or _is_json(group.spot):
         return ()
     first, last = entries[0].key.spot, entries[-1].value
+    if isinstance(last, ScalarNode) and last.text and last.spot == first:
+        return ()  # a guessed group: the text has only its value
     if isinstance(last, ScalarNode) and last.text and is_editable(last) and group.spot.marked == "{":
         end = replace(last.spot, column=last.spot.column + last.spot.length, length=0)
         if replace(end, length=2).marked.lstrip().startswith("}"):
@@ -65,6 +67,16 @@ def replace_block(group: MapNode, text: str) -> tuple[Edit, ...]:
     """Replace all lines of a group that begins on a line of its own."""
     start = group.spot
     return _replace_lines(start, len(start.before), text) if start.before.isspace() else ()
+
+
+def replace_braces(group: MapNode, text: str) -> tuple[Edit, ...]:
+    """Replace a group in braces that fills the rest of its line."""
+    start = group.spot
+    rest = start.source.lines[start.line - 1][start.column - 1 :].rstrip()
+    is_whole = re.fullmatch(r"\{(?:[^{}#'\"]|\{[^{}#'\"]*\})*\}", rest)
+    if not is_whole or _is_json(start) or start.source.name == OPTION:
+        return ()
+    return (Edit(replace(start, length=len(rest)), text),)
 
 
 def _replace_lines(start: Position, least_indent: int, text: str) -> tuple[Edit, ...]:

@@ -3,18 +3,20 @@
     {action: assign, at: 5 s, right: P1}      ->  {at: 5 s, assign: {right: P1}}
     {crash: {office: US, for: 20 s}}          ->  {for: 20 s, crash: US}
     {owner: {P1: Bob}}                        ->  {at_end: {right: P1, owner: Bob}}
+    {adopted: reform}                         ->  {decision: {proposal: reform, is: adopted}}
 
 `guesses` reports the mistake, and corrects the names of the keys.
 """
 
 from collections.abc import Collection, Sequence
 from dataclasses import replace
+from itertools import permutations
 from typing import Final, NamedTuple
 
 from ipchain.problems import shortened
-from ipchain.scenario.reading.binding import ByForm, Choice, Group, Key
+from ipchain.scenario.reading.binding import ByForm, Choice, Group, Key, Scalar
 from ipchain.scenario.reading.corrections import same_word
-from ipchain.scenario.reading.reader import NOTE_PREFIX
+from ipchain.scenario.reading.reader import NOTE_PREFIX, closed_list_of
 from ipchain.scenario.yaml.tree import Entry, MapNode, Node, ScalarNode
 from ipchain.suggestions import did_you_mean, find_synonym, nearest
 
@@ -53,9 +55,72 @@ def rearrange(node: MapNode, shape: Choice) -> Layout | None:
     unknown = [entry for entry in node.entries if _is_unknown(entry, shape)]
     common = [key.key for key in shape.common]
     words = [entry for entry in node.entries if entry.key.text not in common and shape.field(entry.key.text)]
+    if len(words) > 1:
+        return None
     if words:
-        return _move_between_levels(node, words[0], unknown, shape) if len(words) == 1 else None
-    return _nest_under_named_word(node, unknown, shape) or _nest_under_implied_word(node, unknown, shape)
+        return _move_between_levels(node, words[0], unknown, shape) or _move_to_other_word(node, words[0], shape)
+    return (
+        _nest_under_named_word(node, unknown, shape)
+        or _nest_under_implied_word(node, unknown, shape)
+        or _nest_key_as_value(node, unknown, shape)
+    )
+
+
+def _nest_key_as_value(node: MapNode, unknown: Sequence[Entry], shape: Choice) -> Layout | None:
+    """Rearrange an entry whose key is a value of one of the words: `adopted: reform`."""
+    if len(unknown) != 1:
+        return None
+    entry = unknown[0]
+    keys = [key.key for key in (*shape.words, *shape.common)]
+    if not isinstance(entry.value, ScalarNode) or not entry.value.text or find_synonym(entry.key.text, keys):
+        return None
+    pairs = _find_pairs(shape, entry.key.text)
+    if not pairs or (len(pairs) > 1 and pairs[0].choices == pairs[1].choices):
+        return None
+    message = f"'{entry.key.text}' is a value of '{pairs[0].result}' under '{pairs[0].word}', not a key"
+    return Layout(_replace_by_pair(node, entry, pairs[0], entry.value, entry.key), entry.key, message)
+
+
+def _move_to_other_word(node: MapNode, word: Entry, shape: Choice) -> Layout | None:
+    """Rearrange an entry whose details are those of another word: `at_end: {motion: reform, status: adopted}`."""
+    group = group_of(shape.word(word.key.text))
+    if group is None or not isinstance(word.value, MapNode) or len(word.value.entries) != 2:
+        return None
+    own_keys = [key.key for key in group.fields]
+    for subject, result in permutations(word.value.entries):
+        if not isinstance(result.value, ScalarNode) or guess_key(subject.key.text, own_keys):
+            continue
+        for pair in _find_pairs(shape, result.value.text):
+            if subject.key.text == pair.subject or find_synonym(subject.key.text, [pair.subject]):
+                message = f"'{subject.key.text}' belongs under '{pair.word}', not under '{word.key.text}'"
+                return Layout(_replace_by_pair(node, word, pair, subject.value, result.value), subject.key, message)
+    return None
+
+
+class _Pair(NamedTuple):
+    """A word with two required keys: one names its subject, and the other has a closed list."""
+
+    word: str
+    subject: str
+    result: str
+    choices: int
+
+
+def _find_pairs(shape: Choice, value: str) -> list[_Pair]:
+    """Find the words whose closed list has this value, those with the shortest and so most specific list first."""
+    pairs = []
+    for word in shape.words:
+        group = group_of(word)
+        required = [key for key in group.fields if key.required] if group else []
+        if len(required) == 2 and isinstance(required[0].shape, Scalar) and value in closed_list_of(required[1]):
+            pairs.append(_Pair(word.key, required[0].key, required[1].key, len(closed_list_of(required[1]))))
+    return sorted(pairs, key=lambda pair: pair.choices)
+
+
+def _replace_by_pair(node: MapNode, old: Entry, pair: _Pair, subject: Node, result: Node) -> MapNode:
+    details = Entry(replace(old.key, text=pair.subject), subject), Entry(replace(old.key, text=pair.result), result)
+    new = Entry(replace(old.key, text=pair.word), MapNode(old.key.spot, details))
+    return MapNode(node.spot, tuple(new if entry is old else entry for entry in node.entries))
 
 
 def _move_between_levels(node: MapNode, word: Entry, unknown: Sequence[Entry], shape: Choice) -> Layout | None:

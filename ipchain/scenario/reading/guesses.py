@@ -24,12 +24,14 @@ from ipchain.scenario.reading.edits import (
     insert_key,
     is_editable,
     replace_block,
+    replace_braces,
     replace_item,
     replace_scalar,
 )
 from ipchain.scenario.reading.entry_layout import group_of, guess_key, is_time, rearrange
 from ipchain.scenario.reading.parsed import ProblemReport
-from ipchain.scenario.reading.reader import NOTE_PREFIX, find_cut_text
+from ipchain.scenario.reading.reader import NOTE_PREFIX, describe_wrong_form, find_cut_text
+from ipchain.scenario.reading.scalars import SCALARS
 from ipchain.scenario.sections.faults import FAULT
 from ipchain.scenario.sections.steps import STEP
 from ipchain.scenario.sections.top_level import PARTIES, PARTY, TOP
@@ -43,6 +45,8 @@ _MOST_GUESSES: Final = 5 * MOST_PROBLEMS
 """A guess compares with every key, which is too slow for thousands of errors."""
 
 _NAMES: Final = (Scalar("party"), Scalar("right"), Scalar("new-right"))
+_QUANTITIES: Final = frozenset({"share", "duration", "rate", "size", "speed", "date", "slowing"})
+"""Kinds of values that their unit or notation tells apart."""
 
 
 def with_guesses(top: MapNode, report: ProblemReport) -> Node:
@@ -88,7 +92,7 @@ class _Guesser:
         if len(self._report.problems) > _MOST_GUESSES:
             return node
         if isinstance(node, ScalarNode):
-            return self._guess_scalar(node, shape, what)
+            return self._guess_scalar(node, shape, what, spot)
         if isinstance(shape, ByForm):
             shape = shape.items if isinstance(node, ListNode) else shape.group
         match node, shape:
@@ -124,21 +128,37 @@ class _Guesser:
 
     # ---- forms and names -------------------------------------------------------------------------
 
-    def _guess_scalar(self, node: ScalarNode, shape: Shape | None, what: str) -> Node:
+    def _guess_scalar(self, node: ScalarNode, shape: Shape | None, what: str, spot: Position) -> Node:
         if not node.text:
             return node
         if shape is PARTIES:
-            return self._guess_form(node, what, [name.strip() for name in re.split(r",| and ", node.text)])
+            return self._guess_form(node, what, PARTIES, [name.strip() for name in re.split(r",| and ", node.text)])
         if shape is PARTY:
-            return self._guess_form(node, what, {"home" if _names_an_office(node.text) else "name": node.text})
+            return self._guess_form(node, what, PARTY, {"home" if _names_an_office(node.text) else "name": node.text})
+        if isinstance(shape, Group) and (key := self._find_key_for(node, shape)):
+            return self._guess_value(self._guess_form(node, what, shape, {key: node.text}), shape, what, spot)
         single = shape.single if isinstance(shape, ByForm) else shape
         return self._guess_name(node, single) if isinstance(single, Scalar) else node
 
-    def _guess_form(self, node: ScalarNode, what: str, meant: Data) -> Node:
+    def _find_key_for(self, value: ScalarNode, group: Group) -> str:
+        """Find the only key of a group that a single value fits, preferring the required keys; else empty."""
+        fitting = [key for key in group.fields if not key.unavailable and self._fits(value, key.shape)]
+        fitting = [key for key in fitting if key.required] or fitting
+        return fitting[0].key if len(fitting) == 1 else ""
+
+    def _fits(self, value: ScalarNode, shape: Shape) -> bool:
+        single = shape.single if isinstance(shape, ByForm) else shape
+        if single == Scalar("selection"):
+            return _names_an_office(value.text) or value.text in {"leader", "minority", "all"}
+        if isinstance(single, Scalar) and single.kind in _QUANTITIES:
+            return not isinstance(SCALARS[single.kind].read(value.text), InvalidValue)
+        return isinstance(single, Scalar | OneOf) and self._is_typical(value, single)
+
+    def _guess_form(self, node: ScalarNode, what: str, shape: Shape, meant: Data) -> Node:
         text = one_line(meant)
         edits = [Edit(node.spot, text)] if is_editable(node) else []
         self._report.add(
-            "E206", node.spot, f"'{what}' is a single value here", f"write '{shortened(text)}'", edits=edits
+            "E206", node.spot, describe_wrong_form(node, what, shape), f"write '{shortened(text)}'", edits=edits
         )
         return _build_node(meant, node.spot)
 
@@ -161,11 +181,12 @@ class _Guesser:
         """Report a single list item that lacks its hyphen."""
         with self._silently():
             item = self._guess_value(node, of, what, node.spot)
-        edits = replace_block(node, f"- {one_line(data_of(item))}")
+        text = one_line(data_of(item))
+        edits = replace_block(node, f"- {text}") or replace_braces(node, f"[{text}]")
         self._report.add(
             "E206",
             node.spot,
-            f"'{what}' is a group of keys here",
+            describe_wrong_form(node, what, Items(of)),
             "write a list, with '- ' before each entry",
             edits=edits,
         )
@@ -223,6 +244,8 @@ class _Guesser:
             items = value.items if isinstance(value, ListNode) else (value,)
             return bool(items) and all(self._is_typical(item, shape.of) for item in items)
         match value, shape:
+            case ScalarNode(), Group(fields=(only,)):
+                return self._is_typical(value, only.shape)
             case ScalarNode(text=text), OneOf(words=words):
                 return bool(same_word(text, words))
             case ScalarNode(text=text), Scalar(kind="office"):
@@ -282,12 +305,19 @@ class _Guesser:
             keys = shape.common if _find_word(node, shape) else (*shape.words, *shape.common)
             if not is_time(unknown):
                 keys = tuple(key for key in keys if key.key != "until")  # `restart: US` gives no time
-            if meant := guess_key(unknown.key.text, _free_keys(node, keys), _written_keys(node, shape)):
+            meant = guess_key(unknown.key.text, _free_keys(node, keys), _written_keys(node, shape))
+            if meant and self._can_take(shape.field(meant), unknown.value):
                 message = f"unknown word '{shortened(unknown.key.text)}' in {article} {shape.name}"
                 edits = replace_scalar(unknown.key, meant)
                 self._report.add("E202", unknown.key.spot, message, f"did you mean '{meant}'?", edits=edits)
                 node = _rename(node, unknown, meant)
         return self._guess_values(node, shape)
+
+    def _can_take(self, key: Key | None, value: Node) -> bool:
+        """False for a single value that fits none of the key's own keys: the corrected line would be rejected."""
+        if key is not None and isinstance(key.shape, Group) and isinstance(value, ScalarNode) and value.text:
+            return bool(self._find_key_for(value, key.shape))
+        return True
 
     def _set_aside_if_fault(self, item: Node) -> bool:
         """Remember a list item under `steps` that is a fault. True if it is one."""

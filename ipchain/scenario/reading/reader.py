@@ -83,7 +83,7 @@ class Reader:
         if isinstance(node, PluginNode):
             return Leaf(node.spot, node.text, "word", node.text, node.plugin)
         if not isinstance(node, ScalarNode):
-            self._wrong_form(node, what, _wanted(shape))
+            self._wrong_form(node, what, shape)
             return None
         if not node.text and not node.quoted:
             self._report.add("E206", node.spot, f"'{what}' has no value", f"write {_wanted(shape)}")
@@ -125,11 +125,11 @@ class Reader:
     def _items(self, node: Node, shape: Items, what: str, spot: Position) -> ParsedList | None:
         if not isinstance(node, ListNode):
             if isinstance(node, ScalarNode) and node.text.lower() in {"none", "nobody", "no"} and not shape.least:
-                self._wrong_form(node, what, "an empty list: []")
+                self._wrong_form(node, what, shape, "an empty list: []")
             elif isinstance(node, ScalarNode) and node.text and isinstance(shape.of, Scalar) and shape.least <= 1:
-                self._wrong_form(node, what, f"a list: [{shortened(node.text)}]")
+                self._wrong_form(node, what, shape, f"a list: [{shortened(node.text)}]")
             else:
-                self._wrong_form(node, what, _wanted(shape))
+                self._wrong_form(node, what, shape)
             return None
         if len(node.items) < shape.least:
             count = f"at least {shape.least} entries" if shape.least > 1 else "at least one entry"
@@ -140,7 +140,9 @@ class Reader:
 
     def _pair(self, node: Node, shape: Pair, what: str, spot: Position) -> ParsedList | None:
         if not isinstance(node, ListNode) or len(node.items) != 2:
-            self._wrong_form(node, what, "two values, the lower first: [1 s, 2 s]")
+            self._report.add(
+                "E206", node.spot, f"'{what}' must be a list of two values", "write the lower first: [1 s, 2 s]"
+            )
             return None
         both = [self.value(item, shape.of, what, item.spot) for item in node.items]
         low, high = both
@@ -155,7 +157,7 @@ class Reader:
 
     def _keyed(self, node: Node, shape: Keyed, what: str, spot: Position) -> ParsedMapping | None:
         if not isinstance(node, MapNode):
-            self._wrong_form(node, what, f"names with values: {{name: {_wanted(shape.value)}}}")
+            self._wrong_form(node, what, shape, f"names with values: {{name: {_wanted(shape.value)}}}")
             return None
         key_positions: dict[str, Position] = {}
         fields: dict[str, Value] = {}
@@ -201,12 +203,12 @@ class Reader:
         if isinstance(node, ScalarNode) and not node.text and not node.quoted:
             self._report.add("E206", spot, f"'{what}' has no value", f"write {_wanted(shape)}")
         else:
-            self._wrong_form(node, what, _wanted(shape))
+            self._wrong_form(node, what, shape)
         return None
 
     def _group(self, node: Node, shape: Group, what: str, spot: Position) -> ParsedMapping | None:
         if not isinstance(node, MapNode):
-            self._wrong_form(node, what, f"keys with values, such as '{shape.fields[0].key}: ...'")
+            self._wrong_form(node, what, shape)
             return None
         before = len(self._report.problems)
         key_positions, fields = self._fields(node, shape, what)
@@ -216,9 +218,8 @@ class Reader:
             subject = f"'{what}'" if shape is not self._top else f"a {shape.name}"
             for key in missing:
                 message = f"{subject} needs the key '{key.key}': {key.meaning}"
-                self._report.add(
-                    "E203", spot, message, f"write '{key.key}: ...'", edits=insert_key(node, key.key, "...")
-                )
+                edits = insert_key(node, key.key, "...")
+                self._report.add("E203", spot, message, f"write '{key.key}: ...'", *_list_values(key), edits=edits)
         self._exclusive(shape.exclusive, key_positions)
         return ParsedMapping(spot, key_positions, fields)
 
@@ -228,7 +229,7 @@ class Reader:
             self._report.add("E206", node.spot, f"a {shape.name} is not free text", shape.instead_of_text, known)
             return None
         if not isinstance(node, MapNode):
-            self._wrong_form(node, what, f"keys with values, such as '{shape.words[0].key}: ...'")
+            self._wrong_form(node, what, shape)
             return None
         before = len(self._report.problems)
         key_positions, fields = self._fields(node, shape, what)
@@ -281,9 +282,9 @@ class Reader:
             words = [one.key for one in (*shape.words, *shape.common)]
             article = "an" if shape.name[0] in "aeiou" else "a"
             said = f"unknown word '{shortened(key.text)}' in {article} {shape.name}"
-            known = f"Known here: {listed((one.key for one in shape.words if not one.unavailable), 40)}."
             guess = did_you_mean(key.text, words)
-            self._report.add("E202", key.spot, said, guess, shape.hint if guess.endswith("?") else known)
+            hints = [shape.hint] if guess.endswith("?") else []
+            self._report.add("E202", key.spot, said, guess, *hints, _list_kinds(shape))
             return
         words = [one.key for one in shape.fields]
         where = f"at the top of a {shape.name}" if shape is self._top else f"in '{what}'"
@@ -297,7 +298,8 @@ class Reader:
         for index in range(first_problem, len(problems)):
             if problems[index].code == "E201" and problems[index].spot in places:
                 needs = (f"The key '{key.key}' is missing: {key.meaning}." for key in missing)
-                problems[index] = replace(problems[index], advice=(*needs, *problems[index].advice))
+                choices = (line for key in missing for line in _list_values(key))
+                problems[index] = replace(problems[index], advice=(*needs, *choices, *problems[index].advice))
                 return True
         return False
 
@@ -312,7 +314,7 @@ class Reader:
 
     def _variants(self, node: Node, what: str, spot: Position) -> ParsedMapping | None:
         if not isinstance(node, MapNode):
-            self._wrong_form(node, what, "a key of the scenario, then names with replacements")
+            self._wrong_form(node, what, Variants(), "a key of the scenario, then names with replacements")
             return None
         key_positions: dict[str, Position] = {}
         fields: dict[str, Value] = {}
@@ -353,9 +355,40 @@ class Reader:
         said = f"details of '{what}' stand in a group, not in a list"
         self._report.add("E206", detailed.spot, said, f"write '{what}: {{{', '.join(parts[:3])}}}'")
 
-    def _wrong_form(self, node: Node, what: str, wanted: str) -> None:
-        form = {ScalarNode: "a single value", ListNode: "a list", MapNode: "a group of keys"}[type(node)]
-        self._report.add("E206", node.spot, f"'{what}' is {form} here", f"write {wanted}")
+    def _wrong_form(self, node: Node, what: str, shape: Shape, wanted: str = "") -> None:
+        advice = [_list_kinds(shape)] if isinstance(shape, Choice) else []
+        message = describe_wrong_form(node, what, shape)
+        self._report.add("E206", node.spot, message, f"write {wanted or _wanted(shape)}", *advice)
+
+
+def describe_wrong_form(node: Node, what: str, shape: Shape) -> str:
+    """Say which form a value must have, and which it has."""
+    form = {ScalarNode: "a single value", ListNode: "a list", MapNode: "a group of keys"}[type(node)]
+    return f"'{what}' must be {_name_form(shape)}, but is {'empty' if _is_nothing(node) else form}"
+
+
+def _name_form(shape: Shape) -> str:
+    if isinstance(shape, ByForm):
+        return " or ".join(_name_form(form) for form in (shape.single, shape.items, shape.group) if form is not None)
+    if isinstance(shape, Scalar | OneOf):
+        return "a single value"
+    return "a list" if isinstance(shape, Items | Pair) else "a group of keys"
+
+
+def _list_kinds(shape: Choice) -> str:
+    return f"Known here: {', '.join(word.key for word in shape.words if not word.unavailable)}."
+
+
+def _list_values(key: Key) -> tuple[str, ...]:
+    """The advice for a missing key whose value comes from a closed list; else nothing."""
+    words = closed_list_of(key)
+    return (f"'{key.key}' is one of {listed(words)}.",) if words else ()
+
+
+def closed_list_of(key: Key) -> list[str]:
+    """The words that a key takes as its single value; empty if it has no closed list."""
+    shape = key.shape.single if isinstance(key.shape, ByForm) else key.shape
+    return [word for word in shape.words if word not in shape.unavailable] if isinstance(shape, OneOf) else []
 
 
 def read(tree: Node, top: Group, report: ProblemReport) -> ParsedMapping | None:
@@ -461,7 +494,9 @@ def _wanted(shape: Shape) -> str:
         case Keyed() | Variants():
             return "names with values"
         case Group():
-            return f"keys such as '{shape.fields[0].key}: ...'"
+            if required := [f"{key.key}: ..." for key in shape.fields if key.required]:
+                return f"{{{', '.join(required)}}}"
+            return f"keys with values, out of {listed((key.key for key in shape.fields), 6)}"
         case Choice():
             return f"keys such as '{shape.words[0].key}: ...'"
         case _:

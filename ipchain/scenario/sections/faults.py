@@ -17,7 +17,7 @@ from ipchain.adversary.catalogue import DECEITS, is_possible_under
 from ipchain.consensus.catalogue import MODELS
 from ipchain.identity.purposes import KeyRole
 from ipchain.names import SECOND, Micros, OfficeId
-from ipchain.scenario.data.offices import is_real
+from ipchain.scenario.data.offices import INVENTED_CODES, is_real
 from ipchain.scenario.reading.binding import (
     Above,
     ByForm,
@@ -459,7 +459,20 @@ def _check_skew(_fields: Fields, block: ParsedMapping, context: Context) -> None
 def _check_byzantine(fields: Fields, block: ParsedMapping, context: Context) -> None:
     if "office" in fields and is_real(fields["office"]):
         said = f"{fields['office']} is a real office, and no real office is shown lying"
-        context.report.add("E605", block.fields["office"].spot, said, "let an invented one lie: QM to QY are free")
+        note = "let an invented one lie: QM to QY are free"
+        advice = _explain_stand_in(fields["office"], context.offices)
+        context.report.add("E605", block.fields["office"].spot, said, note, *advice)
+
+
+def _explain_stand_in(real: OfficeId, offices: tuple[OfficeId, ...]) -> tuple[str, ...]:
+    """Say how to get an invented office in place of a real one."""
+    code = next((code for code in INVENTED_CODES if code not in offices), INVENTED_CODES[0])
+    entries = [f"{office}: {{{'' if is_real(office) else '...'}}}" for office in offices if office != real]
+    entries.append(f"{code}: {{name: Examplia, near: {real}}}")
+    return (
+        f"Write 'offices: {{{', '.join(entries)}}}', and {code} in place of {real} elsewhere.",
+        "Or write 'offices: 4' for four invented offices, QM to QP.",
+    )
 
 
 def _check_relay(fields: Fields, block: ParsedMapping, context: Context) -> None:
