@@ -57,7 +57,12 @@ def warn_of_unexpected_failure(
     optional = {check.verdict for check in checks if not check.is_required}
     fails_if_strict = "does-not-hold" in optional or (verdict == "holds" and "not-tested" in optional)
     remedy = _say("alert-strict", flag=strict_flag) if fails_if_strict else _say("alert-add-expectation")
-    yield Alert("register", is_error=False, message=_say(f"alert-{register}", remedy=remedy).text())
+    messages = {
+        "split": _say("alert-split", remedy=remedy),
+        "broken": _say("alert-broken", remedy=remedy),
+        "stalled": _say("alert-stalled", remedy=remedy),
+    }
+    yield Alert("register", is_error=False, message=messages[register].text())
 
 
 def explain_untested(checks: Sequence[CheckResult], reason: str = "") -> Iterator[Alert]:

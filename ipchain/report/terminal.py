@@ -122,7 +122,8 @@ def one_run(shown: ShownRun, *, verbose: int, head: Paragraph | None = None) -> 
     if head:
         yield Hanging("  ", Span(head.text, "faint"))
     extent = f"{clock(summary.ended_at_us)} of {clock(summary.duration_us)} {how_played(summary.live)}"
-    ran = english("ran" if verbose else "ran-more", extent=extent, took=wall(shown.took_us))
+    took = wall(shown.took_us)
+    ran = english("ran", extent=extent, took=took) if verbose else english("ran-more", extent=extent, took=took)
     yield Hanging("  ", Span(" ".join((ran, *summary.cautions, summary.note)), "faint"))
     yield from _remarks(shown)
 

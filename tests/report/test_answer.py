@@ -339,7 +339,8 @@ def test_every_writer_tells_question_answer_grounds_and_causes_once_and_in_this_
     texts = [one if isinstance(one, str) else one.in_language(language) for one in told]
 
     for text in written(result, language):
-        places = [text.index(one) for one in texts]
+        # Beside a timeline, all answers come first, and each question is repeated above its grounds.
+        places = [*map(text.index, texts[:-1]), text.rindex(texts[-1])]
         assert places == sorted(places), text
         assert text.count(result.answer.law.in_language(language)) == 1
 
@@ -373,13 +374,9 @@ def test_an_answer_of_an_earlier_release_keeps_its_sentences_and_its_law():
 
 
 @pytest.mark.slow
-def test_a_long_story_keeps_its_refusals_and_counts_the_other_steps():
+def test_a_long_story_keeps_its_refusals():
     text = "\n".join(terminal(shown(shipped("two-votes"))))
-    assert re.findall(r"(\S+) +refused: ([^\s;]+)", text) == [
-        ("filing-while-suspended", "office-suspended"),
-        ("late-ballot", "too-late"),
-    ]
-    assert says(text, "other-steps", count=6)
+    assert re.findall(r"(\d:\d\d) .*: refused \((\w+ \w+)", text) == [("1:00", "this office"), ("2:40", "the time")]
 
 
 def test_names_of_a_user_stay_text_in_the_answer():

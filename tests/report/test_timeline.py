@@ -169,6 +169,11 @@ def test_a_fault_on_a_role_names_the_office_that_it_hit():
     assert ("fault", "* o o", "The clock of Office QM is 1 s ahead.") in rows_of(story)
 
 
+def test_a_partition_names_both_sides():
+    story = filings(3, "{model: raft, first_leader: QM}", "{at: 3 s, for: 1 s, partition: [[QM, QN], [QO]]}")
+    assert ("fault", "* o x", "A partition separates Office QM and Office QN from Office QO.") in rows_of(story)
+
+
 def test_a_fork_has_a_row_and_the_end_says_that_the_copies_differ():
     story = filings(3, "{model: raft, first_leader: QM}", "{at: 2 s, byzantine: {office: QM, behaviour: [equivocate]}}")
     rows = rows_of(story)

@@ -14,7 +14,7 @@ from ipchain.scenario_driver.random_faults import with_chaos
 HEAD = "ipchain: 1\ntitle: Faults\noffices: [EM, RU, AU, JP]\nduration: 5 min\nfaults:\n"
 
 FAULTS = {
-    "partition: [[EM, RU], [AU, JP]]": "A partition separates EM and RU from AU and JP",
+    "partition: [[EM, RU], [AU, JP]]": "No message passes between EM and RU and AU and JP",
     "partition: {isolate: AU}": "AU is cut off from all others",
     "partition: {isolate: leader, every: 2 s}": "The leader is cut off from all others, in turns of 2 s",
     "partition: {groups: [[EM, RU], [AU, JP]], every: 2 s}": "in turns of 2 s",

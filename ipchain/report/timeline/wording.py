@@ -15,7 +15,17 @@ from ipchain.report.timeline.ledger_state import LedgerState
 from ipchain.scenario.completing.captions import fault_caption, purpose_of
 from ipchain.scenario.completing.run_names import RunNames
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.sections.faults import BEHAVIOURS, Broker, Byzantine, Crash, Fault, Pause, RelayFault, TargetRole
+from ipchain.scenario.sections.faults import (
+    BEHAVIOURS,
+    Broker,
+    Byzantine,
+    Crash,
+    Fault,
+    Partition,
+    Pause,
+    RelayFault,
+    TargetRole,
+)
 from ipchain.scenario.sections.steps import Propose
 from ipchain.sentences.clauses import as_clause, joined, plain
 from ipchain.sentences.sentence import Count, Section, Sentence
@@ -71,7 +81,8 @@ def describe_fault(
     fault: Fault, targets: tuple[OfficeId, ...], leaders: set[OfficeId], scenario: Scenario, names: RunNames
 ) -> Sentence:
     """Announce a fault with the offices that it hit, where the scenario named only their role."""
-    caption = as_clause(caption_fault(fault, scenario, names))
+    written = caption_fault(fault, scenario, names)
+    caption = as_clause(written)
     if not targets and not isinstance(fault.what, RelayFault):
         return say("no-target", fault=caption)
 
@@ -86,6 +97,11 @@ def describe_fault(
     if isinstance(details, Byzantine):
         behaviours = tuple(BEHAVIOURS.get(name, name) for name in details.behaviours)
         return say("byzantine", office=subject, behaviours=behaviours)
+
+    if not written.own and isinstance(details, Partition) and len(details.groups) == 2 and not details.every_us:
+        return say("partition", first=names.offices(details.groups[0]), second=names.offices(details.groups[1]))
+    if not written.own and isinstance(details, RelayFault) and details.signers:
+        return say("false-list", link=details.link, offices=names.offices(details.signers))
 
     role = fault.target
     if not isinstance(role, TargetRole) or role.role == "all":

@@ -275,9 +275,7 @@ def _partition(what: Partition, names: Names) -> Sentence:
     if what.is_ring:
         return _say("ring")
     sides = tuple(_say("offices", offices=names.of_offices(group)) for group in what.groups)
-    if len(sides) == 2:
-        return _say("no-message", first=sides[0], second=sides[1])
-    return _say("groups", count=len(sides), groups=sides)
+    return _say("no-message", sides=sides) if len(sides) == 2 else _say("groups", count=len(sides), groups=sides)
 
 
 def _clock_errors(what: Skew) -> tuple[Sentence, ...]:
