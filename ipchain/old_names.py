@@ -2,7 +2,7 @@
 
     from ipchain.runtime.node.caller import calling    # today: ipchain.node.control_client.connect
 
-A finder leads each old path to the module of today.
+A finder makes each old path an alias of the module of today, so that assigning through it works too.
 It gives no warning, because a program that treats warnings as errors must keep working too.
 """
 
@@ -12,6 +12,7 @@ from functools import partial
 from importlib import import_module
 from importlib.abc import Loader, MetaPathFinder
 from importlib.machinery import ModuleSpec, PathFinder
+from importlib.util import find_spec
 from types import MappingProxyType, ModuleType
 from typing import Final
 
@@ -127,22 +128,76 @@ _PATHS: Final = {old.rsplit(".", cut)[0] for old in MOVED for cut in range(old.c
 
 
 class OldNames(MetaPathFinder, Loader):
-    """Finds the modules of `MOVED` and the packages they were in."""
+    """Finds the modules of `MOVED` and the packages that they were in."""
 
     def find_spec(self, name: str, path: Sequence[str] | None, target: ModuleType | None = None) -> ModuleSpec | None:
-        """Where `name` is an old path, a module that hands on what the new one has."""
+        """Claim an old path, unless a module of today has it."""
+        if name not in MOVED and _find_new_path(name) is not None:
+            return ModuleSpec(name, self)
         if name not in _PATHS:
             return None
         # An upgraded checkout keeps the folders of old packages for their `__pycache__`; those have no origin.
-        today = PathFinder.find_spec(name, path)
+        today = None if name in MOVED else PathFinder.find_spec(name, path)
         return None if today and today.origin else ModuleSpec(name, self, is_package=True)
 
     def exec_module(self, module: ModuleType) -> None:
-        """Fill `module` with the names of today, under the old ones where they changed."""
-        offer_old_modules(module.__name__)
-        for table in (SPLIT_OFF, MOVED):
-            if module.__name__ in table:
-                _copy_names(module, *table[module.__name__])
+        """Make the old path an alias of the new module, or a proxy where names changed or the module was split."""
+        old_path = module.__name__
+        new_path = _find_new_path(old_path)
+        if new_path is None:
+            offer_old_modules(old_path)
+        elif old_path in SPLIT_OFF or (old_path in MOVED and MOVED[old_path][1]):
+            module.__class__ = _Proxy
+        else:
+            # The import system returns whatever is in `sys.modules` once the loader is done.
+            sys.modules[old_path] = import_module(new_path)
+
+
+class _Proxy(ModuleType):
+    """An old module that reads, assigns and deletes each name in the module where it now is."""
+
+    def __getattr__(self, name: str) -> object:
+        if name == "__all__":
+            return [public for public in dir(self) if not public.startswith("_")]
+        return getattr(*self._locate(name))
+
+    def __setattr__(self, name: str, value: object) -> None:
+        if name.startswith("__"):
+            super().__setattr__(name, value)
+        else:
+            setattr(*self._locate(name), value)
+
+    def __delattr__(self, name: str) -> None:
+        # `mock.patch` deletes a name that is not in `vars`, and then assigns the original again.
+        module, current_name = self._locate(name)
+        delattr(module, current_name)
+        vars(self).setdefault("__deleted__", {})[name] = module, current_name
+
+    def __dir__(self) -> list[str]:
+        return sorted({name for module, renamed in self._list_targets() for name in (*dir(module), *renamed)})
+
+    def _list_targets(self) -> list[tuple[ModuleType, Mapping[str, str]]]:
+        entries = (table[self.__name__] for table in (MOVED, SPLIT_OFF) if self.__name__ in table)
+        return [(import_module(path), renamed) for path, renamed in entries]
+
+    def _locate(self, name: str) -> tuple[ModuleType, str]:
+        """Return the module that has the name now, and what it is called there. A new name goes to the first."""
+        targets = self._list_targets()
+        for module, renamed in targets:
+            if name in renamed or hasattr(module, name):
+                return module, renamed.get(name, name)
+        deleted: dict[str, tuple[ModuleType, str]] = vars(self).get("__deleted__", {})
+        return deleted.get(name, (targets[0][0], name))
+
+
+def _find_new_path(old_path: str) -> str | None:
+    """Return today's path of a module that moved, by itself or with its package; else None."""
+    if old_path in MOVED:
+        return MOVED[old_path][0]
+    package, _, name = old_path.rpartition(".")
+    if package in MOVED and find_spec(f"{MOVED[package][0]}.{name}"):
+        return f"{MOVED[package][0]}.{name}"
+    return None
 
 
 def offer_old_modules(package: str) -> None:
@@ -151,16 +206,12 @@ def offer_old_modules(package: str) -> None:
 
 
 def old_module(package: str, name: str) -> ModuleType:
-    """The module that a release had under this name in the package. Raises AttributeError."""
-    if f"{package}.{name}" not in _PATHS:
-        raise AttributeError(f"module '{package}' has no attribute '{name}'")
-    return import_module(f"{package}.{name}")
-
-
-def _copy_names(module: ModuleType, path: str, renamed: Mapping[str, str]) -> None:
-    today = import_module(path)
-    vars(module).update({name: value for name, value in vars(today).items() if not name.startswith("__")})
-    vars(module).update({old: getattr(today, new) for old, new in renamed.items()})
+    """Import the module that a release had under this name in the package. Raises AttributeError."""
+    former_paths = (old for old, (new, _) in MOVED.items() if new == package)
+    for parent in (package, *former_paths):
+        if f"{parent}.{name}" in _PATHS:
+            return import_module(f"{parent}.{name}")
+    raise AttributeError(f"module '{package}' has no attribute '{name}'")
 
 
 def install() -> None:

@@ -3,6 +3,7 @@
 import subprocess
 import sys
 from importlib import import_module
+from unittest import mock
 
 import pytest
 
@@ -37,9 +38,12 @@ import ipchain
 for path in ipchain.old_names.MOVED:
     for loaded in ipchain.old_names.MOVED.keys() & sys.modules.keys():
         package, _, name = loaded.rpartition(".")
-        del sys.modules[loaded], vars(sys.modules[package])[name]
+        del sys.modules[loaded]
+        if package in sys.modules:
+            vars(sys.modules[package]).pop(name, None)
     try:
-        assert functools.reduce(getattr, path.split(".")[1:], ipchain).__name__ == path
+        module = functools.reduce(getattr, path.split(".")[1:], ipchain)
+        assert module.__name__ in (path, ipchain.old_names.MOVED[path][0])
     except AttributeError as error:
         sys.exit(f"{error}: call offer_old_modules in its __init__.py")
 """
@@ -85,6 +89,36 @@ def test_an_old_name_is_the_object_of_today(old, new):
     assert named(old) is named(new)
 
 
+def test_a_module_that_only_moved_is_the_module_of_today():
+    assert import_module("ipchain.study.result") is import_module("ipchain.api.result")
+    assert import_module("ipchain.api.result").__spec__.name == "ipchain.api.result"
+
+
+@pytest.mark.parametrize(
+    ("old", "new"),
+    [
+        ("study.result.facts_of", "api.result.facts_of"),
+        ("runtime.node.caller.calling", "node.control_client.connect"),
+        ("staging.stage.StopRun", "scenario_driver.host.StopRun"),
+    ],
+)
+def test_assigning_through_an_old_path_changes_the_module_of_today(old, new):
+    module_path, _, name = f"ipchain.{new}".rpartition(".")
+    module = import_module(module_path)
+    original = getattr(module, name)
+
+    with mock.patch(f"ipchain.{old}") as replacement:
+        assert getattr(module, name) is replacement
+    assert getattr(module, name) is original
+
+
+def test_a_star_import_from_an_old_path_has_the_old_names():
+    names = {}
+    exec("from ipchain.runtime.node.caller import *", names)
+
+    assert names["calling"] is names["connect"]
+
+
 def test_every_old_name_exists_today():
     for path, names in MOVED.values():
         assert [new for new in names.values() if not hasattr(import_module(path), new)] == [], path
@@ -93,7 +127,7 @@ def test_every_old_name_exists_today():
 def test_a_module_that_was_split_offers_both_parts():
     stage = import_module("ipchain.staging.stage")
 
-    assert {"Action", "Answered", "Calendar", "Stage", "StopRun", "Taken", "Question", "answer"} <= set(vars(stage))
+    assert {"Action", "Answered", "Calendar", "Stage", "StopRun", "Taken", "Question", "answer"} <= set(dir(stage))
 
 
 def test_a_module_that_never_was_is_not_found():

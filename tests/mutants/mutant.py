@@ -6,11 +6,14 @@ each mutant is a line or a small function.
 Not here: the mutants themselves (`raft_mutants`, `pbft_mutants`, ...), and how they are hunted (`judges`).
 """
 
+import builtins
+import dis
 import inspect
 import sys
 import textwrap
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
+from types import CodeType
 
 import pytest
 
@@ -66,9 +69,17 @@ def edited(function: Callable, right: str, wrong: str) -> Plant:
         module = compile(source.replace(right, wrong, 1), function.__qualname__, "exec")
         # Since Python 3.14 the annotations are a code object too, which comes first.
         *_, code = filter(inspect.iscode, module.co_consts)
+        # Otherwise a rename could turn the mistake into a NameError, which any test would notice.
+        unknown = _list_global_names(code) - function.__globals__.keys() - vars(builtins).keys()
+        assert not unknown, f"{function.__qualname__} no longer knows: {', '.join(sorted(unknown))}"
         patches.setattr(function, "__code__", code)
 
     return plant
+
+
+def _list_global_names(code: CodeType) -> set[str]:
+    names = {instruction.argval for instruction in dis.get_instructions(code) if instruction.opname == "LOAD_GLOBAL"}
+    return names.union(*map(_list_global_names, filter(inspect.iscode, code.co_consts)))
 
 
 def own_edit(name: str, target: str, says: str, function: Callable, right: str, wrong: str) -> Mutant:

@@ -3,6 +3,8 @@
 import json
 import subprocess
 import sys
+from importlib import import_module
+from pathlib import Path
 
 import kill_table
 import law_mutants
@@ -11,6 +13,7 @@ import settings_mutants
 from harnesses import HARNESSES
 from judges import JUDGES, hunted, shown
 from kill_table import HARMLESS, LISTS, PAGE, RECORD, figures, totals
+from mutant import Mutant, edited
 from registry import ALL, BY_ID, CONTROLS, REPORTED, REPORTED_2
 
 QUICKLY_FOUND = (
@@ -62,12 +65,37 @@ def test_where_nothing_is_planted_no_judge_sees_anything(judge):
     assert [shown(judge, model, seed)[0] for seed in range(3)] == [()] * 3
 
 
+def list_mutants():
+    """Find them in the modules of this folder, so that a new list cannot be forgotten."""
+    mutants = list(BY_ID.values())
+    for file in sorted(Path(__file__).parent.glob("*_mutants*.py")):
+        for value in vars(import_module(file.stem)).values():
+            if isinstance(value, tuple):
+                mutants += [mutant for mutant in value if isinstance(mutant, Mutant)]
+    return list({mutant.plant: mutant for mutant in mutants}.values())
+
+
 @pytest.mark.slow
 def test_every_mutant_still_applies_to_the_code():
-    for mutant in (*BY_ID.values(), *settings_mutants.MUTANTS, *law_mutants.MUTANTS):
+    mutants = list_mutants()
+    assert {"F01", "G01", "W01"} <= {mutant.id for mutant in mutants}
+
+    stale = []
+    for mutant in mutants:
         with pytest.MonkeyPatch.context() as patches:
-            mutant.plant(patches)  # raises if the patched name is gone
-            assert patches._setattr or patches._setitem, mutant.id
+            try:
+                mutant.plant(patches)
+            except (AssertionError, AttributeError) as error:
+                stale.append(f"{mutant.id}: {error}")
+            else:
+                assert patches._setattr or patches._setitem, mutant.id
+    assert stale == []
+
+
+@pytest.mark.parametrize(("right", "wrong"), [("no such text", ""), ("return", "return no_such_name,")])
+def test_a_mutant_whose_text_or_names_are_gone_does_not_apply(right, wrong, monkeypatch):
+    with pytest.raises(AssertionError, match="no longer"):
+        edited(list_mutants, right, wrong)(monkeypatch)
 
 
 def test_every_mutant_has_an_id_of_its_own_and_guarantees_to_break():
