@@ -16,18 +16,36 @@ from importlib.util import find_spec
 from types import MappingProxyType, ModuleType
 from typing import Final
 
-_GROUPED: Final = {
-    "scenario.reading": "binding corrections figures overrides parsed reader repair scalars",
-    "scenario.sections": (
+_REGROUPED: Final = {
+    ("scenario", "scenario.reading"): "binding corrections figures overrides parsed reader repair scalars",
+    ("scenario", "scenario.sections"): (
         "answers comparison consensus costs expectations faults following governance identities law_expectations "
         "ledgers link_motions load_shape metric_words network steps top_level"
     ),
-    "scenario.data": "dated_acts delay_table distances law_editions office_count office_law offices standards",
-    "scenario.checking": "advice limits placement references registry_rules times",
-    "scenario.completing": "captions display_names guarantees lone_server replayed_loads requirements",
-    "scenario.describing": "explain fit_forecast json_schema lexicon reference vote_forecast writer",
+    (
+        "scenario",
+        "scenario.data",
+    ): "dated_acts delay_table distances law_editions office_count office_law offices standards",
+    ("scenario", "scenario.checking"): "advice limits placement references registry_rules times",
+    ("scenario", "scenario.completing"): "captions display_names guarantees lone_server replayed_loads requirements",
+    ("scenario", "scenario.describing"): "explain fit_forecast json_schema lexicon reference vote_forecast writer",
+    ("experiment", "answers"): "figures replays standard_questions suspects",
+    ("report", "sentences"): "moments visible_text",
+    ("experiment", "experiment.facts"): "imported joined_law overload run_facts run_law run_registers split stalls",
+    ("experiment", "experiment.comparisons"): "comparison comparison_run estimates finished_runs swept tally workers",
+    ("checkers", "checkers.consensus"): (
+        "accusations audits counted_votes hotstuff_rules lost_votes pbft_rules raft_rules safety steady_leader "
+        "tendermint_rules voters"
+    ),
+    (
+        "checkers",
+        "checkers.ledger",
+    ): "ended_keys ledgers linearizability liveness one_order signatures true_dates witness",
+    ("checkers", "checkers.governance"): "ballot_recount each_ledger held_blocks refounding settings",
+    ("checkers", "checkers.cross_ledger"): "following identities links one_title same_record several_ledgers",
+    ("checkers", "checkers.expectations"): "at_end decision eventually law_expectations limit outcome power",
 }
-"""The modules that stood directly in `ipchain.scenario`, by their package of today."""
+"""The modules that moved under their own name, by their old and their new package."""
 
 _OF_LAW: Final = (
     *("arrivals", "due_dates", "duties", "legal_days", "licences", "lifecycle", "office_facts", "proceedings", "title"),
@@ -38,14 +56,18 @@ _OF_LAW: Final = (
 MOVED: Final = MappingProxyType(
     {
         **{
-            f"ipchain.scenario.{name}": (f"ipchain.{package}.{name}", {})
-            for package, names in _GROUPED.items()
+            f"ipchain.{old_package}.{name}": (f"ipchain.{new_package}.{name}", {})
+            for (old_package, new_package), names in _REGROUPED.items()
             for name in names.split()
         },
         **{
             f"ipchain.checkers.{name}": (f"ipchain.checkers.second_reading.{name.split('.')[-1]}", {})
             for name in _OF_LAW
         },
+        "ipchain.report.answer": ("ipchain.answers", {}),
+        "ipchain.experiment.fuzz": ("ipchain.search.fuzz", {}),
+        "ipchain.experiment.shrinking": ("ipchain.search.shrinking", {}),
+        "ipchain.exploration": ("ipchain.search.exploration", {}),
         "ipchain.checkers.register_rules.guarantee": ("ipchain.checkers.second_reading.register_rules", {}),
         "ipchain.scenario.holdings.section": ("ipchain.scenario.sections.holdings", {}),
         "ipchain.scenario.holdings.reading": ("ipchain.register_files.reading", {}),
@@ -57,8 +79,8 @@ MOVED: Final = MappingProxyType(
         "ipchain.report.dossier.rights": ("ipchain.report.data.rights", {}),
         "ipchain.report.dossier.said": ("ipchain.sentences.first_release", {"Said": "said"}),
         "ipchain.rights.profile": ("ipchain.rights.legal_profile", {}),
-        "ipchain.experiment.fuzz.hunting": ("ipchain.experiment.fuzz.campaign", {"hunt": "find_violations"}),
-        "ipchain.experiment.shrinking.shrunk": ("ipchain.experiment.shrinking.shrink", {}),
+        "ipchain.experiment.fuzz.hunting": ("ipchain.search.fuzz.campaign", {"hunt": "find_violations"}),
+        "ipchain.experiment.shrinking.shrunk": ("ipchain.search.shrinking.shrink", {}),
         "ipchain.office.confided": (
             "ipchain.office.confidential_request",
             {"Confided": "ConfidentialRequest", "confided": "confidential_request"},
@@ -109,7 +131,7 @@ MOVED: Final = MappingProxyType(
         "ipchain.study.weighed": ("ipchain.api.comparison_tables", {}),
     }
 )
-"""The old path of a module, its new path, and the names in it that changed."""
+"""The old path of a module, its new path, and the names in it that changed. A package takes its modules along."""
 
 SPLIT_OFF: Final = MappingProxyType(
     {

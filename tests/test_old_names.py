@@ -77,7 +77,7 @@ def test_a_folder_that_an_old_package_left_behind_does_not_hide_it(tmp_path):
         ("runtime.node.caller.Declined", "node.control_client.RequestRefused"),
         ("staging.stage.RightWanted", "office.queries.RightQuery"),
         ("scenario.problems.ScenarioError", "problems.ScenarioError"),
-        ("experiment.fuzz.hunting.hunt", "experiment.fuzz.campaign.find_violations"),
+        ("experiment.fuzz.hunting.hunt", "search.fuzz.campaign.find_violations"),
         ("study.result.Result", "api.result.Result"),
     ],
 )

@@ -8,13 +8,13 @@ import pprint
 import pytest
 from msgspec import Struct
 
-from ipchain.experiment.fuzz.campaign import Breach, Played
 from ipchain.metrics.metric import Cut, Sample
 from ipchain.office import queries
 from ipchain.problems import Problem
 from ipchain.rights.view import LicenceView, RightView
 from ipchain.scenario.loader import load
 from ipchain.scenario.model import Scenario
+from ipchain.search.fuzz.campaign import Breach, Played
 from ipchain.structs import replaceable
 
 

@@ -21,7 +21,7 @@ from ipchain.consensus.catalogue import MODELS
 from ipchain.errors import UsageError
 from ipchain.experiment.advice import advice as found
 from ipchain.experiment.advice import search
-from ipchain.experiment.finished_runs import RunCache
+from ipchain.experiment.comparisons.finished_runs import RunCache
 from ipchain.report import tables
 from ipchain.report.advice.sheet import advice_page
 from ipchain.report.advice.wording import headline

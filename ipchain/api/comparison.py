@@ -24,15 +24,15 @@ from ipchain.api.play import Playable, asked_of
 from ipchain.api.scenario import Scenario
 from ipchain.api.table import Table
 from ipchain.errors import UsageError
-from ipchain.experiment import comparison as experiment
-from ipchain.experiment.comparison import Ended, Standing
-from ipchain.experiment.estimates import figures_of
-from ipchain.experiment.finished_runs import RunCache
+from ipchain.experiment.comparisons import comparison as experiment
+from ipchain.experiment.comparisons.comparison import Ended, Standing
+from ipchain.experiment.comparisons.estimates import figures_of
+from ipchain.experiment.comparisons.finished_runs import RunCache
+from ipchain.experiment.comparisons.swept import numbers_of, settings_of
+from ipchain.experiment.comparisons.tally import VerdictWord
+from ipchain.experiment.comparisons.workers import WorkerPool
 from ipchain.experiment.processes import can_fork
 from ipchain.experiment.runner import Signatures
-from ipchain.experiment.swept import numbers_of, settings_of
-from ipchain.experiment.tally import VerdictWord
-from ipchain.experiment.workers import WorkerPool
 from ipchain.names import Micros
 from ipchain.report.comparison import progress as comparison_progress
 from ipchain.report.comparison.answer import answer_of, registers_of

@@ -1,6 +1,6 @@
 """Figures of a comparison as tables: estimates with intervals for each cell, differences between cells.
 
-Not here: the statistics (`ipchain.metrics`) and weighing runs (`ipchain.experiment.estimates`).
+Not here: the statistics (`ipchain.metrics`) and weighing runs (`ipchain.experiment.comparisons.estimates`).
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -9,8 +9,8 @@ from typing import Final
 
 from ipchain.api.errors import NoSuchName
 from ipchain.errors import UsageError
-from ipchain.experiment.comparison import Comparison
-from ipchain.experiment.estimates import (
+from ipchain.experiment.comparisons.comparison import Comparison
+from ipchain.experiment.comparisons.estimates import (
     Bootstrap,
     Difference,
     Estimates,

@@ -17,11 +17,11 @@ from ipchain.api.table import Table
 from ipchain.metrics.metric import Measurement
 from ipchain.report import tables
 from ipchain.report.comparison.summary import Number
-from ipchain.report.moments import figure
 from ipchain.report.summary import number
 from ipchain.report.tables import Column
 from ipchain.scenario.sections.metric_words import ANY_METRIC
 from ipchain.sentences.amounts import counted
+from ipchain.sentences.moments import figure
 
 _COLUMNS: Final = (
     Column("metric", "text", "name of the metric"),

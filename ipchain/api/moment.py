@@ -29,11 +29,11 @@ from ipchain.office.messages import BlockRecord
 from ipchain.office.state import SharedExecutions, State
 from ipchain.problems import InvalidValue
 from ipchain.report import tables
-from ipchain.report.moments import clock
 from ipchain.report.tables import Column
 from ipchain.rights.view import RightView
 from ipchain.scenario.yaml.values import duration
 from ipchain.sentences.amounts import counted
+from ipchain.sentences.moments import clock
 from ipchain.trace import BlockCommitted, Event, OfficeHalted, OfficePaused, OfficeResumed, OfficeStarted, OfficeStopped
 
 Running = Literal["up", "stopped", "paused", "halted"]

@@ -8,7 +8,7 @@ from functools import cache
 from jinja2 import Environment, PackageLoader, StrictUndefined
 from markupsafe import Markup
 
-from ipchain.report.visible_text import visible_text
+from ipchain.sentences.visible_text import visible_text
 
 
 def rendered(template: str, **values: object) -> Markup:

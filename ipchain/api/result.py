@@ -14,6 +14,11 @@ import msgspec
 from markupsafe import Markup, escape
 from msgspec.structs import replace
 
+from ipchain.answers.asking import Offers, answer_to, kind_of, offers_of, question_from
+from ipchain.answers.causes import Causes, causes_of
+from ipchain.answers.model import Answer, Asked, Rerun
+from ipchain.answers.what_changed import WhatChanged
+from ipchain.answers.what_changed import what_changed as changed_answers
 from ipchain.api.arguments import need_matplotlib, one_of
 from ipchain.api.errors import DoesNotHold
 from ipchain.api.governance import Governance
@@ -29,18 +34,13 @@ from ipchain.diagram.model import Diagram
 from ipchain.errors import ComputerError, UsageError
 from ipchain.experiment import runner
 from ipchain.experiment.explanation import explanation
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import Ended, Signatures
 from ipchain.metrics.metric import Measurement
 from ipchain.names import Micros, OfficeId
 from ipchain.office.messages import BlockRecord
 from ipchain.office.state import SharedExecutions
 from ipchain.report import office_tables, run_tables, tables
-from ipchain.report.answer.asking import Offers, answer_to, kind_of, offers_of, question_from
-from ipchain.report.answer.causes import Causes, causes_of
-from ipchain.report.answer.model import Answer, Asked, Rerun
-from ipchain.report.answer.what_changed import WhatChanged
-from ipchain.report.answer.what_changed import what_changed as changed_answers
 from ipchain.report.data.ledgers import collect_ledgers_data
 from ipchain.report.data.run import RunData, collect_run_data
 from ipchain.report.data.stored import StoredFacts
@@ -58,9 +58,9 @@ from ipchain.report.provenance import Invocation, Provenance, provenance, reprod
 from ipchain.report.run_files import file_run
 from ipchain.report.summary import WORDS, CheckWord, Judged, Summary, made_from, summarise
 from ipchain.report.tables import Column, Value
-from ipchain.report.visible_text import visible_text
 from ipchain.scenario.describing.writer import resolved
 from ipchain.sentences.catalogue import Language, language_of, or_english
+from ipchain.sentences.visible_text import visible_text
 from ipchain.trace import Trace
 
 if TYPE_CHECKING:

@@ -8,7 +8,7 @@ from msgspec.structs import replace
 
 from ipchain.api.errors import NoSuchName
 from ipchain.api.table import Table
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import Result
 from ipchain.report import tables
 from ipchain.report.data.rights import Entered, Life, Owners, gather_rights

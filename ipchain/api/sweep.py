@@ -10,7 +10,7 @@ from math import prod
 
 from ipchain.api.scenario_data import data_of
 from ipchain.errors import UsageError
-from ipchain.experiment.swept import written
+from ipchain.experiment.comparisons.swept import written
 from ipchain.problems import ScenarioError, has_errors
 from ipchain.scenario import model
 from ipchain.scenario.reading.binding import ALIASES

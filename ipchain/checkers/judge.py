@@ -6,22 +6,22 @@ from typing import Final, Literal, assert_never
 
 from msgspec.structs import replace as with_fields
 
-from ipchain.checkers.accusations import HonestProofsHold, OnlyLiarsAccused
-from ipchain.checkers.at_end import AtEndChecker
-from ipchain.checkers.audits import MessagesKeepRules
-from ipchain.checkers.ballot_recount import DecisionsFollowFromBallots
-from ipchain.checkers.counted_votes import votes_under
-from ipchain.checkers.decision import DecisionChecker
-from ipchain.checkers.each_ledger import OnEachLedger, Subject
-from ipchain.checkers.ended_keys import KeysEndInTime
+from ipchain.checkers.consensus.accusations import HonestProofsHold, OnlyLiarsAccused
+from ipchain.checkers.consensus.audits import MessagesKeepRules
+from ipchain.checkers.consensus.counted_votes import votes_under
+from ipchain.checkers.consensus.hotstuff_rules import HotStuffOrder, HotStuffRules
+from ipchain.checkers.consensus.pbft_rules import PbftRules
+from ipchain.checkers.consensus.raft_rules import RaftRules
+from ipchain.checkers.consensus.safety import NoFinalWithoutQuorum, OneLeader, OneLeaderOfPlugin, VotesOnce
+from ipchain.checkers.consensus.steady_leader import SteadyLeader
+from ipchain.checkers.consensus.tendermint_rules import TendermintRules
+from ipchain.checkers.consensus.voters import voters_of
+from ipchain.checkers.cross_ledger.following import FitsChecker
 from ipchain.checkers.entry_copies import without_copies
-from ipchain.checkers.eventually import EventuallyChecker
-from ipchain.checkers.faults_strike import FaultsStrike
-from ipchain.checkers.following import FitsChecker
-from ipchain.checkers.guarantees import GuaranteeChecker, when_of
-from ipchain.checkers.held_blocks import SameLedgerAfterRefounding
-from ipchain.checkers.hotstuff_rules import HotStuffOrder, HotStuffRules
-from ipchain.checkers.law_expectations import (
+from ipchain.checkers.expectations.at_end import AtEndChecker
+from ipchain.checkers.expectations.decision import DecisionChecker
+from ipchain.checkers.expectations.eventually import EventuallyChecker
+from ipchain.checkers.expectations.law_expectations import (
     ConfidentialChecker,
     DealChecker,
     LegalEffectChecker,
@@ -31,30 +31,30 @@ from ipchain.checkers.law_expectations import (
     UnknownLawChecker,
     of_unknown_law,
 )
-from ipchain.checkers.ledgers import NothingLost, SameLedger
-from ipchain.checkers.limit import LimitChecker
-from ipchain.checkers.liveness import RegistersAgreeAfterFaults
-from ipchain.checkers.one_order import OneOrder
-from ipchain.checkers.outcome import OutcomeChecker
-from ipchain.checkers.pbft_rules import PbftRules
+from ipchain.checkers.expectations.limit import LimitChecker
+from ipchain.checkers.expectations.outcome import OutcomeChecker
+from ipchain.checkers.expectations.power import PowerChecker
+from ipchain.checkers.faults_strike import FaultsStrike
+from ipchain.checkers.governance.ballot_recount import DecisionsFollowFromBallots
+from ipchain.checkers.governance.each_ledger import OnEachLedger, Subject
+from ipchain.checkers.governance.held_blocks import SameLedgerAfterRefounding
+from ipchain.checkers.governance.refounding import RefoundedByClause
+from ipchain.checkers.governance.settings import EndorsedAsRequired, SchemaUnderstood
+from ipchain.checkers.guarantees import GuaranteeChecker, when_of
+from ipchain.checkers.ledger.ended_keys import KeysEndInTime
+from ipchain.checkers.ledger.ledgers import NothingLost, SameLedger
+from ipchain.checkers.ledger.liveness import RegistersAgreeAfterFaults
+from ipchain.checkers.ledger.one_order import OneOrder
+from ipchain.checkers.ledger.signatures import CertificatesVerify, SignedByItsOffice
+from ipchain.checkers.ledger.true_dates import TrueDates
+from ipchain.checkers.ledger.witness import WitnessAgrees
 from ipchain.checkers.plugin_check import PluginCheck
-from ipchain.checkers.power import PowerChecker
-from ipchain.checkers.raft_rules import RaftRules
-from ipchain.checkers.refounding import RefoundedByClause
-from ipchain.checkers.safety import NoFinalWithoutQuorum, OneLeader, OneLeaderOfPlugin, VotesOnce
 from ipchain.checkers.second_reading.due_dates import DueDates
 from ipchain.checkers.second_reading.lifecycle import LifeCycleRespected
 from ipchain.checkers.second_reading.register_rules import RegisterRules
 from ipchain.checkers.second_reading.title import OneOwner
 from ipchain.checkers.second_reading.tracker import Reader, share_tracker
-from ipchain.checkers.settings import EndorsedAsRequired, SchemaUnderstood
-from ipchain.checkers.signatures import CertificatesVerify, SignedByItsOffice
-from ipchain.checkers.steady_leader import SteadyLeader
-from ipchain.checkers.tendermint_rules import TendermintRules
-from ipchain.checkers.true_dates import TrueDates
 from ipchain.checkers.verdict import CheckCount, Checker, Finding, Guarantee, Record, Verdict, handler_of, say
-from ipchain.checkers.voters import voters_of
-from ipchain.checkers.witness import WitnessAgrees
 from ipchain.consensus.hotstuff.rules import RULES
 from ipchain.consensus.hotstuff.settings import HotStuffSettings
 from ipchain.consensus.pbft.epochs import interval_for

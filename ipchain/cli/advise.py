@@ -17,15 +17,15 @@ from ipchain.cli.options import PLAIN, Output, RunsFolder, check_jobs, check_see
 from ipchain.cli.printer import Printer
 from ipchain.cli.report import Lang, Open, try_to_show
 from ipchain.experiment.advice import search
-from ipchain.experiment.finished_runs import RunCache
-from ipchain.experiment.workers import WorkerPool
+from ipchain.experiment.comparisons.finished_runs import RunCache
+from ipchain.experiment.comparisons.workers import WorkerPool
 from ipchain.problems import ScenarioError
 from ipchain.report.comparison.folder import file_comparison
 from ipchain.report.folder import PAGE, point_latest, ready
 from ipchain.report.provenance import Stopwatch
-from ipchain.report.visible_text import as_json
 from ipchain.scenario.needs.reading import examine_needs
 from ipchain.sentences.catalogue import language_of
+from ipchain.sentences.visible_text import as_json
 
 
 def advise(

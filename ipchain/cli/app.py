@@ -21,8 +21,8 @@ from ipchain.cli.exit_codes import Exit
 from ipchain.errors import ComputerError, InvariantViolation, NothingToRun, UsageError, require_linux
 from ipchain.problems import ScenarioError, has_errors, shortened
 from ipchain.report.build import version_line
-from ipchain.report.visible_text import visible_text
 from ipchain.scenario_driver.gc_pause import gc_paused
+from ipchain.sentences.visible_text import visible_text
 
 
 class Verb(Struct, frozen=True):

@@ -10,7 +10,7 @@ from ipchain.cli.options import Force, Quiet, flag
 from ipchain.errors import UsageError
 from ipchain.report.archive.citation import bibtex
 from ipchain.report.archive.writing import citation_of, run_folders, write_archive
-from ipchain.report.visible_text import visible_text
+from ipchain.sentences.visible_text import visible_text
 
 
 def archive(

@@ -11,25 +11,25 @@ from typing import Annotated, Final
 from cyclopts import Parameter
 from msgspec.structs import replace
 
+from ipchain.answers.asking import Offers, answer_to, kind_of, offers_of, question_from
+from ipchain.answers.compose import warnings_of
+from ipchain.answers.model import Asked, Rerun
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.json_output import print_json
 from ipchain.cli.options import PLAIN, Output, RunsFolder, flag
 from ipchain.cli.printer import Printer
 from ipchain.errors import UsageError
-from ipchain.report.answer.asking import Offers, answer_to, kind_of, offers_of, question_from
-from ipchain.report.answer.compose import warnings_of
-from ipchain.report.answer.model import Asked, Rerun
 from ipchain.report.data.stored import StoredFacts
 from ipchain.report.document.blocks import Block, Paragraph
 from ipchain.report.document.terminal import BLANK
 from ipchain.report.folder import behind_latest
 from ipchain.report.terminal import question_lines
-from ipchain.report.visible_text import as_json
 from ipchain.scenario.sections.metric_words import PAID
 from ipchain.scenario.sections.questions import SLOTS
 from ipchain.scenario_driver.gc_pause import gc_paused
 from ipchain.sentences.catalogue import ENGLISH, Language, language_of, or_english
 from ipchain.sentences.sentence import Section
+from ipchain.sentences.visible_text import as_json
 from ipchain.suggestions import listed
 
 _RUNS: Final = Path("runs")

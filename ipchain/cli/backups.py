@@ -27,7 +27,7 @@ from ipchain.node.storage.disk import FolderOnDisk
 from ipchain.node.storage.opening import copy_store, restore_store
 from ipchain.node.storage.vault import count_changed
 from ipchain.recovery.record_chain import StoreIdentity
-from ipchain.report.visible_text import visible_text
+from ipchain.sentences.visible_text import visible_text
 
 Office = Annotated[str, Parameter(help="The code of the office, such as EM.")]
 Copy = Annotated[Path, Parameter(help="The file with the copy.")]

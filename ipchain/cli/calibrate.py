@@ -21,10 +21,10 @@ from ipchain.errors import ComputerError, UsageError
 from ipchain.experiment.calibration import Fidelity, Pair, compare_ledgers
 from ipchain.experiment.transports import Speed
 from ipchain.node.measured_costs import ROUNDS, Costs, measure_costs
-from ipchain.report.visible_text import visible_text
 from ipchain.scenario.loader import load
 from ipchain.scenario.sections.costs import prices_text
 from ipchain.scenario.yaml.writing import quoted
+from ipchain.sentences.visible_text import visible_text
 
 _TOLD: Final = {
     "sign_ns": "sign 300 bytes",

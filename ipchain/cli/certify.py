@@ -12,8 +12,8 @@ from ipchain.cli.options import Force, Json, flag
 from ipchain.cli.verify import EXITS, Lang
 from ipchain.report.certificate_files import write_certificates
 from ipchain.report.verification import say
-from ipchain.report.visible_text import as_json, visible_text
 from ipchain.sentences.catalogue import ENGLISH, language_of
+from ipchain.sentences.visible_text import as_json, visible_text
 
 _HERE: Final = Path()
 

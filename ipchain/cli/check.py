@@ -16,7 +16,6 @@ from ipchain.experiment.plan import found
 from ipchain.problems import IGNORED, SPELLING, Problem, has_errors, in_order
 from ipchain.report.folder import writable, write_whole
 from ipchain.report.github import is_github
-from ipchain.report.visible_text import visible_text
 from ipchain.scenario.checking.estimate import estimate, in_turn
 from ipchain.scenario.checking.left_out import left_out
 from ipchain.scenario.describing.explain import describe_votes
@@ -32,6 +31,7 @@ from ipchain.scenario.reading.repair import rewritten
 from ipchain.scenario.sections.comparison import describe_comparison
 from ipchain.sentences.amounts import counted
 from ipchain.sentences.clauses import as_sentence
+from ipchain.sentences.visible_text import visible_text
 
 
 def check(

@@ -9,14 +9,14 @@ from typing import Annotated, Final
 from cyclopts import Parameter
 from msgspec.structs import replace
 
+from ipchain.answers.what_changed import WhatChanged, what_changed
 from ipchain.cli.comparisons import code_of
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.json_output import print_json
 from ipchain.cli.options import PLAIN, Output, flag
 from ipchain.errors import UsageError
-from ipchain.experiment.estimates import describe_how_to_measure, figure_named, figures_of
+from ipchain.experiment.comparisons.estimates import describe_how_to_measure, figure_named, figures_of
 from ipchain.problems import InvalidValue
-from ipchain.report.answer.what_changed import WhatChanged, what_changed
 from ipchain.report.comparison.build_summary import comparison_summary
 from ipchain.report.comparison.folder import is_comparison, read_comparison, write_analysis
 from ipchain.report.comparison.side_by_side import put_side_by_side, side_lines
@@ -26,11 +26,11 @@ from ipchain.report.document.blocks import Paragraph
 from ipchain.report.document.terminal import BLANK, Terminal
 from ipchain.report.result_folder import DamagedRun
 from ipchain.report.run_folder import read_run, read_summary
-from ipchain.report.visible_text import as_json
 from ipchain.scenario.sections.comparison import Compared
 from ipchain.scenario_driver.gc_pause import gc_paused
 from ipchain.sentences.catalogue import ENGLISH, Language, language_of, or_english
 from ipchain.sentences.sentence import Section
+from ipchain.sentences.visible_text import as_json
 from ipchain.suggestions import did_you_mean
 
 SEVERAL: Final = "name folders of runs, or the folder of one comparison"

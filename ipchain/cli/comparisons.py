@@ -3,7 +3,7 @@
 Finished runs are kept in `.finished` beside the runs as they finish, so that the same command goes on after an
 interruption, and a command with more seeds plays only what is new.
 
-Not here: playing (`ipchain.experiment.comparison`) and filing (`ipchain.report.comparison.folder`).
+Not here: playing (`ipchain.experiment.comparisons.comparison`) and filing (`ipchain.report.comparison.folder`).
 """
 
 import hashlib
@@ -20,10 +20,10 @@ from ipchain.cli.exit_codes import Exit
 from ipchain.cli.play import ComparisonDone, KeepTrace, RunSettings
 from ipchain.cli.printer import Printer, transport_label
 from ipchain.experiment.advice.advice import Advice
-from ipchain.experiment.comparison import Comparison, Standing, compare
-from ipchain.experiment.finished_runs import RunCache
+from ipchain.experiment.comparisons.comparison import Comparison, Standing, compare
+from ipchain.experiment.comparisons.finished_runs import RunCache
+from ipchain.experiment.comparisons.workers import WorkerPool, each
 from ipchain.experiment.plan import PlannedComparison
-from ipchain.experiment.workers import WorkerPool, each
 from ipchain.names import Micros
 from ipchain.report.advice.sheet import advice_lines
 from ipchain.report.advice.wording import headline
@@ -41,9 +41,9 @@ from ipchain.report.folder import PAGE
 from ipchain.report.folder_names import LONGEST, slug
 from ipchain.report.github import is_github
 from ipchain.report.provenance import Stopwatch
-from ipchain.report.visible_text import as_json
 from ipchain.scenario.describing.writer import kept_source
 from ipchain.sentences.catalogue import Language, or_english
+from ipchain.sentences.visible_text import as_json
 from ipchain.version import VERSION, code_sha256
 
 CACHE: Final = ".finished"

@@ -19,8 +19,8 @@ from ipchain.identity.key_history import Renewal
 from ipchain.identity.purposes import KeyRole
 from ipchain.node.keys import ConsortiumFile, consortium_of, read_card, read_consortium, renewed, write_consortium
 from ipchain.node.keys.changes import read_change
-from ipchain.report.visible_text import visible_text
 from ipchain.scenario.loader import load
+from ipchain.sentences.visible_text import visible_text
 
 consortium = App(
     name="consortium",

@@ -38,7 +38,6 @@ from ipchain.office.confidential_request import deposit_request
 from ipchain.office.disclosure import Disclosure
 from ipchain.office.queries import Answer, ContentsCheck, ContentsQuery, Question
 from ipchain.problems import InvalidValue
-from ipchain.report.visible_text import visible_text
 from ipchain.rights import clauses
 from ipchain.rights.actions import Action, Deposit, Erase, HandOut, Publish
 from ipchain.rights.calendar import is_ordinal
@@ -47,6 +46,7 @@ from ipchain.rights.items import DEPOSIT_KINDS, Deposited
 from ipchain.rights.legal_profile import Term
 from ipchain.scenario.data.law_editions import edition_of
 from ipchain.scenario.yaml.values import legal_term
+from ipchain.sentences.visible_text import visible_text
 from ipchain.text_files import encoding_shown
 
 contents = App(

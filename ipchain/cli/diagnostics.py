@@ -8,7 +8,7 @@ import msgspec
 
 from ipchain.cli.json_output import print_json
 from ipchain.problems import IGNORED, Problem, render
-from ipchain.report.visible_text import visible_text
+from ipchain.sentences.visible_text import visible_text
 
 Format = Literal["text", "json", "github"]
 

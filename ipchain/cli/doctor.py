@@ -21,7 +21,7 @@ from ipchain.errors import ComputerError, UsageError, require_linux
 from ipchain.node.broker.errors import BrokerMissing
 from ipchain.node.broker.program import find_program
 from ipchain.report.build import dependencies, python_line, version_line
-from ipchain.report.visible_text import visible_text
+from ipchain.sentences.visible_text import visible_text
 
 State = Literal["fine", "advice", "stops"]
 

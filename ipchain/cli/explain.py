@@ -10,7 +10,6 @@ from cyclopts import Parameter
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import AllowLarge, flag
 from ipchain.names import OfficeId
-from ipchain.report.visible_text import visible_text
 from ipchain.scenario.data.law_editions import cited_values
 from ipchain.scenario.data.offices import is_real, names_of, real_codes
 from ipchain.scenario.describing import explain as plainly
@@ -18,6 +17,7 @@ from ipchain.scenario.describing.writer import resolved as written_out
 from ipchain.scenario.files import SUFFIX, shipped_scenarios
 from ipchain.scenario.loader import load
 from ipchain.scenario_driver.random_faults import with_chaos
+from ipchain.sentences.visible_text import visible_text
 
 
 def explain(

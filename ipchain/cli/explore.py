@@ -11,14 +11,14 @@ from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import flag
 from ipchain.consensus.catalogue import MODELS
 from ipchain.errors import UsageError
-from ipchain.exploration.diagram import story_diagram
-from ipchain.exploration.explore import Exploration, exploration
-from ipchain.exploration.global_state import Allowed, Step
-from ipchain.exploration.search import Found, NoLongerApplies, Progress
-from ipchain.exploration.story_file import replay, save
 from ipchain.plugins.plugin import Plugin
 from ipchain.problems import shortened
 from ipchain.report.folder import writable
+from ipchain.search.exploration.diagram import story_diagram
+from ipchain.search.exploration.explore import Exploration, exploration
+from ipchain.search.exploration.global_state import Allowed, Step
+from ipchain.search.exploration.search import Found, NoLongerApplies, Progress
+from ipchain.search.exploration.story_file import replay, save
 from ipchain.sentences.amounts import counted
 
 USUAL: Final = Allowed()

@@ -13,8 +13,8 @@ from ipchain.report.comparison.tables import comparison_tables
 from ipchain.report.data.stored import stored_facts
 from ipchain.report.export import Export, ExportFormat, run_files, table_files
 from ipchain.report.run_folder import read_run
-from ipchain.report.visible_text import visible_text
 from ipchain.scenario_driver.gc_pause import gc_paused
+from ipchain.sentences.visible_text import visible_text
 
 To = Annotated[ExportFormat, flag("--to", help="The format of the files; st96 writes the registers as WIPO's XML.")]
 

@@ -48,7 +48,6 @@ from ipchain.office.confidential_request import DepositRequest
 from ipchain.office.state import is_entry_of
 from ipchain.office.used_references import NUMBER_USED, REFERENCE_USED
 from ipchain.problems import InvalidValue, shortened
-from ipchain.report.visible_text import visible_text
 from ipchain.rights.action_fields import action_with, fields_of
 from ipchain.rights.actions import DEPOSIT_VERBS, VERBS, Action, Awaits, Extend, HandOut, Homes, License, RoyaltyTerms
 from ipchain.rights.acts import ACTS
@@ -60,6 +59,7 @@ from ipchain.scenario.sections.steps.duties import Royalty
 from ipchain.scenario.yaml.money import CURRENCIES, money
 from ipchain.scenario.yaml.values import legal_term
 from ipchain.sentences.reasons import OF_REGISTERS
+from ipchain.sentences.visible_text import visible_text
 from ipchain.suggestions import nearest
 from ipchain.trace import AdmissionRefused, EntryExecuted
 

@@ -23,10 +23,10 @@ from ipchain.report.findings.file import Finding, shipped_findings
 from ipchain.report.findings.shown import FindingShown, Shown, shown
 from ipchain.report.folder import on_this_computer
 from ipchain.report.page.words import Words
-from ipchain.report.visible_text import visible_text
 from ipchain.scenario.yaml.writing import one_line
 from ipchain.sentences.catalogue import ENGLISH, Language, language_of
 from ipchain.sentences.sentence import Section
+from ipchain.sentences.visible_text import visible_text
 
 _say: Final = Section("terminal")
 

@@ -22,18 +22,10 @@ from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import PLAIN, Output, check_jobs, flag
 from ipchain.consensus.catalogue import MODELS
 from ipchain.errors import ComputerError, UsageError
-from ipchain.experiment.fuzz.campaign import Breach, Campaign, Played, is_model, play_for, schedule_of, variant_of
-from ipchain.experiment.fuzz.guidance import Corpus, Lineage
-from ipchain.experiment.fuzz.hash_seeds import SAME_TRACE, Process, begin, differing, started
-from ipchain.experiment.fuzz.law import LAW, smallest
-from ipchain.experiment.fuzz.ledgers import LEDGERS
-from ipchain.experiment.fuzz.overlay import not_judged
-from ipchain.experiment.fuzz.schedule import NEWEST, Draw, is_at_least, preload
+from ipchain.experiment.comparisons.workers import WorkerPool
 from ipchain.experiment.plan import cells_where
 from ipchain.experiment.processes import Processes
 from ipchain.experiment.runner import Signatures
-from ipchain.experiment.shrinking.reproduction import CRASH, PLUGIN_CRASH
-from ipchain.experiment.workers import WorkerPool
 from ipchain.names import MINUTE
 from ipchain.plugins.mistakes import BrokenProgram, PluginError, not_repeatable
 from ipchain.problems import shortened
@@ -44,6 +36,14 @@ from ipchain.scenario.files import SUFFIX
 from ipchain.scenario.loader import load
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.comparison import Choice
+from ipchain.search.fuzz.campaign import Breach, Campaign, Played, is_model, play_for, schedule_of, variant_of
+from ipchain.search.fuzz.guidance import Corpus, Lineage
+from ipchain.search.fuzz.hash_seeds import SAME_TRACE, Process, begin, differing, started
+from ipchain.search.fuzz.law import LAW, smallest
+from ipchain.search.fuzz.ledgers import LEDGERS
+from ipchain.search.fuzz.overlay import not_judged
+from ipchain.search.fuzz.schedule import NEWEST, Draw, is_at_least, preload
+from ipchain.search.shrinking.reproduction import CRASH, PLUGIN_CRASH
 
 _RANGE: Final = re.compile(r"(\d{1,18})(?:-(\d{1,18}))?", re.ASCII)
 _SHARD: Final = re.compile(r"(\d{1,6})/(\d{1,6})", re.ASCII)
@@ -363,7 +363,7 @@ def _shrink(
 ) -> None:
     """The smallest case of every kind of finding, from the first schedule that showed it."""
     from ipchain.cli.shrink import REGRESSIONS, describe, save  # noqa: PLC0415 - few campaigns shrink
-    from ipchain.experiment.shrinking.shrink import shrink  # noqa: PLC0415 - the same
+    from ipchain.search.shrinking.shrink import shrink  # noqa: PLC0415 - the same
 
     for (check, _), lineage in findings.items():
         left = Deadline.after(_SHRUNK_WITHIN_US).left_us

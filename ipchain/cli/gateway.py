@@ -10,8 +10,8 @@ from ipchain.cli.options import flag
 from ipchain.cli.running_office import Data, Folder, Running, data_of, office_code
 from ipchain.errors import ComputerError, UsageError, require_linux
 from ipchain.node.local_network.gateways import LOOPBACK, TOKEN, publish_address, token_in
-from ipchain.report.visible_text import visible_text
 from ipchain.scenario.files import names_a_folder
+from ipchain.sentences.visible_text import visible_text
 
 
 def gateway(

@@ -28,7 +28,6 @@ from ipchain.register_files.records import (
     Taken,
     UnreadableRegister,
 )
-from ipchain.report.visible_text import visible_text
 from ipchain.rights.importing import part_of
 from ipchain.rights.law import OfficeLaw, office_law
 from ipchain.rights.legal_profile import Kind
@@ -47,6 +46,7 @@ from ipchain.scenario.files import data_files_in
 from ipchain.scenario.reading.binding import write_fields
 from ipchain.scenario.yaml.values import calendar_date
 from ipchain.scenario.yaml.writing import flow, quoted
+from ipchain.sentences.visible_text import visible_text
 from ipchain.suggestions import did_you_mean, listed
 
 _MOST_REFUSED: Final = 20

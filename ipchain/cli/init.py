@@ -10,8 +10,8 @@ from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import Force, flag
 from ipchain.cli.scenarios import SCHEMA_FILE, example, with_schema, write_files
 from ipchain.errors import UsageError
-from ipchain.report.visible_text import visible_text
 from ipchain.scenario.files import NEEDS_SUFFIX
+from ipchain.sentences.visible_text import visible_text
 
 _FIRST_FILE: Final = "my-question.ipchain.yaml"
 _FIRST: Final = b"""\

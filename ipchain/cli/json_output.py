@@ -5,7 +5,7 @@ import json
 import re
 import sys
 
-from ipchain.report.visible_text import json_visible
+from ipchain.sentences.visible_text import json_visible
 
 
 def print_json(document: bytes) -> None:

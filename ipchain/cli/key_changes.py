@@ -40,7 +40,7 @@ from ipchain.node.keys.key_store import later_names, next_key, open_key
 from ipchain.node.local_network.state import status_advice
 from ipchain.node.storage.disk import FolderOnDisk
 from ipchain.recovery.record_chain import StoreIdentity
-from ipchain.report.visible_text import visible_text
+from ipchain.sentences.visible_text import visible_text
 from ipchain.trace import AdmissionRefused, EntryExecuted, KeyChanged
 
 TIMEOUT_S: Final = 60

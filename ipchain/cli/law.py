@@ -25,7 +25,6 @@ from ipchain.node.control_client import ControlClient
 from ipchain.node.control_messages import LawMotion, LawStatus
 from ipchain.node.local_network.state import status_advice
 from ipchain.node.presence import data_option
-from ipchain.report.visible_text import visible_text
 from ipchain.rights.clauses import EDITIONS
 from ipchain.scenario.data.law_editions import (
     InvalidLaw,
@@ -36,6 +35,7 @@ from ipchain.scenario.data.law_editions import (
     installed_law,
     profiles_under,
 )
+from ipchain.sentences.visible_text import visible_text
 
 OPEN_DAYS: Final = 30
 _POLL_S: Final = 0.05

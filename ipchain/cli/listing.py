@@ -13,7 +13,6 @@ from ipchain.cli.options import PLAIN, Output
 from ipchain.consensus.catalogue import MODELS
 from ipchain.plugins.plugin import Kind as PluginKind
 from ipchain.plugins.plugin import installed
-from ipchain.report.visible_text import visible_text
 from ipchain.scenario.data.offices import known_codes, real_codes
 from ipchain.scenario.describing.lexicon import reasons
 from ipchain.scenario.files import indexed, shipped_cases, shipped_needs, shipped_scenarios
@@ -25,6 +24,7 @@ from ipchain.scenario.sections.expectations import ANY_GUARANTEE, BUILT_IN, CHEC
 from ipchain.scenario.sections.faults import FAULT
 from ipchain.scenario.sections.metric_words import ANY_METRIC
 from ipchain.scenario.sections.top_level import TOP
+from ipchain.sentences.visible_text import visible_text
 
 What = Literal[
     "offices", "models", "faults", "checks", "metrics", "reasons", "examples", "languages", "mappings", "pairs",

@@ -36,9 +36,9 @@ from ipchain.node.local_network.offices import command_of, data_of, start_office
 from ipchain.node.local_network.renewal import reload_broker, renew_certificates, served_expiry
 from ipchain.node.local_network.state import NetworkState, Region, folder_option, locked, require_state
 from ipchain.node.presence import is_present
-from ipchain.report.visible_text import visible_text
 from ipchain.scenario.loader import load
 from ipchain.scenario.parts import refuse_for_real_offices
+from ipchain.sentences.visible_text import visible_text
 
 HERE: Final = Path("network")
 

@@ -26,7 +26,7 @@ from ipchain.node.keys import make_keys
 from ipchain.node.keys.cards import NAME
 from ipchain.node.keys.key_file import MODERATE
 from ipchain.node.keys.key_store import FILES, seal_again
-from ipchain.report.visible_text import visible_text
+from ipchain.sentences.visible_text import visible_text
 
 node = App(
     name="node",

@@ -35,7 +35,7 @@ from ipchain.node.start import configure_process, run_node
 from ipchain.node.storage.disk import check_access
 from ipchain.node.storage.errors import StorageStopped
 from ipchain.recovery.record_chain import StoreIdentity
-from ipchain.report.visible_text import visible_text
+from ipchain.sentences.visible_text import visible_text
 
 EXITS: Final = (
     "Exit codes: 0 stopped as requested, 2 wrong usage, 4 a problem with permissions, keys, broker or store, "

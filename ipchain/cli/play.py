@@ -10,14 +10,14 @@ from typing import Literal
 
 from msgspec import Struct
 
+from ipchain.answers.causes import causes_of
 from ipchain.cli.deadline import Deadline
 from ipchain.cli.exit_codes import Exit
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.plan import Plan, PlannedComparison, PlannedRun
-from ipchain.experiment.run_facts import RunFacts
 from ipchain.experiment.runner import Observer, Progress, Signatures, run
 from ipchain.experiment.transports import Speed, Transport, budget_us
 from ipchain.names import Micros
-from ipchain.report.answer.causes import causes_of
 from ipchain.report.document.blocks import Block
 from ipchain.report.progress import RunDisplay
 from ipchain.report.provenance import Stopwatch, reproduce_run

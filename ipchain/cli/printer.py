@@ -22,8 +22,8 @@ from ipchain.report.document.terminal import Terminal, find_width
 from ipchain.report.github import annotations, is_github
 from ipchain.report.summary import together
 from ipchain.report.terminal import ShownRun, conclusion, failures, header, one_of_several, one_run
-from ipchain.report.visible_text import visible_text
 from ipchain.scenario.reading.figures import span_text
+from ipchain.sentences.visible_text import visible_text
 from ipchain.version import VERSION
 
 _UNWATCHED_US: Final = 30 * SECOND

@@ -10,13 +10,13 @@ from pathlib import Path
 import msgspec
 from msgspec.structs import replace
 
+from ipchain.answers.model import OutcomeDifference
 from ipchain.cli.play import Batch, RunSettings
 from ipchain.experiment.advice.advice import Advice
 from ipchain.experiment.advice.replays import is_replay
 from ipchain.experiment.plan import PlannedComparison, PlannedRun, Selection
 from ipchain.register_files.records import OLD_READING
 from ipchain.report.advice.sheet import ADVICE, advice_page
-from ipchain.report.answer.model import OutcomeDifference
 from ipchain.report.comparison.folder import SHOWN, is_comparison
 from ipchain.report.comparison.summary import ComparisonSummary
 from ipchain.report.data import ledgers

@@ -10,7 +10,7 @@ from ipchain.cli.options import flag
 from ipchain.errors import NothingToRun, UsageError
 from ipchain.node.recording import SUFFIX
 from ipchain.node.replay import Difference, replay
-from ipchain.report.visible_text import visible_text
+from ipchain.sentences.visible_text import visible_text
 from ipchain.version import code_sha256
 
 

@@ -12,8 +12,8 @@ from ipchain.cli.options import RunsFolder, flag
 from ipchain.errors import UsageError
 from ipchain.report.page.sections import Reader
 from ipchain.report.rewrite import USUAL_READER, write_page_again
-from ipchain.report.visible_text import visible_text
 from ipchain.sentences.catalogue import language_of
+from ipchain.sentences.visible_text import visible_text
 
 _RUNS: Final = Path("runs")
 

@@ -30,13 +30,13 @@ from ipchain.report.provenance import Provenance
 from ipchain.report.result_folder import DamagedRun, ResultFolder
 from ipchain.report.run_folder import old_readings
 from ipchain.report.summary import Summary
-from ipchain.report.visible_text import visible_text
 from ipchain.scenario.data.parsed_registers import decode_registers
 from ipchain.scenario.files import ScenarioText
 from ipchain.scenario.loader import cell_of, cells_of, load_text, text_of
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.comparison import MOST_RUNS
 from ipchain.sentences.catalogue import language_of
+from ipchain.sentences.visible_text import visible_text
 from ipchain.version import VERSION, code_sha256, is_earlier_release
 
 _MOST_NAMED: Final = 5

@@ -35,9 +35,7 @@ from ipchain.experiment.plan import (
 )
 from ipchain.experiment.transports import BY_PROCESSES, Speed, Transport
 from ipchain.report.folder import PAGE, point_latest, ready
-from ipchain.report.moments import clock
 from ipchain.report.summary import together
-from ipchain.report.visible_text import as_json, visible_text
 from ipchain.scenario.checking.estimate import Estimate, estimate, in_turn
 from ipchain.scenario.describing.explain import timeline
 from ipchain.scenario.loader import cells_of
@@ -46,6 +44,8 @@ from ipchain.scenario.parts import models_of, promise_of_models
 from ipchain.scenario.sections.comparison import describe_comparison
 from ipchain.sentences.amounts import counted
 from ipchain.sentences.catalogue import language_of
+from ipchain.sentences.moments import clock
+from ipchain.sentences.visible_text import as_json, visible_text
 
 if TYPE_CHECKING:
     from ipchain.cli.reproduce import Reproduction

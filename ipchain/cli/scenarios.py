@@ -14,11 +14,11 @@ from cyclopts import App, Parameter
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import Force
 from ipchain.errors import ComputerError, UsageError
-from ipchain.report.visible_text import visible_text
 from ipchain.scenario.describing.json_schema import SCHEMA_ID, scenario_schema
 from ipchain.scenario.files import NEEDS_SUFFIX, shipped_cases, shipped_needs, shipped_scenarios
 from ipchain.scenario.loader import load
 from ipchain.scenario.needs import reading
+from ipchain.sentences.visible_text import visible_text
 
 SCHEMA_FILE: Final = "ipchain.schema.json"
 

@@ -29,12 +29,12 @@ from ipchain.names import RightId
 from ipchain.node.control_messages import EntryTold, RightTold
 from ipchain.node.local_network.state import status_advice
 from ipchain.problems import shortened
-from ipchain.report.visible_text import visible_text
 from ipchain.rights.items import Deposited
 from ipchain.rights.lifecycle import PHASE, Phase, State
 from ipchain.rights.view import LicenceView, RightView
 from ipchain.sentences.amounts import counted
 from ipchain.sentences.sentence import Count
+from ipchain.sentences.visible_text import visible_text
 
 
 def show(

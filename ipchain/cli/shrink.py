@@ -1,6 +1,6 @@
 """`ipchain shrink`: the smallest scenario that still breaks the same check, as a file to keep.
 
-Not here: how it gets smaller (`ipchain.experiment.shrinking`).
+Not here: how it gets smaller (`ipchain.search.shrinking`).
 """
 
 import shlex
@@ -19,18 +19,18 @@ from ipchain.cli.json_output import print_json
 from ipchain.cli.options import PLAIN, Output, check_jobs, check_seed, flag
 from ipchain.diagram.model import Diagram
 from ipchain.errors import UsageError
+from ipchain.experiment.comparisons.workers import WorkerPool
 from ipchain.experiment.explanation import explanation, explanation_of_error
 from ipchain.experiment.runner import Signatures, run_through
-from ipchain.experiment.shrinking.reproduction import CRASH, PLUGIN_CRASH, failure
-from ipchain.experiment.shrinking.shrink import Shrunk, shrink
-from ipchain.experiment.workers import WorkerPool
 from ipchain.problems import ScenarioError, shortened
 from ipchain.report.folder import ready, write_whole
-from ipchain.report.visible_text import visible_text
 from ipchain.scenario.completing.guarantees import built_in_guarantees
 from ipchain.scenario.files import SUFFIX
 from ipchain.scenario.loader import cells_of, load
 from ipchain.scenario.parts import ledgers_of, link_guarantees
+from ipchain.search.shrinking.reproduction import CRASH, PLUGIN_CRASH, failure
+from ipchain.search.shrinking.shrink import Shrunk, shrink
+from ipchain.sentences.visible_text import visible_text
 from ipchain.suggestions import did_you_mean, listed
 
 REGRESSIONS: Final = Path("regressions")

@@ -10,8 +10,8 @@ from ipchain.cli.exit_codes import Exit
 from ipchain.cli.json_output import print_json
 from ipchain.cli.options import Json, flag
 from ipchain.report.verification import Verdict, bytes_of, verify_certificate
-from ipchain.report.visible_text import as_json
 from ipchain.sentences.catalogue import ENGLISH, language_of
+from ipchain.sentences.visible_text import as_json
 
 EXITS: Final[Mapping[Verdict, Exit]] = {
     "genuine": Exit.HELD,

@@ -28,7 +28,7 @@ from ipchain.interop.consortium_keys import SUFFIX, read_keys
 from ipchain.node.certifying import with_voucher_of
 from ipchain.node.control_client import ControlClient
 from ipchain.report.verification import bytes_of, fingerprint_of, verify_certificate
-from ipchain.report.visible_text import visible_text
+from ipchain.sentences.visible_text import visible_text
 
 
 def vouch(

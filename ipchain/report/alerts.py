@@ -6,7 +6,7 @@ A register may fail while the verdict is HOLDS, and a run may exit non-zero whil
 from collections.abc import Iterator, Sequence
 from typing import Final, NamedTuple
 
-from ipchain.report.answer.model import RegisterState
+from ipchain.answers.model import RegisterState
 from ipchain.report.markdown import ENDED
 from ipchain.report.summary import CheckWord, Summary, VerdictWord, shows_a_break
 from ipchain.scenario.sections.expectations import is_needed

@@ -6,7 +6,7 @@ from pathlib import Path
 from typing import Literal, NamedTuple
 
 from ipchain.errors import UsageError
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.register_files.st96 import NEVER_CARRIED, NOT_CARRIED, as_st96
 from ipchain.report.folder import write_whole
 from ipchain.report.register_tables import Names

@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from ipchain.errors import ComputerError
-from ipchain.report.visible_text import visible_text
+from ipchain.sentences.visible_text import visible_text
 
 if TYPE_CHECKING:  # `ipchain check` imports this module, and needs no checkers
     from ipchain.report.summary import Summary

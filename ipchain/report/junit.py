@@ -24,8 +24,8 @@ from ipchain.report.alerts import Alert, find_run_alerts
 from ipchain.report.markdown import answer_lines, expected, headword
 from ipchain.report.provenance import reproduce_run
 from ipchain.report.summary import CheckWord, Judged, Summary, shows_a_break
-from ipchain.report.visible_text import visible_text
 from ipchain.scenario.sections.expectations import is_needed
+from ipchain.sentences.visible_text import visible_text
 
 _OUTCOMES: Final = {
     (True, "does-not-hold"): ("failure", "does not hold"),

@@ -4,7 +4,7 @@ from typing import Annotated
 
 from msgspec import Meta, Struct
 
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.interop.layers import score
 from ipchain.metrics.packets import PARTS, Direction, directions
 from ipchain.report.metric_summary import Measured

@@ -4,8 +4,8 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Final
 
-from ipchain.report.answer.layout import Texts, layout_of
-from ipchain.report.answer.model import Answer, StepLine, as_text
+from ipchain.answers.layout import Texts, layout_of
+from ipchain.answers.model import Answer, StepLine, as_text
 from ipchain.report.document.blocks import (
     Block,
     Bullets,
@@ -23,18 +23,18 @@ from ipchain.report.document.blocks import (
 )
 from ipchain.report.document.markdown import as_markdown
 from ipchain.report.measures import MeasureLine, name_topic
-from ipchain.report.moments import clock, figure
 from ipchain.report.provenance import reproduce_run
 from ipchain.report.summary import SIMULATED, FaultStruck, Judged, Measured, PlayedLive, StepTaken, Summary, VerdictWord
 from ipchain.report.timeline.layout import format_for_markdown
-from ipchain.report.visible_text import visible_text
 from ipchain.sentences.amounts import counted
 from ipchain.sentences.catalogue import ENGLISH, Language
 from ipchain.sentences.clauses import say
 from ipchain.sentences.localized import LocalizedText
+from ipchain.sentences.moments import clock, figure
 from ipchain.sentences.reasons import OF_REGISTERS
 from ipchain.sentences.sentence import Section
 from ipchain.sentences.translation import translated
+from ipchain.sentences.visible_text import visible_text
 
 english: Final = Section("terminal")
 

@@ -5,7 +5,7 @@ from typing import Annotated, Final, Literal
 
 from msgspec import Meta, Struct
 
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.governance.constitution import KINDS, Constitution, RotatingChair, electorates_over_turns
 from ipchain.governance.electorate import Chamber, Electorate
 from ipchain.governance.game import blocking_game

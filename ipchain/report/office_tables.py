@@ -7,7 +7,7 @@ from bisect import bisect_left, insort
 from collections import Counter
 from collections.abc import Iterator
 
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.governance.constitution import KINDS, Constitution, electorate_of
 from ipchain.governance.power import mean_shapley_shubik, power_over_turns
 from ipchain.metrics.entries import Entries

@@ -7,8 +7,8 @@ decide whether a run has repeated. Times, metrics and wording are not compared.
 from collections.abc import Iterator
 from typing import Final, NamedTuple
 
+from ipchain.answers.model import OutcomeDifference
 from ipchain.experiment.advice.advice import Advice
-from ipchain.report.answer.model import OutcomeDifference
 from ipchain.report.comparison.summary import ComparisonSummary
 from ipchain.report.summary import Summary
 

@@ -11,9 +11,9 @@ from typing import Final, NamedTuple, TextIO, TypeVar
 
 from ipchain.experiment.runner import Observer, Progress
 from ipchain.names import MINUTE, SECOND, Micros
-from ipchain.report.moments import clock, wall
 from ipchain.scenario.checking.estimate import rough_time
 from ipchain.sentences.amounts import counted
+from ipchain.sentences.moments import clock, wall
 from ipchain.sentences.sentence import Section
 
 say: Final = Section("terminal")

@@ -20,8 +20,8 @@ from ipchain.experiment.plan import is_archive, is_stored_run
 from ipchain.report.build import commit, dependencies, python_line
 from ipchain.report.folder import PROVENANCE, Contents
 from ipchain.report.summary import Summary
-from ipchain.report.visible_text import as_json
 from ipchain.scenario.model import Scenario
+from ipchain.sentences.visible_text import as_json
 from ipchain.version import VERSION, code_sha256
 
 FORMAT: Final = "ipchain.provenance/1"

@@ -12,18 +12,18 @@ from typing import Any, Final
 
 from msgspec import Struct, json
 
+from ipchain.answers.causes import Causes, causes_of
 from ipchain.diagram.model import Diagram
 from ipchain.encoding import encode
 from ipchain.errors import InvariantViolation
 from ipchain.experiment.explanation import explanation
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import Result
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import OfficeId
 from ipchain.office.messages import BlockRecord
 from ipchain.plugins.mistakes import not_repeatable
 from ipchain.plugins.plugin import register
-from ipchain.report.answer.causes import Causes, causes_of
 from ipchain.report.data import ledgers
 from ipchain.report.data.run import FILE, collect_run_data
 from ipchain.report.folder import INPUTS, PAGE, PARSED_REGISTERS, SUMMARY, Contents, Outcome, PlaceTaken, write_at
@@ -33,13 +33,13 @@ from ipchain.report.markdown import sheet
 from ipchain.report.page.render import page
 from ipchain.report.provenance import Invocation, with_provenance
 from ipchain.report.summary import Summary, made_from, summarise
-from ipchain.report.visible_text import as_json
 from ipchain.scenario.data.parsed_registers import ParsedRegister, encode_registers
 from ipchain.scenario.describing.writer import kept_beside, kept_source, resolved
 from ipchain.scenario.loader import cells_of
 from ipchain.scenario.model import Scenario
 from ipchain.scenario_driver.gc_pause import gc_paused
 from ipchain.sentences.catalogue import ENGLISH, Language, or_english
+from ipchain.sentences.visible_text import as_json
 from ipchain.version import code_sha256
 
 FORMAT: Final = "ipchain.ledger/1"

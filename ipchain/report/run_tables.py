@@ -8,7 +8,7 @@ from typing import Final
 
 import msgspec
 
-from ipchain.experiment.run_facts import Ballot, Motion, RunFacts
+from ipchain.experiment.facts.run_facts import Ballot, Motion, RunFacts
 from ipchain.names import Micros, OfficeId
 from ipchain.report.data.stored import stored_facts
 from ipchain.report.figure_columns import new_ones_last

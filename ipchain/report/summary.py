@@ -12,18 +12,18 @@ from typing import Annotated, Any, Final, Literal
 import msgspec
 from msgspec import Meta, Struct
 
-from ipchain.checkers.lost_votes import LostVote, lost_vote_notices
-from ipchain.checkers.true_dates import skip_notices
+from ipchain.answers.causes import Causes
+from ipchain.answers.compose import answer_of, draft_of
+from ipchain.answers.model import Answer
+from ipchain.checkers.consensus.lost_votes import LostVote, lost_vote_notices
+from ipchain.checkers.ledger.true_dates import skip_notices
 from ipchain.checkers.verdict import Finding, Verdict
 from ipchain.consensus.catalogue import MODELS
-from ipchain.experiment.run_facts import RunFacts, StepResult
+from ipchain.experiment.facts.run_facts import RunFacts, StepResult
 from ipchain.experiment.runner import Result
 from ipchain.experiment.transports import LiveRun, Transport
 from ipchain.metrics.metric import Measurement
 from ipchain.names import Micros
-from ipchain.report.answer.causes import Causes
-from ipchain.report.answer.compose import answer_of, draft_of
-from ipchain.report.answer.model import Answer
 from ipchain.report.costs import cost_remarks
 from ipchain.report.link_summary import LedgerRun, LinkMeasured, links_measured
 from ipchain.report.measures import MeasureLine, describe_measures

@@ -8,11 +8,11 @@ from typing import Final
 from msgspec import Struct
 from msgspec.structs import replace
 
+from ipchain.answers.layout import GROUNDS_SHOWN, Explained, explained, layout_of
+from ipchain.answers.model import Answer, Asked, StepLine, as_text
 from ipchain.diagram.model import Diagram
 from ipchain.names import Micros
 from ipchain.report.alerts import find_run_alerts
-from ipchain.report.answer.layout import GROUNDS_SHOWN, Explained, explained, layout_of
-from ipchain.report.answer.model import Answer, Asked, StepLine, as_text
 from ipchain.report.document.blocks import Block, Content, Hanging, Paragraph, Span
 from ipchain.report.document.terminal import BLANK, Tone, count_columns, labelled
 from ipchain.report.folder import PAGE, Outcome
@@ -27,18 +27,18 @@ from ipchain.report.markdown import (
     lateness,
 )
 from ipchain.report.measures import MeasureLine, name_topic
-from ipchain.report.moments import clock, wall
 from ipchain.report.summary import Judged, Summary, VerdictWord, shows_a_break
 from ipchain.report.timeline.condense import condense
 from ipchain.report.timeline.layout import STEP_TONES, format_for_terminal, list_footnotes
 from ipchain.report.timeline.model import Timeline
-from ipchain.report.visible_text import visible_text
 from ipchain.scenario.model import Scenario
 from ipchain.sentences.amounts import counted
 from ipchain.sentences.catalogue import ENGLISH, Language
 from ipchain.sentences.clauses import ask, say
 from ipchain.sentences.localized import LocalizedText
+from ipchain.sentences.moments import clock, wall
 from ipchain.sentences.sentence import Section
+from ipchain.sentences.visible_text import visible_text
 
 english: Final = Section("terminal")
 

@@ -8,9 +8,9 @@ from ipchain.experiment.validation.rows import Figure, Measurement, Rerun, Row, 
 from ipchain.names import SECOND, Micros
 from ipchain.report.document.blocks import Block, Paragraph, Span, Table
 from ipchain.report.document.terminal import BLANK, Tone, aligned, labelled
-from ipchain.report.moments import wall
 from ipchain.report.progress import periodic_lines
 from ipchain.sentences.amounts import counted
+from ipchain.sentences.moments import wall
 
 _TONES: Final[Mapping[Finding, Tone]] = {
     Finding.HOLDS: "good",

@@ -35,13 +35,13 @@ from ipchain.names import OfficeId
 from ipchain.node.keys.cards import fingerprint
 from ipchain.node.keys.consortium import consortium_in
 from ipchain.problems import ScenarioError, shortened
-from ipchain.report.visible_text import visible_text
 from ipchain.rights.actions import Assign
 from ipchain.rights.confidential_action import CONFIDENTIAL_PREFIX
 from ipchain.scenario_driver.known_keys import keys_at_start
 from ipchain.sentences.catalogue import ENGLISH, Language
 from ipchain.sentences.clauses import day
 from ipchain.sentences.sentence import Section, Sentence
+from ipchain.sentences.visible_text import visible_text
 from ipchain.text_files import text_in
 
 Verdict = Literal["genuine", "demonstration", "not-proven", "not-genuine", "unreadable"]

@@ -9,7 +9,7 @@
 A change is made to the loaded scenario. The file without a step would tell another story: without its `pay` step, a fee
 is not played at all. A new value is read by the loader, and only what it alters is taken over.
 
-Not here: playing the changed story (`ipchain.experiment.replays`).
+Not here: playing the changed story (`ipchain.answers.replays`).
 """
 
 from collections.abc import Callable, Collection, Iterator, Mapping

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Final
 import pytest
 
 if TYPE_CHECKING:  # pytest loads this module at every start
-    from ipchain.report.answer.model import Answer
+    from ipchain.answers.model import Answer
 
 _COUNTED_AS: Final = {state: f"with a {state} register" for state in ("split", "broken", "stalled")}
 """pytest's last line has these counts beside its own: `181 passed, 60 with a split register`."""
@@ -22,7 +22,7 @@ _MOST_PER_FILE: Final = 3
 def properties(answer: "Answer | None") -> list[tuple[str, object]]:
     """The properties of a test that carry this answer."""
     from ipchain.report.markdown import first_lines  # noqa: PLC0415 - see above
-    from ipchain.report.visible_text import visible_text  # noqa: PLC0415 - see above
+    from ipchain.sentences.visible_text import visible_text  # noqa: PLC0415 - see above
 
     if answer is None:
         return []

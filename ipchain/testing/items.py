@@ -16,24 +16,25 @@ from typing import Any, Final
 import pytest
 
 from ipchain.errors import IpchainError, NothingToRun
-from ipchain.experiment import comparison, runner
+from ipchain.experiment import runner
+from ipchain.experiment.comparisons import comparison
+from ipchain.experiment.comparisons.tally import Check, worst
+from ipchain.experiment.comparisons.workers import WorkerPool
 from ipchain.experiment.explanation import explanation
 from ipchain.experiment.plan import cells_where, is_stored_input, seeds_of
-from ipchain.experiment.tally import Check, worst
-from ipchain.experiment.workers import WorkerPool
 from ipchain.report.alerts import find_run_alerts
 from ipchain.report.comparison.build_summary import comparison_summary
 from ipchain.report.comparison.questions import short_reply
 from ipchain.report.markdown import ENDED, VERDICTS, how_many_hold
-from ipchain.report.moments import clock
 from ipchain.report.provenance import reproduce_run
 from ipchain.report.summary import Judged, Summary, VerdictWord, made_from, summarise
-from ipchain.report.visible_text import visible_text
 from ipchain.scenario.describing.writer import resolved
 from ipchain.scenario.files import SUFFIX, CodeAccess
 from ipchain.scenario.loader import cell_of, load, text_of
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.comparison import Cell
+from ipchain.sentences.moments import clock
+from ipchain.sentences.visible_text import visible_text
 from ipchain.testing.answers import properties
 from ipchain.testing.lock import difference
 from ipchain.testing.unmet import Unmet, WishUnmet

@@ -6,16 +6,16 @@ from typing import Final
 
 from msgspec import Struct, structs
 
+from ipchain.answers.layout import Explained, Texts, layout_of
+from ipchain.answers.model import Asked, RegisterState, StepLine
+from ipchain.answers.replies import reply_to
+from ipchain.answers.rows import Row, rows_of, with_reasons, written_rows
+from ipchain.answers.short import heading, short_of
 from ipchain.api.result import Result, reading_of
 from ipchain.experiment.advice.advice import Advice
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.problems import MOST_PROBLEMS
 from ipchain.report.advice.wording import facts, headline, runs_made
-from ipchain.report.answer.layout import Explained, Texts, layout_of
-from ipchain.report.answer.model import Asked, RegisterState, StepLine
-from ipchain.report.answer.replies import reply_to
-from ipchain.report.answer.rows import Row, rows_of, with_reasons, written_rows
-from ipchain.report.answer.short import heading, short_of
 from ipchain.report.comparison.answer import answer_of
 from ipchain.report.comparison.summary import ComparisonSummary
 from ipchain.report.page.alone import picture_alone

@@ -8,9 +8,9 @@ from typing import Final, Literal
 
 from msgspec import Struct
 
+from ipchain.answers.short import heading
 from ipchain.checkers.verdict import Finding
-from ipchain.experiment.run_facts import RunFacts
-from ipchain.report.answer.short import heading
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.report.comparison.summary import ComparisonSummary
 from ipchain.scenario.completing.requirements import requirement
 from ipchain.scenario.completing.run_names import RunNames

@@ -10,13 +10,13 @@ from typing import Any, Final, Literal
 
 from msgspec import Struct
 
-from ipchain.experiment.replays import Replays, can_replay, differ
-from ipchain.experiment.run_facts import RunFacts
-from ipchain.report.answer.causes import inset
-from ipchain.report.answer.model import Reply
-from ipchain.report.answer.replies import reply_to
-from ipchain.report.answer.rows import Row
-from ipchain.report.answer.short import heading, short_of
+from ipchain.answers.causes import inset
+from ipchain.answers.model import Reply
+from ipchain.answers.replays import Replays, can_replay, differ
+from ipchain.answers.replies import reply_to
+from ipchain.answers.rows import Row
+from ipchain.answers.short import heading, short_of
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.report.comparison.summary import QuestionTold
 from ipchain.scenario.changes import Change, Unplayable, differences
 from ipchain.scenario.completing.change_names import change_name, row_name

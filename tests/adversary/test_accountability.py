@@ -3,7 +3,7 @@
 import pytest
 from liars import broken, lies, play, refusals, story
 
-from ipchain.checkers.accusations import OnlyLiarsAccused
+from ipchain.checkers.consensus.accusations import OnlyLiarsAccused
 from ipchain.identity.keys import IdealSignatures
 from ipchain.office import equivocation_detector
 from ipchain.scenario.loader import parse

@@ -5,11 +5,11 @@ from dataclasses import replace
 import pytest
 from liars import broken, lies, play, story
 
-from ipchain.experiment.fuzz.schedule import drawn
 from ipchain.experiment.runner import run
 from ipchain.scenario.completing.guarantees import byzantine_offices
 from ipchain.scenario.loader import parse
 from ipchain.scenario.sections.faults import Byzantine, Fault
+from ipchain.search.fuzz.schedule import drawn
 
 pytestmark = pytest.mark.slow
 

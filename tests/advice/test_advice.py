@@ -13,8 +13,8 @@ from msgspec.structs import replace
 import ipchain
 from ipchain.cli.app import main
 from ipchain.cli.schema import advice_schema
-from ipchain.experiment.comparison import compare
-from ipchain.experiment.workers import WorkerPool
+from ipchain.experiment.comparisons.comparison import compare
+from ipchain.experiment.comparisons.workers import WorkerPool
 from ipchain.report.advice import wording
 from ipchain.report.advice.sheet import advice_lines, advice_page
 from ipchain.scenario.data.offices import known_codes

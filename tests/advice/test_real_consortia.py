@@ -9,8 +9,8 @@ import pytest
 import ipchain
 from ipchain.experiment.advice.choice import Adviser
 from ipchain.experiment.advice.judge import Judge, Unplayed
-from ipchain.experiment.comparison import compare
-from ipchain.experiment.workers import WorkerPool
+from ipchain.experiment.comparisons.comparison import compare
+from ipchain.experiment.comparisons.workers import WorkerPool
 from ipchain.report.advice import wording
 from ipchain.report.advice.sheet import advice_page
 from ipchain.scenario.loader import load_text

@@ -12,8 +12,8 @@ from ipchain.experiment.advice.choice import Adviser
 from ipchain.experiment.advice.decisions import Rules
 from ipchain.experiment.advice.judge import Judge
 from ipchain.experiment.advice.search import advise
-from ipchain.experiment.comparison import compare
-from ipchain.experiment.workers import WorkerPool
+from ipchain.experiment.comparisons.comparison import compare
+from ipchain.experiment.comparisons.workers import WorkerPool
 from ipchain.report.advice.sheet import advice_page
 from ipchain.scenario.data.offices import known_codes
 from ipchain.scenario.loader import load_text

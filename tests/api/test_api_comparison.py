@@ -8,9 +8,9 @@ from shared_runs import TWO, compared, two
 import ipchain
 from ipchain.api.errors import NoSuchName
 from ipchain.errors import UsageError
-from ipchain.experiment import comparison as experiment
-from ipchain.experiment.finished_runs import RunCache
-from ipchain.experiment.workers import WorkerPool
+from ipchain.experiment.comparisons import comparison as experiment
+from ipchain.experiment.comparisons.finished_runs import RunCache
+from ipchain.experiment.comparisons.workers import WorkerPool
 from ipchain.report.comparison.build_summary import comparison_summary
 
 CELLS = ("raft+equal", "raft+weighted", "pbft+equal", "pbft+weighted")

@@ -7,9 +7,9 @@ import sys
 import time
 from typing import get_args
 
-from ipchain.experiment.fuzz.campaign import find_violations
-from ipchain.experiment.fuzz.schedule import Draw
-from ipchain.experiment.fuzz.tuning import ModelName
+from ipchain.search.fuzz.campaign import find_violations
+from ipchain.search.fuzz.schedule import Draw
+from ipchain.search.fuzz.tuning import ModelName
 
 
 def rate(model, draw, schedules):

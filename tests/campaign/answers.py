@@ -20,20 +20,20 @@ sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "sentences"))
 from answer_oracle import falsehoods
 
 from ipchain.adversary.catalogue import is_possible_under
+from ipchain.answers.compose import answer_of
 from ipchain.consensus.catalogue import MODELS
-from ipchain.experiment.comparison import compare
-from ipchain.experiment.fuzz.overlay import with_random_faults
-from ipchain.experiment.fuzz.schedule import drawn
+from ipchain.experiment.comparisons.comparison import compare
+from ipchain.experiment.comparisons.workers import WorkerPool
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.plan import seeds_of
-from ipchain.experiment.run_facts import RunFacts
 from ipchain.experiment.runner import run
-from ipchain.experiment.workers import WorkerPool
-from ipchain.report.answer.compose import answer_of
 from ipchain.report.comparison.build_summary import comparison_summary
 from ipchain.report.comparison.questions import short_reply
 from ipchain.scenario.files import shipped_scenarios
 from ipchain.scenario.loader import examine, load
 from ipchain.scenario.sections.faults import Byzantine, Fault
+from ipchain.search.fuzz.overlay import with_random_faults
+from ipchain.search.fuzz.schedule import drawn
 
 
 def shipped():

@@ -16,14 +16,14 @@ import sys
 import tempfile
 from pathlib import Path
 
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.answers.causes import causes_of
+from ipchain.answers.replies import reply_to
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
-from ipchain.experiment.shrinking.plain_data import file_of, text_of
-from ipchain.report.answer.causes import causes_of
-from ipchain.report.answer.replies import reply_to
 from ipchain.scenario.completing.questions import questions_of
 from ipchain.scenario.files import shipped_scenarios
 from ipchain.scenario.loader import load
+from ipchain.search.shrinking.plain_data import file_of, text_of
 from ipchain.sentences.catalogue import LANGUAGES
 
 FILES = {name.rpartition("/")[2]: Path(str(file)) for name, file in shipped_scenarios()}

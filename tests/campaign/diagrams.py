@@ -20,15 +20,15 @@ from ipchain.cli.deadline import Deadline  # noqa: E402
 from ipchain.consensus.catalogue import MODELS  # noqa: E402
 from ipchain.diagram.rows import MOST_LINES  # noqa: E402
 from ipchain.errors import InvariantViolation  # noqa: E402
+from ipchain.experiment.comparisons.workers import WorkerPool  # noqa: E402
 from ipchain.experiment.explanation import explanation  # noqa: E402
-from ipchain.experiment.fuzz.schedule import drawn  # noqa: E402
 from ipchain.experiment.runner import run, run_through  # noqa: E402
-from ipchain.experiment.shrinking.shrink import shrink  # noqa: E402
-from ipchain.experiment.workers import WorkerPool  # noqa: E402
 from ipchain.names import SECOND  # noqa: E402
 from ipchain.report.data.run import collect_run_data  # noqa: E402
 from ipchain.report.page.render import page  # noqa: E402
 from ipchain.scenario.loader import parse  # noqa: E402
+from ipchain.search.fuzz.schedule import drawn  # noqa: E402
+from ipchain.search.shrinking.shrink import shrink  # noqa: E402
 
 
 def first_explained(mutant, schedules):

@@ -14,13 +14,13 @@ from collections import Counter
 from itertools import combinations
 from unittest import mock
 
+from ipchain.answers.compose import draft_of
 from ipchain.checkers.verdict import Finding
 from ipchain.consensus.catalogue import MODELS
-from ipchain.experiment.fuzz.settings import drawn_emergency
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run_through
 from ipchain.office.history import blocks_of
-from ipchain.report.answer.compose import draft_of
+from ipchain.search.fuzz.settings import drawn_emergency
 from ipchain.simulation.office_host import OfficeHost
 from ipchain.simulation.refounding import Refoundings
 from ipchain.simulation.world import SimulatedWorld

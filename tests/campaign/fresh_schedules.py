@@ -10,8 +10,8 @@ import sys
 import time
 from typing import get_args
 
-from ipchain.experiment.fuzz.campaign import find_violations
-from ipchain.experiment.fuzz.tuning import ModelName
+from ipchain.search.fuzz.campaign import find_violations
+from ipchain.search.fuzz.tuning import ModelName
 
 
 def main():

@@ -10,7 +10,7 @@ import sys
 from fractions import Fraction
 from math import comb, exp, lgamma, log
 
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
 from ipchain.scenario.loader import parse
 

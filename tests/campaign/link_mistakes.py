@@ -11,8 +11,6 @@ from contextlib import contextmanager
 import pytest
 from msgspec.structs import replace
 
-from ipchain.experiment.fuzz.campaign import find_violations
-from ipchain.experiment.fuzz.schedule import NEWEST
 from ipchain.interop import border, proofs
 from ipchain.interop.border import Border
 from ipchain.interop.exchange import Exchange
@@ -26,6 +24,8 @@ from ipchain.interop.sharing import Sharing
 from ipchain.rights import crossing, judge
 from ipchain.rights.ruling import Entered, Refused
 from ipchain.rights.shared_record import SharedRecord
+from ipchain.search.fuzz.campaign import find_violations
+from ipchain.search.fuzz.schedule import NEWEST
 
 MOST_SEEDS = 1000
 

@@ -14,9 +14,9 @@ from datetime import timedelta
 from msgspec import structs
 
 import ipchain
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.answers.standard_questions import further_questions, standard_questions
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
-from ipchain.experiment.standard_questions import further_questions, standard_questions
 from ipchain.report.data.head import gather_named
 from ipchain.report.data.picture import gather_picture
 from ipchain.report.data.story import gather_story

@@ -26,13 +26,13 @@ sys.path[:0] = [str(Path(__file__).parents[1] / folder) for folder in ("consensu
 from registry import BY_ID  # noqa: E402 - found by the line above
 
 from ipchain.errors import InvariantViolation  # noqa: E402
-from ipchain.experiment.fuzz.campaign import play  # noqa: E402
-from ipchain.experiment.fuzz.schedule import drawn  # noqa: E402
-from ipchain.experiment.shrinking.search import endless  # noqa: E402
-from ipchain.experiment.shrinking.shrink import Shrunk, shrink  # noqa: E402
-from ipchain.experiment.workers import WorkerPool  # noqa: E402
+from ipchain.experiment.comparisons.workers import WorkerPool  # noqa: E402
 from ipchain.names import SECOND  # noqa: E402
 from ipchain.scenario.loader import parse  # noqa: E402
+from ipchain.search.fuzz.campaign import play  # noqa: E402
+from ipchain.search.fuzz.schedule import drawn  # noqa: E402
+from ipchain.search.shrinking.search import endless  # noqa: E402
+from ipchain.search.shrinking.shrink import Shrunk, shrink  # noqa: E402
 
 LEAST = {
     "R31": (2, "two offices; a leader's first entry is enough"),

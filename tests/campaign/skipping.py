@@ -16,7 +16,7 @@ from statistics import mean, median
 from typing import NamedTuple
 
 from ipchain.checkers.verdict import Finding
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
 from ipchain.report.costs import paid_by_office
 from ipchain.scenario.loader import parse

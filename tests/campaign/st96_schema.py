@@ -19,7 +19,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "rights"))
 from st96_round_trip import drawn_story, round_trip
 
 import ipchain
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
 from ipchain.rights.law import laws_of
 from ipchain.scenario.files import shipped_cases, shipped_scenarios

@@ -7,8 +7,7 @@ import pytest
 from causes import FILES, judged
 from msgspec import structs
 
-from ipchain.experiment import replays
-from ipchain.report.answer import causes
+from ipchain.answers import causes, replays
 
 QUICK = (
     "asia-cut-off",

@@ -3,7 +3,7 @@
 import pytest
 from emergencies import judged
 
-from ipchain.checkers.held_blocks import HeldBlocks
+from ipchain.checkers.governance.held_blocks import HeldBlocks
 from ipchain.consensus.catalogue import MODELS
 
 

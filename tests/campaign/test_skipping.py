@@ -6,7 +6,7 @@ import pytest
 from skipping import MODELS, NO_JITTER, compared, drawn, played
 
 from ipchain.checkers.verdict import Finding
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
 from ipchain.report.office_tables import series_table
 from ipchain.report.summary import made_from, summarise

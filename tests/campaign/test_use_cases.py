@@ -14,11 +14,11 @@ from legal_model import clauses_in
 from raw_run import Run
 from wording import pattern, with_grounds
 
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.answers import queries
+from ipchain.answers.compose import draft_of
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
 from ipchain.problems import ScenarioError
-from ipchain.report.answer import queries
-from ipchain.report.answer.compose import draft_of
 from ipchain.scenario.describing.writer import resolved
 from ipchain.scenario.loader import examine, load, load_text, parse, question_of, text_of
 from ipchain.sentences.clauses import day, law, say

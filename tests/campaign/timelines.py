@@ -11,8 +11,8 @@ sys.path.insert(0, str(Path(__file__).parents[1] / "report"))
 from timeline_oracle import find_disagreements
 
 from ipchain.consensus.catalogue import MODELS
-from ipchain.experiment.fuzz.campaign import LEDGERS, schedule_of
 from ipchain.experiment.runner import run
+from ipchain.search.fuzz.campaign import LEDGERS, schedule_of
 from ipchain.trace import FaultBegan
 
 TARGETS = (*MODELS, LEDGERS)

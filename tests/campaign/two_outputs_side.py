@@ -20,7 +20,7 @@ from tempfile import TemporaryDirectory
 
 import ipchain
 from ipchain.cli.app import main
-from ipchain.experiment.fuzz.campaign import schedule_of
+from ipchain.search.fuzz.campaign import schedule_of
 from ipchain.version import PACKAGE, VERSION
 
 # Every version answers to these paths.

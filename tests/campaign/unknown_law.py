@@ -14,7 +14,7 @@ from drawn_stories import played, story_of
 from legal_properties import falsehoods_in
 
 from ipchain.checkers.verdict import Finding
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 
 BY_LAW = {"window-closed", "window-open", "not-renewable", "too-early", "no-such-duty", "priority-too-late"}
 

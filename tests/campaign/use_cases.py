@@ -31,11 +31,11 @@ from legal_properties import clauses_of, wrong_in
 from msgspec.structs import replace
 from raw_run import Run
 
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.answers.causes import but_for
+from ipchain.answers.compose import answer_of, draft_of
+from ipchain.answers.replies import reply_to
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
-from ipchain.report.answer.causes import but_for
-from ipchain.report.answer.compose import answer_of, draft_of
-from ipchain.report.answer.replies import reply_to
 from ipchain.scenario.completing.questions import questions_of
 from ipchain.scenario.files import shipped
 from ipchain.scenario.loader import cells_of, load

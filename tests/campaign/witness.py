@@ -5,10 +5,10 @@ python tests/campaign/witness.py [NAME ...]
 
 import sys
 
+from ipchain.answers.compose import draft_of
 from ipchain.checkers.verdict import Finding
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
-from ipchain.report.answer.compose import draft_of
 from ipchain.scenario.files import shipped_scenarios
 from ipchain.scenario.loader import load
 

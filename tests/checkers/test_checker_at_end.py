@@ -2,7 +2,7 @@ import pytest
 from made_events import AURORA, BOREALIS, HALVES, OFFICES, ended, shown, watch
 from wording import wording
 
-from ipchain.checkers.at_end import AtEndChecker
+from ipchain.checkers.expectations.at_end import AtEndChecker
 from ipchain.checkers.verdict import Finding
 from ipchain.names import SECOND
 from ipchain.scenario.completing.display_names import Names

@@ -5,7 +5,7 @@ from made_events import OFFICES
 from test_checker_law import BROKEN, END, HOLDS, UNTESTED, expectation, judged
 from wording import wording
 
-from ipchain.checkers.law_expectations import ConfidentialChecker
+from ipchain.checkers.expectations.law_expectations import ConfidentialChecker
 from ipchain.scenario.sections.law_expectations import ReadBy
 from ipchain.trace import ContentsTried
 

@@ -3,10 +3,10 @@
 import pytest
 from made_events import AURORA, block, executed, filing, sale, started, tally_of
 
-from ipchain.checkers.counted_votes import ChainVotes, CommitVotes, Hub, LapSignatures, Terms
-from ipchain.checkers.safety import NoFinalWithoutQuorum
+from ipchain.checkers.consensus.counted_votes import ChainVotes, CommitVotes, Hub, LapSignatures, Terms
+from ipchain.checkers.consensus.safety import NoFinalWithoutQuorum
+from ipchain.checkers.consensus.voters import Voters
 from ipchain.checkers.second_reading.title import OneOwner
-from ipchain.checkers.voters import Voters
 from ipchain.trace import LeaderChosen, NodeProposed, QuorumReached, RoundEntered, VoteCast, VotersChanged
 
 FOUR = ("AU", "CN", "EM", "RU")

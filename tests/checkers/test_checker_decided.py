@@ -4,7 +4,7 @@ import pytest
 from made_events import asked, ended, fault, watch
 from wording import wording
 
-from ipchain.checkers.decision import DecisionChecker
+from ipchain.checkers.expectations.decision import DecisionChecker
 from ipchain.checkers.verdict import Finding
 from ipchain.names import MINUTE, SECOND
 from ipchain.scenario.sections.expectations import Decision, Expectation

@@ -9,11 +9,10 @@ import pytest
 from msgspec.structs import replace as changed
 from wording import wording
 
-from ipchain.checkers.ballot_recount import DecisionsFollowFromBallots, result, settled
+from ipchain.checkers.governance.ballot_recount import DecisionsFollowFromBallots, result, settled
 from ipchain.checkers.verdict import Finding
 from ipchain.consensus.pbft.settings import PbftSettings
 from ipchain.consensus.raft.settings import RaftSettings
-from ipchain.experiment.fuzz.votes import ballots, proposal
 from ipchain.experiment.generated_scenarios import filings, generated_scenario, office_codes, uniform_network
 from ipchain.experiment.runner import run
 from ipchain.governance import council
@@ -34,6 +33,7 @@ from ipchain.names import MILLISECOND, SECOND
 from ipchain.office.state import State
 from ipchain.rights.register import Registers
 from ipchain.scenario.loader import parse
+from ipchain.search.fuzz.votes import ballots, proposal
 from ipchain.trace import BallotTaken, DecisionEnacted, EntryExecuted, MotionDecided, MotionOpened
 
 A, B, C, D = OFFICES = office_codes(4)

@@ -4,7 +4,7 @@ import pytest
 from made_events import AURORA, executed, filing, tally_of
 from msgspec.structs import replace
 
-from ipchain.checkers.ended_keys import KeysEndInTime
+from ipchain.checkers.ledger.ended_keys import KeysEndInTime
 from ipchain.encoding import encode
 from ipchain.identity.key_changes import KeyRevocation, KeyRotation, encode_key_act
 from ipchain.ledger.key_registry import KEY_REPLACED, KEY_REVOKED

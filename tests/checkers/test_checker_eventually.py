@@ -1,7 +1,7 @@
 from made_events import AURORA, OFFICES, block, ended, executed, fault, filing, started, step, watch
 from wording import wording
 
-from ipchain.checkers.eventually import EventuallyChecker
+from ipchain.checkers.expectations.eventually import EventuallyChecker
 from ipchain.checkers.verdict import Finding
 from ipchain.metrics.metric import Folds
 from ipchain.names import SECOND

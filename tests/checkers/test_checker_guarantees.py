@@ -2,7 +2,7 @@ from made_events import block, ended, fault, step, watch
 from wording import wording
 
 from ipchain.checkers.guarantees import GuaranteeChecker
-from ipchain.checkers.ledgers import SameLedger
+from ipchain.checkers.ledger.ledgers import SameLedger
 from ipchain.checkers.verdict import Finding
 from ipchain.names import SECOND
 from ipchain.scenario.sections.expectations import Always, Expectation

@@ -3,7 +3,7 @@
 from made_events import AURORA, BOREALIS, executed, filing, sale, tally_of, watch
 from msgspec.structs import replace
 
-from ipchain.checkers.one_order import OneOrder
+from ipchain.checkers.ledger.one_order import OneOrder
 from ipchain.trace import Requested, RightRead
 
 FILED = executed(filing(), AURORA, height=1, reference="file")

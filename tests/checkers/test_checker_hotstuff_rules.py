@@ -3,8 +3,8 @@
 import pytest
 from made_events import tally_of
 
-from ipchain.checkers.hotstuff_rules import HotStuffRules
-from ipchain.checkers.voters import Voters
+from ipchain.checkers.consensus.hotstuff_rules import HotStuffRules
+from ipchain.checkers.consensus.voters import Voters
 from ipchain.trace import DecisionEnacted, NodeProposed, QuorumReached, VoteCast
 
 FOUR = ("AU", "CN", "EM", "RU")

@@ -6,7 +6,7 @@ import pytest
 from made_events import OFFICES, ended, shown, step, watch
 from wording import wording
 
-from ipchain.checkers.law_expectations import DealChecker, LegalEffectChecker, SettlesChecker
+from ipchain.checkers.expectations.law_expectations import DealChecker, LegalEffectChecker, SettlesChecker
 from ipchain.checkers.verdict import Finding
 from ipchain.names import SECOND
 from ipchain.scenario.sections.expectations import Expectation

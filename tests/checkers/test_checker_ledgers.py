@@ -12,7 +12,7 @@ from made_events import (
 )
 from msgspec.structs import replace
 
-from ipchain.checkers.ledgers import NothingLost, SameLedger
+from ipchain.checkers.ledger.ledgers import NothingLost, SameLedger
 from ipchain.names import SECOND
 from ipchain.trace import LOST_UNHEARD, CopyAsked, CopyConfirmed, StoreOpened
 

@@ -6,7 +6,7 @@ from hypothesis import strategies as st
 from made_events import ended, fault, step, watch
 from wording import wording
 
-from ipchain.checkers.limit import LimitChecker, is_within
+from ipchain.checkers.expectations.limit import LimitChecker, is_within
 from ipchain.checkers.verdict import Finding
 from ipchain.names import SECOND
 from ipchain.scenario.sections.expectations import Expectation, Limit

@@ -5,7 +5,7 @@ from made_events import AURORA, asked, block, executed, fault, filing, started, 
 from msgspec import structs
 from wording import pattern, wording
 
-from ipchain.checkers.liveness import RegistersAgreeAfterFaults
+from ipchain.checkers.ledger.liveness import RegistersAgreeAfterFaults
 from ipchain.names import SECOND
 from ipchain.trace import OfficeHalted, OfficeStopped
 

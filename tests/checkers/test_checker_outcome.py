@@ -1,6 +1,6 @@
 from made_events import ended, fault, step, watch
 
-from ipchain.checkers.outcome import OutcomeChecker
+from ipchain.checkers.expectations.outcome import OutcomeChecker
 from ipchain.checkers.verdict import Finding
 from ipchain.names import SECOND
 from ipchain.scenario.sections.expectations import Expectation, Outcome

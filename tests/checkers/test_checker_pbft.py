@@ -3,8 +3,8 @@
 import pytest
 from made_events import block, tally_of
 
-from ipchain.checkers.pbft_rules import PbftRules
-from ipchain.checkers.voters import Voters
+from ipchain.checkers.consensus.pbft_rules import PbftRules
+from ipchain.checkers.consensus.voters import Voters
 from ipchain.trace import CheckpointStable, DecisionEnacted, OfficeStarted, QuorumReached, VoteCast
 
 FOUR = ("AU", "CN", "EM", "RU")

@@ -9,7 +9,7 @@ import pytest
 from made_events import ended, watch
 from wording import pattern, wording
 
-from ipchain.checkers.power import PowerChecker
+from ipchain.checkers.expectations.power import PowerChecker
 from ipchain.checkers.verdict import Finding
 from ipchain.names import SECOND
 from ipchain.scenario.loader import parse
@@ -124,7 +124,7 @@ def test_a_run_that_was_cut_short_tells_nothing_about_its_end():
 
 
 def test_a_game_too_large_to_count_is_not_tested_instead_of_guessed(monkeypatch):
-    from ipchain.checkers import power
+    from ipchain.checkers.expectations import power
     from ipchain.governance.errors import GameTooLarge
 
     def endless(*_):

@@ -2,7 +2,7 @@
 
 from made_events import tally_of
 
-from ipchain.checkers.raft_rules import RaftRules
+from ipchain.checkers.consensus.raft_rules import RaftRules
 from ipchain.trace import LeaderChosen, OfficeStarted, QuorumReached, VoteCast, VotersChanged
 
 FOUR = ("AU", "CN", "EM", "RU")

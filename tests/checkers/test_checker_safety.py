@@ -3,8 +3,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 from made_events import block, tally_of
 
-from ipchain.checkers.safety import NoFinalWithoutQuorum, OneLeader, VotesOnce
-from ipchain.checkers.voters import Voters
+from ipchain.checkers.consensus.safety import NoFinalWithoutQuorum, OneLeader, VotesOnce
+from ipchain.checkers.consensus.voters import Voters
 from ipchain.trace import (
     DecisionEnacted,
     LeaderChosen,

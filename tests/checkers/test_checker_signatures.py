@@ -4,7 +4,7 @@ import pytest
 from made_events import AURORA, NOTARY, block, executed, filing, tally_of
 from msgspec.structs import replace
 
-from ipchain.checkers.signatures import CertificatesVerify, SignedByItsOffice
+from ipchain.checkers.ledger.signatures import CertificatesVerify, SignedByItsOffice
 from ipchain.identity.keys import Ed25519Signer, Ed25519Verifier
 from ipchain.ledger.transaction import PURPOSE
 from ipchain.trace import CertificateChecked, CertificateIssued, KeyChanged

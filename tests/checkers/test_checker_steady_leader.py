@@ -5,9 +5,9 @@ from dataclasses import replace
 import pytest
 from made_events import block, watch
 
-from ipchain.checkers.accusations import HonestProofsHold
-from ipchain.checkers.hotstuff_rules import HotStuffOrder
-from ipchain.checkers.steady_leader import QUIET, SteadyLeader
+from ipchain.checkers.consensus.accusations import HonestProofsHold
+from ipchain.checkers.consensus.hotstuff_rules import HotStuffOrder
+from ipchain.checkers.consensus.steady_leader import QUIET, SteadyLeader
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.hotstuff.chaining import EPOCH_STRIDE
 from ipchain.experiment.generated_scenarios import generated_scenario, uniform_network

@@ -3,8 +3,8 @@
 import pytest
 from made_events import tally_of
 
-from ipchain.checkers.tendermint_rules import TendermintRules
-from ipchain.checkers.voters import Voters
+from ipchain.checkers.consensus.tendermint_rules import TendermintRules
+from ipchain.checkers.consensus.voters import Voters
 from ipchain.trace import DecisionEnacted, VoteCast
 
 FOUR = ("AU", "CN", "EM", "RU")

@@ -7,8 +7,8 @@ from msgspec.structs import replace
 from ipchain.checkers import entry_copies
 from ipchain.checkers.guarantees import GuaranteeChecker
 from ipchain.checkers.judge import show_events
+from ipchain.checkers.ledger.signatures import SignedByItsOffice
 from ipchain.checkers.second_reading.title import OneOwner
-from ipchain.checkers.signatures import SignedByItsOffice
 from ipchain.checkers.verdict import Finding
 from ipchain.names import SECOND
 from ipchain.scenario.sections.expectations import Always, Expectation

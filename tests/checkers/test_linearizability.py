@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from ipchain.checkers.linearizability import InOrder, Operation, OutOfOrder, Undecided, linearize
+from ipchain.checkers.ledger.linearizability import InOrder, Operation, OutOfOrder, Undecided, linearize
 from ipchain.random_streams import RandomStream
 
 LABELLED = Path(__file__).with_name("labelled_histories.txt")

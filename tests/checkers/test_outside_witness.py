@@ -7,15 +7,15 @@ from functools import cache
 import pytest
 
 import ipchain
+from ipchain.answers.compose import draft_of
+from ipchain.answers.replies import reply_to
 from ipchain.checkers.verdict import Finding
 from ipchain.errors import UsageError
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
 from ipchain.metrics.witness import History
 from ipchain.names import SECOND
 from ipchain.node.keys.consortium import consortium_of
-from ipchain.report.answer.compose import draft_of
-from ipchain.report.answer.replies import reply_to
 from ipchain.scenario.loader import parse
 from ipchain.scenario.sections.questions import Question
 from ipchain.scenario.sections.witness import Witness

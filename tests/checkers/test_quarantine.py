@@ -3,7 +3,7 @@
 import pytest
 
 from ipchain.checkers.faults_strike import FaultsStrike
-from ipchain.checkers.ledgers import NothingLost
+from ipchain.checkers.ledger.ledgers import NothingLost
 from ipchain.trace import BlockCommitted, FaultBegan, FaultHit, OfficeStarted, OfficeStopped, StoreOpened
 
 

@@ -8,7 +8,8 @@ from types import SimpleNamespace
 
 import pytest
 
-from ipchain.experiment import processes, workers
+from ipchain.experiment import processes
+from ipchain.experiment.comparisons import workers
 from ipchain.report.certificate_files import write_certificates
 from ipchain.report.folder import behind_latest, point_latest
 

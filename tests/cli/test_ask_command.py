@@ -10,8 +10,8 @@ from commands import HEALTHY, ipchain, write
 from releases import RELEASED, unpack
 
 import ipchain as api
-from ipchain.report.visible_text import as_json
 from ipchain.scenario.sections.questions import SLOTS
+from ipchain.sentences.visible_text import as_json
 
 STORY = """\
 ipchain: 1

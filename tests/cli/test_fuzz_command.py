@@ -10,12 +10,12 @@ from ipchain.checkers.verdict import Finding
 from ipchain.cli.app import main
 from ipchain.consensus.pbft import committee
 from ipchain.errors import ComputerError
-from ipchain.experiment import workers
-from ipchain.experiment.fuzz import campaign
-from ipchain.experiment.fuzz.campaign import play, schedule_of
+from ipchain.experiment.comparisons import workers
 from ipchain.experiment.runner import run
 from ipchain.report.folder import write_whole
 from ipchain.scenario.loader import load
+from ipchain.search.fuzz import campaign
+from ipchain.search.fuzz.campaign import play, schedule_of
 
 
 @pytest.fixture(autouse=True)

@@ -8,12 +8,12 @@ import pytest
 from ipchain.cli.app import main
 from ipchain.consensus.pbft import committee
 from ipchain.errors import invariant
-from ipchain.experiment.fuzz.campaign import play
-from ipchain.experiment.shrinking.search import Search, TimeIsOver
-from ipchain.experiment.shrinking.shrink import shrink
-from ipchain.experiment.workers import WorkerPool
+from ipchain.experiment.comparisons.workers import WorkerPool
 from ipchain.office.state import State
 from ipchain.scenario.loader import load
+from ipchain.search.fuzz.campaign import play
+from ipchain.search.shrinking.search import Search, TimeIsOver
+from ipchain.search.shrinking.shrink import shrink
 
 
 @pytest.fixture(autouse=True)

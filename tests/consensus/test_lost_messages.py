@@ -8,8 +8,8 @@ import pytest
 from timed_cluster import TimedCluster
 
 from ipchain.consensus.catalogue import MODELS
-from ipchain.experiment.fuzz.tuning import may_be_away, pace, settings
 from ipchain.random_streams import RandomStream
+from ipchain.search.fuzz.tuning import may_be_away, pace, settings
 
 SEEDS = range(120)
 TIMEOUTS = 60

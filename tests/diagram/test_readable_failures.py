@@ -7,17 +7,17 @@ from house import PACKAGE
 from wording import pattern, wording
 
 import ipchain
-from ipchain.checkers.accusations import _INVALID
+from ipchain.checkers.consensus.accusations import _INVALID
 from ipchain.consensus.raft import election, following
 from ipchain.consensus.tendermint.algorithm import Algorithm
+from ipchain.experiment.comparisons.workers import WorkerPool
 from ipchain.experiment.explanation import explanation
-from ipchain.experiment.fuzz.campaign import schedule_of
 from ipchain.experiment.runner import run
-from ipchain.experiment.shrinking.reproduction import CRASH, PLUGIN_CRASH, Goal, breaks, failure
-from ipchain.experiment.shrinking.shrink import shrink
-from ipchain.experiment.workers import WorkerPool
 from ipchain.scenario.describing.explain import explain
 from ipchain.scenario.loader import text_of
+from ipchain.search.fuzz.campaign import schedule_of
+from ipchain.search.shrinking.reproduction import CRASH, PLUGIN_CRASH, Goal, breaks, failure
+from ipchain.search.shrinking.shrink import shrink
 from ipchain.trace.events import PeersAwaited
 
 TWO_VOTES = """\

@@ -14,11 +14,11 @@ The twin leaves out what `LEGITIMATE` names.
 import random
 from collections import Counter
 
+from ipchain.answers.steps import line_of
 from ipchain.api.play import asked_of
 from ipchain.checkers.verdict import Finding
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
-from ipchain.report.answer.steps import line_of
 from ipchain.trace import ContentsTried, DepositShown, DutyShown, ItemsShown, LifeShown, RecordShown, RegisterShown
 
 OFFICES = {"EM": {}, "EE": {}, "RU": {}, "QP": {"name": "Court", "near": "RU", "role": "court"}, "CH": {}, "JP": {}}

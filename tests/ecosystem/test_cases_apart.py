@@ -8,7 +8,7 @@ import yaml
 from same_law import PAUSE_S, broken, outcome, registers
 
 from ipchain.api.play import asked_of
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
 from ipchain.problems import ScenarioError
 

@@ -3,7 +3,7 @@
 import pytest
 from two_ledgers import EXTENDED, FILED, LICENSED, SHOWN, outcomes, played, seen, steps
 
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.trace import ItemsCopied, RegisterShown
 
 OFFICES = {"west": ("EM", "MT", "EE"), "east": ("JP", "KR", "SG")}

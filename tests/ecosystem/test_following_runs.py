@@ -5,11 +5,11 @@ from fractions import Fraction
 import pytest
 from two_ledgers import outcomes, played, scenario_of, steps, text_of
 
+from ipchain.answers.following import of_decision, of_registry
 from ipchain.checkers.verdict import Finding
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
 from ipchain.metrics.identities import Identities, pairs_of
-from ipchain.report.answer.following import of_decision, of_registry
 from ipchain.report.registry_summary import fits_measured, registry_measured
 from ipchain.scenario.describing.explain import describe_votes
 from ipchain.scenario.describing.writer import resolved

@@ -12,12 +12,12 @@ from two_ledgers import EXTENDED, FILED, outcomes, scenario_of, steps, text_of
 import ipchain
 from ipchain.api.errors import NoSuchName
 from ipchain.api.export import table
-from ipchain.experiment.fuzz.campaign import play, variant_of
+from ipchain.experiment.comparisons.workers import WorkerPool
 from ipchain.experiment.runner import run
-from ipchain.experiment.shrinking.shrink import shrink
-from ipchain.experiment.workers import WorkerPool
 from ipchain.scenario.describing.writer import resolved
 from ipchain.scenario.loader import cells_of, examine, parse
+from ipchain.search.fuzz.campaign import play, variant_of
+from ipchain.search.shrinking.shrink import shrink
 from ipchain.trace import CertificateIssued, EntryExecuted
 
 MARKS = """\

@@ -8,11 +8,11 @@ from two_ledgers import FILED, outcomes, played, scenario_of, seen, steps, text_
 from wording import with_grounds
 
 import ipchain
+from ipchain.answers.compose import answer_of
 from ipchain.checkers.verdict import Finding
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.metrics.packets import Journeys
 from ipchain.names import SECOND
-from ipchain.report.answer.compose import answer_of
 from ipchain.report.data.title_places import title_places
 from ipchain.report.summary import TERRITORIAL
 from ipchain.scenario.describing.writer import resolved

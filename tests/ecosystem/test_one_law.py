@@ -10,7 +10,7 @@ from wording import wording
 
 import ipchain
 from ipchain.checkers.verdict import Finding
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.interop.publishing import Publisher
 from ipchain.names import SECOND
 from ipchain.rights.acts import ACTS

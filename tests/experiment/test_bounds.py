@@ -7,12 +7,12 @@ import pytest
 from msgspec import structs
 
 from ipchain.consensus.raft.progress import Leadership
-from ipchain.experiment.fuzz.campaign import play
-from ipchain.experiment.fuzz.schedule import drawn
-from ipchain.experiment.fuzz.time_bounds import agrees_us, goes_on_us, settles_us
-from ipchain.experiment.fuzz.tuning import Pace
 from ipchain.names import MILLISECOND, SECOND
 from ipchain.scenario.sections.faults import Crash, Fault, MessageFault
+from ipchain.search.fuzz.campaign import play
+from ipchain.search.fuzz.schedule import drawn
+from ipchain.search.fuzz.time_bounds import agrees_us, goes_on_us, settles_us
+from ipchain.search.fuzz.tuning import Pace
 
 PACE = Pace(10 * MILLISECOND, 100 * MILLISECOND, 10 * MILLISECOND, 500, tiny=False)
 

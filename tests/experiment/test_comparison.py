@@ -6,14 +6,14 @@ import pytest
 from small_comparison import TEXT, small
 
 from ipchain.errors import ComputerError, InvariantViolation, UsageError
-from ipchain.experiment import comparison as at_work
-from ipchain.experiment.comparison import again, compare
-from ipchain.experiment.comparison_run import do
-from ipchain.experiment.estimates import Bootstrap, figures_of, weigh
-from ipchain.experiment.finished_runs import RunCache
+from ipchain.experiment.comparisons import comparison as at_work
+from ipchain.experiment.comparisons.comparison import again, compare
+from ipchain.experiment.comparisons.comparison_run import do
+from ipchain.experiment.comparisons.estimates import Bootstrap, figures_of, weigh
+from ipchain.experiment.comparisons.finished_runs import RunCache
+from ipchain.experiment.comparisons.workers import StartGate, WorkerPool, answers
 from ipchain.experiment.processes import BugInWorker
 from ipchain.experiment.runner import run
-from ipchain.experiment.workers import StartGate, WorkerPool, answers
 from ipchain.scenario.loader import cells_of
 
 ONE = WorkerPool(jobs=1)
@@ -144,7 +144,7 @@ def test_finished_runs_are_not_played_again(tmp_path, whole, monkeypatch):
     found = compare(small(), where=ONE, cache=RunCache(cache))
     assert found.made == 4
     assert same(found, whole)
-    monkeypatch.setattr("ipchain.experiment.workers.do", lambda _task: 1 / 0)
+    monkeypatch.setattr("ipchain.experiment.comparisons.workers.do", lambda _task: 1 / 0)
     assert same(compare(small(), where=ONE, cache=RunCache(cache)), whole)
 
 

@@ -5,8 +5,8 @@ from fractions import Fraction
 import pytest
 from msgspec import structs
 
-from ipchain.experiment.finished_runs import Finding, FinishedRun
-from ipchain.experiment.tally import Asked, checks_of, word_of_cell, word_of_run, worst
+from ipchain.experiment.comparisons.finished_runs import Finding, FinishedRun
+from ipchain.experiment.comparisons.tally import Asked, checks_of, word_of_cell, word_of_run, worst
 from ipchain.scenario.sections.expectations import ALL_RUNS, Runs
 
 WORDS = {"+": "holds", "-": "does-not-hold", "?": "not-tested"}

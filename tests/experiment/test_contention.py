@@ -5,10 +5,10 @@ import pytest
 from ipchain.checkers.verdict import Finding
 from ipchain.consensus.core import Observe
 from ipchain.consensus.raft.core import RaftCore
-from ipchain.experiment.fuzz.schedule import drawn, with_contested_right
 from ipchain.experiment.runner import run
 from ipchain.names import SECOND
 from ipchain.random_streams import RandomStream
+from ipchain.search.fuzz.schedule import drawn, with_contested_right
 from ipchain.trace import CopyConfirmed
 
 

@@ -3,11 +3,11 @@
 import pytest
 
 from ipchain.consensus.catalogue import MODELS
-from ipchain.experiment.fuzz.campaign import play
-from ipchain.experiment.fuzz.schedule import drawn, sometimes_with_liars, with_liars
-from ipchain.experiment.fuzz.votes import least_members
 from ipchain.random_streams import RandomStream
 from ipchain.scenario.completing.guarantees import byzantine_offices, promises
+from ipchain.search.fuzz.campaign import play
+from ipchain.search.fuzz.schedule import drawn, sometimes_with_liars, with_liars
+from ipchain.search.fuzz.votes import least_members
 
 BEAR_LIARS = [name for name, model in MODELS.items() if model.trust == "may lie"]
 

@@ -5,13 +5,13 @@ from functools import cache
 import pytest
 
 from ipchain.consensus.catalogue import MODELS
-from ipchain.experiment.fuzz.campaign import play, schedule_of
-from ipchain.experiment.fuzz.fault_kinds import KINDS
-from ipchain.experiment.fuzz.schedule import drawn
 from ipchain.names import SECOND
 from ipchain.scenario.describing.writer import resolved
 from ipchain.scenario.loader import load
 from ipchain.scenario.sections.expectations import Eventually
+from ipchain.search.fuzz.campaign import play, schedule_of
+from ipchain.search.fuzz.fault_kinds import KINDS
+from ipchain.search.fuzz.schedule import drawn
 
 
 @cache

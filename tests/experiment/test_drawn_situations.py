@@ -2,7 +2,7 @@
 
 import pytest
 
-from ipchain.experiment.fuzz.coverage import FAR_BEHIND, PROBES, situations_reached
+from ipchain.search.fuzz.coverage import FAR_BEHIND, PROBES, situations_reached
 from ipchain.trace import BlockCommitted, NodeProposed, RoundEntered, VoteCast
 
 

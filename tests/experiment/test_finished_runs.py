@@ -6,7 +6,15 @@ import msgspec
 import pytest
 
 from ipchain.errors import ComputerError
-from ipchain.experiment.finished_runs import DamagedRecord, Finding, FinishedRun, RunCache, key_of, line_of, read_line
+from ipchain.experiment.comparisons.finished_runs import (
+    DamagedRecord,
+    Finding,
+    FinishedRun,
+    RunCache,
+    key_of,
+    line_of,
+    read_line,
+)
 
 FOUND = Finding(
     id="one-ledger", word="holds", observed="at every moment", checks=9, first_bad_us=None, offices=(), built_in=True
@@ -124,7 +132,9 @@ def test_a_cache_that_cannot_be_written_is_an_error(tmp_path):
 
 
 def test_a_full_disk_is_an_error(tmp_path, monkeypatch):
-    monkeypatch.setattr("ipchain.experiment.finished_runs.os.write", lambda _descriptor, content: len(content) - 1)
+    monkeypatch.setattr(
+        "ipchain.experiment.comparisons.finished_runs.os.write", lambda _descriptor, content: len(content) - 1
+    )
     with pytest.raises(ComputerError, match="No space left"):
         RunCache(tmp_path / "runs.jsonl").put("k", run())
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
 from ipchain.report.data.messages import gather_messages
 from ipchain.scenario.files import LARGE, shipped_scenarios

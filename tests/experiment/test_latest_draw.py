@@ -7,12 +7,12 @@ import pytest
 
 from ipchain.cli import fuzz as command
 from ipchain.cli.app import main
-from ipchain.experiment.fuzz.campaign import Breach, play_for, schedule_of
-from ipchain.experiment.fuzz.schedule import drawn_history
 from ipchain.rights.clauses import EDITION_2026, NEWEST_EDITION
 from ipchain.scenario.data.law_editions import profiles_under
 from ipchain.scenario.describing.writer import resolved
 from ipchain.scenario.loader import parse
+from ipchain.search.fuzz.campaign import Breach, play_for, schedule_of
+from ipchain.search.fuzz.schedule import drawn_history
 
 
 @pytest.mark.parametrize("model", ["hub", "raft", "pbft"])

@@ -2,8 +2,8 @@
 
 import pytest
 
-from ipchain.experiment.fuzz.campaign import play_alone
-from ipchain.experiment.fuzz.schedule import drawn_story
+from ipchain.search.fuzz.campaign import play_alone
+from ipchain.search.fuzz.schedule import drawn_story
 
 SEEDS = {
     "a national phase has the transitional law of its international filing": 2000389,

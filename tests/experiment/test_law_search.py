@@ -9,17 +9,17 @@ from msgspec.structs import replace
 from ipchain.checkers.verdict import Finding
 from ipchain.cli import fuzz
 from ipchain.cli.app import main
-from ipchain.experiment.fuzz import campaign
-from ipchain.experiment.fuzz.campaign import play
-from ipchain.experiment.fuzz.law import events_of
-from ipchain.experiment.fuzz.schedule import drawn_story
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
 from ipchain.rights import dealing
 from ipchain.rights.right import plain
 from ipchain.rights.royalties import balance
 from ipchain.scenario.describing.writer import resolved
 from ipchain.scenario.loader import load, parse
+from ipchain.search.fuzz import campaign
+from ipchain.search.fuzz.campaign import play
+from ipchain.search.fuzz.law import events_of
+from ipchain.search.fuzz.schedule import drawn_story
 from ipchain.trace import EntryExecuted
 
 

@@ -5,9 +5,9 @@ from datetime import UTC, datetime
 import pytest
 from small_comparison import small
 
-from ipchain.experiment.comparison import compare
-from ipchain.experiment.finished_runs import RunCache
-from ipchain.experiment.workers import WorkerPool
+from ipchain.experiment.comparisons.comparison import compare
+from ipchain.experiment.comparisons.finished_runs import RunCache
+from ipchain.experiment.comparisons.workers import WorkerPool
 from ipchain.report.comparison.folder import file_comparison, read_comparison
 from ipchain.report.provenance import Invocation
 

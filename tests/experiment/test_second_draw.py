@@ -10,16 +10,16 @@ import pytest
 from ipchain.cli import fuzz as command
 from ipchain.cli.app import main
 from ipchain.errors import ComputerError
-from ipchain.experiment.fuzz.campaign import play, schedule_of, variant_of
-from ipchain.experiment.fuzz.coverage import never_refused, pairs_reached
-from ipchain.experiment.fuzz.guidance import Corpus
-from ipchain.experiment.fuzz.hash_seeds import begin, differing, started
-from ipchain.experiment.fuzz.schedule import drawn
 from ipchain.names import SECOND
 from ipchain.office.mempool import Mempool
 from ipchain.scenario.describing.writer import resolved
 from ipchain.scenario.loader import parse
 from ipchain.scenario.sections.steps import OUTCOMES
+from ipchain.search.fuzz.campaign import play, schedule_of, variant_of
+from ipchain.search.fuzz.coverage import never_refused, pairs_reached
+from ipchain.search.fuzz.guidance import Corpus
+from ipchain.search.fuzz.hash_seeds import begin, differing, started
+from ipchain.search.fuzz.schedule import drawn
 from ipchain.trace import LeaderChosen, Rejected, SteppedDown
 
 
@@ -132,7 +132,7 @@ def test_a_clean_schedule_has_one_trace_under_both_hash_seeds():
 @pytest.mark.slow
 def test_one_new_process_is_enough_where_it_agrees_with_this_one(monkeypatch):
     monkeypatch.delenv("PYTHONHASHSEED", raising=False)
-    monkeypatch.delattr("ipchain.experiment.fuzz.hash_seeds.started")
+    monkeypatch.delattr("ipchain.search.fuzz.hash_seeds.started")
     schedule = drawn("hub", 0)
 
     with started() as first:

@@ -6,7 +6,7 @@ from random import Random
 
 import pytest
 
-from ipchain.experiment.comparison_run import Task, kept
+from ipchain.experiment.comparisons.comparison_run import Task, kept
 from ipchain.experiment.runner import run
 from ipchain.metrics.entries import PAYLOADS, Entries, Traffic
 from ipchain.metrics.metric import Folds

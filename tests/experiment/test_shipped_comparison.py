@@ -2,8 +2,8 @@
 
 import pytest
 
-from ipchain.experiment.comparison import compare
-from ipchain.experiment.workers import WorkerPool
+from ipchain.experiment.comparisons.comparison import compare
+from ipchain.experiment.comparisons.workers import WorkerPool
 from ipchain.report.comparison.build_summary import comparison_summary
 from ipchain.scenario.loader import load
 

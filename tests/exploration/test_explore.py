@@ -8,10 +8,10 @@ from ipchain.consensus.quorum import byzantine_quorum
 from ipchain.consensus.raft import rules
 from ipchain.consensus.raft.core import RaftCore
 from ipchain.errors import UsageError
-from ipchain.exploration.diagram import diagram
-from ipchain.exploration.explore import exploration
-from ipchain.exploration.global_state import CRASH, Allowed, Step
-from ipchain.exploration.search import NoLongerApplies
+from ipchain.search.exploration.diagram import diagram
+from ipchain.search.exploration.explore import exploration
+from ipchain.search.exploration.global_state import CRASH, Allowed, Step
+from ipchain.search.exploration.search import NoLongerApplies
 from ipchain.trace import CopyConfirmed
 
 

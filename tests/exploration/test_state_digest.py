@@ -2,7 +2,7 @@
 
 import pytest
 
-from ipchain.exploration.state_digest import START_US, state_digest
+from ipchain.search.exploration.state_digest import START_US, state_digest
 
 
 class Office:

@@ -10,7 +10,7 @@ import pytest
 from wording import pattern, with_grounds
 
 import ipchain
-from ipchain.checkers import ballot_recount
+from ipchain.checkers.governance import ballot_recount
 from ipchain.checkers.verdict import Finding
 from ipchain.encoding import encode
 from ipchain.experiment.runner import run

@@ -11,7 +11,6 @@ from ipchain.cli.app import main
 from ipchain.consensus.catalogue import MODELS
 from ipchain.errors import UsageError
 from ipchain.experiment.certificates import certificates_of
-from ipchain.experiment.fuzz.campaign import play, schedule_of
 from ipchain.experiment.runner import run
 from ipchain.experiment.runner import run as run_scenario
 from ipchain.experiment.transports import check_plays_live
@@ -25,6 +24,7 @@ from ipchain.scenario.completing.guarantees import byzantine_offices, promises
 from ipchain.scenario.data.offices import ALL_INVENTED_CODES
 from ipchain.scenario.describing.writer import resolved
 from ipchain.scenario.loader import parse
+from ipchain.search.fuzz.campaign import play, schedule_of
 from ipchain.trace import BlockCommitted, CertificateChecked, MembersListed, PacketTaken, Sent, StepDecided
 
 SIX = ("raft", "pbft", "hotstuff", "tendermint", "authority", "hub")

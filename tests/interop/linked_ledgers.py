@@ -3,9 +3,9 @@
 from datetime import date
 from itertools import count
 
+from ipchain.checkers.ledger.signatures import SignedByItsOffice
 from ipchain.checkers.second_reading.lifecycle import LifeCycleRespected
 from ipchain.checkers.second_reading.title import OneOwner
-from ipchain.checkers.signatures import SignedByItsOffice
 from ipchain.consensus.core import NOTHING, Commit, CoreStatus, Observe, Persist
 from ipchain.consensus.quorum import byzantine_quorum
 from ipchain.consensus.raft.settings import RaftSettings

@@ -3,7 +3,7 @@
 import pytest
 
 from ipchain.checkers.verdict import Finding
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
 from ipchain.scenario.loader import parse
 from ipchain.trace import SchemaUnread

@@ -4,7 +4,7 @@ from fractions import Fraction
 
 import pytest
 
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
 from ipchain.metrics.concentration import blocks_proposed, held, time_led_us
 from ipchain.metrics.leadership import Leadership

@@ -5,7 +5,7 @@ from functools import cache
 import pytest
 
 from ipchain.errors import UsageError
-from ipchain.experiment.comparison import compare
+from ipchain.experiment.comparisons.comparison import compare
 from ipchain.experiment.runner import run
 from ipchain.experiment.transports import check_plays_live
 from ipchain.node.keys.consortium import consortium_of

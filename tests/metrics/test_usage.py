@@ -6,7 +6,7 @@ from fractions import Fraction
 import pytest
 
 import ipchain
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
 from ipchain.metrics.table import gauge
 from ipchain.metrics.yearly import Yearly, forecast

@@ -27,12 +27,12 @@ from ipchain.consensus.raft.state import Replica
 from ipchain.consensus.tendermint.algorithm import Algorithm
 from ipchain.consensus.tendermint.message_log import MessageLog
 from ipchain.errors import ComputerError
-from ipchain.experiment.fuzz.campaign import play, schedule_of
 from ipchain.interop import proofs
 from ipchain.interop.exchange import Exchange
 from ipchain.interop.inbox import Inbox
 from ipchain.interop.outbox import Outbox
 from ipchain.rights import dealing, deposits, duties, interests, royalties
+from ipchain.search.fuzz.campaign import play, schedule_of
 
 MISTAKE_SEEDS, HARMLESS_SEEDS = 300, 100
 

@@ -20,8 +20,6 @@ from thinning import thinned
 
 from ipchain.adversary.catalogue import is_possible_under
 from ipchain.errors import InvariantViolation
-from ipchain.experiment.fuzz.campaign import play
-from ipchain.experiment.fuzz.schedule import OUT_OF_THE_CORE, WHOLE_BLOCKS, drawn, with_contested_right, with_liars
 from ipchain.names import SECOND, RightId
 from ipchain.random_streams import RandomStream
 from ipchain.rights.legal_profile import Kind
@@ -29,6 +27,8 @@ from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.faults import Byzantine, Fault, KeyFault, Partition, Skew, TargetRole
 from ipchain.scenario.sections.network import Jitter
 from ipchain.scenario.sections.steps import Register, Step
+from ipchain.search.fuzz.campaign import play
+from ipchain.search.fuzz.schedule import OUT_OF_THE_CORE, WHOLE_BLOCKS, drawn, with_contested_right, with_liars
 
 
 @dataclass(frozen=True)

@@ -11,7 +11,6 @@ import pytest
 from mutant import Mutant, edited
 
 from ipchain.checkers.verdict import Finding
-from ipchain.experiment.fuzz.campaign import play_for, schedule_of
 from ipchain.experiment.runner import run
 from ipchain.office import disclosure
 from ipchain.rights import (
@@ -36,6 +35,7 @@ from ipchain.rights import (
 from ipchain.rights.clauses import CHALLENGES
 from ipchain.scenario.files import shipped_cases
 from ipchain.scenario.loader import load
+from ipchain.search.fuzz.campaign import play_for, schedule_of
 
 RULES, DATES = ("register-rules",), ("due-dates",)
 LAW = (*RULES, *DATES, "life-cycle")

@@ -3,10 +3,10 @@
 import pytest
 from mutant import Mutant, edited
 
-from ipchain.experiment.fuzz.campaign import play
-from ipchain.experiment.fuzz.settings import sometimes_with_settings
 from ipchain.office.office import Office
 from ipchain.office.state import State
+from ipchain.search.fuzz.campaign import play
+from ipchain.search.fuzz.settings import sometimes_with_settings
 from ipchain.simulation.refounding import Refoundings
 
 MOST_SEEDS = 2_000

@@ -26,10 +26,10 @@ from ipchain.consensus.raft.election_timer import ElectionTimer
 from ipchain.consensus.raft.state import HANDOVER
 from ipchain.consensus.safety_kernel import SafetyKernel, WouldEquivocate
 from ipchain.consensus.tendermint.algorithm import Algorithm
-from ipchain.experiment.fuzz.campaign import play
-from ipchain.experiment.fuzz.schedule import drawn, drawn_history
 from ipchain.experiment.runner import run
 from ipchain.scenario.sections.faults import DiskFault, Fault
+from ipchain.search.fuzz.campaign import play
+from ipchain.search.fuzz.schedule import drawn, drawn_history
 from ipchain.trace.events import AuditBegan, RuleBroken
 
 MOST_SEEDS = 40

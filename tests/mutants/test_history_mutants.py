@@ -4,10 +4,10 @@ import pytest
 from fresh_mutants import BY_ID
 from history_mutants import MOST_SEEDS, MUTANTS, first_finding
 
-from ipchain.experiment.fuzz.campaign import play, schedule_of
-from ipchain.experiment.fuzz.schedule import drawn, drawn_history, sometimes_with_history
 from ipchain.scenario.describing.writer import resolved
 from ipchain.scenario.loader import load
+from ipchain.search.fuzz.campaign import play, schedule_of
+from ipchain.search.fuzz.schedule import drawn, drawn_history, sometimes_with_history
 
 LOST_DISK = "an office loses its disk and catches up under the same leader"
 

@@ -4,12 +4,12 @@ import pytest
 from mutant import edited
 
 from ipchain.consensus.hotstuff.recovery import recover
-from ipchain.experiment.fuzz.campaign import play, play_for, schedule_of
-from ipchain.experiment.fuzz.law import events_of
-from ipchain.experiment.fuzz.schedule import drawn_story, sometimes_with_leader_changes
 from ipchain.rights import challenges
 from ipchain.scenario.describing.writer import resolved
 from ipchain.scenario.loader import parse
+from ipchain.search.fuzz.campaign import play, play_for, schedule_of
+from ipchain.search.fuzz.law import events_of
+from ipchain.search.fuzz.schedule import drawn_story, sometimes_with_leader_changes
 from ipchain.trace import EntryExecuted
 
 pytestmark = pytest.mark.slow

@@ -11,7 +11,7 @@ from own_code import EXAMPLE, command, example_in, small_in
 import ipchain
 from ipchain import extend
 from ipchain.api.handover import is_unwritten
-from ipchain.checkers.ledgers import SameLedger
+from ipchain.checkers.ledger.ledgers import SameLedger
 from ipchain.consensus.catalogue import MODELS
 from ipchain.errors import UsageError
 from ipchain.extend import SECOND, Arrival, Chamber, Persist, SetTimer, Value, actions, events, votes

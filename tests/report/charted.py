@@ -3,7 +3,7 @@
 from dataclasses import replace
 from functools import cache
 
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
 from ipchain.report.charts.lag import lag_in_entries, lag_in_time
 from ipchain.report.charts.latency import latency_by_cut, latency_distribution, latency_over_time

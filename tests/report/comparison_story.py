@@ -2,8 +2,8 @@
 
 from functools import cache
 
-from ipchain.experiment.comparison import compare
-from ipchain.experiment.workers import WorkerPool
+from ipchain.experiment.comparisons.comparison import compare
+from ipchain.experiment.comparisons.workers import WorkerPool
 from ipchain.report.comparison.build_summary import comparison_summary
 from ipchain.report.comparison.data import gather_comparison
 from ipchain.report.comparison.page import comparison_page

@@ -14,12 +14,12 @@ from drawn_stories import on_two_ledgers, played, questions_on, story_of, until
 from legal_model import Model, claims, contradicted
 from msgspec import structs
 
-from ipchain.experiment.run_facts import RunFacts
-from ipchain.experiment.run_law import RunLaw
+from ipchain.answers import compose, on_rights, on_run, queries, replies
+from ipchain.answers.compose import answer_of, draft_of
+from ipchain.answers.replies import reply_to
+from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.experiment.facts.run_law import RunLaw
 from ipchain.metrics.flaws import Flaws
-from ipchain.report.answer import compose, on_rights, on_run, queries, replies
-from ipchain.report.answer.compose import answer_of, draft_of
-from ipchain.report.answer.replies import reply_to
 from ipchain.rights import recorded_dealings
 from ipchain.rights.right import Right
 from ipchain.scenario.completing.questions import questions_of

@@ -16,15 +16,14 @@ from results import MAKING, NASTY
 from test_terminal import spoken
 from wording import with_grounds, wording
 
-import ipchain.report.answer
+import ipchain.answers
+from ipchain.answers.compose import answer_of
+from ipchain.answers.layout import layout_of
 from ipchain.api.result import reading_of
 from ipchain.checkers.verdict import Finding
 from ipchain.consensus.catalogue import MODELS
-from ipchain.experiment.fuzz.schedule import drawn
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
-from ipchain.report.answer.compose import answer_of
-from ipchain.report.answer.layout import layout_of
 from ipchain.report.data.run import FILE, RunData
 from ipchain.report.data.stored import completed
 from ipchain.report.github import annotations
@@ -36,12 +35,13 @@ from ipchain.report.result_folder import ResultFolder
 from ipchain.report.run_files import file_run
 from ipchain.report.summary import made_from, summarise
 from ipchain.report.terminal import ShownRun, conclusion, one_of_several, one_run
-from ipchain.report.visible_text import as_json
 from ipchain.scenario.completing.questions import questions_of
 from ipchain.scenario.loader import load, parse
+from ipchain.search.fuzz.schedule import drawn
 from ipchain.sentences.catalogue import section
 from ipchain.sentences.clauses import plain, rounded
 from ipchain.sentences.sentence import PLACEHOLDER
+from ipchain.sentences.visible_text import as_json
 from ipchain.testing.answers import properties
 
 HEAD = """\
@@ -436,7 +436,7 @@ def test_the_oracle_catches_a_hidden_failure(change):
 def test_every_clause_of_the_catalogue_is_used():
     """By its key, or by the fixed beginning of a key that the code puts together."""
     whole, beginnings = set(), set()
-    for path in Path(ipchain.report.answer.__file__).parents[2].rglob("*.py"):
+    for path in Path(ipchain.answers.__file__).parents[2].rglob("*.py"):
         if "sentences.clauses" in (source := path.read_text(encoding="utf-8")) or path.name in {
             "legal_effect.py",
             "clauses.py",

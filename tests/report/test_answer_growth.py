@@ -4,9 +4,9 @@ import sys
 
 import pytest
 
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.answers.compose import answer_of
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
-from ipchain.report.answer.compose import answer_of
 from ipchain.scenario.loader import parse
 
 HEAD = """
@@ -28,7 +28,7 @@ LATER = {
 
 
 def lines_run(later, rights):
-    """The lines that the answer executes in `report/answer` and `metrics`."""
+    """The lines that the answer executes in `answers` and `metrics`."""
     steps = (one.replace("N", str(number)) for number in range(rights) for one in (FILING, later))
     scenario, problems = parse(HEAD + "".join(steps), "many.ipchain.yaml")
     assert scenario is not None, problems
@@ -37,7 +37,7 @@ def lines_run(later, rights):
     def trace(frame, event, _argument):
         nonlocal count
         count += event == "line"
-        return trace if frame.f_globals["__name__"].startswith(("ipchain.report.answer", "ipchain.metrics")) else None
+        return trace if frame.f_globals["__name__"].startswith(("ipchain.answers", "ipchain.metrics")) else None
 
     sys.settrace(trace)
     try:

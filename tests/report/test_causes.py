@@ -9,14 +9,14 @@ from msgspec import structs
 from wording import wording
 
 import ipchain
+from ipchain.answers import replays
+from ipchain.answers.causes import but_for, causes_of, why
+from ipchain.answers.replies import reply_to
 from ipchain.cli import play
 from ipchain.cli.exit_codes import Exit
-from ipchain.experiment import replays
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.plan import PlannedRun
-from ipchain.experiment.run_facts import RunFacts
 from ipchain.experiment.runner import run
-from ipchain.report.answer.causes import but_for, causes_of, why
-from ipchain.report.answer.replies import reply_to
 from ipchain.report.data.stored import stored_facts
 from ipchain.report.run_folder import read_run
 from ipchain.scenario.loader import cells_of, load, parse

@@ -6,7 +6,7 @@ from charted import charts, charts_of, result
 from drawings import elements, outside, parsed, touching
 from msgspec.structs import replace
 
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.names import OfficeId
 from ipchain.report.charts.lag import lag_in_entries
 from ipchain.report.charts.space_time import space_time

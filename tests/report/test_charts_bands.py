@@ -10,7 +10,7 @@ from charted import charts_of, result
 from drawings import elements, places
 from wording import wording
 
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.report.charts.lag import causing_fault, lag_in_entries
 from ipchain.report.charts.space_time import sent_inside, space_time
 from ipchain.report.charts.svg import DESKTOP, PHONE

@@ -6,7 +6,7 @@ import pytest
 from charted import result
 from page_reader import Reading, opened_browser
 
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.report.data.messages import gather_messages
 from ipchain.report.data.run import collect_run_data
 from ipchain.report.page.render import page

@@ -14,7 +14,7 @@ from wording import pattern, wording
 from ipchain.api.comparison import Comparison
 from ipchain.api.play import asked_of
 from ipchain.cli.app import main
-from ipchain.experiment.comparison import again
+from ipchain.experiment.comparisons.comparison import again
 from ipchain.report.comparison.answer import answer_of
 from ipchain.report.comparison.build_summary import comparison_summary
 from ipchain.report.comparison.summary import AxisTold, ComparisonSummary

@@ -15,8 +15,8 @@ from paper import printed, squeezed
 from wording import wording
 
 from ipchain.experiment.advice.search import advise
-from ipchain.experiment.comparison import compare
-from ipchain.experiment.workers import WorkerPool
+from ipchain.experiment.comparisons.comparison import compare
+from ipchain.experiment.comparisons.workers import WorkerPool
 from ipchain.report.advice.sheet import advice_page
 from ipchain.report.comparison.build_summary import comparison_summary
 from ipchain.report.comparison.data import ComparisonShown, gather_comparison

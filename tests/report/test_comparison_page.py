@@ -21,8 +21,8 @@ from ipchain.report.page.sheet import sheet_figures
 from ipchain.report.page.words import Words
 from ipchain.report.result_folder import DamagedRun, ResultFolder
 from ipchain.report.rewrite import write_page_again
-from ipchain.report.visible_text import as_json
 from ipchain.sentences.sentence import packed, translate, unpacked
+from ipchain.sentences.visible_text import as_json
 
 ATTACKS = (
     "<script>alert(1)</script>",

@@ -15,9 +15,9 @@ from wording import pattern, wording
 
 import ipchain
 from ipchain.cli.app import main
-from ipchain.experiment.comparison import compare
-from ipchain.experiment.finished_runs import RunCache, line_of
-from ipchain.experiment.workers import WorkerPool
+from ipchain.experiment.comparisons.comparison import compare
+from ipchain.experiment.comparisons.finished_runs import RunCache, line_of
+from ipchain.experiment.comparisons.workers import WorkerPool
 from ipchain.names import HOUR, SECOND
 from ipchain.report.comparison.answer import answer_of
 from ipchain.report.comparison.build_summary import comparison_summary

@@ -6,7 +6,7 @@ import msgspec
 import pytest
 from charted import result
 
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.report.data.lag import Lag, gather_lag
 from ipchain.report.data.series import Series, bands_of, thinned
 from ipchain.trace import EntryExecuted, FaultBegan, FaultEnded, Trace

@@ -9,7 +9,7 @@ import msgspec
 import pytest
 from charted import SPLIT, result, scenario
 
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
 from ipchain.report.data.latency import CURVE, POINTS, SLOWEST, Latency, _points, gather_latency
 from ipchain.scenario.loader import parse

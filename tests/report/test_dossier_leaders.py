@@ -6,7 +6,7 @@ import msgspec
 import pytest
 from charted import result
 
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.report.data.leaders import Leaders, gather_leaders
 from ipchain.trace import FaultBegan, LeaderChosen, RoundEntered
 

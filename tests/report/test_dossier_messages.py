@@ -9,7 +9,7 @@ from charted import scenario as scenario_of
 
 from ipchain.checkers.verdict import Finding
 from ipchain.errors import InvariantViolation
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
 from ipchain.report.charts.message_families import FAMILIES, MARK_BY_ID, family_of
 from ipchain.report.charts.space_time import sent_inside, space_time

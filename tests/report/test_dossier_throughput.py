@@ -4,7 +4,7 @@ import msgspec
 import pytest
 from charted import result
 
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.report.data.throughput import SLOTS, Throughput, gather_throughput, slot_length
 from ipchain.trace import EntryExecuted, Requested
 

@@ -4,10 +4,10 @@ from dataclasses import replace
 
 import pytest
 
-from ipchain.experiment.fuzz.schedule import drawn
 from ipchain.experiment.runner import run
 from ipchain.report.data.run import collect_run_data
 from ipchain.report.page.render import page
+from ipchain.search.fuzz.schedule import drawn
 
 
 @pytest.mark.slow

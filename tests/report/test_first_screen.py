@@ -10,10 +10,10 @@ from results import summary
 from wording import wording
 
 import ipchain
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.answers.model import Cause
+from ipchain.answers.replies import asked, reply_to
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
-from ipchain.report.answer.model import Cause
-from ipchain.report.answer.replies import asked, reply_to
 from ipchain.report.document.terminal import Terminal
 from ipchain.report.terminal import ShownRun, one_run
 from ipchain.scenario.completing.questions import questions_of

@@ -7,11 +7,11 @@ from drawn_stories import played
 from legal_properties import falsehoods_in
 from wording import pattern, wording
 
+from ipchain.answers.compose import answer_of
+from ipchain.answers.members import of_theft
 from ipchain.checkers.verdict import Finding
 from ipchain.experiment import runner
-from ipchain.experiment.run_facts import RunFacts
-from ipchain.report.answer.compose import answer_of
-from ipchain.report.answer.members import of_theft
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.report.data.run import collect_run_data
 from ipchain.report.page.render import page
 

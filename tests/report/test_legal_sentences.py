@@ -14,13 +14,13 @@ from drawn_stories import played, story_of
 from legal_properties import MISTAKES, WRONG_ANSWERS, WRONG_WORDS, falsehoods_in, falsehoods_of, finds
 from wording import pattern, wording
 
+from ipchain.answers.compose import answer_of
+from ipchain.answers.replies import reply_to
 from ipchain.checkers.verdict import Finding
 from ipchain.cli.check import check
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
 from ipchain.problems import ScenarioError
-from ipchain.report.answer.compose import answer_of
-from ipchain.report.answer.replies import reply_to
 from ipchain.report.data import interop
 from ipchain.report.data.run import collect_run_data
 from ipchain.report.page.render import page

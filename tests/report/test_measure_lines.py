@@ -3,7 +3,7 @@
 import pytest
 
 import ipchain
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
 from ipchain.report.measures import describe_measures
 

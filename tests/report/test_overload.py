@@ -3,10 +3,10 @@
 import pytest
 
 import ipchain
-from ipchain.experiment.overload import overload_of
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.answers.compose import answer_of
+from ipchain.experiment.facts.overload import overload_of
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
-from ipchain.report.answer.compose import answer_of
 
 pytestmark = pytest.mark.slow
 

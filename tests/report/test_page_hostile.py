@@ -14,7 +14,7 @@ from page_reader import Reading, opened_browser, scenario_of
 from ipchain.experiment.runner import run
 from ipchain.report.data.run import RunData, collect_run_data
 from ipchain.report.page.render import page
-from ipchain.report.visible_text import visible_text
+from ipchain.sentences.visible_text import visible_text
 
 SCENARIO = """\
 ipchain: 1

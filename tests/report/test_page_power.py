@@ -7,7 +7,7 @@ import pytest
 from page_reader import TableRead, finding_of, section_of, tables_of, texts
 from wording import wording
 
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
 from ipchain.governance.constitution import KINDS, Constitution, LeadOffice, OneOfficeOneVote, RotatingChair, Weighted
 from ipchain.governance.electorate import Rule

@@ -16,8 +16,8 @@ from ipchain.report.data import messages
 from ipchain.report.data.run import RunData, collect_run_data
 from ipchain.report.page.render import page
 from ipchain.report.page.sections import SECTIONS, SECTIONS_FOR
-from ipchain.report.visible_text import as_json
 from ipchain.sentences.reasons import OF_REGISTERS
+from ipchain.sentences.visible_text import as_json
 
 VOID = {
     "meta",

@@ -6,7 +6,7 @@ from wording import wording
 from ipchain.experiment.runner import Progress
 from ipchain.names import MINUTE, SECOND
 from ipchain.report import progress
-from ipchain.report.moments import clock, figure, wall
+from ipchain.sentences.moments import clock, figure, wall
 
 
 def at(now_us):

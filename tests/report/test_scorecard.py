@@ -6,7 +6,7 @@ import pytest
 from page_reader import section_of, tables_of
 
 from ipchain.checkers.verdict import Finding
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
 from ipchain.names import SECOND
 from ipchain.report.data.governance import gather_governance

@@ -6,9 +6,9 @@ from results import EVERY_KIND, STORY, check, result, summary
 from ipchain.cli.schema import event_schema, summary_schema
 from ipchain.experiment.runner import run
 from ipchain.report.summary import made_from, summarise, together
-from ipchain.report.visible_text import as_json
 from ipchain.scenario.loader import parse
 from ipchain.sentences.models import NOBODY_LIED, model_caution
+from ipchain.sentences.visible_text import as_json
 
 jsonschema = pytest.importorskip("jsonschema")
 

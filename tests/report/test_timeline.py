@@ -10,7 +10,6 @@ from timeline_oracle import find_disagreements, print_timeline, timeline_of
 
 import ipchain
 from ipchain.consensus.catalogue import MODELS
-from ipchain.experiment.fuzz.campaign import LEDGERS, schedule_of
 from ipchain.experiment.runner import run
 from ipchain.report.document.blocks import Hanging
 from ipchain.report.document.terminal import Terminal, count_columns, find_width
@@ -20,6 +19,7 @@ from ipchain.report.terminal import ShownRun, one_of_several, one_run
 from ipchain.report.timeline import condense, conditions, ledger_state, recorder
 from ipchain.report.timeline.wording import say
 from ipchain.scenario.sections.faults import FAULT_WORDS, Boundary
+from ipchain.search.fuzz.campaign import LEDGERS, schedule_of
 from ipchain.trace import LeaderChosen
 
 SALE = """\

@@ -10,8 +10,8 @@ from drawn_stories import played
 from legal_properties import falsehoods_in
 
 import ipchain
-from ipchain.experiment.run_facts import RunFacts
-from ipchain.report.answer.compose import answer_of
+from ipchain.answers.compose import answer_of
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.rights import legal_effect
 from ipchain.rights.legal_effect import LegalEffect
 from ipchain.scenario.checking.limits import _delays

@@ -1,7 +1,7 @@
 import msgspec
 import pytest
 
-from ipchain.report.visible_text import json_visible, markdown, visible_text
+from ipchain.sentences.visible_text import json_visible, markdown, visible_text
 
 
 def test_escape_sequences_are_shown_and_not_obeyed():

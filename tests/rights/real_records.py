@@ -17,10 +17,10 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 from pathlib import Path
 
-from ipchain.experiment.fuzz.alone import RegistersAlone
 from ipchain.rights.calendar import add_term
 from ipchain.rights.legal_profile import Term
 from ipchain.scenario.loader import parse
+from ipchain.search.fuzz.alone import RegistersAlone
 
 DAY = timedelta(days=1)
 NOT_STATED = "not stated"

@@ -8,7 +8,7 @@ from rights_harness import RightsHarness, licence
 
 import ipchain
 from ipchain.checkers.verdict import Finding
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
 from ipchain.problems import InvalidValue
 from ipchain.report.register_tables import duties_table

@@ -3,9 +3,9 @@
 import pytest
 from rights_stories import act, decided, filed, holds, named, played
 
+from ipchain.answers.items import item_remarks
 from ipchain.checkers.verdict import Finding
-from ipchain.experiment.run_facts import RunFacts
-from ipchain.report.answer.items import item_remarks
+from ipchain.experiment.facts.run_facts import RunFacts
 
 HALF = act("assign", "from: a, to: b, share: 1/2")
 SALE = act("assign", "from: a, to: b")

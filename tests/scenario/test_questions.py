@@ -9,7 +9,6 @@ import pytest
 
 import ipchain
 from ipchain.cli.init import init
-from ipchain.experiment.shrinking.shrink import shrink
 from ipchain.problems import ScenarioError
 from ipchain.scenario import loader
 from ipchain.scenario.completing.questions import questions_of
@@ -17,6 +16,7 @@ from ipchain.scenario.describing.writer import resolved, self_contained
 from ipchain.scenario.files import CodeAccess
 from ipchain.scenario.loader import cells_of, examine, load, parse, question_of
 from ipchain.scenario.sections.questions import SLOTS, Question, QuestionKind, question_data
+from ipchain.search.shrinking.shrink import shrink
 from ipchain.workbench.calls import Workbench
 
 SHIPPED = sorted((Path(__file__).parents[2] / "scenarios").rglob("*.ipchain.yaml"))

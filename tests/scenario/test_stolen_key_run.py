@@ -5,7 +5,7 @@ from wording import wording
 
 from ipchain.checkers.verdict import Finding
 from ipchain.consensus.catalogue import MODELS
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
 from ipchain.report.data.story import gather_story
 from ipchain.report.summary import made_from, summarise

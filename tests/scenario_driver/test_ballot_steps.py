@@ -6,7 +6,6 @@ import pytest
 
 from ipchain.consensus.pbft.settings import PbftSettings
 from ipchain.consensus.raft.settings import RaftSettings
-from ipchain.experiment.fuzz.votes import ballots, proposal
 from ipchain.experiment.generated_scenarios import generated_scenario, office_codes, uniform_network
 from ipchain.experiment.runner import run
 from ipchain.governance.motions import Ballot, SuspendOffice, Upgrade
@@ -18,6 +17,7 @@ from ipchain.office.state import encode_request
 from ipchain.rights.legal_profile import Kind, Term
 from ipchain.scenario.sections.faults import Crash, Fault, Partition
 from ipchain.scenario.sections.steps import Jump, Register, Step
+from ipchain.search.fuzz.votes import ballots, proposal
 from ipchain.simulation.world import SimulatedWorld
 from ipchain.trace import (
     AdmissionRefused,

@@ -5,12 +5,14 @@ from collections import Counter
 import pytest
 from msgspec.structs import replace
 
+from ipchain.answers.compose import draft_of
+from ipchain.answers.members import of_motion
+from ipchain.answers.settings import of_settings, setting_remarks
 from ipchain.checkers.judge import checkers_for, show_events
 from ipchain.checkers.verdict import Finding
 from ipchain.consensus.catalogue import MODELS
 from ipchain.errors import UsageError
-from ipchain.experiment.fuzz.settings import drawn_emergency, drawn_settings
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
 from ipchain.identity.keys import SigningVerifier
 from ipchain.ledger.transaction import endorsements_of, transaction_of
@@ -18,15 +20,13 @@ from ipchain.office.endorsements import Endorsed, Endorsers
 from ipchain.office.office import Office
 from ipchain.office.state import State
 from ipchain.problems import ScenarioError
-from ipchain.report.answer.compose import draft_of
-from ipchain.report.answer.members import of_motion
-from ipchain.report.answer.settings import of_settings, setting_remarks
 from ipchain.report.data.governance import gather_governance
 from ipchain.scenario.completing.guarantees import promises
 from ipchain.scenario.describing.writer import resolved
 from ipchain.scenario.loader import load, parse
 from ipchain.scenario_driver import endorsing
 from ipchain.scenario_driver.office_setup import signers_and_verifier
+from ipchain.search.fuzz.settings import drawn_emergency, drawn_settings
 from ipchain.simulation.refounding import Refoundings
 from ipchain.trace import BlockCommitted, EntryExecuted, QuorumReached, SchemaUnread, VoteCast
 

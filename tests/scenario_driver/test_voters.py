@@ -8,7 +8,7 @@ from unittest.mock import patch
 import pytest
 
 import ipchain
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
 from ipchain.extend import Vote
 from ipchain.governance.voting_record import VotingRecord

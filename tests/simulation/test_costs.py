@@ -11,7 +11,6 @@ import ipchain
 from ipchain.checkers.verdict import Finding
 from ipchain.cli.app import main
 from ipchain.consensus.catalogue import MODELS
-from ipchain.experiment.fuzz.schedule import drawn
 from ipchain.experiment.runner import run
 from ipchain.identity import keys
 from ipchain.node.wire.kinds import KINDS
@@ -23,6 +22,7 @@ from ipchain.scenario.describing.writer import resolved
 from ipchain.scenario.files import CodeAccess
 from ipchain.scenario.loader import cells_of, load, parse
 from ipchain.scenario.sections.costs import MESSAGE_KINDS, ClientLine, Costs
+from ipchain.search.fuzz.schedule import drawn
 from ipchain.simulation.world import SimulatedWorld
 from ipchain.trace import BlockCommitted, EntryExecuted, Replied, Requested, Sent, Worked
 

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from ipchain.checkers.lost_votes import lost_votes
+from ipchain.checkers.consensus.lost_votes import lost_votes
 from ipchain.checkers.verdict import Finding
 from ipchain.cli.app import main
 from ipchain.consensus.catalogue import MODELS

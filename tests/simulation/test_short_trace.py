@@ -8,7 +8,7 @@ from msgspec import structs
 import ipchain
 from ipchain.checkers.guarantees import GuaranteeChecker
 from ipchain.checkers.judge import show_events
-from ipchain.checkers.ledgers import NothingLost
+from ipchain.checkers.ledger.ledgers import NothingLost
 from ipchain.experiment.runner import run
 from ipchain.metrics.replicas import divergence, staleness
 from ipchain.office.executed_block import BlockExecuted

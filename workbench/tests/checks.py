@@ -6,9 +6,9 @@ from functools import cache
 from users import IS_SETTLED
 
 import ipchain
+from ipchain.answers.replies import reply_to
+from ipchain.answers.short import short_of
 from ipchain.api.result import reading_of
-from ipchain.report.answer.replies import reply_to
-from ipchain.report.answer.short import short_of
 from ipchain.scenario.completing.questions import questions_of
 from ipchain.scenario.files import shipped_scenarios
 from ipchain.scenario.sections.top_level import TOP

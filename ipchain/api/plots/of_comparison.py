@@ -11,7 +11,7 @@ from ipchain.api.errors import NoSuchName
 from ipchain.api.plots.figure import Plot, finish, literal, panels, scale, style
 from ipchain.api.table import Table
 from ipchain.errors import UsageError
-from ipchain.experiment.swept import Settings
+from ipchain.experiment.comparisons.swept import Settings
 from ipchain.sentences.amounts import counted
 
 Row = Mapping[str, Any]

@@ -14,7 +14,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from ipchain.experiment.advice.advice import Reason
-from ipchain.experiment.finished_runs import FinishedRun
+from ipchain.experiment.comparisons.finished_runs import FinishedRun
 from ipchain.metrics.yearly import Yearly, year_of
 from ipchain.names import SECOND, YEAR, Micros, OfficeId
 from ipchain.scenario.needs.model import Candidate, Needs, Remedy, Trial

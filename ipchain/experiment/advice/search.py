@@ -14,9 +14,9 @@ from ipchain.errors import ComputerError
 from ipchain.experiment.advice.advice import Advice
 from ipchain.experiment.advice.choice import Adviser
 from ipchain.experiment.advice.judge import Judge, Unplayed
-from ipchain.experiment.comparison import Comparison, Standing, again, compare
-from ipchain.experiment.finished_runs import FinishedRun, RunCache
-from ipchain.experiment.workers import WorkerPool
+from ipchain.experiment.comparisons.comparison import Comparison, Standing, again, compare
+from ipchain.experiment.comparisons.finished_runs import FinishedRun, RunCache
+from ipchain.experiment.comparisons.workers import WorkerPool
 from ipchain.scenario.describing.writer import without_secrets
 from ipchain.scenario.loader import load_text
 from ipchain.scenario.needs.model import Candidate, Needs, Trial

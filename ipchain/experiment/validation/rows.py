@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from typing import Literal, TypeVar
 
 from ipchain.checkers.verdict import Finding
-from ipchain.experiment.workers import WorkerPool, each
+from ipchain.experiment.comparisons.workers import WorkerPool, each
 from ipchain.metrics.statistics import mean, median
 from ipchain.names import MILLISECOND, Micros
 

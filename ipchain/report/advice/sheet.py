@@ -30,13 +30,13 @@ from ipchain.report.folder import PAGE
 from ipchain.report.page.frame import PageSection, Top
 from ipchain.report.page.sheet import Sheet, sheet_figures, sheet_page
 from ipchain.report.page.words import Words
-from ipchain.report.visible_text import as_json
 from ipchain.scenario.needs.rules import OWN
 from ipchain.scenario.needs.table import NEEDS, Noticed, Voted, say
 from ipchain.scenario.needs.trials import MOTIONS
 from ipchain.sentences.catalogue import Language, or_english
 from ipchain.sentences.sentence import Count, Sentence, format_fact
 from ipchain.sentences.translation import translated
+from ipchain.sentences.visible_text import as_json
 
 ADVICE: Final = "data/advice.json"
 _MOST_ALIKE: Final = 5

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from typing import Final
 
 from ipchain.report.provenance import Provenance
-from ipchain.report.visible_text import visible_text
+from ipchain.sentences.visible_text import visible_text
 
 _TEX: Final = str.maketrans(
     {

@@ -14,8 +14,8 @@ from msgspec import Struct
 
 from ipchain.names import Micros
 from ipchain.report.data.ledgers import Arrow, LedgersData, Span
-from ipchain.report.moments import clock
 from ipchain.sentences.localized import LocalizedText
+from ipchain.sentences.moments import clock
 
 LEFT: Final = 150
 WIDTH: Final = 1080

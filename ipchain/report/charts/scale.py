@@ -11,9 +11,9 @@ from msgspec import Struct
 
 from ipchain.errors import invariant
 from ipchain.names import HOUR, MILLISECOND, MINUTE, SECOND, Micros
-from ipchain.report.moments import clock
 from ipchain.report.page.words import Words
 from ipchain.sentences.amounts import LARGE_SIZES
+from ipchain.sentences.moments import clock
 
 _TIME_STEPS: Final[tuple[Micros, ...]] = (
     *(factor * 10**power for power in range(3) for factor in (1, 2, 5)),

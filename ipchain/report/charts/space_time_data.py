@@ -16,7 +16,7 @@ from ipchain.report.charts.plot import AXIS, LINE, TICK, WIDTH
 from ipchain.report.charts.space_time import FATES, ID, frame, head_height
 from ipchain.report.data.messages import LOST_AT_ONCE, Messages
 from ipchain.report.page.words import Words
-from ipchain.report.visible_text import visible_text
+from ipchain.sentences.visible_text import visible_text
 
 _ESCAPES = {ord("<"): "\\u003c", ord(">"): "\\u003e", ord("&"): "\\u0026"}
 

@@ -16,7 +16,7 @@ from typing import Final, Literal, Protocol
 
 from markupsafe import Markup, escape
 
-from ipchain.report.visible_text import visible_text
+from ipchain.sentences.visible_text import visible_text
 
 DESKTOP: Final = 12.0
 """Height of letters on a wide page, in units of the drawing."""

@@ -10,8 +10,8 @@ from ipchain.experiment.advice.replays import name_of
 from ipchain.report.advice import wording
 from ipchain.report.comparison.summary import ComparisonSummary
 from ipchain.report.junit import Case, document, suite_element
-from ipchain.report.visible_text import visible_text
 from ipchain.sentences.localized import in_every_language
+from ipchain.sentences.visible_text import visible_text
 
 
 def advised_summary(summary: ComparisonSummary, advice: Advice) -> ComparisonSummary:

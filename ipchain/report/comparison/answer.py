@@ -4,7 +4,7 @@ It is computed from the summary alone, so stored comparisons have one too. Witho
 first two of: broken guarantees, overload, failed checks, missing runs, the main difference, and steps that end
 differently.
 
-Not here: which figures differ (`contrasts`), and the answer of a single run (`ipchain.report.answer`).
+Not here: which figures differ (`contrasts`), and the answer of a single run (`ipchain.answers`).
 """
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from functools import partial
 from typing import Final
 
-from ipchain.report.answer.model import RegisterState
+from ipchain.answers.model import RegisterState
 from ipchain.report.comparison.contrasts import Contrast, Shift, contrasts_of
 from ipchain.report.comparison.questions import answer_to
 from ipchain.report.comparison.summary import CheckTold, ComparisonAnswer, ComparisonSummary, FigureTold

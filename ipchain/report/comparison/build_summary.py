@@ -8,13 +8,13 @@ from math import fsum
 
 from msgspec.structs import replace
 
-from ipchain.experiment.comparison import Comparison
-from ipchain.experiment.comparison_run import data_of
-from ipchain.experiment.estimates import Bootstrap, CellFigure, Difference, Estimates, differences, weigh
-from ipchain.experiment.finished_runs import FinishedRun, Replied, record_sha256
-from ipchain.experiment.overload import Overload
-from ipchain.experiment.swept import settings_of
-from ipchain.experiment.tally import Check, InCell
+from ipchain.experiment.comparisons.comparison import Comparison
+from ipchain.experiment.comparisons.comparison_run import data_of
+from ipchain.experiment.comparisons.estimates import Bootstrap, CellFigure, Difference, Estimates, differences, weigh
+from ipchain.experiment.comparisons.finished_runs import FinishedRun, Replied, record_sha256
+from ipchain.experiment.comparisons.swept import settings_of
+from ipchain.experiment.comparisons.tally import Check, InCell
+from ipchain.experiment.facts.overload import Overload
 from ipchain.metrics.binomial import Count, bounds, sentence
 from ipchain.metrics.bootstrap import Estimate, Precision
 from ipchain.metrics.packets import WINDOW_RULES

@@ -9,8 +9,8 @@ from typing import Annotated, Final, Literal
 
 from msgspec import Meta, Struct
 
-from ipchain.experiment.comparison import Comparison
-from ipchain.experiment.swept import numbers_of
+from ipchain.experiment.comparisons.comparison import Comparison
+from ipchain.experiment.comparisons.swept import numbers_of
 from ipchain.report.comparison.summary import ComparisonSummary, Number
 from ipchain.report.data.localized import authors_text, localized, with_names
 from ipchain.report.provenance import reproduce

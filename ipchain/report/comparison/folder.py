@@ -25,8 +25,8 @@ import msgspec
 from ipchain.errors import UsageError
 from ipchain.experiment.advice.advice import Advice
 from ipchain.experiment.advice.search import advice_in
-from ipchain.experiment.comparison import Comparison, again
-from ipchain.experiment.finished_runs import DamagedRecord, FinishedRun, line_of, read_line
+from ipchain.experiment.comparisons.comparison import Comparison, again
+from ipchain.experiment.comparisons.finished_runs import DamagedRecord, FinishedRun, line_of, read_line
 from ipchain.report.advice.sheet import advice_files
 from ipchain.report.comparison.advised import advised_junit, advised_summary
 from ipchain.report.comparison.build_summary import comparison_summary
@@ -45,11 +45,11 @@ from ipchain.report.result_folder import ResultFolder, peek, pieces
 from ipchain.report.run_files import scenario_files
 from ipchain.report.run_folder import old_readings
 from ipchain.report.tables import as_csv
-from ipchain.report.visible_text import as_json
 from ipchain.scenario.describing.writer import resolved
 from ipchain.scenario.files import ScenarioText
 from ipchain.scenario.loader import load_stored
 from ipchain.sentences.catalogue import Language
+from ipchain.sentences.visible_text import as_json
 
 RECORDS: Final = "data/records.jsonl"
 SHOWN: Final = "data/comparison.json"

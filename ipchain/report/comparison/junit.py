@@ -5,7 +5,7 @@ from ipchain.report.comparison.answer import answer_of, registers_of
 from ipchain.report.comparison.summary import CheckInCell, CheckTold, ComparisonSummary
 from ipchain.report.comparison.wording import count_of
 from ipchain.report.junit import Case, alert_case, document, suite_element
-from ipchain.report.visible_text import visible_text
+from ipchain.sentences.visible_text import visible_text
 
 
 def comparison_junit(summary: ComparisonSummary, file: str, reproduce: str) -> bytes:

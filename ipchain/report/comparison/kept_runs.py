@@ -10,7 +10,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 
 from ipchain.errors import ComputerError, InvariantViolation
-from ipchain.experiment.comparison import Comparison
+from ipchain.experiment.comparisons.comparison import Comparison
 from ipchain.experiment.runner import run
 from ipchain.report.folder import ready
 from ipchain.report.provenance import Stopwatch

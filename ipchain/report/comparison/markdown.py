@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from typing import Final
 
-from ipchain.report.answer.model import RegisterState
+from ipchain.answers.model import RegisterState
 from ipchain.report.comparison.answer import answer_of, registers_of
 from ipchain.report.comparison.summary import CellTold, ComparisonSummary
 from ipchain.report.comparison.wording import (

@@ -11,8 +11,8 @@ from datetime import date
 from fractions import Fraction
 from typing import Final
 
+from ipchain.answers.layout import Explained
 from ipchain.names import SECOND
-from ipchain.report.answer.layout import Explained
 from ipchain.report.charts.svg import width_of
 from ipchain.report.comparison import page_checks, page_figures
 from ipchain.report.comparison.answer import answer_of

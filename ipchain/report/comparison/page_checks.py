@@ -5,8 +5,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from fractions import Fraction
 from typing import Final
 
+from ipchain.answers.model import RegisterState
 from ipchain.metrics.binomial import per_cent
-from ipchain.report.answer.model import RegisterState
 from ipchain.report.comparison.answer import registers_of
 from ipchain.report.comparison.data import BrokenRun, ComparisonShown
 from ipchain.report.comparison.page_figures import Column, cell_names

@@ -4,10 +4,10 @@ from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, contextmanager
 from typing import TextIO
 
-from ipchain.experiment.comparison import Standing
+from ipchain.experiment.comparisons.comparison import Standing
 from ipchain.names import SECOND, Micros
-from ipchain.report.moments import wall
 from ipchain.report.progress import periodic_lines, redrawn_bar
+from ipchain.sentences.moments import wall
 
 OnProgress = Callable[[Standing], None]
 

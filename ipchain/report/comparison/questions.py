@@ -9,9 +9,9 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from statistics import fmean
 from typing import Final
 
-from ipchain.experiment.finished_runs import Replied
-from ipchain.experiment.run_facts import RunFacts
-from ipchain.report.answer.replies import asked, reply_to
+from ipchain.answers.replies import asked, reply_to
+from ipchain.experiment.comparisons.finished_runs import Replied
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.report.comparison.summary import ComparisonSummary, QuestionTold, ReplyInCell
 from ipchain.report.comparison.variants import MOST_NAMED, Variants
 from ipchain.report.comparison.wording import amount_range, runs_told

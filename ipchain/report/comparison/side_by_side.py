@@ -11,11 +11,11 @@ from typing import Annotated, Final, Literal
 import msgspec
 from msgspec import Meta, Struct
 
+from ipchain.answers.what_changed import WhatChanged
 from ipchain.errors import UsageError
-from ipchain.experiment.estimates import Bootstrap, figures_of, weigh
-from ipchain.experiment.finished_runs import FinishedRun
+from ipchain.experiment.comparisons.estimates import Bootstrap, figures_of, weigh
+from ipchain.experiment.comparisons.finished_runs import FinishedRun
 from ipchain.metrics.bootstrap import CONFIDENCE
-from ipchain.report.answer.what_changed import WhatChanged
 from ipchain.report.comparison.build_summary import figures_told
 from ipchain.report.comparison.summary import FigureTold
 from ipchain.report.document.blocks import Block, Paragraph
@@ -23,10 +23,10 @@ from ipchain.report.document.terminal import BLANK
 from ipchain.report.markdown import VERDICTS
 from ipchain.report.summary import SIMULATED, Summary, VerdictWord
 from ipchain.report.terminal import TONES
-from ipchain.report.visible_text import visible_text
 from ipchain.scenario.sections.comparison import DEFAULT_FIGURES, Compared
 from ipchain.scenario.sections.metric_words import METRICS
 from ipchain.sentences.amounts import counted
+from ipchain.sentences.visible_text import visible_text
 
 FORMAT: Final = "ipchain.side-by-side/1"
 

@@ -8,8 +8,8 @@ from typing import Annotated, Any, Final, Literal
 
 from msgspec import Meta, Struct
 
+from ipchain.answers.model import RegisterState
 from ipchain.experiment.transports import Transport
-from ipchain.report.answer.model import RegisterState
 from ipchain.report.summary import BREAKABLE, CheckWord, Hash, VerdictWord
 from ipchain.sentences.catalogue import ENGLISH, Language, template
 from ipchain.sentences.localized import LocalizedText

@@ -5,9 +5,9 @@ Not here: estimates over runs, which stand in its summary.
 
 from collections.abc import Iterator
 
-from ipchain.experiment.comparison import Comparison
-from ipchain.experiment.finished_runs import FinishedRun
-from ipchain.experiment.swept import numbers_of
+from ipchain.experiment.comparisons.comparison import Comparison
+from ipchain.experiment.comparisons.finished_runs import FinishedRun
+from ipchain.experiment.comparisons.swept import numbers_of
 from ipchain.report.figure_columns import new_ones_last
 from ipchain.report.summary import number
 from ipchain.report.tables import Column, Table, Value

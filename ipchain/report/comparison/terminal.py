@@ -4,9 +4,9 @@ from collections.abc import Iterable, Iterator
 from pathlib import Path
 from typing import Final
 
+from ipchain.answers.model import RegisterState
 from ipchain.experiment.plan import PlannedComparison
 from ipchain.names import Micros
-from ipchain.report.answer.model import RegisterState
 from ipchain.report.comparison.answer import answer_of, registers_of
 from ipchain.report.comparison.summary import CheckTold, ComparisonSummary, FigureTold
 from ipchain.report.comparison.wording import (
@@ -20,12 +20,12 @@ from ipchain.report.comparison.wording import (
 from ipchain.report.document.blocks import Block, Paragraph, Table
 from ipchain.report.document.terminal import BLANK, Tone, labelled
 from ipchain.report.markdown import VERDICTS
-from ipchain.report.moments import wall
 from ipchain.report.summary import VerdictWord
 from ipchain.report.terminal import TONES
-from ipchain.report.visible_text import visible_text
 from ipchain.sentences.amounts import counted
+from ipchain.sentences.moments import wall
 from ipchain.sentences.sentence import Section
+from ipchain.sentences.visible_text import visible_text
 
 say: Final = Section("terminal")
 

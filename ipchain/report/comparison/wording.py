@@ -5,9 +5,9 @@ from collections.abc import Iterator, Sequence
 from fractions import Fraction
 from typing import Final
 
+from ipchain.answers.model import RegisterState
 from ipchain.metrics.binomial import per_cent
 from ipchain.names import HOUR, MINUTE, SECOND
-from ipchain.report.answer.model import RegisterState
 from ipchain.report.charts.scale import rounded
 from ipchain.report.comparison.summary import (
     CheckInCell,

@@ -4,11 +4,11 @@ from typing import Annotated, Final
 
 from msgspec import Meta, Struct
 
-from ipchain.experiment.run_facts import RunFacts
-from ipchain.report.answer.model import Answer, Tone
-from ipchain.report.answer.replies import reply_to
-from ipchain.report.answer.rows import Kind, Row, rows_of
-from ipchain.report.answer.short import short_of
+from ipchain.answers.model import Answer, Tone
+from ipchain.answers.replies import reply_to
+from ipchain.answers.rows import Kind, Row, rows_of
+from ipchain.answers.short import short_of
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.report.captions import caption_fault, caption_step
 from ipchain.report.data.localized import authors_text
 from ipchain.scenario.completing.questions import questions_of

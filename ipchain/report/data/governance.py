@@ -12,7 +12,7 @@ from typing import Annotated, Literal
 from msgspec import Meta, Struct
 from msgspec.structs import asdict
 
-from ipchain.experiment.run_facts import Motion, RunFacts
+from ipchain.experiment.facts.run_facts import Motion, RunFacts
 from ipchain.governance.constitution import Constitution, DecisionKind, electorate_of
 from ipchain.governance.electorate import Electorate, Rule
 from ipchain.governance.settings import Emergency, Endorse

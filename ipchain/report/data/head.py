@@ -5,9 +5,9 @@ from typing import Annotated, Literal
 
 from msgspec import Meta, Struct
 
-from ipchain.checkers.lost_votes import lost_vote_notices
-from ipchain.checkers.true_dates import skip_notices
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.checkers.consensus.lost_votes import lost_vote_notices
+from ipchain.checkers.ledger.true_dates import skip_notices
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.report.data.localized import localized
 from ipchain.report.summary import PlayedLive, Summary
 from ipchain.scenario.model import Scenario

@@ -9,7 +9,7 @@ from typing import Annotated, Final
 
 from msgspec import Meta, Struct
 
-from ipchain.experiment.figures import interoperability_of
+from ipchain.answers.figures import interoperability_of
 from ipchain.experiment.runner import Result
 from ipchain.interop.layers import NOT_DELIVERED, SCHEMA_FAULTS, Layer
 from ipchain.interop.office_pairs import Pair

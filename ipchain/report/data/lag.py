@@ -12,7 +12,7 @@ from typing import Final
 
 from msgspec import Struct
 
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.metrics.entries import Entries, longest_lag_us
 from ipchain.metrics.metric import Window
 from ipchain.names import Micros, OfficeId

@@ -9,7 +9,7 @@ from typing import Final, Literal
 
 from msgspec import Struct
 
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.metrics.metric import P99_NEEDS, Cut, Sample, chosen
 from ipchain.metrics.requests import TAKES_EFFECT, Request, Requests, time_to_final
 from ipchain.names import Micros

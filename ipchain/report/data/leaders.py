@@ -6,7 +6,7 @@ from msgspec import Struct
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.model import RoundWord
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.metrics.metric import Window
 from ipchain.names import Micros, OfficeId
 from ipchain.report.data.series import Band, Point, Series, bands_of, thinned

@@ -8,12 +8,12 @@ from typing import Final, Literal
 from msgspec import Struct, json
 from msgspec.structs import replace
 
+from ipchain.answers.model import StepLine
+from ipchain.answers.moves import lies_entered
 from ipchain.diagram.model import Diagram
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.metrics.packets import Journey
 from ipchain.names import Micros
-from ipchain.report.answer.model import StepLine
-from ipchain.report.answer.moves import lies_entered
 from ipchain.report.captions import caption_fault, caption_step
 from ipchain.report.data.first_sheet import FirstSheet, gather_first_sheet
 from ipchain.report.data.head import Named, gather_named
@@ -23,7 +23,6 @@ from ipchain.report.data.story import Story, gather_story
 from ipchain.report.data.title_places import Tone, title_places
 from ipchain.report.provenance import reproduce_run
 from ipchain.report.summary import Summary
-from ipchain.report.visible_text import json_visible
 from ipchain.scenario.completing.captions import purpose_of
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import ledger_promise, offices_abroad
@@ -33,6 +32,7 @@ from ipchain.sentences.catalogue import Language
 from ipchain.sentences.clauses import plain, reason, say
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.sentence import Sentence
+from ipchain.sentences.visible_text import json_visible
 from ipchain.trace import OnLedger, PacketSettled, ProofCarried, ProofRefused
 
 FILE: Final = "data/ledgers.json"

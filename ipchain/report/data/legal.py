@@ -11,7 +11,7 @@ from typing import Annotated
 from msgspec import Meta, Struct
 from msgspec.structs import replace
 
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.metrics.coexisting_marks import CoexistingMarks
 from ipchain.metrics.deals import DealSeen
 from ipchain.metrics.legal_effect import ShownEffect, legal_effects

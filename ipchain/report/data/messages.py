@@ -14,7 +14,7 @@ from msgspec import Struct
 
 from ipchain.checkers.verdict import Finding
 from ipchain.errors import invariant
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.metrics.metric import of_samples
 from ipchain.names import Micros, OfficeId
 from ipchain.report.data.series import Band, bands_of

@@ -5,7 +5,7 @@ from typing import Annotated
 
 from msgspec import Meta, Struct
 
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.report.data.localized import authors_text, localized, with_names
 from ipchain.report.summary import CheckWord, Counts, Evidence, Judged, Summary, VerdictWord
 from ipchain.scenario.completing.requirements import promise_of, requirement

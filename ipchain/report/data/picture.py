@@ -13,9 +13,9 @@ from typing import Annotated, Final, Literal
 from msgspec import Meta, Struct
 from msgspec.structs import replace
 
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.answers.model import Answer
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.names import Micros
-from ipchain.report.answer.model import Answer
 from ipchain.report.data.series import spread_out
 from ipchain.report.data.story import Story
 from ipchain.report.data.subjects import Asking, Subjects

@@ -12,7 +12,7 @@ from msgspec import Meta, Struct
 
 from ipchain.consensus.hub.core import hub_of
 from ipchain.consensus.hub.settings import HubSettings
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.governance.coalitions import minimal_blocking, minimal_winning
 from ipchain.governance.constitution import KINDS, Constitution, DecisionKind, electorates_over_turns
 from ipchain.governance.electorate import Electorate

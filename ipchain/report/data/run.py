@@ -9,10 +9,10 @@ from typing import Annotated, Final, Literal
 
 from msgspec import Meta, Struct
 
+from ipchain.answers.model import Answer
 from ipchain.diagram.model import Diagram
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import Result
-from ipchain.report.answer.model import Answer
 from ipchain.report.data.first_sheet import FirstSheet, gather_first_sheet
 from ipchain.report.data.governance import Governance, gather_governance
 from ipchain.report.data.head import Head, gather_head

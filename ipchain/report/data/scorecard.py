@@ -19,7 +19,7 @@ from typing import Final, Literal
 from msgspec import Struct
 
 from ipchain.checkers.verdict import Finding, Verdict
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.metrics.metric import Measurement
 from ipchain.names import SECOND
 from ipchain.report.data.governance import Governance

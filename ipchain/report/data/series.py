@@ -8,7 +8,7 @@ from itertools import groupby
 
 from msgspec import Struct
 
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.metrics.metric import Window
 from ipchain.names import Micros
 

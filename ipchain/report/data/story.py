@@ -6,8 +6,8 @@ from typing import Annotated
 
 from msgspec import Meta, Struct
 
-from ipchain.experiment.run_facts import RunFacts
-from ipchain.report.answer.rewrites import certified_against
+from ipchain.answers.rewrites import certified_against
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.report.captions import caption_fault, caption_step
 from ipchain.report.summary import Summary
 from ipchain.rights.certificates import OUTDATED

@@ -8,12 +8,12 @@ from typing import Annotated, Final, Literal
 from msgspec import Meta, Struct
 from msgspec.structs import replace
 
-from ipchain.experiment.run_facts import RunFacts
-from ipchain.experiment.split import Split
+from ipchain.answers.effects import standing
+from ipchain.answers.replies import reply_to
+from ipchain.answers.unverified import effect_is_unverified, owner_is_unverified, state_is_unverified
+from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.experiment.facts.split import Split
 from ipchain.names import OfficeId
-from ipchain.report.answer.effects import standing
-from ipchain.report.answer.replies import reply_to
-from ipchain.report.answer.unverified import effect_is_unverified, owner_is_unverified, state_is_unverified
 from ipchain.report.data.story import rights_of_steps
 from ipchain.report.data.title_places import title_places
 from ipchain.report.data.tracks import Subject, Tracks, When

@@ -13,7 +13,7 @@ from typing import Final
 
 from msgspec import Struct
 
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.metrics.entries import count_inside
 from ipchain.metrics.metric import Window, length
 from ipchain.metrics.requests import TAKES_EFFECT

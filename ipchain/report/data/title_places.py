@@ -6,7 +6,7 @@ from typing import Literal
 from msgspec import Struct, field
 
 from ipchain.checkers.entries import TAKES_EFFECT
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.names import Micros
 from ipchain.rights.acts import kind_of
 from ipchain.sentences.clauses import listed, plain, say

@@ -13,11 +13,11 @@ from typing import Annotated, Final, Literal
 
 from msgspec import Meta, Struct
 
-from ipchain.experiment.run_facts import Executed, RunFacts
-from ipchain.experiment.split import Split
+from ipchain.answers.effects import standing
+from ipchain.answers.rights import has_ended
+from ipchain.experiment.facts.run_facts import Executed, RunFacts
+from ipchain.experiment.facts.split import Split
 from ipchain.names import DAY, SECOND, Micros, OfficeId
-from ipchain.report.answer.effects import standing
-from ipchain.report.answer.rights import has_ended
 from ipchain.report.data.rights import Owners
 from ipchain.report.timeline.conditions import OfficeConditions, Pair, find_affected_links
 from ipchain.trace import (

@@ -13,9 +13,9 @@ from ipchain.report.charts.grid import SIGNS, bar
 from ipchain.report.charts.svg import width_of
 from ipchain.report.document import blocks
 from ipchain.report.document.blocks import Content, Details, Heading, Paragraph, Table
-from ipchain.report.visible_text import visible_text
 from ipchain.sentences.catalogue import Language, template
 from ipchain.sentences.localized import LocalizedText
+from ipchain.sentences.visible_text import visible_text
 
 _SOURCE: Final = re.compile(r"(?<=《)(?=[^《》<>]*[A-Za-z]{2})[^《》<>]*(?=》(?![^<]*>))")
 """The untranslated title of a source in a Chinese sentence, outside any tag."""

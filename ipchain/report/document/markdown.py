@@ -5,7 +5,7 @@ from collections.abc import Iterable, Sequence
 from ipchain.errors import InvariantViolation
 from ipchain.report.document import blocks
 from ipchain.report.document.blocks import Block, Content
-from ipchain.report.visible_text import markdown, visible_text
+from ipchain.sentences.visible_text import markdown, visible_text
 
 
 def as_markdown(document: Iterable[Block]) -> str:

@@ -8,7 +8,7 @@ from unicodedata import east_asian_width
 
 from ipchain.errors import InvariantViolation
 from ipchain.report.document.blocks import Block, Content, Hanging, Paragraph, Span, Table
-from ipchain.report.visible_text import visible_text
+from ipchain.sentences.visible_text import visible_text
 
 Tone = Literal["", "good", "bad", "doubt", "faint", "strong"]
 """The styles that a terminal has."""

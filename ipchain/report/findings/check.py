@@ -13,12 +13,12 @@ import msgspec
 from msgspec import Struct
 from msgspec.structs import replace
 
+from ipchain.answers.causes import but_for
+from ipchain.answers.replies import reply_to
 from ipchain.errors import UsageError
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.plan import seeds_of
-from ipchain.experiment.run_facts import RunFacts
 from ipchain.experiment.runner import run
-from ipchain.report.answer.causes import but_for
-from ipchain.report.answer.replies import reply_to
 from ipchain.report.findings.file import EVERY_STORY, FILE_NAME, Finding, Runs, Source, Value, number_in
 from ipchain.scenario.completing.questions import questions_of
 from ipchain.scenario.files import shipped_scenarios

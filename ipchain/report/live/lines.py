@@ -9,9 +9,9 @@ from ipchain.report.document.blocks import Paragraph
 from ipchain.report.document.terminal import Terminal
 from ipchain.report.live.ticker import ticking
 from ipchain.report.live.view import LiveView
-from ipchain.report.moments import clock
 from ipchain.report.progress import RunDisplay, describe_progress, periodic_lines
 from ipchain.sentences.catalogue import ENGLISH
+from ipchain.sentences.moments import clock
 from ipchain.sentences.sentence import Section
 
 say: Final = Section("terminal")

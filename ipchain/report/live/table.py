@@ -18,8 +18,8 @@ from ipchain.identity.purposes import KeyRole
 from ipchain.names import OfficeId
 from ipchain.node.keys.cards import fingerprint
 from ipchain.report.live.offices import LedgerStatus, OfficeStatus, SigningKey
-from ipchain.report.visible_text import visible_text
 from ipchain.sentences.sentence import Section
+from ipchain.sentences.visible_text import visible_text
 
 say: Final = Section("terminal")
 

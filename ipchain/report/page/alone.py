@@ -4,7 +4,7 @@ The frame takes the messages `{picture, before, only}` and `{go}`, and sends `{h
 `assets/alone.js`.
 """
 
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.report.charts.office_map import STRIDES, land
 from ipchain.report.data.head import gather_named
 from ipchain.report.data.picture import gather_picture

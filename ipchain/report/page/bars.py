@@ -14,7 +14,7 @@ from ipchain.report.charts.svg import width_of
 from ipchain.report.charts.time_line import Axis
 from ipchain.report.data.tracks import Change, Subject, Track, When, change_at
 from ipchain.report.page.scenes import Look, Scenes
-from ipchain.report.visible_text import visible_text
+from ipchain.sentences.visible_text import visible_text
 
 _ONE_MOMENT: Final = 2 * SECOND
 """Offices that show the same within this time show it at one moment."""

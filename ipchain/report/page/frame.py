@@ -19,15 +19,15 @@ from jinja2.bccache import Bucket
 from markupsafe import Markup
 from msgspec import Struct
 
-from ipchain.report.answer.layout import Explained
+from ipchain.answers.layout import Explained
 from ipchain.report.data.first_sheet import RowShown
 from ipchain.report.data.localized import authors_text
 from ipchain.report.document.blocks import Block, Finding, Marked, badge
 from ipchain.report.document.html import Html
 from ipchain.report.page import glossary
 from ipchain.report.page.words import Words
-from ipchain.report.visible_text import visible_text
 from ipchain.sentences.catalogue import language_tag
+from ipchain.sentences.visible_text import visible_text
 from ipchain.version import VERSION
 
 STYLES: Final = ("page/assets/page.css", "charts/style.css")

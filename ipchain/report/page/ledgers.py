@@ -5,7 +5,7 @@ from fractions import Fraction
 from typing import Final
 from urllib.parse import quote
 
-from ipchain.report.answer.model import StepLine
+from ipchain.answers.model import StepLine
 from ipchain.report.charts.lanes import Captions, lay_out
 from ipchain.report.data.ledgers import FOLDER, LedgersData
 from ipchain.report.document.blocks import (

@@ -21,8 +21,8 @@ from ipchain.report.page.bars import Bars, anchor, bars_of
 from ipchain.report.page.frame import rendered
 from ipchain.report.page.scenes import Caption, Scenes, Told
 from ipchain.report.timeline.conditions import Pair
-from ipchain.report.visible_text import visible_text
 from ipchain.sentences.catalogue import Language, language_tag
+from ipchain.sentences.visible_text import visible_text
 
 STYLES: Final = ("page/assets/picture.css", "page/assets/story.css")
 SCRIPTS: Final = ("page/assets/picture.js", "page/assets/story.js")

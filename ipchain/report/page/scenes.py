@@ -7,7 +7,7 @@ from typing import Final
 from msgspec import Struct
 from msgspec.structs import replace
 
-from ipchain.report.answer.model import Answer
+from ipchain.answers.model import Answer
 from ipchain.report.data.head import Head, Named
 from ipchain.report.data.picture import Picture, Scene
 from ipchain.report.data.story import StepShown, Story

@@ -13,8 +13,8 @@ from typing import Final
 from markupsafe import Markup
 from msgspec import Struct
 
-from ipchain.report.answer.layout import Explained, layout_of
-from ipchain.report.answer.model import Answer
+from ipchain.answers.layout import Explained, layout_of
+from ipchain.answers.model import Answer
 from ipchain.report.data.first_sheet import FirstSheet
 from ipchain.report.data.must_hold import MustHold, Shown
 from ipchain.report.data.run import RunData

@@ -12,13 +12,13 @@ from markupsafe import Markup
 
 from ipchain.errors import InvariantViolation
 from ipchain.names import SECOND, Micros
-from ipchain.report.moments import clock
-from ipchain.report.visible_text import visible_text
 from ipchain.sentences.amounts import LARGE_SIZES, translate_units
 from ipchain.sentences.catalogue import ENGLISH, Language, template, word
 from ipchain.sentences.localized import LocalizedText
+from ipchain.sentences.moments import clock
 from ipchain.sentences.sentence import PLACEHOLDER, Count, Section
 from ipchain.sentences.translation import translated
+from ipchain.sentences.visible_text import visible_text
 
 
 @cache

@@ -9,9 +9,9 @@ from typing import Final
 
 from msgspec import structs
 
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.answers.model import Tone
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.names import SECOND, Micros
-from ipchain.report.answer.model import Tone
 from ipchain.report.timeline.condense import condense, merge_elections
 from ipchain.report.timeline.model import Timeline, TimelineRow
 from ipchain.report.timeline.outcomes import describe_outcome

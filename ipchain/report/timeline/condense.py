@@ -7,10 +7,10 @@ from typing import Final
 
 from msgspec.structs import replace
 
-from ipchain.report.moments import clock
 from ipchain.report.timeline.model import RowKind, Timeline, TimelineRow
 from ipchain.report.timeline.wording import say
 from ipchain.sentences.clauses import as_clause, as_sentence
+from ipchain.sentences.moments import clock
 from ipchain.sentences.sentence import Count
 
 _MAX_ELECTIONS_IN_A_ROW: Final = 2

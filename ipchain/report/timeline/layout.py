@@ -10,13 +10,13 @@ from msgspec import Struct
 
 from ipchain.report.document.blocks import Block, Bullets, Code, Content, Hanging, Lines, Paragraph, Span, Table
 from ipchain.report.document.terminal import Tone
-from ipchain.report.moments import clock
 from ipchain.report.timeline.model import FOLLOWS, LEADS, SIGNS, Seat, Timeline, TimelineRow
 from ipchain.report.timeline.wording import say
-from ipchain.report.visible_text import visible_text
 from ipchain.sentences.catalogue import ENGLISH, Language
 from ipchain.sentences.clauses import as_sentence, listed
+from ipchain.sentences.moments import clock
 from ipchain.sentences.sentence import Count
+from ipchain.sentences.visible_text import visible_text
 
 MAX_OFFICE_COLUMNS: Final = 8
 """With more seats, the columns name the leader and count the offices in each state."""

@@ -4,7 +4,7 @@ from typing import Annotated, Final, Literal
 
 from msgspec import Meta, Struct
 
-from ipchain.report.answer.model import Tone
+from ipchain.answers.model import Tone
 from ipchain.sentences.localized import LocalizedText
 
 RowKind = Literal[

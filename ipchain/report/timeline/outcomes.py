@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from typing import Final
 
-from ipchain.experiment.run_facts import RunFacts
+from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.report.timeline.wording import say
 from ipchain.scenario.sections.steps import Step
 from ipchain.sentences import clauses

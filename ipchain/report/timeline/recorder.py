@@ -5,9 +5,9 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Final
 
+from ipchain.answers.model import Tone
 from ipchain.metrics.leadership import Reign
 from ipchain.names import Micros, OfficeId
-from ipchain.report.answer.model import Tone
 from ipchain.report.captions import caption_step
 from ipchain.report.timeline import wording
 from ipchain.report.timeline.conditions import MEMBERSHIP_AFTER

@@ -1,7 +1,7 @@
 """The key `ask`: the questions that a run answers first. A question is an expectation without its value.
 
 Not here: whether a story has their subject (`checking.questions`), the questions of a file without `ask`
-(`completing.questions`), and the answers (`ipchain.report.answer`).
+(`completing.questions`), and the answers (`ipchain.answers`).
 """
 
 from collections.abc import Iterator, Mapping, Sequence

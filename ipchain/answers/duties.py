@@ -1,0 +1,153 @@
+"""Describe the fees, declarations and royalties that are due on a right.
+
+An `Account` holds the state of one such duty. This module turns accounts into the clauses of an answer, using the
+`duty-*` and `royalty-*` templates in `sentences/en.toml`.
+"""
+
+from collections.abc import Iterable, Iterator
+from datetime import date
+
+from ipchain.answers.states import at_the_latest
+from ipchain.answers.unverified import fact_is_unverified
+from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.names import OfficeId
+from ipchain.rights.accounts import Account
+from ipchain.rights.items import RENEWAL_FEE, ROYALTY
+from ipchain.rights.royalties import AFTER_END
+from ipchain.scenario.sections.steps import License
+from ipchain.sentences.amounts import in_currency
+from ipchain.sentences.clauses import MOST_LISTED, day, law, listed, say
+from ipchain.sentences.sentence import Sentence
+
+_STATES_BY_URGENCY = ("missed", "overdue", "stopped", "due", "running", "upcoming", "unknown")
+"""Accounts in any other state are not reported."""
+
+
+def describe_defaults(run: RunFacts, right: str) -> Iterator[Sentence]:
+    """Describe the fees and declarations on a right that were missed or are overdue."""
+    for account in _rank_by_urgency(run.law.accounts(right)):
+        if account.state in {"missed", "overdue"}:
+            yield from _describe_account(run, account)
+
+
+def explain_debt(run: RunFacts, accounts: Iterable[Account]) -> Iterator[Sentence]:
+    """Explain the state of these accounts. Omit royalty balances, which the answer itself already states."""
+    for account in _rank_by_urgency(accounts):
+        for clause in _describe_account(run, account):
+            if clause.key not in {"royalty-owed", "royalty-settled"}:
+                yield clause
+
+
+def describe_duties(run: RunFacts, right: str) -> Iterator[Sentence]:
+    """Describe everything that is due on a right."""
+    for account in _rank_by_urgency(run.law.accounts(right)):
+        yield from _describe_account(run, account)
+
+
+def describe_most_urgent(run: RunFacts) -> Iterator[Sentence]:
+    """Describe the most urgent duties across all rights, up to a limit that keeps the answer short."""
+    accounts = (account for right in run.law.rights for account in run.law.accounts(right))
+    for account in _rank_by_urgency(accounts)[:MOST_LISTED]:
+        yield from _describe_account(run, account)
+
+
+def _rank_by_urgency(accounts: Iterable[Account]) -> list[Account]:
+    """Return the accounts worth reporting, the most urgent first."""
+    reportable = [account for account in accounts if account.state in _STATES_BY_URGENCY]
+    return sorted(reportable, key=lambda account: _STATES_BY_URGENCY.index(account.state))
+
+
+def _describe_account(run: RunFacts, account: Account) -> Iterator[Sentence]:
+    if account.duty == ROYALTY:
+        yield from _describe_royalty(run, account)
+    else:
+        yield _describe_fee(run, account)
+
+
+def _describe_fee(run: RunFacts, account: Account) -> Sentence:
+    """Describe when a fee or declaration is due and what it costs, or when missing it ended the right."""
+    fact_path = "protection.grace" if account.duty == RENEWAL_FEE else f"duties.{account.duty}.due"
+    is_unverified = fact_is_unverified(run, account.office, account.right, fact_path)
+    names = {
+        "right": run.names.right(account.right),
+        "office": run.names.marked(account.office, unverified=is_unverified),
+        "duty": account.duty,
+    }
+    if account.due_on is None or account.last_day is None:
+        return say("duty-unknown", **names)
+
+    if account.state == "upcoming":
+        amount = account.amount
+    else:
+        _office, amount = account.owed[0]
+    costs = say("duty-costs", amount=in_currency(amount, account.currency)) if amount else say("duty-costs-unknown")
+
+    key = f"duty-{account.state}"
+    dates = {
+        "due": day(account.due_on),
+        "last": day(account.last_day),
+        "day": day(account.ended_on or account.due_on),
+    }
+    surcharge_after = account.plain_until
+    if account.state in {"upcoming", "due"} and surcharge_after and surcharge_after < account.last_day:
+        key = f"{key}-surcharge"
+        dates["plain"] = day(surcharge_after)
+
+    clause = law(key, costs=costs, amount=amount, **names, **dates)
+    if account.state == "missed":
+        return at_the_latest(clause, is_known=_is_lapse_date_known(run, account))
+    return clause
+
+
+def _is_lapse_date_known(run: RunFacts, account: Account) -> bool:
+    right = run.law.rights[account.right]
+    part = right.part(account.office, run.day)
+    return part is None or right.end(part).day is not None
+
+
+def _describe_royalty(run: RunFacts, account: Account) -> Iterator[Sentence]:
+    """Describe a royalty: its end, its balance, charges for the time after the right, and the next instalment."""
+    (licensee,) = account.debtors
+    names = {"right": run.names.right(account.right), "party": run.names.party(licensee), "licence": account.reference}
+
+    if account.ended_on is not None:
+        key = "royalty-stopped-with-right" if account.ended_on == account.right_ended_on else "royalty-stopped"
+        yield law(key, day=day(account.ended_on), **names)
+    if offices := _find_offices_forbidding_royalty(run, account):
+        yield law("royalty-forbidden", offices=run.names.offices(offices), **names)
+
+    debts = [
+        say("royalty-to", amount=in_currency(amount, account.currency), party=run.names.party(creditor), number=amount)
+        for creditor, amount in account.owed
+        if amount
+    ]
+    if debts:
+        yield law("royalty-owed", debts=listed(debts), **names)
+    else:
+        yield law("royalty-settled", **names)
+
+    if account.after_end:
+        key = "royalty-overpaid" if account.after_end == account.overpaid else "royalty-after-end"
+        amount = in_currency(account.after_end, account.currency)
+        yield law(key, amount=amount, number=account.after_end, day=day(account.right_ended_on or date.min), **names)
+    if account.due_on is not None:
+        yield law("royalty-next", day=day(account.due_on), **names)
+
+
+def _find_offices_forbidding_royalty(run: RunFacts, account: Account) -> list[OfficeId]:
+    """Find the offices whose law forbids the royalty that the licence still claims after the right has ended."""
+    step = run.steps.get(account.reference)
+    if step is None or not isinstance(step.act, License):
+        return []
+    licence = step.act
+    if not (account.right_ended_on and licence.royalty and licence.royalty.after_end):
+        return []
+
+    kind = run.law.rights[account.right].kind
+    offices = []
+    for code in licence.territory:
+        office = run.files[code]
+        permission = office.legal.fact(AFTER_END, kind)
+        if permission is not None and not permission.value:
+            offices.append(office.code)
+    return offices

@@ -1,0 +1,4 @@
+"""Runs the cells of a comparison over many seeds, and estimates their differences.
+
+Read `comparison` first.
+"""

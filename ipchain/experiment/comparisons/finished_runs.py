@@ -1,0 +1,215 @@
+"""Records of finished runs, and their cache: an append-only file with one JSON line per run.
+
+The key of a run is the digest of all its inputs, including the code, so a stale record is never found. Each line has a
+checksum, and is synced before its run counts as done. A truncated or changed line is reported, and its run is repeated.
+"""
+
+import errno
+import hashlib
+import os
+from fractions import Fraction
+from pathlib import Path
+from typing import Any, Final, Literal
+
+import msgspec
+from msgspec import Struct
+
+from ipchain.errors import ComputerError, IpchainError
+from ipchain.experiment.facts.overload import Overload
+from ipchain.names import Micros
+from ipchain.sentences.localized import LocalizedText
+
+FORMAT: Final = "ipchain.finished-run/1"
+
+Word = Literal["holds", "does-not-hold", "not-tested"]
+EndedWord = Literal["completed", "interrupted", "budget", "halted", "late"]
+
+
+class Finding(Struct, frozen=True, kw_only=True):
+    """One check of one run, as in `checkers.verdict`. `told` is the observation as plain values."""
+
+    id: str
+    word: Word
+    observed: str
+    checks: int
+    first_bad_us: Micros | None
+    offices: tuple[str, ...]
+    built_in: bool
+    severity: Literal["must", "should"] = "must"
+    told: dict[str, Any] | None = None
+
+    @property
+    def is_idle(self) -> bool:
+        """True for a built-in guarantee that found nothing to check in this run."""
+        return self.built_in and self.word == "not-tested" and self.checks == 0
+
+
+class Replied(Struct, frozen=True, kw_only=True):
+    """What one run answered to one question. Runs are compared by `value`; `answer` is a clause that says it."""
+
+    kind: str
+    slots: dict[str, str]
+    question: LocalizedText
+    value: Any
+    answer: LocalizedText
+
+
+class FinishedRun(Struct, frozen=True, kw_only=True, omit_defaults=True):
+    """The record that a comparison keeps of a run.
+
+    `figures` maps `metric.stat` to an exact fraction, as text. `warm_up_us` is the excluded start of the run. `settled`
+    is True if the warm-up was detected, False if no steady state was found, and None if the scenario states it or has
+    no load. `stalled` is True if a ledger no longer decided at the end. `overload` is that of the first ledger
+    with one. `replies` answer the questions of the file; a record of a release before 0.3.0 has none.
+    """
+
+    cell: str
+    seed: int
+    ended: EndedWord
+    ended_at_us: Micros
+    trace_sha256: str
+    findings: tuple[Finding, ...]
+    figures: dict[str, str]
+    warm_up_us: Micros
+    settled: bool | None
+    stalled: bool = False
+    overload: Overload | None = None
+    replies: tuple[Replied, ...] = ()
+
+    def figure(self, name: str) -> Fraction | None:
+        """The figure of this name, in the unit of its metric; None where the run had no sample for it."""
+        text = self.figures.get(name)
+        return None if text is None else Fraction(text)
+
+    def finding(self, check: str) -> Finding | None:
+        """The result of this check; None if it does not apply to this cell."""
+        return next((one for one in self.findings if one.id == check), None)
+
+    @property
+    def is_whole(self) -> bool:
+        """True when the run reached its deterministic end."""
+        return self.ended in {"completed", "halted"}
+
+
+class DamagedRecord(IpchainError):
+    """A stored run is unusable and will be repeated. Carries its position and the reason."""
+
+    def __init__(self, place: str, why: str) -> None:
+        super().__init__(f"{place}: {why}; this run is done again")
+        self.place = place
+        self.why = why
+
+
+class _Line(Struct, frozen=True, kw_only=True):
+    schema: Literal["ipchain.finished-run/1"]
+    key: str
+    sha256: str
+    run: msgspec.Raw
+
+
+def record_sha256(run: FinishedRun) -> str:
+    """The digest of everything that is kept of a run, in hexadecimal."""
+    return hashlib.sha256(msgspec.json.encode(run, order="deterministic")).hexdigest()
+
+
+def key_of(**decides: Any) -> str:
+    """The digest of everything that decides a run, in hexadecimal; plain values by name, in any order."""
+    return hashlib.sha256(msgspec.json.encode(decides, order="deterministic")).hexdigest()
+
+
+def line_of(key: str, run: FinishedRun) -> bytes:
+    """The run as one line of JSON, with its key and the digest of both."""
+    raw = msgspec.json.encode(run)
+    return msgspec.json.encode(_Line(schema=FORMAT, key=key, sha256=_seal(key, raw), run=msgspec.Raw(raw))) + b"\n"
+
+
+def read_line(line: bytes, place: str) -> tuple[str, FinishedRun]:
+    """Key and run of a line. Raises DamagedRecord for anything but a line that `line_of` wrote."""
+    try:
+        found = msgspec.json.decode(line, type=_Line)
+        raw = bytes(found.run)
+        if found.sha256 != _seal(found.key, raw):
+            raise DamagedRecord(place, "the record was changed after it was written")
+        return found.key, msgspec.json.decode(raw, type=FinishedRun)
+    except (msgspec.MsgspecError, UnicodeDecodeError, RecursionError) as error:
+        raise DamagedRecord(place, f"no record of a finished run ({error})") from error
+
+
+def _seal(key: str, raw: bytes) -> str:
+    return hashlib.sha256(key.encode() + b"\n" + raw).hexdigest()
+
+
+class RunCache:
+    """Runs by their key. `damaged` are the lines that could not be used, in the order of the file."""
+
+    def __init__(self, path: Path | None) -> None:
+        """Read the file; with None, cache in memory only. Raises ComputerError."""
+        self.path = path
+        self.damaged: tuple[DamagedRecord, ...] = ()
+        self._runs: dict[str, FinishedRun] = {}
+        if path is not None:
+            self._read(path)
+
+    def __len__(self) -> int:
+        return len(self._runs)
+
+    def get(self, key: str) -> FinishedRun | None:
+        """The run of this key, if it is there."""
+        return self._runs.get(key)
+
+    def put(self, key: str, run: FinishedRun) -> None:
+        """Store a run durably. Raises ComputerError."""
+        self._runs[key] = run
+        if self.path is None:
+            return
+        try:
+            self.path.parent.mkdir(parents=True, exist_ok=True)
+            descriptor = os.open(self.path, os.O_RDWR | os.O_CREAT | os.O_APPEND | getattr(os, "O_BINARY", 0), 0o644)
+            try:
+                line = self._own_line(descriptor) + line_of(key, run)
+                if os.write(descriptor, line) < len(line):
+                    raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC))
+                os.fsync(descriptor)
+            finally:
+                os.close(descriptor)
+        except OSError as error:
+            raise ComputerError(f"cannot keep a finished run in {self.path}: {error.strerror}") from error
+
+    @staticmethod
+    def _own_line(descriptor: int) -> bytes:
+        """A line break if the last line is truncated, so that the next record stays readable."""
+        size = os.fstat(descriptor).st_size
+        if not size:
+            return b""
+        os.lseek(descriptor, size - 1, os.SEEK_SET)
+        return b"" if os.read(descriptor, 1) == b"\n" else b"\n"
+
+    def _read(self, path: Path) -> None:
+        try:
+            lines = path.read_bytes().split(b"\n")
+        except FileNotFoundError:
+            return
+        except OSError as error:
+            raise ComputerError(f"cannot read {path}: {error.strerror}") from error
+        damaged: list[DamagedRecord] = []
+        for number, line in enumerate(lines, 1):
+            if not line:
+                continue
+            try:
+                key, run = read_line(line, f"{path}:{number}")
+            except DamagedRecord as error:
+                damaged.append(error)
+                continue
+            self._runs[key] = run
+        self.damaged = tuple(damaged)
+        if damaged:
+            self._without_damage(path)
+
+    def _without_damage(self, path: Path) -> None:
+        """Rewrite the file without damaged lines, so that they are reported only once."""
+        fresh = path.with_name(f".{path.name}.{os.getpid()}")
+        try:
+            fresh.write_bytes(b"".join(line_of(key, run) for key, run in self._runs.items()))
+            fresh.replace(path)
+        except OSError as error:
+            raise ComputerError(f"cannot mend {path}: {error.strerror}") from error

@@ -1,0 +1,198 @@
+"""An office reduced to consensus: the real core with mempool, ledger and disk, without network and register.
+
+It takes one input and returns the messages to send. Records are durable at once: a crash between two effects equals an
+earlier or later crash, and `tests/simulation/test_world.py` checks the order of effects.
+
+Not here: the choice of inputs (`search`).
+"""
+
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, field
+from typing import cast
+
+from ipchain.consensus.core import (
+    Broadcast,
+    CancelTimer,
+    Commit,
+    Confirms,
+    Core,
+    CoreContext,
+    Effect,
+    Message,
+    Observe,
+    Persist,
+    Proof,
+    Record,
+    Send,
+    SetTimer,
+)
+from ipchain.encoding import encode
+from ipchain.errors import invariant
+from ipchain.identity.keys import IdealSignatures
+from ipchain.identity.roster import Member, Membership, Roster
+from ipchain.ledger.block import Batch
+from ipchain.ledger.transaction import SignedTransaction
+from ipchain.names import Height, Micros, OfficeId
+from ipchain.office.mempool import Mempool
+from ipchain.random_streams import RandomStream
+from ipchain.search.exploration.state_digest import START_US, state_digest
+from ipchain.trace import CopyConfirmed, Event, LeaderChosen, VoteCast
+
+
+class LowestDraw(RandomStream):
+    """A random stream that always draws the lowest number, because the search chooses which timer fires first."""
+
+    def __init__(self) -> None:
+        super().__init__(0, "even")
+
+    def below(self, limit: int) -> int:
+        """Zero."""
+        return 0
+
+
+@dataclass(slots=True)
+class Decisions:
+    """The office's ledger: batches with their proofs. It survives crashes."""
+
+    made: list[tuple[Batch, Proof | None]] = field(default_factory=list)
+
+    @property
+    def height(self) -> Height:
+        """The number of decisions."""
+        return len(self.made)
+
+    def decision(self, height: Height) -> tuple[Batch, Proof | None]:
+        """The decision at this height; 1 <= height <= self.height."""
+        return self.made[height - 1]
+
+
+@dataclass(frozen=True, slots=True)
+class Consortium:
+    """What all offices of one exploration have in common."""
+
+    offices: tuple[OfficeId, ...]
+    seat_in: Callable[[CoreContext], Core]
+    signatures: IdealSignatures
+
+
+class BareOffice:
+    """One office. `said` holds the messages that the last input caused, `seen` its events."""
+
+    def __init__(self, consortium: Consortium, me: OfficeId) -> None:
+        self._consortium = consortium
+        self._me = me
+        self.now: Micros = START_US
+        self.ledger = Decisions()
+        self.records: list[Record] = []
+        self.votes: dict[tuple[str, int, int], str] = {}
+        """Every vote it ever cast. A ghost variable: the core cannot read it."""
+        self.led: set[int] = set()
+        """Every round it ever led; also a ghost variable."""
+        self.owed: list[Height] = []
+        """For each read, the longest ledger anywhere when it began; also a ghost variable."""
+        self.timers: dict[str, Micros] = {}
+        self.said: list[tuple[OfficeId, Message]] = []
+        self.seen: list[Event] = []
+        self._core: Core | None = None
+        self._pending = Mempool(me, consortium.signatures)
+        self._filed: list[SignedTransaction] = []
+
+    @property
+    def is_up(self) -> bool:
+        """False between a crash and the next start."""
+        return self._core is not None
+
+    def digest(self) -> bytes:
+        """A digest that is equal for offices with the same future behaviour and the same ghost variables."""
+        timers = [(name, due - self.now) for name, due in sorted(self.timers.items())]
+        # These are immutable and hold no time, so the digest need not traverse them.
+        past = encode((self.ledger.made, self.records, sorted(self.votes.items()), sorted(self.led), self.owed))
+        return state_digest(self.now, self._core, self._pending, timers, past, len(self._filed))
+
+    # ---- inputs ----------------------------------------------------------------------------------
+
+    def start(self) -> None:
+        """Start from the disk. Clients submit their entries again."""
+        self._pending = Mempool(self._me, self._consortium.signatures)
+        for batch, _ in self.ledger.made:
+            self._pending.settle(batch)
+        for entry in self._filed:
+            self._pending.admit(self.now, entry)
+        members = Membership(tuple(Member(office) for office in self._consortium.offices))
+        seat = CoreContext(
+            me=self._me,
+            roster=Roster(members),
+            pending=self._pending,
+            history=self.ledger,
+            signer=self._consortium.signatures.signer(self._me),
+            verifier=self._consortium.signatures,
+            dice=LowestDraw(),
+            recovered=tuple(self.records),
+        )
+        self._core = self._consortium.seat_in(seat)
+        self._carry_out(self._core.start(self.now))
+
+    def crash(self) -> None:
+        """Lose everything but the disk."""
+        self._core = None
+        self.timers.clear()
+
+    def file(self, entry: SignedTransaction) -> None:
+        """Add an entry to the mempool."""
+        self._filed.append(entry)
+        if self._core is not None:
+            self._pending.admit(self.now, entry)
+            self._carry_out(self._core.request(self.now))
+
+    def read(self, final: Height) -> None:
+        """Begin a linearizable read while so many blocks are final at some office."""
+        assert self._core is not None
+        self.owed.append(final)
+        self._carry_out(cast("Confirms", self._core).confirm(self.now, str(len(self.owed) - 1)))
+
+    def receive(self, sender: OfficeId, message: Message) -> None:
+        """Deliver a message; an office that is down drops it."""
+        if self._core is not None:
+            self._carry_out(self._core.receive(self.now, sender, message))
+
+    def fire_timer(self) -> None:
+        """Advance the clock to the next timer, and fire it."""
+        due, name = min((due, name) for name, due in self.timers.items())
+        del self.timers[name]
+        self.now = max(self.now, due)
+        assert self._core is not None
+        self._carry_out(self._core.timeout(self.now, name))
+
+    # ---- effects ---------------------------------------------------------------------------------
+
+    def _carry_out(self, effects: Sequence[Effect]) -> None:
+        for effect in effects:
+            match effect:
+                case Persist(record):
+                    self.records.append(record)
+                case Commit(height, batch, proof):
+                    invariant(height == self.ledger.height + 1, "exploration.in-order", height=height)
+                    self.ledger.made.append((batch, proof))
+                    self._pending.settle(batch)
+                case Send(to, message):
+                    self.said.append((to, message))
+                case Broadcast(message):
+                    self.said += [(to, message) for to in self._consortium.offices if to != self._me]
+                case SetTimer(timer, after_us):
+                    self.timers[timer] = self.now + after_us
+                case CancelTimer(timer):
+                    self.timers.pop(timer, None)
+                case Observe(event):
+                    self._see(event)
+
+    def _see(self, event: Event) -> None:
+        self.seen.append(event)
+        if type(event) is VoteCast:
+            question = (event.phase, event.round, event.sequence)
+            said = self.votes.setdefault(question, event.choice)
+            invariant(said == event.choice, "votes-once", question=question, said=said, now=event.choice)
+        elif type(event) is LeaderChosen:
+            self.led.add(event.round)
+        elif type(event) is CopyConfirmed:
+            final = self.owed[int(event.reference)]
+            invariant(event.height >= final, "old-answer", answered_from=event.height, final_before=final)

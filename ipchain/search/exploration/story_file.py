@@ -1,0 +1,92 @@
+"""Save a story to a file, and replay it on later code.
+
+A message is identified by sender, receiver, type and digest. If the code does not send it any more, the replay stops
+and names the step.
+"""
+
+from collections.abc import Callable
+from hashlib import sha256
+from pathlib import Path
+from typing import Final
+
+import msgspec
+
+from ipchain.encoding import encode
+from ipchain.errors import UsageError
+from ipchain.plugins.plugin import Plugin
+from ipchain.search.exploration.explore import Exploration, exploration
+from ipchain.search.exploration.global_state import LOST, SPLIT, Allowed, Step
+from ipchain.search.exploration.search import NoLongerApplies
+from ipchain.search.exploration.transitions import MessageInFlight
+from ipchain.text_files import text_in
+
+
+class SavedStep(msgspec.Struct, frozen=True, omit_defaults=True):
+    """One step. `letter` names the message that arrives or is lost, `group` the offices that are cut off."""
+
+    office: int
+    given: int
+    letter: str = ""
+    group: int = 0
+
+
+class SavedStory(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
+    """A story with its model, number of offices and limits."""
+
+    model: str
+    offices: int
+    allowed: Allowed
+    breaks: str
+    steps: tuple[SavedStep, ...]
+
+
+ARRIVES: Final = 0
+"""Saved in place of a message's number, which differs from search to search."""
+
+
+def save(path: Path, explored: Exploration, allowed: Allowed, breaks: str, story: tuple[Step, ...]) -> None:
+    """Write a story that was found in this exploration."""
+    steps = tuple(_told(explored, step) for step in story)
+    saved = SavedStory(explored.model, len(explored.offices), allowed, breaks, steps)
+    path.write_bytes(msgspec.json.format(msgspec.json.encode(saved), indent=1) + b"\n")
+
+
+def replay(
+    path: Path, plugin_of: Callable[[str], Plugin | None] = lambda _model: None
+) -> tuple[Exploration, tuple[Step, ...], str]:
+    """Replay a saved story, and return it with its violation; the violation is empty if there is none.
+
+    Raises UsageError for a file that is no saved story, NoLongerApplies when a step is not possible any more.
+    """
+    try:
+        saved = msgspec.json.decode(text_in(path.read_bytes()), type=SavedStory)
+        explored = exploration(saved.model, saved.offices, saved.allowed, plugin_of(saved.model))
+    except (msgspec.DecodeError, KeyError, UnicodeDecodeError) as error:
+        raise UsageError(f"{path} is no story that 'ipchain explore --save' wrote: {error}") from error
+    if not saved.steps:
+        raise UsageError(f"{path} has no steps: a story in which nothing happens shows nothing")
+    next_steps = explored.next_steps
+    world, story = next_steps.first, []
+    for at, told in enumerate(saved.steps):
+        step = next((one for one in next_steps.possible(world) if _told(explored, one) == told), None)
+        if step is None:
+            raise NoLongerApplies(at)
+        story.append(step)
+        world, transition = next_steps.after(world, step)
+        if transition is not None and transition.broken:
+            break
+    return explored, tuple(story), explored.search.replay(story)
+
+
+def _told(explored: Exploration, step: Step) -> SavedStep:
+    if step.given == SPLIT:
+        return SavedStep(step.office, SPLIT, group=step.letter)
+    if step.letter < 0:
+        return SavedStep(step.office, step.given)
+    letter = _name(explored.next_steps.transitions.messages[step.letter])
+    return SavedStep(step.office, LOST if step.given == LOST else ARRIVES, letter)
+
+
+def _name(letter: MessageInFlight) -> str:
+    body = sha256(encode(letter.message)).hexdigest()[:16]
+    return f"{letter.sender}>{letter.receiver} {type(letter.message).__name__} {body}"
