@@ -13,7 +13,7 @@ from msgspec import Struct
 
 from ipchain.errors import IpchainError
 from ipchain.structs import replaceable
-from ipchain.suggestions import listed
+from ipchain.suggestions import format_short_list
 
 MOST_PROBLEMS: Final = 20
 """The most problems shown at once. More would hide the first."""
@@ -231,10 +231,14 @@ def printable(text: str) -> str:
     return "".join(character if character.isprintable() else " " for character in text)
 
 
-def shortened(text: str, most: int = 60) -> str:
+def truncate(text: str, most: int = 60) -> str:
     """What the user wrote, fit for a message: printable, and not longer than `most` characters."""
     plain = printable(text)
     return plain if len(plain) <= most else plain[: most - 3] + "..."
+
+
+shortened: Final = truncate
+"""Its released name."""
 
 
 def in_order(problems: Iterable[Problem]) -> tuple[Problem, ...]:
@@ -287,7 +291,7 @@ def _merge_repeated_names(problems: Iterable[Problem]) -> list[Problem]:
     for first, *repeats in groups.values():
         edits = dict.fromkeys(edit for problem in (first, *repeats) for edit in problem.edits)
         lines = dict.fromkeys(str(problem.line) for problem in repeats if problem.line != first.line)
-        also = (f"Also in line{'s' if len(lines) > 1 else ''} {listed(lines)}.",) if lines else ()
+        also = (f"Also in line{'s' if len(lines) > 1 else ''} {format_short_list(lines)}.",) if lines else ()
         merged.append(replace(first, advice=(*first.advice, *also), edits=tuple(edits)))
     return merged
 

@@ -229,7 +229,7 @@ def did_you_mean(word: str, known: Iterable[str]) -> str:
     return f"did you mean '{meant}'?" if meant else ""
 
 
-def listed(words: Iterable[str], most: int = 12) -> str:
+def format_short_list(words: Iterable[str], most: int = 12) -> str:
     """`a, b, c` and how many more there are."""
     names = list(words)
     more = f" and {len(names) - most} more" if len(names) > most else ""

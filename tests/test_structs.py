@@ -8,7 +8,7 @@ import pprint
 import pytest
 from msgspec import Struct
 
-from ipchain.metrics.metric import Cut, Sample
+from ipchain.metrics.metric import Sample, SampleFilter
 from ipchain.office import queries
 from ipchain.problems import Problem
 from ipchain.rights.view import LicenceView, RightView
@@ -78,7 +78,7 @@ def test_the_parts_of_a_scenario_can_be_replaced():
 
 
 def test_the_values_of_a_metric_can_be_replaced():
-    assert dataclasses.replace(Cut((), 1), end=2) == Cut((), 2)
+    assert dataclasses.replace(SampleFilter((), 1), end=2) == SampleFilter((), 2)
     assert dataclasses.replace(Sample(0, 1, 5), value=6) == Sample(0, 1, 6)
 
 

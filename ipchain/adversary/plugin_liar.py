@@ -11,7 +11,7 @@ from ipchain.adversary.message_parts import keeps_to_types
 from ipchain.consensus.core import Message, Send
 from ipchain.consensus.plugin_core import wire_types
 from ipchain.names import Micros, OfficeId
-from ipchain.plugins.mistakes import called, misbehaved
+from ipchain.plugins.mistakes import call_plugin, make_plugin_error
 from ipchain.plugins.plugin import Plugin
 from ipchain.random_streams import RandomStream
 
@@ -46,7 +46,7 @@ class PluginLiar:
         self._modules = {kind.__module__ for kind in context.message_table.kinds}
         signed = context.signed if blanks is None else Forger(context, blanks, chance).signed
         known = LiarContext(context.me, context.others, context.liars, chance, signed)
-        self._liar = called(plugin.name, plugin.code(beside=protocol), known)
+        self._liar = call_plugin(plugin.name, plugin.code(beside=protocol), known)
 
     def says(
         self, _context: AttackContext, now: Micros, outbox: Sequence[OutgoingMessage]
@@ -81,15 +81,15 @@ class PluginLiar:
         return type(message) in self._wire or type(message).__module__ in self._modules
 
     def _sends(self, method: Callable[..., Any], *arguments: object) -> list[Send]:
-        given = called(self._name, method, *arguments) or ()
-        sends: list[Any] = called(self._name, list, given) if isinstance(given, Iterable) else [None]
+        given = call_plugin(self._name, method, *arguments) or ()
+        sends: list[Any] = call_plugin(self._name, list, given) if isinstance(given, Iterable) else [None]
         if not all(type(one) is Send and one.to in self._context.others for one in sends):
-            raise misbehaved(self._name, "a liar yields Send(to, message), to another office", method)
+            raise make_plugin_error(self._name, "a liar yields Send(to, message), to another office", method)
         return sends
 
     def _lie(self, send: Send, method: object, after_us: Micros) -> OutgoingMessage:
         kind = type(send.message)
         if not self._is_of_protocol(send.message) or not keeps_to_types(send.message):
-            raise misbehaved(self._name, f"this {kind.__name__} does not fit the types of the protocol", method)
+            raise make_plugin_error(self._name, f"this {kind.__name__} does not fit the types of the protocol", method)
         message = self._wire[kind](send.message) if kind in self._wire else send.message
         return OutgoingMessage(send.to, message, after_us, is_false=True)

@@ -13,7 +13,7 @@ from ipchain.answers.replies import asked, reply_to
 from ipchain.answers.standard_questions import further_questions, standard_questions
 from ipchain.errors import UsageError
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.problems import ScenarioError, shortened
+from ipchain.problems import ScenarioError, truncate
 from ipchain.scenario.completing.questions import questions_of
 from ipchain.scenario.loader import question_of
 from ipchain.scenario.model import Scenario
@@ -22,7 +22,7 @@ from ipchain.sentences.catalogue import ENGLISH, Language, language_of
 from ipchain.sentences.clauses import as_sentence
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.sentence import Section
-from ipchain.sentences.visible_text import visible_text
+from ipchain.sentences.visible_text import escape_controls
 from ipchain.suggestions import did_you_mean
 
 Spelling = Callable[[str, str, dict[str, str], tuple[str, ...]], str]
@@ -56,7 +56,7 @@ class Offers(Struct, frozen=True):
     def text(self, language: Language = ENGLISH) -> str:
         """Each question, and below it how it is asked. Raises UsageError for an unknown language."""
         lines = (line for one in self for line in (one.question.in_language(language_of(language)), f"  {one.how}"))
-        return "\n".join(map(visible_text, lines))
+        return "\n".join(map(escape_controls, lines))
 
 
 def offers_of(run: RunFacts, spell: Spelling, kind: str = "") -> Offers:
@@ -81,7 +81,7 @@ def kind_of(word: str) -> QuestionKind:
         if kind == word.replace("-", "_"):
             return kind
     hint = did_you_mean(word, SLOTS) or f"write one of {', '.join(SLOTS)}"
-    raise UsageError(f"there is no kind of question '{shortened(word)}'; {hint}")
+    raise UsageError(f"there is no kind of question '{truncate(word)}'; {hint}")
 
 
 def question_from(

@@ -16,7 +16,7 @@ from ipchain.scenario.completing.questions import questions_of
 from ipchain.scenario.sections.questions import Question
 from ipchain.scenario_driver.random_faults import with_chaos
 from ipchain.sentences.catalogue import Language
-from ipchain.sentences.clauses import as_sentence, plain
+from ipchain.sentences.clauses import as_sentence, make_literal_clause
 from ipchain.sentences.localized import in_every_language
 from ipchain.sentences.sentence import Section, Sentence
 
@@ -115,4 +115,4 @@ def inset(answer: Sentence) -> Sentence:
         value, *reason = re.split(": |\N{FULLWIDTH COLON}", answer.text(language), maxsplit=1)
         return _say("because", value=value, reason=reason[0]).text(language) if reason else value
 
-    return plain(in_every_language(write)) if _WITH_A_REASON.fullmatch(answer) else answer
+    return make_literal_clause(in_every_language(write)) if _WITH_A_REASON.fullmatch(answer) else answer

@@ -3,7 +3,7 @@
 from ipchain.experiment.facts.run_facts import FaultSpan, RunFacts
 from ipchain.names import Micros, OfficeId
 from ipchain.scenario.sections.faults import Broker, FullDisk, Partition
-from ipchain.sentences.clauses import say
+from ipchain.sentences.clauses import answer_clause
 from ipchain.sentences.sentence import Sentence
 
 
@@ -20,10 +20,10 @@ def circumstance_of(run: RunFacts, span: FaultSpan, *, is_named: bool = False) -
     """One fault."""
     what, kind = span.fault.what, span.fault.kind
     if isinstance(what, Broker) and what.state == "down":
-        return say("while-broker")
+        return answer_clause("while-broker")
     is_cut = isinstance(what, Partition) and (what.groups or what.isolate is not None) and not what.every_us
     is_stopped = kind in ("crash", "pause") and not span.fault.can_miss
     if span.offices and (is_cut or is_stopped or isinstance(what, FullDisk) or kind == "slow"):
         key = f"while-own-{kind}" if is_named else f"while-{kind}"
-        return say(key, offices=run.names.offices(span.offices), count=len(span.offices))
-    return say("while-fault", fault=span.fault.id)
+        return answer_clause(key, offices=run.names.offices(span.offices), count=len(span.offices))
+    return answer_clause("while-fault", fault=span.fault.id)

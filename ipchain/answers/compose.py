@@ -26,7 +26,7 @@ from ipchain.scenario.checking.left_out import left_out
 from ipchain.scenario.completing.questions import questions_of
 from ipchain.scenario.sections.expectations import AGREE_AFTER_FAULTS, LINK_GUARANTEES
 from ipchain.scenario.sections.questions import Question, QuestionKind
-from ipchain.sentences.clauses import as_sentence, dated, rounded, say
+from ipchain.sentences.clauses import answer_clause, as_sentence, dated, round_duration
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.sentence import Count, Sentence
 
@@ -65,7 +65,7 @@ def answer_of(run: RunFacts, causes: Causes | None = None, draft: Draft | None =
         ),
         questions=stored,
         register=draft.register,
-        law=as_sentence(next(grounds, say("no-ground"))),
+        law=as_sentence(next(grounds, answer_clause("no-ground"))),
         remarks=tuple(map(as_sentence, draft.remarks)),
         expected=expected_of(run, draft.register).stored(),
         steps=tuple(
@@ -150,13 +150,13 @@ def _failure_of_ledgers(run: RunFacts) -> tuple[RegisterState, Statement | None]
 
 
 def _on(ledger: str, clause: Sentence) -> Sentence:
-    return say("link-on-ledger", ledger=ledger, clause=clause)
+    return answer_clause("link-on-ledger", ledger=ledger, clause=clause)
 
 
 def _caveat(run: RunFacts, failure: Statement | None) -> Sentence | None:
     """Why the answers may not be the whole story."""
     if run.result.ended != "completed":
-        return say("cut-short", at=rounded(run.end_us), planned=run.scenario.duration_us)
+        return answer_clause("cut-short", at=round_duration(run.end_us), planned=run.scenario.duration_us)
     if failure is not None or run.parts:
         return None
     return failures.left_waiting(run, waiting) if (waiting := undecided(run)) else faults.missed(run)
@@ -165,7 +165,7 @@ def _caveat(run: RunFacts, failure: Statement | None) -> Sentence | None:
 def _remarks(run: RunFacts) -> Iterator[Sentence]:
     yield from setting_remarks(run)
     if sizes := run.scenario.signature_sizes:
-        yield say("signature-sizes", signature=Count(sizes.signature), frame=Count(sizes.frame_signature))
+        yield answer_clause("signature-sizes", signature=Count(sizes.signature), frame=Count(sizes.frame_signature))
     yield from items.item_remarks(run)
     yield from duties.describe_most_urgent(run)
     yield from deposits.erasures(run)

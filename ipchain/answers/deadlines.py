@@ -14,9 +14,9 @@ from ipchain.rights.grounds import Grounds
 from ipchain.rights.law import office_law
 from ipchain.rights.legal_profile import Confidence, Term
 from ipchain.rights.lifecycle import Phase, State
-from ipchain.rights.parts import Part
+from ipchain.rights.parts import RegisterPart
 from ipchain.scenario.sections.steps import Challenge, License, Step
-from ipchain.sentences.clauses import day, law, listed, say
+from ipchain.sentences.clauses import answer_clause, format_date, join_with_and, legal_clause
 from ipchain.sentences.sentence import Sentence
 
 _RUN_OUT: Final = frozenset({State.IN_GRACE, State.EXPIRED})
@@ -37,7 +37,7 @@ def open_to_absolute_grounds(run: RunFacts) -> Iterator[Sentence]:
             path = f"registers.KIND.challenges.{act.ground}.absolute_within"
             limit = run.files[act.at_office].legal.fact(path, right.kind)
             if limit is not None and not isinstance(limit.value, Term):
-                yield say("absolute-open", office=run.names.office(act.at_office), act=run.names.act(step))
+                yield answer_clause("absolute-open", office=run.names.office(act.at_office), act=run.names.act(step))
 
 
 def days_late(run: RunFacts) -> Iterator[tuple[str, int]]:
@@ -56,7 +56,9 @@ def unverified_weekends(run: RunFacts) -> Iterator[Sentence]:
             is_unverified = weekend is not None and weekend.confidence is Confidence.UNVERIFIED
             if is_unverified and one.office and one.unmoved and one.last_day and one.unmoved < on <= one.last_day:
                 office = run.names.marked(one.office, unverified=True)
-                yield say("moved-by-weekend", act=run.names.act(step), office=office, day=day(one.last_day))
+                yield answer_clause(
+                    "moved-by-weekend", act=run.names.act(step), office=office, day=format_date(one.last_day)
+                )
 
 
 def earlier_receipts(run: RunFacts, right: str = "") -> Iterator[Sentence]:
@@ -65,7 +67,9 @@ def earlier_receipts(run: RunFacts, right: str = "") -> Iterator[Sentence]:
         request = run.requests.get(step.id)
         if step.received_on and request and step.received_on < (handed := run.calendar.on(request.due_us)):
             facts = {"office": run.names.office(request.office), "act": run.names.act(step)}
-            yield say("received-earlier", stated=day(step.received_on), day=day(handed), **facts)
+            yield answer_clause(
+                "received-earlier", stated=format_date(step.received_on), day=format_date(handed), **facts
+            )
 
 
 def awaiting_grant(run: RunFacts) -> Iterator[Sentence]:
@@ -74,7 +78,7 @@ def awaiting_grant(run: RunFacts) -> Iterator[Sentence]:
     for name in dict.fromkeys(earning):
         for part in parts_of(run, name):
             if part.phase is Phase.PENDING and part.opposable_until is None and run.files[part.office].legal.is_known:
-                yield say("awaits-grant", right=run.names.right(name), office=run.names.office(part.office))
+                yield answer_clause("awaits-grant", right=run.names.right(name), office=run.names.office(part.office))
 
 
 def terms_run_out(run: RunFacts) -> Iterator[Sentence]:
@@ -92,10 +96,16 @@ def terms_run_out(run: RunFacts) -> Iterator[Sentence]:
                 days = day_before(part.expires_on), day_before(part.grace_until)
                 offices.setdefault((key, *days), []).append(_office(run, name, part))
         for (key, end, last), some in offices.items():
-            yield law(key, right=run.names.right(name), offices=listed(some), day=day(end), last=day(last))
+            yield legal_clause(
+                key,
+                right=run.names.right(name),
+                offices=join_with_and(some),
+                day=format_date(end),
+                last=format_date(last),
+            )
 
 
-def _office(run: RunFacts, name: str, part: Part) -> Sentence:
+def _office(run: RunFacts, name: str, part: RegisterPart) -> Sentence:
     kind, rules = run.law.rights[name].kind, office_law(run.files[part.office].legal)
     has_grace = part.state in _RUN_OUT and not part.shares_term and kind in rules.kinds
     grounds = (periods.to_renew if has_grace else periods.of_term)(kind, part, rules)

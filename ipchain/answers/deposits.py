@@ -9,7 +9,7 @@ from ipchain.rights.calendar import day_before
 from ipchain.rights.items import Deposited
 from ipchain.rights.legal_profile import Confidence
 from ipchain.scenario.sections.steps import Disclose, OnDeposit, Prove, Step
-from ipchain.sentences.clauses import day, joined, law, rounded, say
+from ipchain.sentences.clauses import answer_clause, format_date, join_clauses, legal_clause, round_duration
 from ipchain.sentences.sentence import Sentence
 from ipchain.trace import DecisionEnacted
 
@@ -28,23 +28,27 @@ def of_deposit(run: RunFacts, step: Step) -> Statement | None:
     tried = {one.office for one in attempts}
     having = list(dict.fromkeys(one.office for one in attempts if one.came_of_it == "read"))
     facts = {"contents": step.id, "count": len(having), "total": len(tried)}
-    access = law("deposit-access", contents=step.id, offices=run.names.offices(held.holders))
+    access = legal_clause("deposit-access", contents=step.id, offices=run.names.offices(held.holders))
     if held.erased_on is not None and held.is_erased(run.day):
         key = "deposit-erased-but" if having else "deposit-erased"
-        first = law(key, day=day(held.erased_on), offices=run.names.offices(having), **facts)
+        first = legal_clause(key, day=format_date(held.erased_on), offices=run.names.offices(having), **facts)
         unknown = [office for office in run.files if held.is_open_to(office) and office not in tried]
-        more = joined(
+        more = join_clauses(
             (
-                law("deposit-was-public", contents=step.id) if held.published_on else access,
-                law("deposit-unknown", contents=step.id, offices=run.names.offices(unknown)) if unknown else None,
-                say("deposit-remains"),
+                legal_clause("deposit-was-public", contents=step.id) if held.published_on else access,
+                legal_clause("deposit-unknown", contents=step.id, offices=run.names.offices(unknown))
+                if unknown
+                else None,
+                answer_clause("deposit-remains"),
             )
         )
     elif held.published_on is not None:
-        first = law("deposit-published", day=day(held.published_on), since=day(held.day), **facts)
-        more = law("deposit-access-before", contents=step.id, offices=run.names.offices(held.holders))
+        first = legal_clause(
+            "deposit-published", day=format_date(held.published_on), since=format_date(held.day), **facts
+        )
+        more = legal_clause("deposit-access-before", contents=step.id, offices=run.names.offices(held.holders))
     else:
-        first, more = law("deposit-dated", contents=step.id, day=day(held.day)), access
+        first, more = legal_clause("deposit-dated", contents=step.id, day=format_date(held.day)), access
     at = run.results[step.id].decided_us
     return Statement("secret", first, more, f"EntryExecuted and ContentsTried {step.id}", step.id, at)
 
@@ -60,22 +64,24 @@ def of_step(run: RunFacts, step: Step) -> Statement | None:
     if isinstance(act, OnDeposit):
         return of_deposit(run, run.steps[act.contents_of])
     offices = run.names.offices(act.to if isinstance(act, Disclose) else (act.at_office,))
-    facts = {"offices": offices, "contents": act.contents_of, "day": day(held.day)}
+    facts = {"offices": offices, "contents": act.contents_of, "day": format_date(held.day)}
     if result.outcome == "valid":
-        first = law("asked-unchanged", **facts)
+        first = legal_clause("asked-unchanged", **facts)
     elif result.reason == "another-text":
-        first = law("asked-replaced", **facts)
+        first = legal_clause("asked-replaced", **facts)
     else:
         return None
     depositor, more = run.names.office(held.office), None
     if isinstance(act, Disclose):
-        waited = rounded(result.decided_us - (result.due_us or 0))
-        first = joined((first, say("deposit-handed", office=run.names.office(act.at_office), waited=waited)))
+        waited = round_duration(result.decided_us - (result.due_us or 0))
+        first = join_clauses(
+            (first, answer_clause("deposit-handed", office=run.names.office(act.at_office), waited=waited))
+        )
     elif any(
         (one.kind, one.concerns) == ("expel-office", held.office) and not one.obstacle and at <= result.decided_us
         for at, one in run.ledger_of(step).events(DecisionEnacted)
     ):
-        more = say("deposit-office-left", office=depositor)
+        more = answer_clause("deposit-office-left", office=depositor)
     return Statement("secret", first, more, f"StepDecided {step.id}", step.id, result.decided_us)
 
 
@@ -96,9 +102,11 @@ def without_filing(run: RunFacts) -> Iterator[Sentence]:
                 fact = legal.fact(f"registers.KIND.{key}", right.kind)
                 if fact is not None and not fact.value and part.is_live:
                     office = run.names.marked(part.office, unverified=fact.confidence is Confidence.UNVERIFIED)
-                    clauses.append(law(f"not-{key.replace('_', '-')}", right=run.names.right(name), office=office))
+                    clauses.append(
+                        legal_clause(f"not-{key.replace('_', '-')}", right=run.names.right(name), office=office)
+                    )
             if clauses and part.expires_on is not None:
                 facts = {"right": run.names.right(name), "offices": run.names.office(part.office)}
-                clauses.append(law("term-until", day=day(day_before(part.expires_on)), **facts))
+                clauses.append(legal_clause("term-until", day=format_date(day_before(part.expires_on)), **facts))
             if clauses:
-                yield joined(clauses)
+                yield join_clauses(clauses)

@@ -16,7 +16,7 @@ from ipchain.rights.items import RENEWAL_FEE, ROYALTY
 from ipchain.rights.royalties import AFTER_END
 from ipchain.scenario.sections.steps import License
 from ipchain.sentences.amounts import in_currency
-from ipchain.sentences.clauses import MOST_LISTED, day, law, listed, say
+from ipchain.sentences.clauses import MOST_LISTED, answer_clause, format_date, join_with_and, legal_clause
 from ipchain.sentences.sentence import Sentence
 
 _STATES_BY_URGENCY = ("missed", "overdue", "stopped", "due", "running", "upcoming", "unknown")
@@ -74,26 +74,30 @@ def _describe_fee(run: RunFacts, account: Account) -> Sentence:
         "duty": account.duty,
     }
     if account.due_on is None or account.last_day is None:
-        return say("duty-unknown", **names)
+        return answer_clause("duty-unknown", **names)
 
     if account.state == "upcoming":
         amount = account.amount
     else:
         _office, amount = account.owed[0]
-    costs = say("duty-costs", amount=in_currency(amount, account.currency)) if amount else say("duty-costs-unknown")
+    costs = (
+        answer_clause("duty-costs", amount=in_currency(amount, account.currency))
+        if amount
+        else answer_clause("duty-costs-unknown")
+    )
 
     key = f"duty-{account.state}"
     dates = {
-        "due": day(account.due_on),
-        "last": day(account.last_day),
-        "day": day(account.ended_on or account.due_on),
+        "due": format_date(account.due_on),
+        "last": format_date(account.last_day),
+        "day": format_date(account.ended_on or account.due_on),
     }
     surcharge_after = account.plain_until
     if account.state in {"upcoming", "due"} and surcharge_after and surcharge_after < account.last_day:
         key = f"{key}-surcharge"
-        dates["plain"] = day(surcharge_after)
+        dates["plain"] = format_date(surcharge_after)
 
-    clause = law(key, costs=costs, amount=amount, **names, **dates)
+    clause = legal_clause(key, costs=costs, amount=amount, **names, **dates)
     if account.state == "missed":
         return at_the_latest(clause, is_known=_is_lapse_date_known(run, account))
     return clause
@@ -112,26 +116,30 @@ def _describe_royalty(run: RunFacts, account: Account) -> Iterator[Sentence]:
 
     if account.ended_on is not None:
         key = "royalty-stopped-with-right" if account.ended_on == account.right_ended_on else "royalty-stopped"
-        yield law(key, day=day(account.ended_on), **names)
+        yield legal_clause(key, day=format_date(account.ended_on), **names)
     if offices := _find_offices_forbidding_royalty(run, account):
-        yield law("royalty-forbidden", offices=run.names.offices(offices), **names)
+        yield legal_clause("royalty-forbidden", offices=run.names.offices(offices), **names)
 
     debts = [
-        say("royalty-to", amount=in_currency(amount, account.currency), party=run.names.party(creditor), number=amount)
+        answer_clause(
+            "royalty-to", amount=in_currency(amount, account.currency), party=run.names.party(creditor), number=amount
+        )
         for creditor, amount in account.owed
         if amount
     ]
     if debts:
-        yield law("royalty-owed", debts=listed(debts), **names)
+        yield legal_clause("royalty-owed", debts=join_with_and(debts), **names)
     else:
-        yield law("royalty-settled", **names)
+        yield legal_clause("royalty-settled", **names)
 
     if account.after_end:
         key = "royalty-overpaid" if account.after_end == account.overpaid else "royalty-after-end"
         amount = in_currency(account.after_end, account.currency)
-        yield law(key, amount=amount, number=account.after_end, day=day(account.right_ended_on or date.min), **names)
+        yield legal_clause(
+            key, amount=amount, number=account.after_end, day=format_date(account.right_ended_on or date.min), **names
+        )
     if account.due_on is not None:
-        yield law("royalty-next", day=day(account.due_on), **names)
+        yield legal_clause("royalty-next", day=format_date(account.due_on), **names)
 
 
 def _find_offices_forbidding_royalty(run: RunFacts, account: Account) -> list[OfficeId]:

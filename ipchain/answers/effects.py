@@ -14,7 +14,17 @@ from ipchain.scenario.sections.steps import Step
 from ipchain.scenario.yaml.values import legal_term
 from ipchain.sentences.amounts import translate_units
 from ipchain.sentences.citation import cited
-from ipchain.sentences.clauses import as_clause, ask, day, joined, law, listed, plain, reason, say
+from ipchain.sentences.clauses import (
+    answer_clause,
+    as_clause,
+    format_date,
+    join_clauses,
+    join_with_and,
+    legal_clause,
+    make_literal_clause,
+    question_clause,
+    reason,
+)
 from ipchain.sentences.localized import LocalizedText, in_every_language
 from ipchain.sentences.sentence import Section, Sentence
 from ipchain.trace import EffectShown
@@ -56,10 +66,14 @@ def grounds_of_effect(run: RunFacts, rows: _Rows, step: Step | None = None) -> I
         facts: dict[str, object] = dict(some[0].facts)
         for name, text in some[0].facts:
             facts[name] = (
-                reason(text) if name == "refusal" else day(date.fromisoformat(text)) if name == "on" else _term(text)
+                reason(text)
+                if name == "refusal"
+                else format_date(date.fromisoformat(text))
+                if name == "on"
+                else _term(text)
             )
         why = as_clause(_REASONS(some[0].reason, **facts))
-        said = ask(
+        said = question_clause(
             "ground-of-act" if step else "ground-at",
             act=step and run.names.act(step),
             offices=_offices(run, some),
@@ -68,7 +82,7 @@ def grounds_of_effect(run: RunFacts, rows: _Rows, step: Step | None = None) -> I
         sources = (
             dict.fromkeys(source for row in some for source in _sources(run, row)) if len(some) <= _MOST_NAMED else ()
         )
-        yield say("by-sources", clause=said, sources=joined(sources)) if sources else said
+        yield answer_clause("by-sources", clause=said, sources=join_clauses(sources)) if sources else said
 
 
 def _term(text: str) -> LocalizedText:
@@ -81,7 +95,7 @@ def _sources(run: RunFacts, row: EffectShown) -> Iterator[Sentence]:
     kind = run.law.rights[row.right].kind if row.right in run.law.rights else None
     for leaf, _, source, *_ in row.grounds[:1]:
         fact = run.files[row.office].legal.fact(leaf, kind)
-        yield say("source", text=cited(fact) if fact and fact.source == source else source)
+        yield answer_clause("source", text=cited(fact) if fact and fact.source == source else source)
 
 
 def on_step_line(run: RunFacts, step: Step) -> Iterator[Sentence]:
@@ -89,22 +103,22 @@ def on_step_line(run: RunFacts, step: Step) -> Iterator[Sentence]:
     rows = run.effects.get(step.id, ()) if is_told(run, step.id) else ()
     is_entered = run.outcome(step.id) not in ("", "refused")
     if conflicts := tuple(dict.fromkeys(other for row in rows for other in row.conflicts)):
-        yield law("line-conflicts", steps=listed(map(plain, conflicts)))
+        yield legal_clause("line-conflicts", steps=join_with_and(map(make_literal_clause, conflicts)))
     for (state, why, on), some in _grouped(rows).items():
         if state == "contested":
-            yield from () if step.id in run.crossed else (law("line-contested", why=law(why)),)
+            yield from () if step.id in run.crossed else (legal_clause("line-contested", why=legal_clause(why)),)
         elif state == "ended":
             key = "line-right-ended" if why in {"ended-with-right", "ended-with-goods"} else "line-act-ended"
-            yield law(key, offices=_offices(run, some), day=day(on or run.day))
+            yield legal_clause(key, offices=_offices(run, some), day=format_date(on or run.day))
         elif state == "in-effect" and not is_entered and step.verb != "extend":
-            yield law("line-effect-yes", offices=_offices(run, some))
+            yield legal_clause("line-effect-yes", offices=_offices(run, some))
         elif state == "in-effect" or step.verb == "extend" or not is_entered:
             continue
         elif len(some) > _MOST_NAMED:
-            said = law(f"line-effect-{some[0].has_effect}-many", count=len(some), total=len(rows))
-            yield say("partly-unverified", what=said) if any(map(effect_is_unverified, some)) else said
+            said = legal_clause(f"line-effect-{some[0].has_effect}-many", count=len(some), total=len(rows))
+            yield answer_clause("partly-unverified", what=said) if any(map(effect_is_unverified, some)) else said
         else:
-            yield law(f"line-effect-{some[0].has_effect}", offices=_offices(run, some))
+            yield legal_clause(f"line-effect-{some[0].has_effect}", offices=_offices(run, some))
 
 
 def _grouped(rows: _Rows) -> dict[tuple[Standing, str, date | None], list[EffectShown]]:
@@ -119,4 +133,4 @@ def _grouped(rows: _Rows) -> dict[tuple[Standing, str, date | None], list[Effect
 
 def _offices(run: RunFacts, rows: _Rows) -> Sentence:
     marks = {row.office: effect_is_unverified(row) for row in rows}
-    return listed(run.names.marked(office, unverified=mark) for office, mark in marks.items())
+    return join_with_and(run.names.marked(office, unverified=mark) for office, mark in marks.items())

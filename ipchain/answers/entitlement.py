@@ -12,7 +12,7 @@ from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.names import PartyId
 from ipchain.rights.actions import IMPORT
 from ipchain.rights.right import Right
-from ipchain.sentences.clauses import listed, say
+from ipchain.sentences.clauses import answer_clause, join_with_and
 from ipchain.sentences.sentence import Sentence
 
 _ROUTES_WITH_ENTITLEMENT: Final = frozenset({"madrid", "hague"})
@@ -29,8 +29,8 @@ def describe_unknown_entitlement(run: RunFacts) -> Iterator[Sentence]:
 
     holders -= {party.id for party in run.scenario.parties if party.home is not None}
     if holders:
-        parties = listed(map(run.names.party, sorted(holders)))
-        yield say("entitlement-unknown", parties=parties, count=len(holders))
+        parties = join_with_and(map(run.names.party, sorted(holders)))
+        yield answer_clause("entitlement-unknown", parties=parties, count=len(holders))
 
 
 def _find_holders(right: Right | None, day: date) -> set[PartyId]:

@@ -5,7 +5,7 @@ from ipchain.answers.model import RegisterState
 from ipchain.checkers.verdict import Finding
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.scenario.sections.expectations import is_needed
-from ipchain.sentences.clauses import joined, listed, plain, say
+from ipchain.sentences.clauses import answer_clause, join_clauses, join_with_and, make_literal_clause
 from ipchain.sentences.sentence import Sentence
 
 
@@ -14,26 +14,42 @@ def expected_of(run: RunFacts, register: RegisterState) -> Sentence:
     written = [one for one in run.result.verdicts if not (one.built_in or run.scenario.switched_off)]
     judged = written or [one for one in run.result.verdicts if one.checks or one.finding is not Finding.NOT_TESTED]
     holding = sum(one.finding is Finding.HOLDS for one in judged)
-    counts = [say("count-expectations" if written else "count-guarantees", count=holding, total=len(judged))]
+    counts = [answer_clause("count-expectations" if written else "count-guarantees", count=holding, total=len(judged))]
     others = [one for one in written if one.finding is not Finding.HOLDS]
     if others and not any(is_needed(one.severity, strict=run.result.strict) for one in others):
-        counts.append(say("count-optional", count=len(others)))
+        counts.append(answer_clause("count-optional", count=len(others)))
     if broken := [
-        plain(one.id) for one in run.result.verdicts if one.built_in and one.finding is Finding.DOES_NOT_HOLD
+        make_literal_clause(one.id)
+        for one in run.result.verdicts
+        if one.built_in and one.finding is Finding.DOES_NOT_HOLD
     ]:
-        counts.append(say("count-built-in", checks=listed(broken), count=len(broken)))
+        counts.append(answer_clause("count-built-in", checks=join_with_and(broken), count=len(broken)))
     untested = [one for one in run.result.verdicts if one.built_in and one.checks and one.finding is Finding.NOT_TESTED]
     if untested and not others and run.result.ended == "completed":
-        counts.append(say("count-untested", checks=listed(plain(one.id) for one in untested)))
+        counts.append(
+            answer_clause("count-untested", checks=join_with_and(make_literal_clause(one.id) for one in untested))
+        )
     if held := run.result.held_before:
         counts.append(
-            say("count-held-before", checks=listed(map(plain, held)), count=len(held), law=run.result.held_under)
+            answer_clause(
+                "count-held-before",
+                checks=join_with_and(map(make_literal_clause, held)),
+                count=len(held),
+                law=run.result.held_under,
+            )
         )
     if off := run.scenario.switched_off:
-        return say("expected-rest", switches=listed(map(plain, off)), count=len(off), counts=joined(counts))
+        return answer_clause(
+            "expected-rest",
+            switches=join_with_and(map(make_literal_clause, off)),
+            count=len(off),
+            counts=join_clauses(counts),
+        )
     if not run.result.verdicts:
-        return say("expected-nothing")
-    return say(f"expected-{_word(run, register, has_expectations=bool(written))}", counts=joined(counts))
+        return answer_clause("expected-nothing")
+    return answer_clause(
+        f"expected-{_word(run, register, has_expectations=bool(written))}", counts=join_clauses(counts)
+    )
 
 
 def _word(run: RunFacts, register: RegisterState, *, has_expectations: bool) -> str:

@@ -18,7 +18,14 @@ from ipchain.office.endorsements import REFOUND
 from ipchain.scenario.completing.guarantees import ON_STRIKES
 from ipchain.scenario.sections.expectations import AGREE_AFTER_FAULTS, ANY_GUARANTEE, Always
 from ipchain.sentences.amounts import rate_figure
-from ipchain.sentences.clauses import as_clause, joined, law, listed, rounded, say
+from ipchain.sentences.clauses import (
+    answer_clause,
+    as_clause,
+    join_clauses,
+    join_with_and,
+    legal_clause,
+    round_duration,
+)
 from ipchain.sentences.sentence import Sentence
 from ipchain.trace import EntryExecuted, RegisterShown
 
@@ -35,11 +42,11 @@ def breaks(run: RunFacts) -> Iterator[tuple[str, Verdict]]:
 
 def of_split(run: RunFacts, split: Split) -> Statement:
     """When the register split, who holds which ledger, and what they lack."""
-    at = rounded(split.at_us)
+    at = round_duration(split.at_us)
     source = f"BlockCommitted of {' and '.join(split.offices)} at height {split.height}; LedgerShown"
     if len(split.sides) < 2:
-        first = say("split-ended", at=at, offices=run.names.offices(split.offices), height=split.height)
-        return Statement("split", first, say("split-one-left"), source, at_us=split.at_us)
+        first = answer_clause("split-ended", at=at, offices=run.names.offices(split.offices), height=split.height)
+        return Statement("split", first, answer_clause("split-one-left"), source, at_us=split.at_us)
     large, small = split.sides[0], split.sides[-1]
     if len(split.sides) == 2:
         facts = {
@@ -47,12 +54,14 @@ def of_split(run: RunFacts, split: Split) -> Statement:
             "count": len(small.offices),
             "many": run.names.offices(large.offices),
         }
-        first = say("split", at=at, **facts)
+        first = answer_clause("split", at=at, **facts)
     else:
         groups = tuple(run.names.offices(side.offices) for side in split.sides)
-        first = say("split-several", at=at, count=len(groups), groups=groups)
+        first = answer_clause("split-several", at=at, count=len(groups), groups=groups)
     lacks = [_lacks(run, one, other) for one, other in ((small, large), (large, small)) if other.entries - one.entries]
-    return Statement("split", first, joined(lacks) if lacks else say("split-order"), source, at_us=split.at_us)
+    return Statement(
+        "split", first, join_clauses(lacks) if lacks else answer_clause("split-order"), source, at_us=split.at_us
+    )
 
 
 def _lacks(run: RunFacts, one: Side, other: Side) -> Sentence:
@@ -67,8 +76,8 @@ def _lacks(run: RunFacts, one: Side, other: Side) -> Sentence:
     steps = [run.steps.get(entry.reference) if entry.outcome in TAKES_EFFECT else None for entry in entries.values()]
     acts = [run.names.act(step) for step in steps if step and step.right]
     if acts and len(acts) == len(steps):
-        return say("split-lacks-acts", acts=listed(acts), **facts)
-    return say("split-lacks", count=len(lacking), **facts)
+        return answer_clause("split-lacks-acts", acts=join_with_and(acts), **facts)
+    return answer_clause("split-lacks", count=len(lacking), **facts)
 
 
 def law_of_split(run: RunFacts, split: Split) -> Sentence:
@@ -80,16 +89,16 @@ def law_of_split(run: RunFacts, split: Split) -> Sentence:
             other = first.setdefault(shown.right, shown)
             if other.owners != shown.owners and sides[other.office] is not sides[shown.office]:
                 owners = (
-                    say("right-at", right=owners_of(run, one.owners), office=run.names.office(one.office))
+                    answer_clause("right-at", right=owners_of(run, one.owners), office=run.names.office(one.office))
                     for one in (other, shown)
                 )
-                return law("law-two-owners", right=run.names.right(shown.right), owners=listed(owners))
+                return legal_clause("law-two-owners", right=run.names.right(shown.right), owners=join_with_and(owners))
     ledgers = [side.entries for side in split.sides]
     disputed = frozenset.union(*ledgers) - frozenset.intersection(*ledgers)
     signers = {run.entries[entry][1].signer for entry in disputed if entry in run.entries}
     if not signers:
-        return law("law-split-order")
-    return law(
+        return legal_clause("law-split-order")
+    return legal_clause(
         "law-split", count=len(disputed), offices=run.names.offices(one for one in run.profiles if one in signers)
     )
 
@@ -101,9 +110,9 @@ def of_break(run: RunFacts) -> Statement | None:
         return None
     guarantee, verdict = broken[0]
     if guarantee == AGREE_AFTER_FAULTS:
-        first = say("broke-agreement")
+        first = answer_clause("broke-agreement")
     else:
-        first = say("broke", guarantee=as_clause(ANY_GUARANTEE[guarantee]))
+        first = answer_clause("broke", guarantee=as_clause(ANY_GUARANTEE[guarantee]))
     source = f"the evidence of the check {verdict.id}"
     return Statement("break", first, as_clause(verdict.observed), source, at_us=verdict.first_bad_at)
 
@@ -111,7 +120,9 @@ def of_break(run: RunFacts) -> Statement | None:
 def left_waiting(run: RunFacts, waiting: Sequence[Request]) -> Sentence:
     """How many requests are undecided, where, and for how long."""
     offices = run.names.offices(one.office for one in waiting)
-    return say("left-waiting", count=len(waiting), offices=offices, waited=rounded(run.waited(waiting[0])))
+    return answer_clause(
+        "left-waiting", count=len(waiting), offices=offices, waited=round_duration(run.waited(waiting[0]))
+    )
 
 
 def of_overload(run: RunFacts) -> Statement | None:
@@ -120,10 +131,12 @@ def of_overload(run: RunFacts) -> Statement | None:
     if found is None:
         return None
     offered, finished = (rate_figure(found.per_second(count)) for count in (found.offered, found.finished))
-    span = {"since": rounded(found.since_us), "until": rounded(found.until_us)}
-    first = say("overload", offered=offered, finished=finished, queued=f"{found.queued:,}", **span)
+    span = {"since": round_duration(found.since_us), "until": round_duration(found.until_us)}
+    first = answer_clause("overload", offered=offered, finished=finished, queued=f"{found.queued:,}", **span)
     source = "Requested and EntryExecuted"
-    return Statement("overload", first, say("overload-left", left=f"{found.left:,}"), source, at_us=found.until_us)
+    return Statement(
+        "overload", first, answer_clause("overload-left", left=f"{found.left:,}"), source, at_us=found.until_us
+    )
 
 
 def of_stall(run: RunFacts) -> Statement | None:
@@ -136,13 +149,17 @@ def of_stall(run: RunFacts) -> Statement | None:
     if not is_overdue and not has_stalled(run):
         return None
     if last is None:
-        more = say("stall-nothing")
+        more = answer_clause("stall-nothing")
     else:
         is_still = has_stopped(run, waiting)
-        more = say("stall-since", at=rounded(last, up=True)) if is_still else say("stall-others", at=rounded(last))
+        more = (
+            answer_clause("stall-since", at=round_duration(last, up=True))
+            if is_still
+            else answer_clause("stall-others", at=round_duration(last))
+        )
     oldest = waiting[0]
     if cause := during(run, run.end_us - 1, oldest.office) or during(run, run.end_us - 1, None):
-        more = joined((more, say("stall-ended", circumstance=cause)))
-    first = say("stall", waiting=left_waiting(run, waiting))
+        more = join_clauses((more, answer_clause("stall-ended", circumstance=cause)))
+    first = answer_clause("stall", waiting=left_waiting(run, waiting))
     source = f"Requested {oldest.id} without EntryExecuted"
     return Statement("stall", first, more, source, oldest.id if oldest.is_step else "", oldest.due_us)

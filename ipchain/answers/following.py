@@ -18,7 +18,14 @@ from ipchain.scenario.describing.fit_forecast import fit_text
 from ipchain.scenario.reading.figures import share_text
 from ipchain.scenario.sections.following import DEFAULT_TEST
 from ipchain.scenario.sections.steps import Propose, Recognise, Step
-from ipchain.sentences.clauses import joined, listed, plain, reason, rounded, say
+from ipchain.sentences.clauses import (
+    answer_clause,
+    join_clauses,
+    join_with_and,
+    make_literal_clause,
+    reason,
+    round_duration,
+)
 from ipchain.sentences.sentence import Sentence
 from ipchain.trace import BallotTaken, HolderNamed, MotionOpened, OnLedger
 
@@ -35,13 +42,13 @@ def of_decision(run: RunFacts, step: Step) -> Statement:
     journey = next((one for one in run.journeys if one.step == step.id), None)
     more = None
     if not decided.outcome:
-        first = say("follows-waiting", **what)
+        first = answer_clause("follows-waiting", **what)
     elif journey is None or decided.reason not in {"", "votes-not-enough-here"}:
-        first = say("follows-refused", reason=reason(decided.reason), **what)
+        first = answer_clause("follows-refused", reason=reason(decided.reason), **what)
     else:
         counts = _counts(run, journey, step.ledger)
         key = "follows-yes" if not decided.reason else "follows-no-quorum" if "voted" in counts else "follows-too-few"
-        first = say(key, **what, **counts)
+        first = answer_clause(key, **what, **counts)
         more = _remedy(run, journey, step) if key == "follows-too-few" else None
     return Statement("crossing", first, more, f"OnLedger and StepDecided of {step.id}", step.id, decided.decided_us)
 
@@ -83,16 +90,16 @@ def _remedy(run: RunFacts, journey: Journey, step: Step) -> Sentence | None:
         return None
     quota, ledger = (remedies.raised, journey.sender) if remedies.raised else (remedies.lowered, step.ledger)
     remedy = (
-        say("follows-remedy", fit=fit, quota=share_text(quota), ledger=ledger)
+        answer_clause("follows-remedy", fit=fit, quota=share_text(quota), ledger=ledger)
         if quota
-        else say("follows-no-remedy", fit=fit)
+        else answer_clause("follows-no-remedy", fit=fit)
     )
     later = sum(
         one.sent.kind == "decision" and one.has_effect and one.sent_at > journey.sent_at
         for one in run.journeys
         if (one.sent.link, one.sender) == (journey.sent.link, journey.sender)
     )
-    return joined((remedy, say("follows-later", count=later) if later else None))
+    return join_clauses((remedy, answer_clause("follows-later", count=later) if later else None))
 
 
 def of_registry(run: RunFacts, *, holders_first: bool = False) -> Statement | None:
@@ -116,17 +123,19 @@ def of_registry(run: RunFacts, *, holders_first: bool = False) -> Statement | No
 def _of_revocation(run: RunFacts, one: Revocation) -> Sentence:
     office = run.names.office(one.office)
     if one.took_us is None:
-        ledgers = listed(plain(f'"{name}"') for name in one.counts_on)
-        first = say("revoked-not-yet", office=office, ledgers=ledgers, waited=rounded(run.end_us - one.at))
+        ledgers = join_with_and(make_literal_clause(f'"{name}"') for name in one.counts_on)
+        first = answer_clause(
+            "revoked-not-yet", office=office, ledgers=ledgers, waited=round_duration(run.end_us - one.at)
+        )
     else:
-        first = say(
+        first = answer_clause(
             "revoked-everywhere",
             office=office,
             count=len({*one.for_entries, *one.for_proofs}),
-            took=rounded(one.took_us, up=True),
+            took=round_duration(one.took_us, up=True),
         )
     stands = sum(not is_undone(run, step) for step in _entered_by_thief(run, one))
-    return say("revoked-but", clause=first, count=stands) if stands else first
+    return answer_clause("revoked-but", clause=first, count=stands) if stands else first
 
 
 def _entered_by_thief(run: RunFacts, one: Revocation) -> Iterator[Step]:
@@ -151,9 +160,9 @@ def registry_lines(run: RunFacts) -> Iterator[tuple[str, tuple[Sentence, Tone]]]
     holders = {one.reference: one.holder for one in seen if type(one) is HolderNamed}
     for step in run.scenario.steps:
         if step.id in holders:
-            yield step.id, (say("line-holder", number=str(holders[step.id])), "done")
+            yield step.id, (answer_clause("line-holder", number=str(holders[step.id])), "done")
         elif isinstance(step.act, Recognise) and step.act.decision_of and run.outcome(step.id) == "final":
-            yield step.id, (say("line-followed"), "done")
+            yield step.id, (answer_clause("line-followed"), "done")
 
 
 def _of_holders(run: RunFacts, fold: Identities) -> Sentence | None:
@@ -164,6 +173,8 @@ def _of_holders(run: RunFacts, fold: Identities) -> Sentence | None:
     if pairs.joined == pairs.true == pairs.right:
         corrections = len({one.reference for one in _corrected(run)})
         return (
-            say("holders-corrected", corrections=corrections, **facts) if corrections else say("holders-right", **facts)
+            answer_clause("holders-corrected", corrections=corrections, **facts)
+            if corrections
+            else answer_clause("holders-right", **facts)
         )
-    return say("holders-wrong", wrong=pairs.joined - pairs.right, missed=pairs.true - pairs.right, **facts)
+    return answer_clause("holders-wrong", wrong=pairs.joined - pairs.right, missed=pairs.true - pairs.right, **facts)

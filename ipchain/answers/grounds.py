@@ -12,7 +12,15 @@ from ipchain.rights.reasons import CLAUSE_OF
 from ipchain.scenario.reading.figures import term_text
 from ipchain.scenario.sections.steps import Extend, Step
 from ipchain.sentences.citation import cited
-from ipchain.sentences.clauses import ask, day, joined, listed, plain, reason, say
+from ipchain.sentences.clauses import (
+    answer_clause,
+    format_date,
+    join_clauses,
+    join_with_and,
+    make_literal_clause,
+    question_clause,
+    reason,
+)
 from ipchain.sentences.sentence import Section, Sentence
 
 _WORDS: Final = Section("clauses")
@@ -59,43 +67,43 @@ def why(code: str, verb: str, grounds: Grounds | None) -> Sentence:
     """The reason of a refusal. Where only the right's state stands in the way, its grounds say more."""
     if code != "life-cycle" or grounds is None or grounds.clause == clauses.LIFE_CYCLE:
         return reason(code, verb)
-    return say("came-too-late" if is_period(grounds, code) else "right-has-ended")
+    return answer_clause("came-too-late" if is_period(grounds, code) else "right-has-ended")
 
 
 def rule_of(grounds: Grounds, code: str) -> Sentence:
     """The words of the clause, its articles, and the day that decides."""
     last = "last-day" if is_period(grounds, code) else "right-last-day"
     days = (("first-day", grounds.first_day), (last, grounds.last_day))
-    rule = say("rule", words=_WORDS(grounds.clause.name), sources=sources_of(grounds))
-    return joined((rule, *(say(key, day=day(on)) for key, on in days if on is not None)))
+    rule = answer_clause("rule", words=_WORDS(grounds.clause.name), sources=sources_of(grounds))
+    return join_clauses((rule, *(answer_clause(key, day=format_date(on)) for key, on in days if on is not None)))
 
 
 def ground_of(run: RunFacts, grounds: Grounds, *, is_of_act: bool = True) -> Sentence:
     """The rule, the office's periods with their sources, and the day that decides: of an act, or of the right."""
     stated = ((path.rpartition(".")[2], fact.value) for path, fact in grounds.facts if fact is not None)
     terms = [
-        ask(f"fact-{key}", term=term_text(value))
+        question_clause(f"fact-{key}", term=term_text(value))
         for key, value in stated
-        if isinstance(value, Term) and f"fact-{key}" in ask
+        if isinstance(value, Term) and f"fact-{key}" in question_clause
     ]
     words = _WORDS(grounds.clause.name)
-    said = ask("rule-with", words=words, facts=listed(terms)) if terms else words
+    said = question_clause("rule-with", words=words, facts=join_with_and(terms)) if terms else words
     if grounds.office and grounds.facts:
         office = run.names.marked(grounds.office, unverified=grounds.is_unverified)
-        said = ask("rule-at", office=office, rule=said)
+        said = question_clause("rule-at", office=office, rule=said)
     days = (("first-day", grounds.first_day), ("last-day" if is_of_act else "right-last-day", grounds.last_day))
-    rule = say("by-sources", clause=said, sources=sources_of(grounds))
-    return joined((rule, *(say(key, day=day(on)) for key, on in days if on is not None)))
+    rule = answer_clause("by-sources", clause=said, sources=sources_of(grounds))
+    return join_clauses((rule, *(answer_clause(key, day=format_date(on)) for key, on in days if on is not None)))
 
 
 def sources_of(grounds: Grounds) -> Sentence:
     """The article of the treaty, and those of the office's facts, each source once."""
     by_source = {(fact.source, fact.borrowed_from): fact for fact in grounds.stated}
-    sources = [plain(grounds.article)] if grounds.article else []
+    sources = [make_literal_clause(grounds.article)] if grounds.article else []
     for key, fact in by_source.items():
         articles = dict.fromkeys(one.article for one in grounds.stated if (one.source, one.borrowed_from) == key)
         finest = (one for one in articles if one and not any(other.startswith(f"{one}(") for other in articles))
-        sources.append(say("source", text=cited(replace(fact, article=", ".join(finest)))))
+        sources.append(answer_clause("source", text=cited(replace(fact, article=", ".join(finest)))))
     if grounds.missing:
-        sources.append(say("file-is-silent", office=grounds.office))
-    return joined(sources) if sources else say("rule-of-the-model")
+        sources.append(answer_clause("file-is-silent", office=grounds.office))
+    return join_clauses(sources) if sources else answer_clause("rule-of-the-model")

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.metrics.imports import Imports, OfficeImport
-from ipchain.sentences.clauses import joined, reason, rounded, say
+from ipchain.sentences.clauses import answer_clause, join_clauses, reason, round_duration
 from ipchain.sentences.sentence import Count, Sentence
 
 
@@ -15,7 +15,11 @@ def import_clauses(run: RunFacts) -> Iterator[Sentence]:
     imports = run.folded(Imports())
     for holdings in run.scenario.holdings:
         one = imports.by_office.get(holdings.office)
-        yield say("import-not-begun", office=run.names.office(holdings.office)) if one is None else _clause(run, one)
+        yield (
+            answer_clause("import-not-begun", office=run.names.office(holdings.office))
+            if one is None
+            else _clause(run, one)
+        )
 
 
 def _clause(run: RunFacts, one: OfficeImport) -> Sentence:
@@ -23,11 +27,13 @@ def _clause(run: RunFacts, one: OfficeImport) -> Sentence:
     took = one.catch_up_us
     waiting = sum(one.waiting.values())
     clauses = (
-        say("import-part", **facts) if took is None else say("import-done", took=rounded(took, up=True), **facts),
-        say("import-unreadable", count=Count(one.unreadable)) if one.unreadable else None,
-        say("import-refused", count=Count(one.refused), reason=joined(map(reason, one.reasons)))
+        answer_clause("import-part", **facts)
+        if took is None
+        else answer_clause("import-done", took=round_duration(took, up=True), **facts),
+        answer_clause("import-unreadable", count=Count(one.unreadable)) if one.unreadable else None,
+        answer_clause("import-refused", count=Count(one.refused), reason=join_clauses(map(reason, one.reasons)))
         if one.refused
         else None,
-        say("import-waiting", count=Count(waiting)) if waiting else None,
+        answer_clause("import-waiting", count=Count(waiting)) if waiting else None,
     )
-    return joined(clauses)
+    return join_clauses(clauses)

@@ -10,11 +10,18 @@ from ipchain.answers.unverified import effect_is_unverified, fact_is_unverified,
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.names import OfficeId
 from ipchain.rights.dealing import MOVE_TOGETHER
-from ipchain.rights.earlier_marks import comparable
+from ipchain.rights.earlier_marks import normalise_mark
 from ipchain.rights.legal_profile import Kind
 from ipchain.rights.right import Right
 from ipchain.scenario.sections.steps import Assign
-from ipchain.sentences.clauses import MOST_LISTED, day, law, listed, plain, say
+from ipchain.sentences.clauses import (
+    MOST_LISTED,
+    answer_clause,
+    format_date,
+    join_with_and,
+    legal_clause,
+    make_literal_clause,
+)
 from ipchain.sentences.sentence import Sentence
 from ipchain.trace import ItemsShown
 
@@ -44,12 +51,12 @@ def item_remarks(run: RunFacts) -> Iterator[Sentence]:
     """What a reader of the record must not miss: another owner in law, what a right has lost, missing facts."""
     marks: dict[str, list[Right]] = {}
     for right in run.law.rights.values():
-        marks.setdefault(comparable(right.words), []).append(right)
+        marks.setdefault(normalise_mark(right.words), []).append(right)
     for shown in run.items.values():
         yield from _owners_in_law(run, shown)
         yield from _lost_classes(run, shown)
         yield from _sold_offices(run, shown)
-        yield from _sold_apart(run, shown, marks[comparable(run.law.rights[shown.right].words)])
+        yield from _sold_apart(run, shown, marks[normalise_mark(run.law.rights[shown.right].words)])
         missing: dict[tuple[OfficeId, str], list[str]] = {}
         for office, step, path in shown.missing_facts:
             if run.files[office].legal.is_known:
@@ -57,15 +64,17 @@ def item_remarks(run: RunFacts) -> Iterator[Sentence]:
         for (office, path), steps in list(missing.items())[:MOST_LISTED]:
             *_, group, about, key = path.split(".")
             if "duties" in path or about == "royalties":
-                point = say(f"point-duty-{key}", duty=about)
+                point = answer_clause(f"point-duty-{key}", duty=about)
             elif about == "restoration":
-                point = say("point-restoration-of-priority" if "priority" in key else "point-restoration")
+                point = answer_clause("point-restoration-of-priority" if "priority" in key else "point-restoration")
             else:
-                point = say(f"point-{key}" if group == "challenges" else f"point-consent-{key}", ground=about)
-            acts = listed(
-                dict.fromkeys(run.names.act(run.steps[step]) if step in run.steps else plain(step) for step in steps)
+                point = answer_clause(f"point-{key}" if group == "challenges" else f"point-consent-{key}", ground=about)
+            acts = join_with_and(
+                dict.fromkeys(
+                    run.names.act(run.steps[step]) if step in run.steps else make_literal_clause(step) for step in steps
+                )
             )
-            yield say("fact-missing", office=run.names.office(office), point=point, acts=acts)
+            yield answer_clause("fact-missing", office=run.names.office(office), point=point, acts=acts)
 
 
 def _owners_in_law(run: RunFacts, shown: ItemsShown) -> Iterator[Sentence]:
@@ -82,11 +91,15 @@ def _owners_in_law(run: RunFacts, shown: ItemsShown) -> Iterator[Sentence]:
         facts = {
             "right": run.names.right(shown.right),
             "record": owners_of(run, record),
-            "offices": listed(
+            "offices": join_with_and(
                 run.names.marked(one, unverified=owner_is_unverified(run, one, shown.right)) for one in offices
             ),
         }
-        yield law("in-law", owners=owners_of(run, owners), **facts) if owners else law("in-law-unknown", **facts)
+        yield (
+            legal_clause("in-law", owners=owners_of(run, owners), **facts)
+            if owners
+            else legal_clause("in-law-unknown", **facts)
+        )
 
 
 def _challenges(run: RunFacts, shown: ItemsShown) -> Iterator[Sentence]:
@@ -96,15 +109,18 @@ def _challenges(run: RunFacts, shown: ItemsShown) -> Iterator[Sentence]:
             "right": run.names.right(shown.right),
             "office": run.names.office(office),
         }
-        said = law(
-            f"challenge-{result}", challenge=say(f"challenge-of-{ground}", **facts), classes=lost, count=len(lost)
+        said = legal_clause(
+            f"challenge-{result}",
+            challenge=answer_clause(f"challenge-of-{ground}", **facts),
+            classes=lost,
+            count=len(lost),
         )
         if counts_from:
-            said = law("counts-from", clause=said, day=day(date.fromisoformat(counts_from)))
+            said = legal_clause("counts-from", clause=said, day=format_date(date.fromisoformat(counts_from)))
             is_unverified = fact_is_unverified(run, office, shown.right, f"challenges.{ground}.counts_from")
-            yield say("unverified", what=said) if is_unverified else said
+            yield answer_clause("unverified", what=said) if is_unverified else said
         elif by:
-            yield law("counts-from-unknown", clause=said) if result.endswith("upheld") else said
+            yield legal_clause("counts-from-unknown", clause=said) if result.endswith("upheld") else said
 
 
 def _lost_classes(run: RunFacts, shown: ItemsShown) -> Iterator[Sentence]:
@@ -113,14 +129,14 @@ def _lost_classes(run: RunFacts, shown: ItemsShown) -> Iterator[Sentence]:
     for office, classes in shown.classes:
         if filing is not None and classes and set(filing.nice_classes) - sold - set(classes):
             facts = {"right": run.names.right(shown.right), "office": run.names.office(office)}
-            yield law("keeps-classes", classes=classes, count=len(classes), **facts)
+            yield legal_clause("keeps-classes", classes=classes, count=len(classes), **facts)
 
 
 def _sold_offices(run: RunFacts, shown: ItemsShown) -> Iterator[Sentence]:
     for act in _sales(run, shown):
         if gone := [office for office in act.territory if office not in dict(shown.classes)]:
             facts = {"right": run.names.right(shown.right), "to": run.names.party(act.assignee)}
-            yield say("offices-sold", offices=run.names.offices(gone), **facts)
+            yield answer_clause("offices-sold", offices=run.names.offices(gone), **facts)
 
 
 def _sold_apart(run: RunFacts, shown: ItemsShown, alike: Sequence[Right]) -> Iterator[Sentence]:
@@ -140,8 +156,10 @@ def _sold_apart(run: RunFacts, shown: ItemsShown, alike: Sequence[Right]) -> Ite
                 for other in alike
             )
         ):
-            sale = say("act-sale", right=run.names.right(right.id), to=run.names.party(act.assignee))
-            yield say("fact-missing", office=run.names.office(act.at_office), point=say("point-together"), acts=sale)
+            sale = answer_clause("act-sale", right=run.names.right(right.id), to=run.names.party(act.assignee))
+            yield answer_clause(
+                "fact-missing", office=run.names.office(act.at_office), point=answer_clause("point-together"), acts=sale
+            )
 
 
 def _sales(run: RunFacts, shown: ItemsShown) -> Iterator[Assign]:
@@ -156,11 +174,11 @@ def _interests(run: RunFacts, shown: ItemsShown) -> Iterator[Sentence]:
             "right": run.names.right(shown.right),
             "office": run.names.office(office),
         }
-        said = law(f"interest-{sort}", **facts)
+        said = legal_clause(f"interest-{sort}", **facts)
         has_rival = (
             sort != "insolvency" and sum(row[0] == office and row[2] != "insolvency" for row in shown.interests) > 1
         )
-        yield law("with-rank" if rank else "with-rank-unknown", clause=said, rank=rank) if has_rival else said
+        yield legal_clause("with-rank" if rank else "with-rank-unknown", clause=said, rank=rank) if has_rival else said
 
 
 def _claims(run: RunFacts, shown: ItemsShown) -> Iterator[Sentence]:
@@ -168,9 +186,11 @@ def _claims(run: RunFacts, shown: ItemsShown) -> Iterator[Sentence]:
     for office, step, _, _, contract_on, is_claim, result, _ in shown.rival_deals:
         row = next((row for row in run.effects.get(step, ()) if row.office == office), None)
         if is_claim and row is not None and row.reason == result:
-            claim = law("claim-of", act=run.names.act(run.steps[step]), day=day(date.fromisoformat(contract_on)))
+            claim = legal_clause(
+                "claim-of", act=run.names.act(run.steps[step]), day=format_date(date.fromisoformat(contract_on))
+            )
             key = f"claim-{'outranked' if result == 'grantor-not-owner' else result}"
-            yield law(key, claim=claim, office=run.names.marked(office, unverified=effect_is_unverified(row)))
+            yield legal_clause(key, claim=claim, office=run.names.marked(office, unverified=effect_is_unverified(row)))
 
 
 def _uses(run: RunFacts, shown: ItemsShown) -> Iterator[Sentence]:
@@ -178,6 +198,10 @@ def _uses(run: RunFacts, shown: ItemsShown) -> Iterator[Sentence]:
         facts = {
             "right": run.names.right(shown.right),
             "office": run.names.office(office),
-            "day": day(date.fromisoformat(used_on)),
+            "day": format_date(date.fromisoformat(used_on)),
         }
-        yield say("used-for", classes=classes, count=len(classes), **facts) if classes else say("used", **facts)
+        yield (
+            answer_clause("used-for", classes=classes, count=len(classes), **facts)
+            if classes
+            else answer_clause("used", **facts)
+        )

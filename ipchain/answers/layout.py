@@ -8,7 +8,7 @@ from typing import Final
 from msgspec import Struct
 
 from ipchain.answers.model import Answer, Asked
-from ipchain.sentences.clauses import as_sentence, ask, listed, plain
+from ipchain.sentences.clauses import as_sentence, join_with_and, make_literal_clause, question_clause
 from ipchain.sentences.localized import LocalizedText, in_every_language
 
 GROUNDS_SHOWN: Final = 2
@@ -36,7 +36,7 @@ class Explained(Struct, frozen=True):
 
     def fold(self) -> LocalizedText:
         """The words that unfold `further`."""
-        return ask("further-grounds", count=len(self.further)).stored()
+        return question_clause("further-grounds", count=len(self.further)).stored()
 
 
 class Layout(Struct, frozen=True):
@@ -61,13 +61,17 @@ def layout_of(answer: Answer) -> Layout:
 
 
 def _label(key: str) -> LocalizedText:
-    return in_every_language(lambda language: ask(key).text(language).capitalize())
+    return in_every_language(lambda language: question_clause(key).text(language).capitalize())
 
 
 def explained(asked: Asked, caveat: Texts = ()) -> Explained:
     """One question as it is shown."""
     grounds = asked.because
-    steps = (as_sentence(ask("rests-on", steps=listed(map(plain, asked.steps)))),) if asked.steps else ()
+    steps = (
+        (as_sentence(question_clause("rests-on", steps=join_with_and(map(make_literal_clause, asked.steps)))),)
+        if asked.steps
+        else ()
+    )
     return Explained(
         question=asked.question,
         answer=(asked.answer, *caveat),

@@ -20,7 +20,7 @@ from ipchain.names import Height, OfficeId
 from ipchain.scenario.completing.captions import purpose_of
 from ipchain.scenario.sections.faults import KeyFault
 from ipchain.scenario.sections.steps import Propose, RotateKey, Step
-from ipchain.sentences.clauses import joined, listed, reason, rounded, say
+from ipchain.sentences.clauses import answer_clause, join_clauses, join_with_and, reason, round_duration
 from ipchain.sentences.sentence import Sentence
 from ipchain.trace import DecisionEnacted, KeyChanged, MotionOpened, Refounded
 
@@ -31,20 +31,20 @@ def of_load(run: RunFacts) -> Statement | None:
     if not motions:
         return None
     counts = Counter(motion.outcome or "open" for motion in motions)
-    first = say(
+    first = answer_clause(
         "motions-ended", total=len(motions), **{word: counts[word] for word in ("adopted", "rejected", "lapsed")}
     )
     waits = sorted((run.end_us if one.known is None else one.known) - one.due for one in motions)
-    median = say("motions-median", time=rounded(waits[(len(waits) - 1) // 2]))
+    median = answer_clause("motions-median", time=round_duration(waits[(len(waits) - 1) // 2]))
     records = records_of(motions)
     shares = {office: Fraction(one.lost, one.sided) for office, one in records.items() if one.lost}
     losing = None
     if shares:
         office = max(shares, key=shares.__getitem__)
         record = records[office]
-        losing = say("motions-losing", office=run.names.office(office), lost=record.lost, total=record.sided)
-    more = [say("motions-open", count=counts["open"]) if counts["open"] else median, losing]
-    return Statement("motion", first, joined(more), "BallotTaken and MotionDecided of the motions")
+        losing = answer_clause("motions-losing", office=run.names.office(office), lost=record.lost, total=record.sided)
+    more = [answer_clause("motions-open", count=counts["open"]) if counts["open"] else median, losing]
+    return Statement("motion", first, join_clauses(more), "BallotTaken and MotionDecided of the motions")
 
 
 def of_membership(run: RunFacts, motion: str = "") -> Statement | None:
@@ -57,10 +57,12 @@ def of_membership(run: RunFacts, motion: str = "") -> Statement | None:
     for _, change in changes:
         key = "expelled" if change.kind == "expel-office" else "returned" if change.concerns in gone else "joined"
         gone.add(change.concerns)
-        clauses.append(say(f"member-{key}", office=run.names.office(change.concerns)))
+        clauses.append(answer_clause(f"member-{key}", office=run.names.office(change.concerns)))
     at, last = changes[-1]
     source = f"DecisionEnacted of {', '.join(one.motion for _, one in changes)}"
-    return Statement("motion", say("members", changes=listed(clauses)), went_on(run, at), source, last.motion, at)
+    return Statement(
+        "motion", answer_clause("members", changes=join_with_and(clauses)), went_on(run, at), source, last.motion, at
+    )
 
 
 def fewer_liars(run: RunFacts) -> Iterator[Sentence]:
@@ -77,7 +79,7 @@ def fewer_liars(run: RunFacts) -> Iterator[Sentence]:
     if len(members) < len(first) and model.trust == "may lie" and set(run.scenario.powers) <= {0, 1}:
         before, after = model.tolerated(len(first)), model.tolerated(len(members))
         if after < before:
-            yield say("fewer-liars", members=len(members), count=after, first=len(first), before=before)
+            yield answer_clause("fewer-liars", members=len(members), count=after, first=len(first), before=before)
 
 
 def of_motion(run: RunFacts, step: Step) -> Statement | None:
@@ -87,28 +89,28 @@ def of_motion(run: RunFacts, step: Step) -> Statement | None:
         return None
     ballots, outcome = motion.choices, motion.decided.outcome if motion.decided else "open"
     electorate = electorate_for(run, act, motion.opened)
-    first = say(
+    first = answer_clause(
         f"motion-{outcome}",
         purpose=run.names.written(partial(purpose_of, act.content)),
         count=sum(choice == "yes" for choice in ballots.values()),
         offices=len(motion.opened.entitled),
-        votes=joined(_votes(electorate, ballots)),
+        votes=join_clauses(_votes(electorate, ballots)),
     )
     vetoes = [office for office in electorate.rule.veto if ballots.get(office) == "no"]
     others = [one.decided.outcome for one in run.motions.values() if one.decided and one is not motion]
     more = None
     if vetoes and outcome == "rejected":
-        more = say("motion-veto", offices=run.names.offices(vetoes))
+        more = answer_clause("motion-veto", offices=run.names.offices(vetoes))
     elif motion.enacted and motion.enacted.obstacle:
-        more = say("motion-obstacle", reason=reason(motion.enacted.obstacle))
+        more = answer_clause("motion-obstacle", reason=reason(motion.enacted.obstacle))
     elif motion.enacted and 0 < motion.named_block < motion.enacted.height:
-        more = say("motion-block-passed", block=motion.named_block, height=motion.enacted.height)
+        more = answer_clause("motion-block-passed", block=motion.named_block, height=motion.enacted.height)
     elif motion.enacted and run.ledger_of(step).lies_ahead(motion.named_block):
-        more = say("motion-block-ahead", block=motion.named_block)
+        more = answer_clause("motion-block-ahead", block=motion.named_block)
     elif others and outcome == "rejected" and (membership := of_membership(run)):
         more = membership.first
     elif others:
-        more = say("motion-others", count=len(others), adopted=others.count("adopted"))
+        more = answer_clause("motion-others", count=len(others), adopted=others.count("adopted"))
     return Statement("motion", first, more, f"BallotTaken and MotionDecided of {step.id}", step.id, motion.decided_us)
 
 
@@ -137,7 +139,7 @@ def electorate_for(run: RunFacts, act: Propose, opened: MotionOpened) -> Elector
 
 def _votes(electorate: Electorate, ballots: Mapping[OfficeId, str]) -> Iterator[Sentence]:
     if len(ballots) < electorate.quorum:
-        yield say("no-quorum", present=len(ballots), needed=electorate.quorum)
+        yield answer_clause("no-quorum", present=len(ballots), needed=electorate.quorum)
         return
     for chamber in electorate.chambers:
         yes, no = (
@@ -147,10 +149,10 @@ def _votes(electorate: Electorate, ballots: Mapping[OfficeId, str]) -> Iterator[
         base = chamber.total if is_of_all else yes + no
         needed = electorate.needed(chamber, base)
         if len(electorate.chambers) == 1 and is_of_all and all(votes == 1 for _, votes in chamber.weights):
-            yield say("votes-by-head", needed=needed)
+            yield answer_clause("votes-by-head", needed=needed)
             continue
-        votes = say("votes" if is_of_all else "votes-cast", yes=yes, base=base, needed=needed)
-        yield votes if len(electorate.chambers) == 1 else say("votes-in", votes=votes, chamber=chamber.name)
+        votes = answer_clause("votes" if is_of_all else "votes-cast", yes=yes, base=base, needed=needed)
+        yield votes if len(electorate.chambers) == 1 else answer_clause("votes-in", votes=votes, chamber=chamber.name)
 
 
 def of_theft(run: RunFacts) -> Statement | None:
@@ -170,22 +172,29 @@ def of_theft(run: RunFacts) -> Statement | None:
         if event.owner == office and event.role == KeyRole.EVENT.value and at >= since
     )
     ended = next(ends, None)
-    lasted = say("key-never-ended") if ended is None else say("key-ended", after=rounded(ended - since))
+    lasted = (
+        answer_clause("key-never-ended")
+        if ended is None
+        else answer_clause("key-ended", after=round_duration(ended - since))
+    )
     if entered:
-        first = say(
-            "thief-entered", office=run.names.office(office), acts=listed(map(run.names.act, entered)), lasted=lasted
+        first = answer_clause(
+            "thief-entered",
+            office=run.names.office(office),
+            acts=join_with_and(map(run.names.act, entered)),
+            lasted=lasted,
         )
     else:
-        first = say("thief-failed", office=run.names.office(office), lasted=lasted)
+        first = answer_clause("thief-failed", office=run.names.office(office), lasted=lasted)
     refused = len(tried) - len(entered)
     undone = sum(is_undone(run, one) for one in entered)
-    more = joined(
+    more = join_clauses(
         (
-            say("thief-undone", count=undone) if undone else None,
-            say("thief-stands-too" if undone else "thief-stands", count=len(entered) - undone)
+            answer_clause("thief-undone", count=undone) if undone else None,
+            answer_clause("thief-stands-too" if undone else "thief-stands", count=len(entered) - undone)
             if entered[undone:]
             else None,
-            say("thief-refused", count=refused) if refused else None,
+            answer_clause("thief-refused", count=refused) if refused else None,
         )
     )
     source = f"StepDecided {step.id}; FaultBegan and KeyChanged of {office}"
@@ -200,7 +209,9 @@ def of_new_key(run: RunFacts, step: Step) -> Statement | None:
     role, office, height = step.act.role.value, step.act.at_office, request.entry.height
     for at, event in run.events(KeyChanged):
         if run.outcome(step.id) == "final" and (event.owner, event.role) == (office, role) and event.height >= height:
-            first = say("new-key", office=run.names.office(office), which=role, entered=height, counts=event.height + 1)
+            first = answer_clause(
+                "new-key", office=run.names.office(office), which=role, entered=height, counts=event.height + 1
+            )
             return Statement(
                 "key", first, went_on(run, at), f"StepDecided {step.id}; KeyChanged of {office}", step.id, at
             )

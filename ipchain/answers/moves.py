@@ -13,7 +13,7 @@ from ipchain.names import Micros
 from ipchain.rights.acts import kind_of
 from ipchain.scenario.parts import offices_abroad
 from ipchain.scenario.sections.steps import Move, Recognise, Step
-from ipchain.sentences.clauses import listed, reason, rounded, say
+from ipchain.sentences.clauses import answer_clause, join_with_and, reason, round_duration
 from ipchain.sentences.sentence import Section, Sentence
 from ipchain.trace import OnLedger, PacketSettled, PacketTaken, ProofCarried, ProofRefused
 
@@ -35,49 +35,49 @@ def of_crossing(run: RunFacts, step: Step) -> Statement:
     due, at = decided.due_us, decided.decided_us
     refused = next((one for one in journeys if one.reason), None)
     if due is None:
-        first = say("link-never-due", offices=run.names.offices(abroad), **what)
+        first = answer_clause("link-never-due", offices=run.names.offices(abroad), **what)
     elif at is None:
-        waited = rounded(run.end_us - due)
-        first = say("link-waiting", offices=run.names.offices(abroad), waited=waited, **what)
+        waited = round_duration(run.end_us - due)
+        first = answer_clause("link-waiting", offices=run.names.offices(abroad), waited=waited, **what)
     elif refused is not None and refused.reason == "too-late":
-        first = say("link-late", office=run.names.office(refused.sent.to_office), **what)
+        first = answer_clause("link-late", office=run.names.office(refused.sent.to_office), **what)
     elif refused is not None:
         office = refused.sent.to_office
         marked = run.names.marked(office, unverified=refusal_is_unverified(run, source, office, refused.reason))
-        first = say("link-refused", office=marked, reason=reason(refused.reason), **what)
+        first = answer_clause("link-refused", office=marked, reason=reason(refused.reason), **what)
     elif not journeys:
         cause = run.results[source.id] if run.outcome(source.id) == "refused" else decided
-        first = say("link-not-sent", reason=reason(cause.reason), **what)
+        first = answer_clause("link-not-sent", reason=reason(cause.reason), **what)
     else:
         offices = run.names.offices(one.sent.to_office for one in journeys)
-        first = say("link-entered", offices=offices, took=rounded(at - due), **what)
+        first = answer_clause("link-entered", offices=offices, took=round_duration(at - due), **what)
     return Statement("crossing", first, None, f"OnLedger and StepDecided of {step.id}", step.id, at)
 
 
 def _of_move(run: RunFacts, step: Step, one: Journey) -> Statement:
     """Where the title of a move that was sent is, and how long nobody could deal in it."""
     link = next(link for link in run.scenario.links if link.id == one.sent.link)
-    office, took = one.sent.to_office, rounded((one.arrived_at or run.end_us) - one.sent_at)
+    office, took = one.sent.to_office, round_duration((one.arrived_at or run.end_us) - one.sent_at)
     facts = {
         "right": run.names.right(one.sent.right),
         "sender": one.sender,
         "office": run.names.office(office),
         "took": took,
     }
-    more: Sentence | None = say("move-no-dealing")
+    more: Sentence | None = answer_clause("move-no-dealing")
     if one.arrived_at is None:
-        first, more = say("move-on-its-way", **facts), say("move-waits")
+        first, more = answer_clause("move-on-its-way", **facts), answer_clause("move-waits")
     elif one.has_effect:
-        first = say("move-arrived", receiver=link.peer_of(one.sender), **facts)
-        heard = rounded((one.settled_at or run.end_us) - one.sent_at)
-        more = say("move-unheard" if one.settled_at is None else "move-heard", sender=one.sender, took=heard)
+        first = answer_clause("move-arrived", receiver=link.peer_of(one.sender), **facts)
+        heard = round_duration((one.settled_at or run.end_us) - one.sent_at)
+        more = answer_clause("move-unheard" if one.settled_at is None else "move-heard", sender=one.sender, took=heard)
     elif one.settled_as == "released":
-        first = say("move-released", **facts)
+        first = answer_clause("move-released", **facts)
     elif (cause := run.results[step.id].reason if run.outcome(step.id) else one.settled_as) == "too-late":
-        first = say("move-lapsed" if link.proof == "hash-lock" else "move-late", **facts)
+        first = answer_clause("move-lapsed" if link.proof == "hash-lock" else "move-late", **facts)
     else:
         facts["office"] = run.names.marked(office, unverified=refusal_is_unverified(run, step, office, cause))
-        first = say("move-refused", reason=reason(cause), **facts)
+        first = answer_clause("move-refused", reason=reason(cause), **facts)
     return Statement("crossing", first, more, f"OnLedger of {step.id}", step.id, one.arrived_at)
 
 
@@ -99,8 +99,10 @@ def dealings_in_transit(run: RunFacts) -> Iterator[Sentence]:
             if one.sent_at < (run.results[step.id].decided_us or 0) < (one.arrived_at or run.end_us + 1)
         ]
         if entered:
-            acts = listed(map(run.names.act, entered))
-            yield say("move-dealt-meanwhile", right=run.names.right(one.sent.right), sender=one.sender, acts=acts)
+            acts = join_with_and(map(run.names.act, entered))
+            yield answer_clause(
+                "move-dealt-meanwhile", right=run.names.right(one.sent.right), sender=one.sender, acts=acts
+            )
 
 
 def titles_in_transit(run: RunFacts) -> Iterator[Sentence]:
@@ -119,11 +121,13 @@ def of_two_titles(run: RunFacts, broken: Statement) -> Statement:
             if lie is None and found.key == "one-title.two":
                 continue
             right = run.names.right(str(found.facts["right"]))
-            at = rounded(verdict.first_bad_at or 0)
+            at = round_duration(verdict.first_bad_at or 0)
             how = Section(found.section)(found.key, **{**found.facts, "right": right, "at": at})
             if lie is not None:
-                how = say("move-lied", at=rounded(lie[0]), ledger=lie[1], offices=run.names.offices(lie[2].signers))
-            first = say("move-doubled", right=right)
+                how = answer_clause(
+                    "move-lied", at=round_duration(lie[0]), ledger=lie[1], offices=run.names.offices(lie[2].signers)
+                )
+            first = answer_clause("move-doubled", right=right)
             return Statement("break", first, how, f"the evidence of the check {verdict.id}", at_us=verdict.first_bad_at)
     return broken
 
@@ -134,13 +138,15 @@ def remarks_on_links(run: RunFacts) -> Iterator[Sentence]:
     if released := [one for one in run.journeys if one.settled_as == "released" and one.sent.kind == "title"]:
         first = released[0]
         receiver = links[first.sent.link].peer_of(first.sender)
-        yield say("move-danger", right=run.names.right(first.sent.right), receiver=receiver, count=len(released))
+        yield answer_clause(
+            "move-danger", right=run.names.right(first.sent.right), receiver=receiver, count=len(released)
+        )
     false = {(one.ledger, one.reference) for _, one in run.events(ProofCarried) if one.how in _FALSE_LISTS}
     refused = sum(
         type(one.seen) is ProofRefused and (one.ledger, one.seen.reference) in false for _, one in run.events(OnLedger)
     )
     if gaps := [one for one in run.journeys if one.is_legal_gap]:
-        yield say("link-gap", count=len(gaps), offices=run.names.offices(one.sent.to_office for one in gaps))
+        yield answer_clause("link-gap", count=len(gaps), offices=run.names.offices(one.sent.to_office for one in gaps))
     yield from remarks_on_standstills(run)
     if refused:
-        yield say("false-lists-refused", count=refused)
+        yield answer_clause("false-lists-refused", count=refused)

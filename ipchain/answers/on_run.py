@@ -41,7 +41,15 @@ from ipchain.scenario.sections.questions import Question
 from ipchain.scenario.sections.steps import Disclose, Propose, Prove, Recognise, Step, Verify, Vote
 from ipchain.scenario.sections.witness import TIME_TO_WITNESSED
 from ipchain.sentences.amounts import Amount
-from ipchain.sentences.clauses import as_clause, ask, joined, plain, reason, rounded, say
+from ipchain.sentences.clauses import (
+    answer_clause,
+    as_clause,
+    join_clauses,
+    make_literal_clause,
+    question_clause,
+    reason,
+    round_duration,
+)
 from ipchain.sentences.localized import LocalizedText, in_every_language
 from ipchain.sentences.sentence import Count, Sentence
 
@@ -60,29 +68,39 @@ def outcome(run: RunFacts, question: Question) -> Reply:
     asked, line = _question_on(run, step), queries.line_of(run, step)
     because, steps = tuple(filter(None, _grounds(run, step))), (step.id,)
     if not result.outcome:
-        said = ask("never-due" if result.due_us is None else "waits")
+        said = question_clause("never-due" if result.due_us is None else "waits")
         return Reply(asked, None if result.due_us is None else "waits", said, because, steps)
     if step.verb == "query" and line:
         return Reply(asked, queries.shown_as_data(run, step), line[0], because, steps)
     if rewrites.certified_against(run, step):
         value = "no" if result.outcome == "invalid" else "outdated"
         return Reply(
-            asked, value, ask(f"evidence-{value}"), (ask("evidence", office=run.names.office(step.office)),), steps
+            asked,
+            value,
+            question_clause(f"evidence-{value}"),
+            (question_clause("evidence", office=run.names.office(step.office)),),
+            steps,
         )
     if result.outcome in _FAILED:
-        value, said = "no", ask("no-answer" if step.verb == "query" else "no-because", why=_why_not(run, step))
+        value, said = (
+            "no",
+            question_clause("no-answer" if step.verb == "query" else "no-because", why=_why_not(run, step)),
+        )
     elif result.outcome == "partly":
         accepted = [office for office, word in result.by_office if word == "accepted"]
-        value, said = "in-part", ask("in-part", offices=run.names.offices(accepted))
+        value, said = "in-part", question_clause("in-part", offices=run.names.offices(accepted))
     elif step.id in run.lost:
-        value, said = "lost", ask("yes-but-lost")
+        value, said = "lost", question_clause("yes-but-lost")
     elif rewrites.taken_back_at(run, step) is not None:
-        value, said = "lost", ask("yes-but-taken-back")
+        value, said = "lost", question_clause("yes-but-taken-back")
     elif line and line[1] == "doubt":
-        value, said = "outdated", ask("yes-but-outdated")
+        value, said = "outdated", question_clause("yes-but-outdated")
     else:
         waited = (result.decided_us or 0) - (result.due_us or 0)
-        value, said = "yes", ask("yes-after", waited=rounded(waited)) if waited > 0 else ask("yes")
+        value, said = (
+            "yes",
+            question_clause("yes-after", waited=round_duration(waited)) if waited > 0 else question_clause("yes"),
+        )
     return Reply(asked, value, said, because, steps)
 
 
@@ -93,27 +111,33 @@ def _question_on(run: RunFacts, step: Step) -> Sentence:
     facts = {"office": names.offices(offices or (step.office,)), "act": names.act(step)}
     match act:
         case Verify():
-            return ask("did-verify", right=names.right(run.steps[act.certificate_of].right), **facts)
+            return question_clause("did-verify", right=names.right(run.steps[act.certificate_of].right), **facts)
         case Prove() | Disclose():
-            return ask(f"did-{step.verb}", contents=act.contents_of, **facts)
+            return question_clause(f"did-{step.verb}", contents=act.contents_of, **facts)
         case Recognise() if act.decision_of:
-            return ask("did-follow", purpose=_purpose(run, act.decision_of), **facts)
+            return question_clause("did-follow", purpose=_purpose(run, act.decision_of), **facts)
         case _ if not offices and not step.office:
-            return ask("did-happen", **facts)
+            return question_clause("did-happen", **facts)
         case _:
-            key = f"did-{step.verb}" if f"did-{step.verb}" in ask else "did-thief" if step.by_thief else "did-enter"
-            return ask(key, right=names.right(step.right), **facts)
+            key = (
+                f"did-{step.verb}"
+                if f"did-{step.verb}" in question_clause
+                else "did-thief"
+                if step.by_thief
+                else "did-enter"
+            )
+            return question_clause(key, right=names.right(step.right), **facts)
 
 
 def _why_not(run: RunFacts, step: Step) -> Sentence:
     result, refusers = run.results[step.id], rights.refusers(run, step)
     if not refusers or not result.reason:
         return reason(result.reason or result.outcome, step.verb)
-    said = joined(
+    said = join_clauses(
         dict.fromkeys(why(code, step.verb, grounds_at(run, step, one, code)) for one, code in refusers.items())
     )
     is_unverified = any(refusal_is_unverified(run, step, *refuser) for refuser in refusers.items())
-    return say("unverified", what=said) if is_unverified else said
+    return answer_clause("unverified", what=said) if is_unverified else said
 
 
 def _grounds(run: RunFacts, step: Step) -> Iterator[Sentence | None]:
@@ -137,10 +161,10 @@ def _grounds(run: RunFacts, step: Step) -> Iterator[Sentence | None]:
     yield from deadlines.earlier_receipts(run, step.right) if step.received_on else ()
     line, tone = line_of(run, step)
     if told is None and run.outcome(step.id) not in {"", "refused", "partly"}:
-        yield ask("became", act=run.names.act(step), line=line) if tone == "doubt" and request else None
+        yield question_clause("became", act=run.names.act(step), line=line) if tone == "doubt" and request else None
         yield faults.wait_of(run, request) if request else None
         stands = rewrites.taken_back_at(run, step) is None
-        yield ask("in-block", height=request.entry.height) if request and request.entry and stands else None
+        yield question_clause("in-block", height=request.entry.height) if request and request.entry and stands else None
 
 
 def _clauses(told: Statement | None) -> tuple[Sentence, ...]:
@@ -152,12 +176,14 @@ def _of_deal(run: RunFacts, deal: str) -> Reply:
     done = [step for step in steps if run.outcome(step.id) == "final"]
     refused = [step for step in steps if run.outcome(step.id) == "refused"]
     key = "deal-whole" if done == steps else "deal-waits" if not refused else "deal-part" if done else "deal-none"
-    said = ask(key, count=len(done), total=len(steps), offices=run.names.offices(step.office for step in done))
+    said = question_clause(
+        key, count=len(done), total=len(steps), offices=run.names.offices(step.office for step in done)
+    )
     because = (
         clause for step in refused for clause in (rights.refusal(run, step), *rights.grounds_of_refusal(run, step))
     )
     value = {"entered": len(done), "of": len(steps)}
-    return Reply(ask("deal", deal=deal), value, said, tuple(because), tuple(step.id for step in steps))
+    return Reply(question_clause("deal", deal=deal), value, said, tuple(because), tuple(step.id for step in steps))
 
 
 # ---- who can read a text ---------------------------------------------------------------------------
@@ -166,15 +192,19 @@ def _of_deal(run: RunFacts, deal: str) -> Reply:
 def confidential(run: RunFacts, question: Question) -> Reply:
     """The value lists the running offices that can read the text at the end."""
     step, tried = run.steps[question.of], run.tried.get(question.of)
-    asked = ask("readers-of-deposit", contents=step.id) if step.is_deposit else ask("readers", act=run.names.act(step))
+    asked = (
+        question_clause("readers-of-deposit", contents=step.id)
+        if step.is_deposit
+        else question_clause("readers", act=run.names.act(step))
+    )
     if run.outcome(step.id) == "refused":
-        return Reply(asked, None, ask("not-entered"), (rights.refusal(run, step),), (step.id,))
+        return Reply(asked, None, question_clause("not-entered"), (rights.refusal(run, step),), (step.id,))
     if not tried:
-        return Reply(asked, "unknown", ask("unknown"))
+        return Reply(asked, "unknown", question_clause("unknown"))
     readers = list(dict.fromkeys(one.office for one in tried if one.came_of_it == "read"))
     silent = [office for office in run.ledger_of(step).profiles if office not in {one.office for one in tried}]
-    said = run.names.offices(readers) if readers else ask("no-reader")
-    said = joined((said, ask("where-unknown", offices=run.names.offices(silent)) if silent else None))
+    said = run.names.offices(readers) if readers else question_clause("no-reader")
+    said = join_clauses((said, question_clause("where-unknown", offices=run.names.offices(silent)) if silent else None))
     about = (one.id for one in run.steps.values() if getattr(one.act, "contents_of", "") == step.id)
     return Reply(asked, sorted(readers), said, _clauses(rights.of_secret(run, step)), (step.id, *about))
 
@@ -185,27 +215,29 @@ def confidential(run: RunFacts, question: Question) -> Reply:
 def decision(run: RunFacts, question: Question) -> Reply:
     """The value is adopted, rejected, lapsed or open."""
     step = run.steps[question.proposal]
-    asked, ledger = ask("decision", motion=_motion(run, step)), run.ledger_of(step)
+    asked, ledger = question_clause("decision", motion=_motion(run, step)), run.ledger_of(step)
     if (motion := ledger.motions.get(step.id)) is None:
         return _without_motion(run, step, asked)
     value = motion.decided.outcome if motion.decided else "open"
     votes = (one.id for one in run.steps_naming(step.id) if isinstance(one.act, Vote))
-    return Reply(asked, value, ask(f"motion-{value}"), _clauses(members.of_motion(ledger, step)), (step.id, *votes))
+    return Reply(
+        asked, value, question_clause(f"motion-{value}"), _clauses(members.of_motion(ledger, step)), (step.id, *votes)
+    )
 
 
 def power(run: RunFacts, question: Question) -> Reply:
     """The value has those who can block `alone`, and the `fewest` who can, under the constitution of the motion."""
     step = run.steps[question.proposal]
-    asked, ledger = ask("power", motion=_motion(run, step)), run.ledger_of(step)
+    asked, ledger = question_clause("power", motion=_motion(run, step)), run.ledger_of(step)
     if (motion := ledger.motions.get(step.id)) is None or not isinstance(step.act, Propose):
         return _without_motion(run, step, asked)
     because = _clauses(members.of_motion(ledger, step))
     game = blocking_game(members.electorate_for(ledger, step.act, motion.opened))
     alone, fewest = game.veto_players, game.fewest_to_block
     said = (
-        ask("block-alone", offices=run.names.offices(alone), count=len(alone))
+        question_clause("block-alone", offices=run.names.offices(alone), count=len(alone))
         if alone
-        else ask("block-together", count=fewest)
+        else question_clause("block-together", count=fewest)
     )
     return Reply(asked, {"alone": list(alone), "fewest": fewest}, said, because, (step.id,))
 
@@ -220,12 +252,12 @@ def _motion(run: RunFacts, step: Step) -> Sentence:
     """By its purpose; also by its name, if another motion has the same."""
     purpose = _purpose(run, step.id)
     alike = [one for one in run.steps.values() if one.verb == "propose" and _purpose(run, one.id) == purpose]
-    return ask("named-motion" if alike[1:] else "motion", purpose=purpose, step=step.id)
+    return question_clause("named-motion" if alike[1:] else "motion", purpose=purpose, step=step.id)
 
 
 def _without_motion(run: RunFacts, step: Step, asked: Sentence) -> Reply:
     because = (rights.refusal(run, step),) if run.outcome(step.id) == "refused" else ()
-    return Reply(asked, None, ask("no-motion"), because, (step.id,))
+    return Reply(asked, None, question_clause("no-motion"), because, (step.id,))
 
 
 # ---- guarantees and figures ------------------------------------------------------------------------
@@ -235,28 +267,36 @@ def always(run: RunFacts, question: Question) -> Reply:
     """The value is yes, no or unknown. It is the verdict of the checker."""
     name = question.guarantee
     asked = (
-        ask(f"always-{name}") if f"always-{name}" in ask else ask("always", guarantee=as_clause(ANY_GUARANTEE[name]))
+        question_clause(f"always-{name}")
+        if f"always-{name}" in question_clause
+        else question_clause("always", guarantee=as_clause(ANY_GUARANTEE[name]))
     )
     broken = next((verdict for guarantee, verdict in failures.breaks(run) if guarantee == name), None)
     if name == "same-ledger" and not run.parts and run.split is not None:
         law = [failures.law_of_split(run, run.split)] if run.split.sides[1:] else []
-        return Reply(asked, "no", ask("no"), (*_clauses(failures.of_split(run, run.split)), *law))
+        return Reply(asked, "no", question_clause("no"), (*_clauses(failures.of_split(run, run.split)), *law))
     if broken is not None:
-        return Reply(asked, "no", ask("no"), (as_clause(broken.observed),))
+        return Reply(asked, "no", question_clause("no"), (as_clause(broken.observed),))
     verdict = _verdict_on(run, name)
     if verdict is None or verdict.finding is Finding.NOT_TESTED:
         return Reply(
-            asked, "unknown", ask("unknown"), (as_clause(verdict.observed) if verdict else ask("not-checked"),)
+            asked,
+            "unknown",
+            question_clause("unknown"),
+            (as_clause(verdict.observed) if verdict else question_clause("not-checked"),),
         )
     if verdict.finding is Finding.DOES_NOT_HOLD and verdict.kind != "violates":
-        return Reply(asked, "no", ask("no"), (as_clause(verdict.observed),))
+        return Reply(asked, "no", question_clause("no"), (as_clause(verdict.observed),))
     told = (
         ()
         if run.parts or run.split
         else (faults.of_lost_vote(run), faults.of_loss(run) if name == "nothing-lost" else faults.of_ledger(run))
     )
-    because = (*(clause for one in told for clause in _clauses(one)), ask("checked", count=Count(verdict.checks)))
-    return Reply(asked, "yes", ask("yes"), because)
+    because = (
+        *(clause for one in told for clause in _clauses(one)),
+        question_clause("checked", count=Count(verdict.checks)),
+    )
+    return Reply(asked, "yes", question_clause("yes"), because)
 
 
 def _verdict_on(run: RunFacts, guarantee: str) -> Verdict | None:
@@ -279,31 +319,33 @@ def metric(run: RunFacts, question: Question) -> Reply:
     asked, (value, samples) = _figure_asked(run, expectation, check), figure_in(run, expectation)
     about = ANY_METRIC[check.metric]
     if value is None:
-        return Reply(asked, "unknown", ask("no-figure" if not samples else "too-few", count=samples))
-    shown = Fraction(rounded(int(value), up=check.stat in _SHARES)) if about.unit == "time" else value
-    said = plain(in_every_language(Amount(shown, about.unit).in_language))
-    because = (*_behind_figure(run, check), ask("samples", count=Count(samples)) if samples > 1 else None)
+        return Reply(asked, "unknown", question_clause("no-figure" if not samples else "too-few", count=samples))
+    shown = Fraction(round_duration(int(value), up=check.stat in _SHARES)) if about.unit == "time" else value
+    said = make_literal_clause(in_every_language(Amount(shown, about.unit).in_language))
+    because = (*_behind_figure(run, check), question_clause("samples", count=Count(samples)) if samples > 1 else None)
     return Reply(asked, float(value), said, tuple(filter(None, because)))
 
 
 def _figure_asked(run: RunFacts, expectation: Expectation, check: Limit) -> Sentence:
-    where = ask("at", office=run.names.office(check.at_office)) if check.at_office else ""
+    where = question_clause("at", office=run.names.office(check.at_office)) if check.at_office else ""
     when: Sentence | None = None
     if struck := next((one for one in run.faults if one.fault.id == expectation.during), None):
         when = circumstance_of(run, struck)
     elif expectation.during or expectation.after:
-        when = say(
+        when = answer_clause(
             "window-during" if expectation.during else "window-after", name=expectation.during or expectation.after
         )
     elif expectation.outside_faults:
-        when = say("window-outside")
-    facts = {"where": where, "when": say("spaced", clause=when) if when else ""}
+        when = answer_clause("window-outside")
+    facts = {"where": where, "when": answer_clause("spaced", clause=when) if when else ""}
     if check.metric == "time_to_final" and check.of is None and (check.stat == "max" or check.stat in _SHARES):
-        return ask("slowest" if check.stat == "max" else "final-within", share=_SHARES.get(check.stat, 0), **facts)
-    if f"figure-{check.metric}" in ask and check.stat == ANY_METRIC[check.metric].stat and check.of is None:
-        return ask(f"figure-{check.metric}", **facts)
+        return question_clause(
+            "slowest" if check.stat == "max" else "final-within", share=_SHARES.get(check.stat, 0), **facts
+        )
+    if f"figure-{check.metric}" in question_clause and check.stat == ANY_METRIC[check.metric].stat and check.of is None:
+        return question_clause(f"figure-{check.metric}", **facts)
     what = run.names.written(partial(figure_of, check))
-    return ask(
+    return question_clause(
         "figure", what=what if when else in_every_language(lambda one: what.in_language(one).rstrip(",")), **facts
     )
 
@@ -316,7 +358,7 @@ def _behind_figure(run: RunFacts, check: Limit) -> Iterator[Sentence | None]:
     if ANY_METRIC[check.metric].is_whole_run and check.metric not in _EXPLAINED_BY_DELAYS:
         return
     if check.metric == TIME_TO_WITNESSED and (witness := run.scenario.witness):
-        yield ask("witness-looks", every=witness.every_us, settles=witness.settles_after_us)
+        yield question_clause("witness-looks", every=witness.every_us, settles=witness.settles_after_us)
         return
     if check.metric in REGISTRY_METRICS:
         yield from _clauses(following.of_registry(run, holders_first=check.metric != "revocation_time"))

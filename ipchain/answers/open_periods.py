@@ -10,7 +10,7 @@ from ipchain.rights.calendar import day_before
 from ipchain.rights.right import Right
 from ipchain.scenario.data.offices import known_codes, load_profile
 from ipchain.scenario.sections.steps import Extend, Register, Step
-from ipchain.sentences.clauses import listed, say
+from ipchain.sentences.clauses import answer_clause, join_with_and
 from ipchain.sentences.sentence import Sentence
 
 
@@ -20,11 +20,11 @@ def period_remarks(run: RunFacts) -> Iterator[Sentence]:
     The offices without a file share one.
     """
     if unknown := [code for code, office in run.files.items() if not office.legal.is_known]:
-        yield say("offices-of-unknown-law", offices=run.names.offices(unknown))
+        yield answer_clause("offices-of-unknown-law", offices=run.names.offices(unknown))
     unkept = (step.act for step in run.steps.values() if run.results[step.id].reason == "kind-not-kept")
     for kind in dict.fromkeys(act.kind for act in unkept if isinstance(act, Register)):
         codes = tuple(code for code in known_codes() if kind in load_profile(code).legal.protection)
-        yield say("kind-elsewhere", kind=kind.value, codes=codes, count=len(codes))
+        yield answer_clause("kind-elsewhere", kind=kind.value, codes=codes, count=len(codes))
     found: dict[tuple[OfficeId, str], list[Sentence]] = {}
     for step in run.steps.values():
         if (right := run.law.rights.get(step.right)) is not None and run.outcome(step.id):
@@ -36,8 +36,11 @@ def period_remarks(run: RunFacts) -> Iterator[Sentence]:
                 if legal.has(clauses.LAST_DAY_COUNTS) and legal.is_known and not is_stated:
                     found.setdefault((office, path.rpartition(".")[2]), []).append(run.names.act(step))
     for (office, key), acts in found.items():
-        yield say(
-            "fact-missing", office=run.names.office(office), point=say(f"point-{key}"), acts=listed(dict.fromkeys(acts))
+        yield answer_clause(
+            "fact-missing",
+            office=run.names.office(office),
+            point=answer_clause(f"point-{key}"),
+            acts=join_with_and(dict.fromkeys(acts)),
         )
 
 

@@ -2,7 +2,7 @@
 
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.rights.view import Owners
-from ipchain.sentences.clauses import listed, say
+from ipchain.sentences.clauses import answer_clause, join_with_and
 from ipchain.sentences.sentence import Sentence
 
 
@@ -10,7 +10,9 @@ def owners_of(run: RunFacts, owners: Owners) -> Sentence:
     """Owners by name, each with its share where there are several."""
     if len(owners) == 1:
         return run.names.party(owners[0][0])
-    return listed(say("share", party=run.names.party(party), part=part, whole=whole) for party, part, whole in owners)
+    return join_with_and(
+        answer_clause("share", party=run.names.party(party), part=part, whole=whole) for party, part, whole in owners
+    )
 
 
 def shares_of(owners: Owners) -> dict[str, str]:

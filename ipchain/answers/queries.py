@@ -8,7 +8,14 @@ from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.facts.run_law import Change, RunLaw
 from ipchain.rights.right import licensees_of
 from ipchain.scenario.sections.steps import Certify, Query, Step, Verify
-from ipchain.sentences.clauses import ask, day, joined, law, listed, say
+from ipchain.sentences.clauses import (
+    answer_clause,
+    format_date,
+    join_clauses,
+    join_with_and,
+    legal_clause,
+    question_clause,
+)
 from ipchain.sentences.sentence import Sentence
 from ipchain.trace import CertificateIssued
 
@@ -21,18 +28,22 @@ def line_of(run: RunFacts, step: Step) -> tuple[Sentence, Tone] | None:
     if not isinstance(act, Query | Certify) or (shown := _shown(run, step)) is None:
         return None
     on, right = run.results[step.id].decided_on or run.day, shown.after
-    said = law(
+    said = legal_clause(
         "asked-issued" if isinstance(act, Certify) else "asked-owner", owners=owners_of(run, right.title.owners())
     )
     if isinstance(act, Query):
         states: dict[str, list[str]] = {}
         for part in right.parts_on(on):
             states.setdefault(part.state.value, []).append(part.office)
-        clauses = [law("asked-state", state=state, offices=run.names.offices(some)) for state, some in states.items()]
+        clauses = [
+            legal_clause("asked-state", state=state, offices=run.names.offices(some)) for state, some in states.items()
+        ]
         parties = [run.names.party(party) for party in licensees_of(right, on)]
-        said = joined((said, *clauses, law("asked-licensees", parties=listed(parties)) if parties else None))
+        said = join_clauses(
+            (said, *clauses, legal_clause("asked-licensees", parties=join_with_and(parties)) if parties else None)
+        )
     behind = _behind(run, step, shown)
-    return (joined((said, behind)), "doubt") if behind else (said, "done")
+    return (join_clauses((said, behind)), "doubt") if behind else (said, "done")
 
 
 def of_query(run: RunFacts, step: Step) -> Statement | None:
@@ -44,11 +55,11 @@ def of_query(run: RunFacts, step: Step) -> Statement | None:
     facts = {"office": run.names.office(office), "right": run.names.right(about.right), "step": step.id}
     if isinstance(step.act, Verify) and isinstance(about.act, Certify) and about.act.goods and about.act.to:
         party = run.names.party(about.act.to)
-        first = say("reply-verify-goods", reply=line[0], party=party, goods=about.act.goods, **facts)
+        first = answer_clause("reply-verify-goods", reply=line[0], party=party, goods=about.act.goods, **facts)
     else:
-        first = say(f"reply-{step.verb}", reply=line[0], **facts)
+        first = answer_clause(f"reply-{step.verb}", reply=line[0], **facts)
     if circumstance := during(run, result.decided_us or 0, office, is_named=isinstance(step.act, Query)):
-        first = say("with-circumstance", circumstance=circumstance, clause=first)
+        first = answer_clause("with-circumstance", circumstance=circumstance, clause=first)
     more = _earlier_end(run, about) if result.reason == "right-ended" else None
     if more is None and line[1] == "doubt":
         more = state_of(run, about.right, fallen_parts(run, about.right))
@@ -60,9 +71,9 @@ def source_of(run: RunFacts, step: Step) -> Sentence | None:
     result = run.results[step.id]
     if not isinstance(step.act, Query) or result.outcome != "answered":
         return None
-    said = ask("from-latest" if step.act.latest else "from-own-copy", office=run.names.office(step.office))
+    said = question_clause("from-latest" if step.act.latest else "from-own-copy", office=run.names.office(step.office))
     circumstance = during(run, result.decided_us or 0, step.office, is_named=True)
-    return say("with-circumstance", circumstance=circumstance, clause=said) if circumstance else said
+    return answer_clause("with-circumstance", circumstance=circumstance, clause=said) if circumstance else said
 
 
 def shown_as_data(run: RunFacts, step: Step) -> dict[str, object] | None:
@@ -84,7 +95,7 @@ def _earlier_end(run: RunFacts, issue: Step) -> Sentence | None:
             since = run.law.rights[issue.right].for_part(part).ended_on(part)
             if since < part.stays[-1].since:
                 facts = {"right": run.names.right(issue.right), "office": run.names.office(part.office)}
-                return law("asked-retroactive", day=day(since), **facts)
+                return legal_clause("asked-retroactive", day=format_date(since), **facts)
     return None
 
 
@@ -109,29 +120,31 @@ def _behind(run: RunFacts, step: Step, shown: Change) -> Sentence | None:
     lacking = [one for one in history if one.entry.height > heights.own]
     if not lacking:
         return None
-    said = law("asked-behind", office=run.names.office(getattr(step.act, "at_office", "")), count=len(lacking))
+    said = legal_clause("asked-behind", office=run.names.office(getattr(step.act, "at_office", "")), count=len(lacking))
     on, newest = run.results[step.id].decided_on or run.day, history[-1].after
     lived = {part.office for part in shown.after.live_parts(on)}
     if ended := [part.office for part in newest.parts_on(on) if part.office in lived and not part.is_live]:
-        said = law("asked-had-ended", clause=said, offices=run.names.offices(ended))
+        said = legal_clause("asked-had-ended", clause=said, offices=run.names.offices(ended))
     owners = newest.title.owners()
     if owners == shown.after.title.owners():
         return said
-    return law("asked-other-owner", clause=said, owners=owners_of(run, owners))
+    return legal_clause("asked-other-owner", clause=said, owners=owners_of(run, owners))
 
 
 def _of_check(run: RunFacts, step: Step, act: Verify) -> tuple[Sentence, Tone]:
     issue = run.steps[act.certificate_of]
     certified, on = _shown(run, issue), run.results[step.id].decided_on or run.day
     if certified is None or not isinstance(issue.act, Certify):
-        return law("asked-genuine"), "done"
+        return legal_clause("asked-genuine"), "done"
     heights = run.heights[step.id]
     outdated = _copy(run, step).outdated(certified, issue.act.at_office, max(heights.when_asked, heights.own), on)
     if outdated is not None:
-        said = law("asked-outdated", day=day(outdated[1]), why=say(f"outdated-{outdated[0]}"))
+        said = legal_clause(
+            "asked-outdated", day=format_date(outdated[1]), why=answer_clause(f"outdated-{outdated[0]}")
+        )
         is_unaware = run.outcome(step.id) == "valid"
-        return joined(
-            (said, say("line-unaware", office=run.names.office(act.at_office)))
+        return join_clauses(
+            (said, answer_clause("line-unaware", office=run.names.office(act.at_office)))
         ) if is_unaware else said, "doubt"
     # Another ledger may have changed the right without telling this one.
-    return law("asked-true" if certified.after.title_place == "here" else "asked-genuine"), "done"
+    return legal_clause("asked-true" if certified.after.title_place == "here" else "asked-genuine"), "done"

@@ -8,7 +8,7 @@ from ipchain.interop.certificate import OTHER_LEDGER
 from ipchain.metrics.witness import Miss
 from ipchain.scenario.sections.questions import Question
 from ipchain.scenario.sections.steps import Step, Verify
-from ipchain.sentences.clauses import ask, listed, rounded, say
+from ipchain.sentences.clauses import answer_clause, join_with_and, question_clause, round_duration
 from ipchain.sentences.sentence import Sentence
 from ipchain.trace import CertificateIssued
 
@@ -19,8 +19,8 @@ def of_rewrite(run: RunFacts) -> Statement | None:
         return None
     at = min(run.taken_back.values())
     steps = [step for step in run.steps.values() if step.right and taken_back_at(run, step) is not None]
-    acts = say("rewritten-acts", acts=listed(map(run.names.act, steps))) if steps else None
-    first = say("rewritten", at=rounded(at), count=len(run.taken_back))
+    acts = answer_clause("rewritten-acts", acts=join_with_and(map(run.names.act, steps))) if steps else None
+    first = answer_clause("rewritten", at=round_duration(at), count=len(run.taken_back))
     return Statement("break", first, acts, "BlockCommitted and OfficeStarted of all offices", at_us=at)
 
 
@@ -52,12 +52,12 @@ def certified_against(run: RunFacts, step: Step) -> str | None:
 def noticed(run: RunFacts, question: Question) -> Reply:
     """The value is who notices first, witness or certificate; no if nobody does; stands while an office has it."""
     step, request = run.steps[question.of], run.requests.get(question.of)
-    asked, ledger = ask("noticed", act=run.names.act(step)), run.ledger_of(step)
+    asked, ledger = question_clause("noticed", act=run.names.act(step)), run.ledger_of(step)
     if request is None or request.entry is None or request.entry.entry not in ledger.history.block_of:
         # Ballots, and steps that cross a link, have no single entry on this ledger.
         has_none = step.verb != "vote" and run.outcome(step.id) in {"", "refused"}
         value, key = (None, "not-entered") if has_none else ("unknown", "unknown")
-        return Reply(asked, value, ask(key), (), (step.id,))
+        return Reply(asked, value, question_clause(key), (), (step.id,))
     history, gone = ledger.history, taken_back_at(run, step)
     own = history.block_of[request.entry.entry]
     blocks = {own, *(block for block, at in history.taken_back.items() if at == gone)}
@@ -67,37 +67,41 @@ def noticed(run: RunFacts, question: Question) -> Reply:
     for one in ledger.steps.values():
         if one.verb == "verify" and certified_against(run, one) in blocks:
             at = run.results[one.id].decided_us or 0
-            said = ask("certificate-missed", at=rounded(at), office=run.names.office(one.office))
+            said = question_clause("certificate-missed", at=round_duration(at), office=run.names.office(one.office))
             found.append((at, "certificate", said, one.id))
     found.sort(key=lambda one: one[0])
     because = (*(said for _, _, said, _ in found), *_looks(ledger, own, gone))
     steps = tuple(dict.fromkeys((step.id, *(name for *_, name in found))))
     if not found:
         value, key = ("stands", "noticed-stands") if gone is None else ("no", "noticed-no")
-        return Reply(asked, value, ask(key), because, steps)
+        return Reply(asked, value, question_clause(key), because, steps)
     at, who = found[0][:2]
-    when = ask("noticed-at", at=rounded(at)) if gone is None else ask("noticed-after", took=rounded(max(0, at - gone)))
-    return Reply(asked, who, ask(f"noticed-{who}", when=when), because, steps)
+    when = (
+        question_clause("noticed-at", at=round_duration(at))
+        if gone is None
+        else question_clause("noticed-after", took=round_duration(max(0, at - gone)))
+    )
+    return Reply(asked, who, question_clause(f"noticed-{who}", when=when), because, steps)
 
 
 def witness_remarks(run: RunFacts) -> Iterator[Sentence]:
     """What the witness of one ledger does, and its first alarm."""
     if witness := run.scenario.witness:
-        yield say("witness", offices=run.names.offices(witness.reads), every=witness.every_us)
+        yield answer_clause("witness", offices=run.names.offices(witness.reads), every=witness.every_us)
         yield from (_missed(run, miss) for miss in [*run.history.missed.values()][:1])
 
 
 def _missed(run: RunFacts, miss: Miss) -> Sentence:
-    return ask("witness-missed", at=rounded(miss.at), office=run.names.office(miss.office))
+    return question_clause("witness-missed", at=round_duration(miss.at), office=run.names.office(miss.office))
 
 
 def _looks(ledger: RunFacts, block: str, gone: int | None) -> Iterator[Sentence]:
     """Whether a fingerprint ever covered the block."""
     history, witness = ledger.history, ledger.scenario.witness
     if witness is None:
-        yield ask("witness-none")
+        yield question_clause("witness-none")
     elif block in history.seen:
-        yield ask("witness-saw", at=rounded(history.seen[block]), every=witness.every_us)
+        yield question_clause("witness-saw", at=round_duration(history.seen[block]), every=witness.every_us)
     else:
-        stood = rounded((ledger.end_us if gone is None else gone) - history.blocks[block][0])
-        yield ask("witness-never-saw", every=witness.every_us, stood=stood)
+        stood = round_duration((ledger.end_us if gone is None else gone) - history.blocks[block][0])
+        yield question_clause("witness-never-saw", every=witness.every_us, stood=stood)

@@ -16,7 +16,7 @@ from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
 from ipchain.rights.lifecycle import PHASE, Phase, State
 from ipchain.rights.right import Right
 from ipchain.scenario.sections.steps import Disclose, Extend, Step
-from ipchain.sentences.clauses import day, joined, law, listed, reason, say
+from ipchain.sentences.clauses import answer_clause, format_date, join_clauses, join_with_and, legal_clause, reason
 from ipchain.sentences.sentence import Sentence
 from ipchain.trace import EntryExecuted, LifeShown
 
@@ -31,8 +31,12 @@ def of_late_refusals(run: RunFacts, step: Step) -> Sentence | None:
     late = [entry.register for entry in _answers(run, step) if entry.reason == "refusal-too-late"]
     if not late:
         return None
-    said = say("refusal-late", right=run.names.right(step.right), offices=run.names.offices(late), count=len(late))
-    return joined((said, *(ground_of(run, one) for office, one in grounds_of(run, step).items() if office == late[0])))
+    said = answer_clause(
+        "refusal-late", right=run.names.right(step.right), offices=run.names.offices(late), count=len(late)
+    )
+    return join_clauses(
+        (said, *(ground_of(run, one) for office, one in grounds_of(run, step).items() if office == late[0]))
+    )
 
 
 def _answers(run: RunFacts, step: Step) -> Iterator[EntryExecuted]:
@@ -74,13 +78,13 @@ def refusal(run: RunFacts, step: Step) -> Sentence:
     """Who refused a step, or a part of it, and why."""
     act, codes = asked_while(run, step.id), refusers(run, step)
     if not codes:
-        return say("step-refused", act=act, reason=reason(run.results[step.id].reason, step.verb))
-    offices = listed(
+        return answer_clause("step-refused", act=act, reason=reason(run.results[step.id].reason, step.verb))
+    offices = join_with_and(
         run.names.marked(one, unverified=refusal_is_unverified(run, step, one, codes[one])) for one in codes
     )
     told = {code: why(code, step.verb, grounds_at(run, step, office, code)) for office, code in codes.items()}
-    reasons = joined(told.values())
-    return say("step-refused-at", act=act, offices=offices, reason=reasons)
+    reasons = join_clauses(told.values())
+    return answer_clause("step-refused-at", act=act, offices=offices, reason=reasons)
 
 
 def grounds_of_refusal(run: RunFacts, step: Step) -> Iterator[Sentence]:
@@ -92,8 +96,12 @@ def grounds_of_refusal(run: RunFacts, step: Step) -> Iterator[Sentence]:
 
 def days_of_claim(run: RunFacts, claim: PriorityClaim) -> Sentence:
     """The last day for a claim of priority, when it was handed in, and how the ledger dates it."""
-    days = {"last": day(claim.last_day), "asked": day(claim.asked_on), "judged": day(claim.judged_on)}
-    return law("law-priority", right=run.names.right(claim.right), **days)
+    days = {
+        "last": format_date(claim.last_day),
+        "asked": format_date(claim.asked_on),
+        "judged": format_date(claim.judged_on),
+    }
+    return legal_clause("law-priority", right=run.names.right(claim.right), **days)
 
 
 def why_lost(run: RunFacts, right: Right) -> Sentence | None:
@@ -101,7 +109,9 @@ def why_lost(run: RunFacts, right: Right) -> Sentence | None:
     lost = right.basis.lost if right.basis else ""
     is_late = any(claim.right == right.id and not claim.taken for claim in run.claims)
     return (
-        law("priority-failed", right=run.names.right(right.id), reason=reason(lost)) if lost and not is_late else None
+        legal_clause("priority-failed", right=run.names.right(right.id), reason=reason(lost))
+        if lost and not is_late
+        else None
     )
 
 
@@ -119,7 +129,10 @@ def when_opposed(run: RunFacts, right: str) -> Sentence:
             run.names.marked(life.office, unverified=life.confidence == "unverified")
         )
     order = (mode for mode in ("pre", "post", "none") if mode in modes)
-    return law("law-opposition", modes=tuple(law(f"oppose-{mode}", offices=listed(modes[mode])) for mode in order))
+    return legal_clause(
+        "law-opposition",
+        modes=tuple(legal_clause(f"oppose-{mode}", offices=join_with_and(modes[mode])) for mode in order),
+    )
 
 
 def of_secret(run: RunFacts, step: Step) -> Statement | None:
@@ -131,16 +144,18 @@ def of_secret(run: RunFacts, step: Step) -> Statement | None:
         return None
     readers = [event.office for event in tried if event.came_of_it == "read"]
     key = "secret-unread" if not readers else "secret-open" if len(readers) == len(tried) else "secret"
-    first = say(
+    first = answer_clause(
         key, act=run.names.act(step), count=len(tried), total=len(run.profiles), readers=run.names.offices(readers)
     )
     shown = [
-        say("secret-shown", office=run.names.office(one.act.at_office), offices=run.names.offices(one.act.to))
+        answer_clause("secret-shown", office=run.names.office(one.act.at_office), offices=run.names.offices(one.act.to))
         for one in run.scenario.steps
         if isinstance(one.act, Disclose) and one.act.contents_of == step.id and run.outcome(one.id) == "valid"
     ]
     at = run.results[step.id].decided_us
-    return Statement("secret", first, joined(shown[:2]) if shown else None, f"ContentsTried {step.id}", step.id, at)
+    return Statement(
+        "secret", first, join_clauses(shown[:2]) if shown else None, f"ContentsTried {step.id}", step.id, at
+    )
 
 
 def identical_marks(run: RunFacts) -> Iterator[Sentence]:
@@ -151,5 +166,7 @@ def identical_marks(run: RunFacts) -> Iterator[Sentence]:
             continue
         pair = here[0]
         facts = {"words": " ".join(pair.words.split()), "later": pair.later, "earlier": pair.earlier}
-        said = say("identical", office=run.names.office(office), classes=pair.classes, count=len(pair.classes), **facts)
-        yield joined((said, say("identical-more", count=len(here) - 1) if here[1:] else None))
+        said = answer_clause(
+            "identical", office=run.names.office(office), classes=pair.classes, count=len(pair.classes), **facts
+        )
+        yield join_clauses((said, answer_clause("identical-more", count=len(here) - 1) if here[1:] else None))

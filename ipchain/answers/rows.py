@@ -32,9 +32,9 @@ from ipchain.scenario.sections.steps import Step
 from ipchain.scenario.settings import Path
 from ipchain.scenario.switches import row_ids, row_paths, written_faults
 from ipchain.sentences.catalogue import Language
-from ipchain.sentences.clauses import as_sentence, day, joined, plain, reason
+from ipchain.sentences.clauses import as_sentence, format_date, join_clauses, make_literal_clause, reason
 from ipchain.sentences.localized import LocalizedText, in_every_language, with_translations
-from ipchain.sentences.moments import clock
+from ipchain.sentences.moments import format_run_time
 from ipchain.sentences.sentence import Section, Sentence
 
 _say: Final = Section("rows")
@@ -97,7 +97,7 @@ def rows_of(run: RunFacts, story: Scenario | None = None, *, with_paths: bool = 
             shown = replace(shown, at_s=moments[name] / SECOND)
         if name in moments and not (step and step.verb == "jump"):
             on = days[name]
-            when = plain(clock(moments[name])) if is_one_day else _short_day(on, year)
+            when = make_literal_clause(format_run_time(moments[name])) if is_one_day else _short_day(on, year)
             shown, year = replace(shown, day=when.stored(), date=on.isoformat()), on.year
         if step is not None:
             line, tone = of_registry.get(name) or line_of(run, step)
@@ -125,11 +125,13 @@ def _outcome(
 ) -> LocalizedText | None:
     result, clauses = run.results[step.id], list(_clauses(line))
     if result.decided_on and handed_in and result.decided_on > handed_in and step.verb != "jump":
-        late = _say("entered-on" if clauses[0].key == "line-entered" else "decided-on", day=day(result.decided_on))
+        late = _say(
+            "entered-on" if clauses[0].key == "line-entered" else "decided-on", day=format_date(result.decided_on)
+        )
         clauses = [late, *clauses[1:]] if late.key == "entered-on" else [*clauses, late]
     elif is_done and result.outcome in _PLAIN and [one.key for one in clauses] in (["line-entered"], ["line-ended"]):
         return None
-    return heading(plain(with_reasons(joined(clauses).stored())))
+    return heading(make_literal_clause(with_reasons(join_clauses(clauses).stored())))
 
 
 def _clauses(line: Sentence) -> Iterator[Sentence]:

@@ -18,7 +18,14 @@ from ipchain.office.endorsements import NOT_ENDORSED, REFOUND
 from ipchain.office.state import act_named
 from ipchain.scenario.completing.guarantees import endorsed_acts
 from ipchain.scenario.sections.steps import Refound, Step, UpgradeOffice
-from ipchain.sentences.clauses import as_clause, joined, listed, plain, rounded, say
+from ipchain.sentences.clauses import (
+    answer_clause,
+    as_clause,
+    join_clauses,
+    join_with_and,
+    make_literal_clause,
+    round_duration,
+)
 from ipchain.sentences.reasons import OF_REQUESTS
 from ipchain.sentences.sentence import Sentence
 from ipchain.trace import BlockCommitted, DecisionEnacted, MotionOpened, OfficeUpgraded, Refounded, SchemaUnread
@@ -45,7 +52,7 @@ def of_setting(run: RunFacts, step: Step) -> Statement | None:
     result = run.results[step.id]
     if result.outcome == "refused":
         why = as_clause(OF_REQUESTS(result.reason))
-        first = say("refound-refused", offices=run.names.offices(step.act.members), reason=why)
+        first = answer_clause("refound-refused", offices=run.names.offices(step.act.members), reason=why)
         return Statement("motion", first, None, f"StepDecided {step.id}", step.id, result.decided_us)
     return _of_refounding(run, step.id) if step.id in run.held.refoundings else None
 
@@ -57,7 +64,7 @@ def setting_remarks(run: RunFacts) -> Iterator[Sentence]:
         for told in filter(None, (*refoundings, of_late_offices(ledger))):
             yield from filter(None, (told.first, told.more))
         if (late := _late(ledger)) and _standstill(ledger, late):
-            yield joined(_missed(ledger, one) for one in late)
+            yield join_clauses(_missed(ledger, one) for one in late)
     refused = (_of_endorsement(run, step) for step in run.scenario.steps)
     yield from (told.first for told in refused if told and told.first.key == "endorsed-too-early")
 
@@ -71,38 +78,44 @@ def _ledgers(run: RunFacts) -> Iterable[RunFacts]:
 
 def _of_refounding(run: RunFacts, step: str) -> Statement:
     at, began = run.held.refoundings[step]
-    first = say(
+    first = answer_clause(
         "refounded",
         offices=run.names.offices(began.members),
         count=len(began.members),
         total=len(run.profiles),
-        at=rounded(at),
+        at=round_duration(at),
     )
     references = sorted((entry.reference for entry in run.held.lost(step)), key=lambda name: name not in run.steps)
-    lost = [plain(name) for name in references]
-    losses = say("refounded-lost", count=len(lost), entries=listed(lost)) if lost else say("refounded-no-loss")
+    lost = [make_literal_clause(name) for name in references]
+    losses = (
+        answer_clause("refounded-lost", count=len(lost), entries=join_with_and(lost))
+        if lost
+        else answer_clause("refounded-no-loss")
+    )
     if run.split is not None:
         return Statement("motion", first, losses if lost else None, f"Refounded {step}", step, at)
     count = sum(
         then >= at and entry.outcome in TAKES_EFFECT and entry.verb != REFOUND for then, entry in run.entries.values()
     )
-    since = say("went-on", count=count) if count else say("nothing-after")
-    outside = run.left_out and say("refounded-without", offices=run.names.offices(sorted(run.left_out)))
-    return Statement("motion", joined((first, since)), joined((losses, outside or None)), f"Refounded {step}", step, at)
+    since = answer_clause("went-on", count=count) if count else answer_clause("nothing-after")
+    outside = run.left_out and answer_clause("refounded-without", offices=run.names.offices(sorted(run.left_out)))
+    return Statement(
+        "motion", join_clauses((first, since)), join_clauses((losses, outside or None)), f"Refounded {step}", step, at
+    )
 
 
 def with_its_cause(run: RunFacts, failure: Statement) -> Statement:
     """A failure of the register, with the refounding or the late offices that explain it."""
     before = [began for at, began in run.held.refoundings.values() if at <= (failure.at_us or 0)]
     if failure.topic == "split" and before:
-        cause = say("split-refounded", offices=run.names.offices(before[-1].members))
-        return replace(failure, first=joined((failure.first, cause)))
+        cause = answer_clause("split-refounded", offices=run.names.offices(before[-1].members))
+        return replace(failure, first=join_clauses((failure.first, cause)))
     if failure.topic == "break" and run.lost and {name for name, _ in breaks(run)} == {"nothing-lost"}:
         return replace(_of_refounding(run, next(iter(run.lost.values()))), topic="break")
     if failure.topic == "stall" and (told := next((one for one in of_settings(run) if one.topic != "right"), None)):
-        return replace(failure, more=joined((failure.more, told.first)))
+        return replace(failure, more=join_clauses((failure.more, told.first)))
     if failure.topic == "stall" and (needs := next(_unendorsed(run), None)):
-        return replace(failure, more=joined((needs, failure.more)))
+        return replace(failure, more=join_clauses((needs, failure.more)))
     return failure
 
 
@@ -134,7 +147,7 @@ def of_late_offices(run: RunFacts) -> Statement | None:
     late = _late(run)
     if not late:
         return None
-    first = _standstill(run, late) or joined(_missed(run, one) for one in late)
+    first = _standstill(run, late) or join_clauses(_missed(run, one) for one in late)
     source = "SchemaUnread, OfficeUpgraded, BlockCommitted"
     return Statement("fault", first, _caught_up(run, late), source, at_us=late[0].since_us)
 
@@ -148,9 +161,9 @@ def _missed(run: RunFacts, late: _Late) -> Sentence:
     facts = {
         "office": run.names.office(stop.office),
         "version": stop.version,
-        "time": rounded(until_us - late.since_us),
+        "time": round_duration(until_us - late.since_us),
     }
-    return say("late-still" if late.until_us is None else "late", count=count, **facts)
+    return answer_clause("late-still" if late.until_us is None else "late", count=count, **facts)
 
 
 def _standstill(run: RunFacts, late: list[_Late]) -> Sentence | None:
@@ -166,7 +179,9 @@ def _standstill(run: RunFacts, late: list[_Late]) -> Sentence | None:
         asked = (one for one in run.requests.values() if one.office not in stopped or stopped == run.profiles.keys())
         if stops and any(one.due_us <= moment and (one.decided_us or until) >= until for one in asked):
             facts = {"offices": run.names.offices(sorted(stopped)), "count": len(stopped), "total": len(run.profiles)}
-            return say("late-standstill", time=rounded(until - since), version=stops[0].version, **facts)
+            return answer_clause(
+                "late-standstill", time=round_duration(until - since), version=stops[0].version, **facts
+            )
     return None
 
 
@@ -175,13 +190,17 @@ def _caught_up(run: RunFacts, late: list[_Late]) -> Sentence:
     blocks, took = run.events(BlockCommitted), []
     for one in late:
         if one.until_us is None:
-            return say("late-behind", office=run.names.office(one.stop.office))
+            return answer_clause("late-behind", office=run.names.office(one.stop.office))
         final = max(block.height for at, block in blocks if at <= one.until_us)
         had = next((at for at, block in blocks if block.office == one.stop.office and block.height >= final), None)
         if had is None:
-            return say("late-behind", office=run.names.office(one.stop.office))
+            return answer_clause("late-behind", office=run.names.office(one.stop.office))
         took.append(had - one.until_us)
-    return say("late-caught-up", time=rounded(max(took), up=True)) if max(took) > 0 else went_on(run, late[0].since_us)
+    return (
+        answer_clause("late-caught-up", time=round_duration(max(took), up=True))
+        if max(took) > 0
+        else went_on(run, late[0].since_us)
+    )
 
 
 # ---- endorsements ---------------------------------------------------------------------------------
@@ -202,11 +221,14 @@ def _of_endorsement(run: RunFacts, step: Step) -> Statement | None:
     before, _ = settings.signatures(act, since - 1)
     facts = {"act": asked_while(run, step.id), "signed": signed, "needed": needed}
     if since and before <= signed < needed and not step.by_thief:
-        first, more = say("endorsed-too-early", **facts), say("endorsed-blocks", since=since, height=entry.height)
+        first, more = (
+            answer_clause("endorsed-too-early", **facts),
+            answer_clause("endorsed-blocks", since=since, height=entry.height),
+        )
     elif len(settings.may_sign) < needed:
-        first, more = say("endorsed-impossible", count=len(settings.may_sign), **facts), None
+        first, more = answer_clause("endorsed-impossible", count=len(settings.may_sign), **facts), None
     else:
-        first, more = say("endorsed-too-few" if signed < needed else "endorsed-void", **facts), None
+        first, more = answer_clause("endorsed-too-few" if signed < needed else "endorsed-void", **facts), None
     return Statement("right", first, more, f"EntryExecuted of {step.id}; DecisionEnacted", step.id, result.decided_us)
 
 
@@ -219,7 +241,7 @@ def _unendorsed(run: RunFacts) -> Iterator[Sentence]:
             height = 1 + max((block.height for _, block in ledger.events(BlockCommitted)), default=0)
             needed, _ = _settings_at(ledger, request.office, height).signatures(step.verb, height)
             if needed > 1 and request.entry is None:
-                yield say("endorsed-needs", act=run.names.act(step), needed=needed)
+                yield answer_clause("endorsed-needs", act=run.names.act(step), needed=needed)
 
 
 def _settings_at(ledger: RunFacts, office: OfficeId, height: Height) -> SettingsByBlock:

@@ -4,7 +4,7 @@ import re
 from typing import Final, NamedTuple
 
 from ipchain.sentences.catalogue import ENGLISH, Language, template
-from ipchain.sentences.clauses import as_sentence, ask, joined, plain, say
+from ipchain.sentences.clauses import answer_clause, as_sentence, join_clauses, make_literal_clause, question_clause
 from ipchain.sentences.localized import LocalizedText, in_every_language
 from ipchain.sentences.sentence import Section, Sentence
 
@@ -25,7 +25,7 @@ class Short(NamedTuple):
 def short_of(answer: Sentence) -> Short:
     """The parts of the clause that a `Reply` has as its answer."""
     head, *rest = _parts(answer)
-    return Short(heading(head), as_sentence(joined(rest)) if rest else None)
+    return Short(heading(head), as_sentence(join_clauses(rest)) if rest else None)
 
 
 def heading(clause: Sentence) -> LocalizedText:
@@ -38,12 +38,12 @@ def _parts(said: Sentence) -> tuple[Sentence, ...]:
     facts, what = said.facts, said.facts.get("what")
     if said.key == "clauses" and isinstance(clauses := facts["clauses"], tuple) and clauses:
         return (said,) if clauses[0].key in _OF_A_PART else (*_parts(clauses[0]), *clauses[1:])
-    if said.key == "owner-apart" and facts["in_law"] == say("unverified", what=facts["owners"]):
-        return _parts(say("unverified", what=ask("owner-alike", owners=facts["owners"])))
+    if said.key == "owner-apart" and facts["in_law"] == answer_clause("unverified", what=facts["owners"]):
+        return _parts(answer_clause("unverified", what=question_clause("owner-alike", owners=facts["owners"])))
     if said.key == "unverified" and isinstance(what, Sentence):
         head, *rest = _parts(what)
-        return say("unverified", what=head), *rest
-    if said.section != ask.name or said.key in _OF_A_PART:
+        return answer_clause("unverified", what=head), *rest
+    if said.section != question_clause.name or said.key in _OF_A_PART:
         return (said,)
     if said.key in _short:
         return _short(said.key, **facts), _short(f"{said.key}-rest", **facts)
@@ -54,6 +54,6 @@ def _parts(said: Sentence) -> tuple[Sentence, ...]:
         def write(language: Language) -> str:
             return _COLON.split(said.text(language), maxsplit=1)[place]
 
-        return plain(in_every_language(write))
+        return make_literal_clause(in_every_language(write))
 
     return side(0), side(-1)

@@ -15,7 +15,7 @@ from ipchain.governance.link_changes import change_in
 from ipchain.names import SECOND, Height, Micros, OfficeId
 from ipchain.scenario.sections.faults import RelayFault
 from ipchain.scenario.sections.ledgers import LedgerLink
-from ipchain.sentences.clauses import rounded, say
+from ipchain.sentences.clauses import answer_clause, round_duration
 from ipchain.sentences.sentence import Sentence
 from ipchain.trace import (
     BlockCommitted,
@@ -53,8 +53,12 @@ def remarks_on_standstills(run: RunFacts) -> Iterator[Sentence]:
             if entry.reason == "not-expired":
                 titles = (one for one in run.journeys if (one.sender, one.sent.kind) == (name, "title"))
                 *_, sent = (one.sent for one in titles if one.sent.right == entry.right and one.sent_at <= at)
-                facts = {"ledger": name, "right": run.names.right(sent.right), "expiry": rounded(sent.expires_at)}
-                yield say("still-not-released", at=rounded(at), **facts)
+                facts = {
+                    "ledger": name,
+                    "right": run.names.right(sent.right),
+                    "expiry": round_duration(sent.expires_at),
+                }
+                yield answer_clause("still-not-released", at=round_duration(at), **facts)
 
 
 class _Closing(Struct):
@@ -105,15 +109,15 @@ class _Direction:
         """The remarks. `of_sender` are the closings of the other end."""
         facts = {"ledger": self._receiver, "link": self._link.id, "within": self._link.heard_within_us}
         for one in self.closings:
-            closed = say(one.key, at=rounded(one.since), **facts)
+            closed = answer_clause(one.key, at=round_duration(one.since), **facts)
             if one.key != _STOPPED:
                 is_alone = any(other.is_on(one.since) for other in of_sender)
-                alone = say("still-other-end", sender=self._sender, **facts) if is_alone else None
+                alone = answer_clause("still-other-end", sender=self._sender, **facts) if is_alone else None
                 closed = _because(closed, one.clock or self._cause(one.since) or alone)
             if one.until is None:
-                yield say("closed-still", clause=closed)
+                yield answer_clause("closed-still", clause=closed)
             else:
-                yield say("closed-reopened", clause=closed, at=rounded(one.until))
+                yield answer_clause("closed-reopened", clause=closed, at=round_duration(one.until))
         yield from filter(None, (self._longest_wait(), self._late_by_a_clock()))
 
     @cached_property
@@ -163,9 +167,10 @@ class _Direction:
             return None
         for is_open, waited, since, height in (max(waits), max(waits, key=lambda one: one[1])):
             if waited >= LONG_US and (cause := self._cause(since + (waited - 1 if is_open else waited // 2), height)):
-                facts = {"link": self._link.id, "sender": self._sender, "since": rounded(since)}
+                facts = {"link": self._link.id, "sender": self._sender, "since": round_duration(since)}
                 return _because(
-                    say("still-waits" if is_open else "still-waited", waited=rounded(waited), **facts), cause
+                    answer_clause("still-waits" if is_open else "still-waited", waited=round_duration(waited), **facts),
+                    cause,
                 )
         return None
 
@@ -183,7 +188,7 @@ class _Direction:
                 ahead = seen.ledger_time - sent.ledger_time - (at - sent_at)
                 if at - sent_at < self._link.expires_us and (clock := self._clock(at, ahead)):
                     clocks.append(clock)
-        late = say("still-too-late", count=len(clocks), link=self._link.id, expires=self._link.expires_us)
+        late = answer_clause("still-too-late", count=len(clocks), link=self._link.id, expires=self._link.expires_us)
         return _because(late, clocks[0]) if clocks else None
 
     # ---- why -------------------------------------------------------------------------------------
@@ -195,7 +200,7 @@ class _Direction:
             for span in self._run.faults
         )
         facts = {"ledger": self._receiver, "sender": self._sender}
-        return say("still-clock", ahead=rounded(ahead), **facts) if is_skewed and ahead > 0 else None
+        return answer_clause("still-clock", ahead=round_duration(ahead), **facts) if is_skewed and ahead > 0 else None
 
     def _cause(self, at: Micros, height: Height = 0) -> Sentence | None:
         """Why an item of the sender's block at this height cannot cross at this moment; None if nothing shows it."""
@@ -212,9 +217,9 @@ class _Direction:
         able = self._at_work(self._sender, at, height) & set(signers) - (keyless if listed_at > at else set())
         facts = {"needed": needed, "sender": self._sender}
         if (left := len(able | set(signers) - expelled - keyless)) < needed:
-            return say("still-signers-gone", count=left, **facts)
+            return answer_clause("still-signers-gone", count=left, **facts)
         if len(able) < needed:
-            return say(
+            return answer_clause(
                 "still-signers-down", offices=run.names.offices(one for one in signers if one not in able), **facts
             )
         if any(
@@ -224,10 +229,10 @@ class _Direction:
             and span.is_on(at)
             for span in run.faults
         ):
-            return say("still-relayers")
+            return answer_clause("still-relayers")
         receiver = ledgers[self._receiver]
         is_halted = len(self._at_work(receiver.name, at, 0) & set(receiver.consensus.members)) < receiver.quorum
-        return say("still-no-blocks", ledger=receiver.name) if is_halted else None
+        return answer_clause("still-no-blocks", ledger=receiver.name) if is_halted else None
 
     def _decisions(self, ledger: str, until: Micros) -> Iterator[DecisionEnacted]:
         for at, event in self._run.events(OnLedger):
@@ -267,4 +272,4 @@ class _Direction:
 
 
 def _because(clause: Sentence, cause: Sentence | None) -> Sentence:
-    return clause if cause is None else say("still-because", clause=clause, cause=cause)
+    return clause if cause is None else answer_clause("still-because", clause=clause, cause=cause)

@@ -8,7 +8,7 @@ from typing import Final
 
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.names import Micros
-from ipchain.rights.earlier_marks import comparable
+from ipchain.rights.earlier_marks import normalise_mark
 from ipchain.scenario.changes import steps_named_by
 from ipchain.scenario.completing.guarantees import byzantine_offices
 from ipchain.scenario.model import Scenario
@@ -52,8 +52,8 @@ def steps_on_subject(facts: RunFacts, question: Question) -> list[Step]:
     if question.kind == "owed" and not rights:
         rights = set(facts.names.filings)
     filings = [filing for name, filing in facts.names.filings.items() if name in rights]
-    words = {(comparable(one.words), one.kind) for one in filings if one.words}
-    rights |= {name for name, one in facts.names.filings.items() if (comparable(one.words), one.kind) in words}
+    words = {(normalise_mark(one.words), one.kind) for one in filings if one.words}
+    rights |= {name for name, one in facts.names.filings.items() if (normalise_mark(one.words), one.kind) in words}
     rights |= {basis for one in filings for basis in (one.priority_of, one.transforms) if basis}
     named |= {step.id for step in facts.steps.values() if step.right.partition("/")[0] in rights}
     return [step for step in facts.steps.values() if not named.isdisjoint((step.id, *steps_named_by(step)))]

@@ -8,7 +8,7 @@ from ipchain.rights.law import office_law
 from ipchain.rights.legal_effect import class_of
 from ipchain.rights.legal_profile import Confidence
 from ipchain.rights.lifecycle import State
-from ipchain.rights.parts import Part
+from ipchain.rights.parts import RegisterPart
 from ipchain.rights.right import Right
 from ipchain.scenario.sections.steps import Step
 from ipchain.trace import EffectShown
@@ -25,7 +25,7 @@ def refusal_is_unverified(run: RunFacts, step: Step, office: OfficeId, code: str
     return grounds is not None and grounds.is_unverified
 
 
-def state_is_unverified(run: RunFacts, right: Right, part: Part) -> bool:
+def state_is_unverified(run: RunFacts, right: Right, part: RegisterPart) -> bool:
     """True if a fact that brought a part into its state is unverified: that of its end, its term or its window."""
     law = office_law(run.files[part.office].legal)
     if right.kind not in law.kinds:

@@ -14,7 +14,7 @@ from ipchain.scenario.completing.questions import questions_of
 from ipchain.scenario.sections.questions import Question, QuestionKind
 from ipchain.sentences.catalogue import ENGLISH, Language, language_of
 from ipchain.sentences.sentence import Section
-from ipchain.sentences.visible_text import visible_text
+from ipchain.sentences.visible_text import escape_controls
 
 _say: Final = Section("what-changed")
 _ORDER: Final[tuple[QuestionKind, ...]] = (
@@ -44,7 +44,7 @@ class WhatChanged(Struct, frozen=True, kw_only=True):
 
     def text(self, language: Language = ENGLISH) -> str:
         """All lines as one text. Raises UsageError for an unknown language."""
-        return "\n".join(map(visible_text, self.lines(language_of(language))))
+        return "\n".join(map(escape_controls, self.lines(language_of(language))))
 
     def lines(self, language: Language = ENGLISH, most: int | None = None) -> Iterator[str]:
         """The changed answers, the new steps and those that are gone, at `most` so many of each; then the count."""

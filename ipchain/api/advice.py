@@ -29,7 +29,7 @@ from ipchain.report.comparison.folder import file_comparison
 from ipchain.report.folder import ready
 from ipchain.report.provenance import Invocation, Stopwatch
 from ipchain.report.tables import Column
-from ipchain.scenario.files import NEEDS_SUFFIX, Found, no_neighbour
+from ipchain.scenario.files import NEEDS_SUFFIX, ScenarioSource, no_neighbour
 from ipchain.scenario.needs.reading import load_needs
 from ipchain.scenario.yaml.writing import yaml_text
 from ipchain.sentences.catalogue import language_of
@@ -79,7 +79,7 @@ def advise(
     if isinstance(needs, Mapping):
         keys = data_of(needs)
         assert isinstance(keys, dict)
-        file = load_needs(Found("advice", f"advice{NEEDS_SUFFIX}", yaml_text(keys).encode(), no_neighbour))
+        file = load_needs(ScenarioSource("advice", f"advice{NEEDS_SUFFIX}", yaml_text(keys).encode(), no_neighbour))
     elif isinstance(needs, str | Path):
         file = load_needs(needs)
     else:

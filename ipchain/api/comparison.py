@@ -18,7 +18,7 @@ from markupsafe import Markup
 
 from ipchain.api.arguments import need_matplotlib, one_of, whole_number
 from ipchain.api.comparison_tables import Baseline, difference_table, summary_table
-from ipchain.api.handover import Handed, Several, is_unwritten
+from ipchain.api.handover import Handed, PluginSources, is_unwritten
 from ipchain.api.notebook_html import rendered
 from ipchain.api.play import Playable, asked_of
 from ipchain.api.scenario import Scenario
@@ -65,14 +65,14 @@ def compare(
     finished: str | Path | None = None,
     wall_time_us: Micros | None = None,
     allow_code: bool = False,
-    models: Several = (),
-    checks: Several = (),
-    metrics: Several = (),
-    governance: Several = (),
-    loads: Several = (),
-    delays: Several = (),
-    liars: Several = (),
-    voters: Several = (),
+    models: PluginSources = (),
+    checks: PluginSources = (),
+    metrics: PluginSources = (),
+    governance: PluginSources = (),
+    loads: PluginSources = (),
+    delays: PluginSources = (),
+    liars: PluginSources = (),
+    voters: PluginSources = (),
 ) -> "Comparison":
     """Run every cell with every seed and judge the results. Blocks; also works in a notebook.
 

@@ -3,8 +3,8 @@
 from collections.abc import Iterable
 
 from ipchain.errors import IpchainError, UsageError
-from ipchain.problems import shortened
-from ipchain.suggestions import did_you_mean, listed
+from ipchain.problems import truncate
+from ipchain.suggestions import did_you_mean, format_short_list
 
 
 class NoSuchName(UsageError, KeyError):
@@ -12,8 +12,8 @@ class NoSuchName(UsageError, KeyError):
 
     def __init__(self, what: str, name: str, known: Iterable[str]) -> None:
         names = tuple(known)
-        near = did_you_mean(str(name), names) or (f"there is {listed(names)}" if names else "there is none")
-        super().__init__(f"there is no {what} '{shortened(str(name))}'; {near}")
+        near = did_you_mean(str(name), names) or (f"there is {format_short_list(names)}" if names else "there is none")
+        super().__init__(f"there is no {what} '{truncate(str(name))}'; {near}")
         self.name = name
         self.known = names
 

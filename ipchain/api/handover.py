@@ -24,21 +24,21 @@ from ipchain.scenario.sections.faults import Byzantine
 from ipchain.scenario.sections.voters import DRAWN
 
 Code = Callable[..., Any]
-Several = Mapping[str, Code] | Iterable[Code] | Code
+PluginSources = Mapping[str, Code] | Iterable[Code] | Code
 """Classes or functions by the names that a scenario may use. Without names they have their own."""
 
 
 class Handed(NamedTuple):
     """The keywords that hand over plugins."""
 
-    models: Several = ()
-    checks: Several = ()
-    metrics: Several = ()
-    governance: Several = ()
-    loads: Several = ()
-    delays: Several = ()
-    liars: Several = ()
-    voters: Several = ()
+    models: PluginSources = ()
+    checks: PluginSources = ()
+    metrics: PluginSources = ()
+    governance: PluginSources = ()
+    loads: PluginSources = ()
+    delays: PluginSources = ()
+    liars: PluginSources = ()
+    voters: PluginSources = ()
 
 
 NOTHING_HANDED: Final = Handed()

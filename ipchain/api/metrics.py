@@ -20,7 +20,7 @@ from ipchain.report.comparison.summary import Number
 from ipchain.report.summary import number
 from ipchain.report.tables import Column
 from ipchain.scenario.sections.metric_words import ANY_METRIC
-from ipchain.sentences.amounts import counted
+from ipchain.sentences.amounts import format_count
 from ipchain.sentences.moments import figure
 
 _COLUMNS: Final = (
@@ -139,7 +139,7 @@ class Metric:
         if not self._told.stats:
             return f"Metric({self.name}: no sample)"
         told = ", ".join(f"{stat} {figure(number(value), self.unit)}" for stat, value in self._told.stats.items())
-        return f"Metric({self.name}: {told}; {counted(self.samples, 'sample')})"
+        return f"Metric({self.name}: {told}; {format_count(self.samples, 'sample')})"
 
 
 class Metrics(Mapping[str, Metric]):

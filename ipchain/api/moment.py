@@ -32,8 +32,8 @@ from ipchain.report import tables
 from ipchain.report.tables import Column
 from ipchain.rights.view import RightView
 from ipchain.scenario.yaml.values import duration
-from ipchain.sentences.amounts import counted
-from ipchain.sentences.moments import clock
+from ipchain.sentences.amounts import format_count
+from ipchain.sentences.moments import format_run_time
 from ipchain.trace import BlockCommitted, Event, OfficeHalted, OfficePaused, OfficeResumed, OfficeStarted, OfficeStopped
 
 Running = Literal["up", "stopped", "paused", "halted"]
@@ -146,7 +146,7 @@ class Registers:
 
     def __repr__(self) -> str:
         rights = len(self._state.registers.rights())
-        return f"Registers({counted(rights, 'right')} on {self.legal_date}, root {self.root[:12]})"
+        return f"Registers({format_count(rights, 'right')} on {self.legal_date}, root {self.root[:12]})"
 
     def _repr_html_(self) -> Markup:
         return self.rights._repr_html_()
@@ -170,7 +170,7 @@ class OfficeThen:
 
     def __repr__(self) -> str:
         led = ", leads" if self.leads else ""
-        return f"OfficeThen({self.office} at {clock(self.at_us)}: {self.running}{led}, height {self.height})"
+        return f"OfficeThen({self.office} at {format_run_time(self.at_us)}: {self.running}{led}, height {self.height})"
 
 
 def seats_of(result: Result) -> dict[str, tuple[Result, OfficeId]]:
@@ -245,7 +245,7 @@ class Moment:
         return ["at_us", "office", "offices"]
 
     def __repr__(self) -> str:
-        return f"Moment({clock(self.at_us)} of {clock(self._result.ended_at_us)})"
+        return f"Moment({format_run_time(self.at_us)} of {format_run_time(self._result.ended_at_us)})"
 
 
 def _moment(moment: str | int, end: Micros) -> Micros:
@@ -257,7 +257,7 @@ def _moment(moment: str | int, end: Micros) -> Micros:
         number = native(moment)  # a mean or a quantile of times is a float
         found = int(number) if isinstance(number, float) and isfinite(number) else whole_number(moment, "a time in us")
     if not 0 <= found <= end:
-        raise UsageError(f"the run goes from 0 to {clock(end)} ({end} us); {moment!r} lies outside")
+        raise UsageError(f"the run goes from 0 to {format_run_time(end)} ({end} us); {moment!r} lies outside")
     return found
 
 

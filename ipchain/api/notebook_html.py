@@ -8,7 +8,7 @@ from functools import cache
 from jinja2 import Environment, PackageLoader, StrictUndefined
 from markupsafe import Markup
 
-from ipchain.sentences.visible_text import visible_text
+from ipchain.sentences.visible_text import escape_controls
 
 
 def rendered(template: str, **values: object) -> Markup:
@@ -30,5 +30,5 @@ def _environment() -> Environment:
 
 def _shown(value: object) -> object:
     if isinstance(value, str) and not isinstance(value, Markup):
-        return visible_text(value)
+        return escape_controls(value)
     return "" if value is None else value

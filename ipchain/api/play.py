@@ -13,7 +13,7 @@ from threading import Event
 from typing import Literal, get_args
 
 from ipchain.api.arguments import one_of, speed_factor, whole_number
-from ipchain.api.handover import NOTHING_HANDED, Handed, Several
+from ipchain.api.handover import NOTHING_HANDED, Handed, PluginSources
 from ipchain.api.result import Result
 from ipchain.api.scenario import Scenario, load, with_handed
 from ipchain.experiment import runner
@@ -50,14 +50,14 @@ def run(
     transport: Transport = "simulated",
     speed: Speed = 1,
     allow_code: bool = False,
-    models: Several = (),
-    checks: Several = (),
-    metrics: Several = (),
-    governance: Several = (),
-    loads: Several = (),
-    delays: Several = (),
-    liars: Several = (),
-    voters: Several = (),
+    models: PluginSources = (),
+    checks: PluginSources = (),
+    metrics: PluginSources = (),
+    governance: PluginSources = (),
+    loads: PluginSources = (),
+    delays: PluginSources = (),
+    liars: PluginSources = (),
+    voters: PluginSources = (),
 ) -> Result:
     """Run the scenario and judge it. Blocks; also works in a notebook. Writes nothing to disk.
 
@@ -102,14 +102,14 @@ async def arun(
     transport: Transport = "simulated",
     speed: Speed = 1,
     allow_code: bool = False,
-    models: Several = (),
-    checks: Several = (),
-    metrics: Several = (),
-    governance: Several = (),
-    loads: Several = (),
-    delays: Several = (),
-    liars: Several = (),
-    voters: Several = (),
+    models: PluginSources = (),
+    checks: PluginSources = (),
+    metrics: PluginSources = (),
+    governance: PluginSources = (),
+    loads: PluginSources = (),
+    delays: PluginSources = (),
+    liars: PluginSources = (),
+    voters: PluginSources = (),
 ) -> Result:
     """Like `run`, in a worker thread, so that the caller's event loop goes on meanwhile."""
     stop = Event()

@@ -52,15 +52,15 @@ from ipchain.report.page.render import page
 from ipchain.report.page.scorecard import STREAMS, name_of, value_of
 from ipchain.report.page.sections import Reader
 from ipchain.report.page.story import MOST_CAPTIONS, outcome_of
-from ipchain.report.page.words import Words
-from ipchain.report.page.writer import Writer
+from ipchain.report.page.words import Localizer
+from ipchain.report.page.writer import SectionLocalizer
 from ipchain.report.provenance import Invocation, Provenance, provenance, reproduce_run
 from ipchain.report.run_files import file_run
 from ipchain.report.summary import WORDS, CheckWord, Judged, Summary, made_from, summarise
 from ipchain.report.tables import Column, Value
-from ipchain.scenario.describing.writer import resolved
+from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.sentences.catalogue import Language, language_of, or_english
-from ipchain.sentences.visible_text import visible_text
+from ipchain.sentences.visible_text import escape_controls
 from ipchain.trace import Trace
 
 if TYPE_CHECKING:
@@ -128,7 +128,7 @@ def _scorecard(data: RunData) -> tables.Table:
 
 
 def _rows(data: RunData) -> Iterator[tuple[Value, ...]]:
-    say = Writer("en", "scorecard")
+    say = SectionLocalizer("en", "scorecard")
     for one in sorted(data.scorecard, key=lambda one: STREAMS.index(one.stream)):
         # Non-breaking spaces would hinder searches in a table.
         value = value_of(one, say).replace("\N{NO-BREAK SPACE}", " ")
@@ -159,7 +159,7 @@ def result_shown(story: Story | None, summary: Summary) -> Markup:
         silent=len(summary.checks) - len(told),
         steps=[(100 * due / end, outcome_of(step.outcome)[1]) for due, step in steps],
         faults=[(100 * at / end, 100 * ((fault.ended_us or end) - at) / end, fault.say.en) for at, fault in faults],
-        end=Words("en").time(end),
+        end=Localizer("en").time(end),
         simulated=summary.note,
     )
 
@@ -168,20 +168,20 @@ def _failing(summary: Summary, reproduce: str) -> Iterator[str]:
     origin = summary.made_from
     yield from answer_lines(summary)
     said = f"{VERDICTS[summary.verdict]}: {how_many_hold(summary)}."
-    yield visible_text(f"{origin.scenario}, seed {origin.seed}: {said}")
+    yield escape_controls(f"{origin.scenario}, seed {origin.seed}: {said}")
     if summary.ended in ENDED:
         yield ENDED[summary.ended]
     for check in summary.checks:
         if check.needs_attention:
             yield from _check(check)
-    yield visible_text(f"Reproduce: {reproduce}")
+    yield escape_controls(f"Reproduce: {reproduce}")
 
 
 def _check(check: Judged) -> Iterator[str]:
     wish = " (should)" if check.severity == "should" else ""
     line = f" (line {check.line})" if check.line else ""
-    yield visible_text(f"  {VERDICTS[check.verdict]}{wish}  {check.id}: {check.observed}{line}")
-    yield visible_text(f"    required: {check.required}")
+    yield escape_controls(f"  {VERDICTS[check.verdict]}{wish}  {check.id}: {check.observed}{line}")
+    yield escape_controls(f"    required: {check.required}")
 
 
 def _call(kind: str, value: str, slots: dict[str, str], but_for: tuple[str, ...]) -> str:
@@ -523,7 +523,7 @@ class Result:
     def _summary(self) -> Summary:
         return summarise(
             self._played,
-            made_from(self._played, resolved(self._played.scenario).encode()),
+            made_from(self._played, dump_resolved_yaml(self._played.scenario).encode()),
             None,
             self._facts,
             self._causes,

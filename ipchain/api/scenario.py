@@ -17,7 +17,7 @@ from textwrap import dedent
 from markupsafe import Markup
 
 from ipchain.api.arguments import native, whole_number
-from ipchain.api.handover import Handed, Handover, Several
+from ipchain.api.handover import Handed, Handover, PluginSources
 from ipchain.api.notebook_html import rendered
 from ipchain.api.scenario_data import data_of, yaml_of
 from ipchain.api.sweep import sweep_overrides
@@ -26,13 +26,13 @@ from ipchain.names import Micros
 from ipchain.problems import IGNORED, Problem, ScenarioError
 from ipchain.scenario import model
 from ipchain.scenario.describing.explain import explain_scenario
-from ipchain.scenario.describing.writer import resolved
-from ipchain.scenario.files import IN_CODE, CodeAccess, Found, ScenarioText, find, in_code, in_memory
+from ipchain.scenario.describing.writer import dump_resolved_yaml
+from ipchain.scenario.files import IN_CODE, CodeAccess, ScenarioSource, ScenarioText, find, in_code, in_memory
 from ipchain.scenario.loader import cell_of, cells_of, text_of
 from ipchain.scenario.loader import load as load_value
 from ipchain.scenario.loader import load_text as load_again
 from ipchain.scenario.parts import models_of
-from ipchain.scenario.reading.figures import span_text
+from ipchain.scenario.reading.figures import format_duration
 from ipchain.scenario.yaml.writing import one_line
 
 Plain = str | int | float | bool
@@ -142,7 +142,7 @@ class Scenario:
 
     def resolved(self) -> str:
         """The scenario as YAML with every default filled in, each line with where its value came from."""
-        return resolved(self._value)
+        return dump_resolved_yaml(self._value)
 
     def to_yaml(self) -> str:
         """The original file. Later changes appear in `overrides` and `resolved()`."""
@@ -183,7 +183,7 @@ class Scenario:
         if not values and not self.compares:
             value = self._value
             values = (
-                {"duration": [span_text(value.duration_us)]}
+                {"duration": [format_duration(value.duration_us)]}
                 if value.ledgers
                 else {"consensus.model": [value.consensus.name]}
             )
@@ -230,14 +230,14 @@ def load(
     overrides: Sequence[str] = (),
     allow_large: bool = False,
     allow_code: bool = False,
-    models: Several = (),
-    checks: Several = (),
-    metrics: Several = (),
-    governance: Several = (),
-    loads: Several = (),
-    delays: Several = (),
-    liars: Several = (),
-    voters: Several = (),
+    models: PluginSources = (),
+    checks: PluginSources = (),
+    metrics: PluginSources = (),
+    governance: PluginSources = (),
+    loads: PluginSources = (),
+    delays: PluginSources = (),
+    liars: PluginSources = (),
+    voters: PluginSources = (),
 ) -> Scenario:
     """The scenario of that path or shipped name, or one written as a dictionary or as lines of YAML.
 
@@ -292,7 +292,7 @@ def _as_bytes(content: object) -> bytes:
     raise UsageError(f"load_text takes contents, as text or bytes, and no {type(content).__name__}")
 
 
-def _found(given: str | Path | Mapping[str, object]) -> Found:
+def _found(given: str | Path | Mapping[str, object]) -> ScenarioSource:
     if isinstance(given, Mapping):
         given = yaml_of(given)
     if isinstance(given, str) and ("\n" in given.strip() or given.lstrip().startswith("{ipchain:")):

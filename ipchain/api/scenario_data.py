@@ -9,7 +9,7 @@ from typing import Final
 
 from ipchain.api.arguments import native
 from ipchain.errors import UsageError
-from ipchain.scenario.reading.figures import span_text
+from ipchain.scenario.reading.figures import format_duration
 from ipchain.scenario.yaml.guard import MOST_DEPTH
 from ipchain.scenario.yaml.writing import Data, yaml_text
 
@@ -26,7 +26,7 @@ def data_of(value: object, depth: int = 0) -> Data:
         case float():
             return str(int(value)) if value.is_integer() else format(Decimal(str(value)), "f")
         case timedelta():
-            return span_text(value // timedelta(microseconds=1))
+            return format_duration(value // timedelta(microseconds=1))
         case PurePath():
             return value.as_posix()
         case str() | Number() | date():

@@ -23,7 +23,7 @@ from ipchain.api.notebook_html import rendered
 from ipchain.errors import ComputerError, UsageError
 from ipchain.report import tables
 from ipchain.report.tables import Kind, Value, as_csv, as_parquet
-from ipchain.sentences.amounts import counted
+from ipchain.sentences.amounts import format_count
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -174,7 +174,7 @@ class Table:
 
     def __repr__(self) -> str:
         rows = len(self)
-        return f"Table({self.name}: {counted(rows, 'row')}, one for each {self.grain})"
+        return f"Table({self.name}: {format_count(rows, 'row')}, one for each {self.grain})"
 
     def _repr_html_(self) -> Markup:
         return rendered(

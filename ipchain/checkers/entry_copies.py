@@ -10,7 +10,7 @@ from typing import Final
 from msgspec.structs import astuple
 
 from ipchain.checkers.guarantees import GuaranteeChecker
-from ipchain.checkers.verdict import Record
+from ipchain.checkers.verdict import TimedEvent
 from ipchain.trace import EntryExecuted
 from ipchain.trace.copies import Copies
 from ipchain.trace.journal import Reader
@@ -23,7 +23,7 @@ def without_copies(checkers: Sequence[GuaranteeChecker]) -> Reader:
     """One reader for checkers whose guarantees count copies."""
     reports: dict[str, tuple[object, ...]] = {}
 
-    def read(records: Sequence[Record]) -> None:
+    def read(records: Sequence[TimedEvent]) -> None:
         if len(reports) > REMEMBERED:
             reports.clear()
         news, copies = [], 0

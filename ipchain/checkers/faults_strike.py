@@ -7,7 +7,7 @@ Faults that always hit, such as the crash of a named office, are not counted.
 
 from typing import Final
 
-from ipchain.checkers.verdict import CheckCount, say
+from ipchain.checkers.verdict import CheckCount, observation_sentence
 from ipchain.names import Micros, OfficeId
 from ipchain.trace import Event, FaultBegan, FaultHit, FaultRecounted, OfficeStarted, OfficeStopped
 
@@ -62,6 +62,6 @@ class FaultsStrike:
         """Report faults that missed as not tested, never as a violation."""
         if self._missed and all(fault in self._liars for fault in self._missed):
             liars = tuple(dict.fromkeys(self._liars[fault] for fault in self._missed))
-            self.tally.missed = say("strikes.never-lied", faults=tuple(self._missed), offices=liars)
+            self.tally.missed = observation_sentence("strikes.never-lied", faults=tuple(self._missed), offices=liars)
         elif self._missed:
-            self.tally.missed = say("strikes.missed", faults=tuple(self._missed))
+            self.tally.missed = observation_sentence("strikes.missed", faults=tuple(self._missed))

@@ -16,7 +16,7 @@ from ipchain.checkers.verdict import (
     Handlers,
     Verdict,
     handler_of,
-    say,
+    observation_sentence,
     verdict_on,
 )
 from ipchain.names import Micros
@@ -123,14 +123,18 @@ class GuaranteeChecker:
             observed = breach.observed
         elif not self._timeline.completed:
             finding = Finding.NOT_TESTED
-            observed = say("run.cut-short", why=self._timeline.ended_why or "interrupted", end=end)
+            observed = observation_sentence("run.cut-short", why=self._timeline.ended_why or "interrupted", end=end)
         elif tally.checks == 0 and not tally.is_excused:
             finding = Finding.NOT_TESTED
             missing = self._timeline.missing(self._when)
-            observed = say("never-happened", name=missing) if missing else tally.untested or say("never-checked")
+            observed = (
+                observation_sentence("never-happened", name=missing)
+                if missing
+                else tally.untested or observation_sentence("never-checked")
+            )
         elif tally.missed or self._lacks_entry:
             finding = Finding.NOT_TESTED
-            observed = tally.missed or say("saw-no-entry")
+            observed = tally.missed or observation_sentence("saw-no-entry")
         else:
             finding = Finding.DOES_NOT_HOLD if expects_breach else Finding.HOLDS
             observed = tally.held or _held(tally.checks)
@@ -169,7 +173,7 @@ class GuaranteeChecker:
 
 @lru_cache(maxsize=1024)  # a campaign says the same in every schedule
 def _held(checks: int) -> Sentence:
-    return say("held", checks=checks)
+    return observation_sentence("held", checks=checks)
 
 
 @lru_cache(maxsize=64)

@@ -54,7 +54,16 @@ from ipchain.checkers.second_reading.lifecycle import LifeCycleRespected
 from ipchain.checkers.second_reading.register_rules import RegisterRules
 from ipchain.checkers.second_reading.title import OneOwner
 from ipchain.checkers.second_reading.tracker import Reader, share_tracker
-from ipchain.checkers.verdict import CheckCount, Checker, Finding, Guarantee, Record, Verdict, handler_of, say
+from ipchain.checkers.verdict import (
+    CheckCount,
+    Checker,
+    Finding,
+    Guarantee,
+    TimedEvent,
+    Verdict,
+    handler_of,
+    observation_sentence,
+)
 from ipchain.consensus.hotstuff.rules import RULES
 from ipchain.consensus.hotstuff.settings import HotStuffSettings
 from ipchain.consensus.pbft.epochs import interval_for
@@ -84,7 +93,7 @@ from ipchain.scenario.completing.guarantees import (
     TRUE_DATES,
     built_in_guarantees,
     byzantine_offices,
-    promises,
+    is_within_fault_bound,
     refounds,
     reports_quorums,
 )
@@ -154,7 +163,7 @@ class NotJudged:
 
     def __init__(self, model: str) -> None:
         self.tally = CheckCount()
-        self.tally.untested = say("protocol-rules.not-judged", model=model)
+        self.tally.untested = observation_sentence("protocol-rules.not-judged", model=model)
 
     def observe(self, now: Micros, event: Event) -> None:
         """Nothing is watched."""
@@ -170,7 +179,7 @@ def rules_of(scenario: Scenario) -> Guarantee:
         return NotJudged(consensus.model)
     if isinstance(consensus.settings, HotStuffSettings):
         if liars:
-            return HotStuffOrder(liars, tolerated=promises(scenario))
+            return HotStuffOrder(liars, tolerated=is_within_fault_bound(scenario))
         return HotStuffRules(RULES[consensus.settings.variant].chain, voters_of(scenario))
     if isinstance(consensus.settings, TendermintSettings):
         return TendermintRules(voters_of(scenario), liars)
@@ -281,7 +290,7 @@ def checkers_for(scenario: Scenario, verifier: Verifier, folds: Folds | None = N
     share_tracker(one for one in shared.values() if isinstance(one, Reader))
     written = tuple(_checker(one, scenario, verifier, names, folds, shared) for one in worded)
     # The model guarantees nothing if too many offices lie.
-    severity: Literal["must", "should"] = "must" if promises(scenario) else "should"
+    severity: Literal["must", "should"] = "must" if is_within_fault_bound(scenario) else "should"
     liars = byzantine_offices(scenario)
     built_in = tuple(
         GuaranteeChecker(
@@ -321,7 +330,7 @@ def overall(verdicts: Iterable[Verdict], *, strict: bool = False) -> Finding:
     return Finding.HOLDS
 
 
-def show_events(checkers: Sequence[Checker], records: Iterable[Record], folds: Folds | None = None) -> None:
+def show_events(checkers: Sequence[Checker], records: Iterable[TimedEvent], folds: Folds | None = None) -> None:
     """Show a finished run to checkers that did not watch it, and to their folds. It takes half the time of watching."""
     counting = [one for one in checkers if isinstance(one, GuaranteeChecker) and one.counts_copies]
     handlers = [{kind: handler_of(one, kind) for kind in one.watches} for one in checkers if one not in counting]
@@ -329,7 +338,7 @@ def show_events(checkers: Sequence[Checker], records: Iterable[Record], folds: F
     (folds or Folds()).show(records, without_copies(counting), *readers)
 
 
-def show_messages(checkers: Sequence[Checker], records: Iterable[Record], folds: Folds | None = None) -> None:
+def show_messages(checkers: Sequence[Checker], records: Iterable[TimedEvent], folds: Folds | None = None) -> None:
     """Show checkers that watched a run what they missed: its messages. Their folds get the whole run.
 
     A trace does not call its watchers for messages; a run that did not keep them leaves such figures untested.
@@ -456,7 +465,9 @@ def judged_in_time(scenario: Scenario, verdicts: Iterable[Verdict], lateness: La
     at_any_timing = kept | {
         one.id for one in scenario.expect if isinstance(one.check, Always) and one.check.guarantee in kept
     }
-    observed = say("run.late", late=lateness.worst_us, at=lateness.worst_at, allowed=lateness.allowed_us)
+    observed = observation_sentence(
+        "run.late", late=lateness.worst_us, at=lateness.worst_at, allowed=lateness.allowed_us
+    )
     return tuple(
         one
         if one.id in at_any_timing or one.finding is Finding.NOT_TESTED

@@ -9,10 +9,10 @@ import linecache
 from collections.abc import Callable, Sequence
 from typing import Any
 
-from ipchain.checkers.verdict import CheckCount, Record, say
+from ipchain.checkers.verdict import CheckCount, TimedEvent, observation_sentence
 from ipchain.metrics.plugin_metric import Recorded
 from ipchain.names import Micros
-from ipchain.plugins.mistakes import called, line_of, misbehaved, place_of
+from ipchain.plugins.mistakes import call_plugin, line_of, make_plugin_error, place_of
 from ipchain.plugins.plugin import Plugin
 from ipchain.trace import Event, Sent
 
@@ -30,7 +30,7 @@ class PluginCheck:
         inner = plugin.definition()
         inner = getattr(inner, "func", inner)
         self._needs_messages = Sent in getattr(inner, "watches", ())
-        self._observer = called(self.name, code) if inspect.isclass(inner) else None
+        self._observer = call_plugin(self.name, code) if inspect.isclass(inner) else None
         self._is_closed = False
 
     def observe(self, now: Micros, event: Event) -> None:
@@ -47,7 +47,7 @@ class PluginCheck:
         self._is_closed = True
         events = self._recorded.events()
         if self._needs_messages and not any(type(event) is Sent for _, event in events):
-            self.tally.untested = say("plugin.no-messages")
+            self.tally.untested = observation_sentence("plugin.no-messages")
         elif self._observer is None:
             self.tally.checks += bool(events)
             self._judge(end, (), self._code, events)
@@ -62,10 +62,12 @@ class PluginCheck:
         self.tally.checks += 1
         self._judge(now, ((now, event),), self._observer.observe, now, event)
 
-    def _judge(self, now: Micros, evidence: Sequence[Record], function: Callable[..., Any], *arguments: object) -> None:
+    def _judge(
+        self, now: Micros, evidence: Sequence[TimedEvent], function: Callable[..., Any], *arguments: object
+    ) -> None:
         if self.tally.breach is not None:
             return
-        said = called(self.name, self._objection, function, arguments)
+        said = call_plugin(self.name, self._objection, function, arguments)
         if said is not None:
             offices = [office for _, event in evidence if (office := getattr(event, "office", None))]
             if evidence:
@@ -87,4 +89,4 @@ class PluginCheck:
             return None
         if answer is False or (isinstance(answer, str) and answer):
             return answer or f"{self.name} returned False"
-        raise misbehaved(self.name, f"a check returns None, True, False or a sentence, not {answer!r}", function)
+        raise make_plugin_error(self.name, f"a check returns None, True, False or a sentence, not {answer!r}", function)

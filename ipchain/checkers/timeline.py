@@ -9,7 +9,7 @@ from typing import ClassVar, Final, Literal
 
 from msgspec import Struct
 
-from ipchain.checkers.verdict import CheckResult, say, untested
+from ipchain.checkers.verdict import CheckResult, observation_sentence, untested
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.recovery.diagnosis import RECOVERY, Action
 from ipchain.trace import (
@@ -271,4 +271,4 @@ class Ending:
         """Why the check is not tested; None if the run reached its end."""
         if self._timeline.completed:
             return None
-        return untested(say("run.cut-short", why=self._timeline.ended_why or "interrupted", end=end))
+        return untested(observation_sentence("run.cut-short", why=self._timeline.ended_why or "interrupted", end=end))

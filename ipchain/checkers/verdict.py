@@ -17,11 +17,11 @@ from ipchain.sentences.sentence import OBSERVED, Section
 from ipchain.structs import reads_old_pickles, replaceable
 from ipchain.trace import Event, Watcher
 
-Record = tuple[Micros, Event]
+TimedEvent = tuple[Micros, Event]
 """One event with its moment."""
 
 
-say: Final = Section(OBSERVED)
+observation_sentence: Final = Section(OBSERVED)
 """Builds a finding."""
 
 
@@ -57,7 +57,7 @@ class Verdict:
     built_in: bool = False
     why: str = ""
     workstream: str = ""
-    evidence: tuple[Record, ...] = ()
+    evidence: tuple[TimedEvent, ...] = ()
 
 
 class Checker(Protocol):
@@ -90,7 +90,7 @@ class CheckResult(Struct, frozen=True):
     checks: int = 1
     first_bad_at: Micros | None = None
     offices: tuple[OfficeId, ...] = ()
-    evidence: tuple[Record, ...] = ()
+    evidence: tuple[TimedEvent, ...] = ()
 
 
 def verdict_on(expectation: Expectation, answer: CheckResult) -> Verdict:
@@ -124,7 +124,7 @@ class FirstBreak(Struct, frozen=True):
     at: Micros
     offices: tuple[OfficeId, ...]
     observed: str
-    evidence: tuple[Record, ...]
+    evidence: tuple[TimedEvent, ...]
 
 
 class CheckCount:
@@ -145,11 +145,13 @@ class CheckCount:
         """How it held, when the guarantee has more than one way."""
 
     def break_(
-        self, now: Micros, key: str, offices: Sequence[OfficeId], evidence: Sequence[Record], **facts: object
+        self, now: Micros, key: str, offices: Sequence[OfficeId], evidence: Sequence[TimedEvent], **facts: object
     ) -> None:
-        """Record a violation at `now`. `key` and `facts` are passed to `say`."""
+        """Record a violation at `now`. `key` and `facts` are passed to `observation_sentence`."""
         if self.breach is None:
-            self.breach = FirstBreak(now, tuple(sorted(set(offices))), say(key, **facts), tuple(evidence))
+            self.breach = FirstBreak(
+                now, tuple(sorted(set(offices))), observation_sentence(key, **facts), tuple(evidence)
+            )
 
 
 Handlers = Mapping[type[Event], Callable[[Micros, Any], None]]

@@ -19,10 +19,10 @@ from msgspec import Struct
 
 from ipchain.cli.exit_codes import Exit
 from ipchain.errors import ComputerError, InvariantViolation, NothingToRun, UsageError, require_linux
-from ipchain.problems import ScenarioError, has_errors, shortened
+from ipchain.problems import ScenarioError, has_errors, truncate
 from ipchain.report.build import version_line
 from ipchain.scenario_driver.gc_pause import gc_paused
-from ipchain.sentences.visible_text import visible_text
+from ipchain.sentences.visible_text import escape_controls
 
 
 class Verb(Struct, frozen=True):
@@ -365,7 +365,7 @@ def _report_error(error: Exception, asked: tuple[str, ...]) -> Exit:
             # No file can have this name, so it is a usage error.
             name = str(error.filename)
             told = UsageError(
-                f"there is nothing called '{shortened(name)}': a name of {len(name):,} characters is too long"
+                f"there is nothing called '{truncate(name)}': a name of {len(name):,} characters is too long"
             )
             return _explained(told, Exit.USAGE)
         case ComputerError() | OSError():
@@ -380,7 +380,7 @@ def _report_error(error: Exception, asked: tuple[str, ...]) -> Exit:
 def _explained(error: Exception, code: Exit) -> Exit:
     # Only notes and the hint get their own lines; line breaks in the user's text are escaped.
     said, hint, more = str(error).partition(MORE)
-    lines = "\n  ".join(map(visible_text, (said, *getattr(error, "__notes__", ()))))
+    lines = "\n  ".join(map(escape_controls, (said, *getattr(error, "__notes__", ()))))
     _print_error(f"ipchain: {lines}{hint}{more}\n(exit {code.value})")
     return code
 
@@ -405,7 +405,7 @@ def _report_bug() -> Exit:
 
 def _print_error(text: str) -> None:
     for line in text.splitlines():
-        print(visible_text(line), file=sys.stderr)
+        print(escape_controls(line), file=sys.stderr)
 
 
 def _never_fail_to_print(*, is_json: bool) -> None:

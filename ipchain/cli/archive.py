@@ -10,7 +10,7 @@ from ipchain.cli.options import Force, Quiet, flag
 from ipchain.errors import UsageError
 from ipchain.report.archive.citation import bibtex
 from ipchain.report.archive.writing import citation_of, run_folders, write_archive
-from ipchain.sentences.visible_text import visible_text
+from ipchain.sentences.visible_text import escape_controls
 
 
 def archive(
@@ -40,5 +40,5 @@ def archive(
         if not citation.authors:
             lines.append("The scenarios name no author; add --author NAME.")
         lines.append("Give this file to 'ipchain run' to repeat its runs.")
-        print("\n".join(map(visible_text, lines)))
+        print("\n".join(map(escape_controls, lines)))
     return Exit.HELD

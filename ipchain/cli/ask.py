@@ -30,7 +30,7 @@ from ipchain.scenario_driver.gc_pause import gc_paused
 from ipchain.sentences.catalogue import ENGLISH, Language, language_of, or_english
 from ipchain.sentences.sentence import Section
 from ipchain.sentences.visible_text import as_json
-from ipchain.suggestions import listed
+from ipchain.suggestions import format_short_list
 
 _RUNS: Final = Path("runs")
 _MOST_OF_A_KIND: Final = 4
@@ -122,7 +122,7 @@ def _folder(run: Path, runs: Path) -> Path:
     if (named := Path(behind_latest(str(runs / run)))).is_dir():
         return named
     if near := [str(one) for one in sorted(runs.glob("*-*")) if one.name.startswith(f"{run.name}-")]:
-        raise UsageError(f"there is no run folder {run}; name one with its seed: {listed(near)}")
+        raise UsageError(f"there is no run folder {run}; name one with its seed: {format_short_list(near)}")
     return run
 
 

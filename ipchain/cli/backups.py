@@ -27,7 +27,7 @@ from ipchain.node.storage.disk import FolderOnDisk
 from ipchain.node.storage.opening import copy_store, restore_store
 from ipchain.node.storage.vault import count_changed
 from ipchain.recovery.record_chain import StoreIdentity
-from ipchain.sentences.visible_text import visible_text
+from ipchain.sentences.visible_text import escape_controls
 
 Office = Annotated[str, Parameter(help="The code of the office, such as EM.")]
 Copy = Annotated[Path, Parameter(help="The file with the copy.")]
@@ -74,10 +74,10 @@ def backup(office: Office, to: Copy, /, *, folder: Folder = None, data: Data = N
         raise ComputerError(str(error)) from error
     made = f"made {to}, {to.stat().st_size:,} bytes"
     if problem:
-        print(visible_text(f"{made}, with the ledger of {office}, but NOT complete: {problem}"))
+        print(escape_controls(f"{made}, with the ledger of {office}, but NOT complete: {problem}"))
         print("Keep older backups until that is repaired, and then make a new one.")
         return Exit.NOT_HELD
-    print(visible_text(f"{made}, with all that {office} had recorded"))
+    print(escape_controls(f"{made}, with all that {office} had recorded"))
     return Exit.HELD
 
 
@@ -113,9 +113,9 @@ def restore(
         raise UsageError(f"there is no file {copy}; name one that 'ipchain node backup' made")
     member = OfficeId(office)
     restore_store(copy, place, StoreIdentity(file.network, member, file.store_key(member)))
-    print(visible_text(f"{office} has its records of the copy again, in {place}; run 'ipchain node' without --new"))
+    print(escape_controls(f"{office} has its records of the copy again, in {place}; run 'ipchain node' without --new"))
     print(_VOTE)
-    print(visible_text(f"It votes again under a new key: {new_key_words(office, home / 'keys', str(consortium))}"))
+    print(escape_controls(f"It votes again under a new key: {new_key_words(office, home / 'keys', str(consortium))}"))
     print("Stop every office before that; docs/operating.md, 'Lost disk', has the steps.")
     return Exit.HELD
 

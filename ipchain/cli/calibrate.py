@@ -24,7 +24,7 @@ from ipchain.node.measured_costs import ROUNDS, Costs, measure_costs
 from ipchain.scenario.loader import load
 from ipchain.scenario.sections.costs import prices_text
 from ipchain.scenario.yaml.writing import quoted
-from ipchain.sentences.visible_text import visible_text
+from ipchain.sentences.visible_text import escape_controls
 
 _TOLD: Final = {
     "sign_ns": "sign 300 bytes",
@@ -100,7 +100,7 @@ def _costs(costs: Costs, file: Path | None) -> Iterator[str]:
     # The file has the time for the frame, which leaves the broker's.
     yield f"    handling: {round(costs.hop_ns / 1000)} us"
     yield "  costs:"
-    yield f"    file: {quoted(visible_text(file.name))}"
+    yield f"    file: {quoted(escape_controls(file.name))}"
     yield "The file belongs into the scenario's folder."
 
 
@@ -120,7 +120,7 @@ def _side_by_side(compared: list[Fidelity], transport: str) -> Iterator[str]:
     yield f"  {'scenario':<26} {'':<7} {'simulated':>12} {'live':>12} {'off by':>8}"
     for one in compared:
         for pair in one.pairs:
-            name = visible_text(one.scenario) if pair is one.pairs[0] else ""
+            name = escape_controls(one.scenario) if pair is one.pairs[0] else ""
             yield f"  {name:<26} {pair.stat:<7} {_cells(pair)}{_word(pair)}"
         if transport == "mqtt":
             yield f"  {'':<26} simulated with 'disk: {one.disk_us} us', as offices took in the live run"

@@ -13,7 +13,7 @@ from ipchain.cli.verify import EXITS, Lang
 from ipchain.report.certificate_files import write_certificates
 from ipchain.report.verification import say
 from ipchain.sentences.catalogue import ENGLISH, language_of
-from ipchain.sentences.visible_text import as_json, visible_text
+from ipchain.sentences.visible_text import as_json, escape_controls
 
 _HERE: Final = Path()
 
@@ -41,9 +41,9 @@ def certify(
         print_json(as_json(rows))
     for one in () if json else written:
         command = shlex.join(["ipchain", "verify", str(one.path), "--keys", str(one.keys_path)])
-        print(say("wrote", path=visible_text(str(one.path))).text(language))
+        print(say("wrote", path=escape_controls(str(one.path))).text(language))
         print(f"  {one.verification.headline.text(language)}")
         if one.verification.is_proof:
-            print(f"  {say('own-keys', path=visible_text(str(one.keys_path))).text(language)}")
-        print(f"  {visible_text(command)}")
+            print(f"  {say('own-keys', path=escape_controls(str(one.keys_path))).text(language)}")
+        print(f"  {escape_controls(command)}")
     return strongest(EXITS[one.verification.verdict] for one in written)

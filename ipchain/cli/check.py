@@ -29,9 +29,9 @@ from ipchain.scenario.needs.table import NEEDS
 from ipchain.scenario.parts import promise_of_models
 from ipchain.scenario.reading.repair import rewritten
 from ipchain.scenario.sections.comparison import describe_comparison
-from ipchain.sentences.amounts import counted
+from ipchain.sentences.amounts import format_count
 from ipchain.sentences.clauses import as_sentence
-from ipchain.sentences.visible_text import visible_text
+from ipchain.sentences.visible_text import escape_controls
 
 
 def check(
@@ -66,15 +66,15 @@ def check(
         for where, scenario in sound:
             if isinstance(scenario, Needs):
                 needs = "; ".join(NEEDS[name].said(value) for name, value in scenario.wanted.items()) or "no need"
-                print(visible_text(f"{where}: no errors; {counted(len(scenario.members), 'office')}; {needs}."))
+                print(escape_controls(f"{where}: no errors; {format_count(len(scenario.members), 'office')}; {needs}."))
                 continue
-            print(visible_text(f"{where}: no errors; {promises(scenario)}"))
+            print(escape_controls(f"{where}: no errors; {promises(scenario)}"))
             if scenario.compare is not None:
                 for sentence in describe_comparison(scenario.compare):
-                    print(visible_text(f"  {sentence}"))
+                    print(escape_controls(f"  {sentence}"))
             omissions = (as_sentence(one).en for one in left_out(scenario))
             for sentence in (*describe_votes(scenario), *omissions, *describe_law_changes(scenario), cost(scenario)):
-                print(visible_text(f"  {sentence}"))
+                print(escape_controls(f"  {sentence}"))
     wrong = has_errors(problems) or (strict and any(problem.code not in {IGNORED, SPELLING} for problem in problems))
     return Exit.USAGE if wrong else Exit.HELD
 
@@ -102,7 +102,7 @@ def _print_fixes(where: str, problems: Sequence[Problem]) -> None:
     name = find(where).path
     for problem in problems:
         if problem.file == name and ((problem.code == SPELLING and problem.edits) or problem.code == "E109"):
-            print(visible_text(f"{problem.place}  fixed  {problem.message}"), file=sys.stderr)
+            print(escape_controls(f"{problem.place}  fixed  {problem.message}"), file=sys.stderr)
 
 
 def promises(scenario: Scenario) -> str:

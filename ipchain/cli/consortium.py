@@ -20,7 +20,7 @@ from ipchain.identity.purposes import KeyRole
 from ipchain.node.keys import ConsortiumFile, consortium_of, read_card, read_consortium, renewed, write_consortium
 from ipchain.node.keys.changes import read_change
 from ipchain.scenario.loader import load
-from ipchain.sentences.visible_text import visible_text
+from ipchain.sentences.visible_text import escape_controls
 
 consortium = App(
     name="consortium",
@@ -49,7 +49,7 @@ def make(
         raise UsageError(f"{out} is already there; choose another file, or --force to replace it")
     made = consortium_of(read[0].network, load(scenario), members)
     _write(out, made)
-    print(visible_text(f"made {out} with {len(members)} offices"))
+    print(escape_controls(f"made {out} with {len(members)} offices"))
     _tell(made)
     return Exit.HELD
 
@@ -73,7 +73,7 @@ def renew(
         raise UsageError(f"this change is of the network '{others[0]}', and {file} of '{before.network}'")
     made = renewed(before, [signed for _, signed in read], after)
     _write(out or file, made)
-    print(visible_text(f"renewed {out or file}"))
+    print(escape_controls(f"renewed {out or file}"))
     _tell(made)
     return Exit.HELD
 
@@ -96,9 +96,9 @@ def show(
     if own.network == read.network and {own.keys.of(role) for role in KeyRole} <= had:
         ended = [role.value for role in KeyRole if read.key_of(own.office, role) != own.keys.of(role)]
         since = f", but replaced or revoked since: {', '.join(ended)}" if ended else ""
-        print(visible_text(f"The keys of {own.office} are in it{since}."))
+        print(escape_controls(f"The keys of {own.office} are in it{since}."))
         return Exit.HELD
-    print(visible_text(f"The keys of {did_of(own.network, own.office)} on {card} are not in it."))
+    print(escape_controls(f"The keys of {did_of(own.network, own.office)} on {card} are not in it."))
     return Exit.NOT_HELD
 
 
@@ -132,12 +132,12 @@ def _write(path: Path, made: ConsortiumFile) -> None:
 
 
 def _tell(told: ConsortiumFile) -> None:
-    print(visible_text(f"network      {told.network}, epoch {told.epoch}"))
-    print(visible_text(f"scenario     {told.scenario.name}, {told.scenario.consensus.model}"))
-    print(visible_text(f"offices      {', '.join(told.members)}"))
+    print(escape_controls(f"network      {told.network}, epoch {told.epoch}"))
+    print(escape_controls(f"scenario     {told.scenario.name}, {told.scenario.consensus.model}"))
+    print(escape_controls(f"offices      {', '.join(told.members)}"))
     for change in told.changes:
-        print(visible_text(f"key          {_sentence(change)}"))
-    print(visible_text(f"fingerprint  {told.fingerprint}   (the same at every office, or do not start)"))
+        print(escape_controls(f"key          {_sentence(change)}"))
+    print(escape_controls(f"fingerprint  {told.fingerprint}   (the same at every office, or do not start)"))
 
 
 def _sentence(renewal: Renewal) -> str:

@@ -46,7 +46,7 @@ from ipchain.rights.items import DEPOSIT_KINDS, Deposited
 from ipchain.rights.legal_profile import Term
 from ipchain.scenario.data.law_editions import edition_of
 from ipchain.scenario.yaml.values import legal_term
-from ipchain.sentences.visible_text import visible_text
+from ipchain.sentences.visible_text import escape_controls
 from ipchain.text_files import encoding_shown
 
 contents = App(
@@ -106,9 +106,9 @@ def read(
         return Exit.NOT_HELD
     if out is not None:
         _write(out, file_of(reply.disclosed))
-    print(visible_text(f"{_whence(reply.disclosed)}:"))
+    print(escape_controls(f"{_whence(reply.disclosed)}:"))
     for line in reply.disclosed.opening.text.splitlines():
-        print(visible_text(line))
+        print(escape_controls(line))
     return Exit.HELD
 
 
@@ -154,13 +154,13 @@ def verify(
             if kept.deposit and kept.reason == "not-as-committed":
                 raise ComputerError(f"{office} has not replaced its damaged copy: {OfficeOutdated()}")
         if reason in {"erased", "not-named"}:
-            print(visible_text(f"The text fits, but is not kept: {_UNREAD[reason].format(office=office)}."))
+            print(escape_controls(f"The text fits, but is not kept: {_UNREAD[reason].format(office=office)}."))
             return Exit.NOT_HELD
         found = "as-entered" if not reason else "another-text" if reason == "another-text" else "no-contents"
     result, said = _SAID[found]
-    print(visible_text(said.format(office=shown.entry.content.office)))
+    print(escape_controls(said.format(office=shown.entry.content.office)))
     if result is Exit.HELD:
-        print(visible_text(f"{_whence(shown)}."))
+        print(escape_controls(f"{_whence(shown)}."))
     return result
 
 
@@ -185,7 +185,7 @@ def restore(
         problem = _exchanged(office, data_of(office, folder, data), offer)
     except DatabaseFault as error:
         raise UsageError(f"{backup} is no file that 'ipchain node backup' made, or it is damaged ({error})") from None
-    print(visible_text(f"That backup was not enough: {problem}" if problem else f"{office} misses no deposit."))
+    print(escape_controls(f"That backup was not enough: {problem}" if problem else f"{office} misses no deposit."))
     return Exit.NOT_HELD if problem else Exit.HELD
 
 
@@ -355,7 +355,7 @@ def _read(office: str, data: Path, query: ContentsQuery) -> Answer:
             at=at,
             repair=repair_advice(office, at),
         )
-        print(visible_text(f"This text cannot be read: {why}."))
+        print(escape_controls(f"This text cannot be read: {why}."))
     return reply
 
 

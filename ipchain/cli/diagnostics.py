@@ -8,7 +8,7 @@ import msgspec
 
 from ipchain.cli.json_output import print_json
 from ipchain.problems import IGNORED, Problem, render
-from ipchain.sentences.visible_text import visible_text
+from ipchain.sentences.visible_text import escape_controls
 
 Format = Literal["text", "json", "github"]
 
@@ -26,7 +26,7 @@ def print_problems(problems: Sequence[Problem], form: Format) -> None:
             print_json(msgspec.json.format(msgspec.json.encode(document), indent=2))
         case "github":
             for problem in problems:
-                print(visible_text(problem.github()))
+                print(escape_controls(problem.github()))
         case "text":
             for line in render(problems).splitlines() if problems else ():
-                print(visible_text(line), file=sys.stderr)
+                print(escape_controls(line), file=sys.stderr)

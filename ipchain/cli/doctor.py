@@ -21,7 +21,7 @@ from ipchain.errors import ComputerError, UsageError, require_linux
 from ipchain.node.broker.errors import BrokerMissing
 from ipchain.node.broker.program import find_program
 from ipchain.report.build import dependencies, python_line, version_line
-from ipchain.sentences.visible_text import visible_text
+from ipchain.sentences.visible_text import escape_controls
 
 State = Literal["fine", "advice", "stops"]
 
@@ -146,9 +146,9 @@ def _for_people(findings: Iterable[Finding], *, quiet: bool) -> Iterable[str]:
         if quiet and finding.state != "stops":
             continue
         mend = f"  -> {finding.mend}" if finding.mend else ""
-        yield visible_text(f"{words[finding.state]:<9} {finding.subject:<20} {finding.found}{mend}")
+        yield escape_controls(f"{words[finding.state]:<9} {finding.subject:<20} {finding.found}{mend}")
 
 
 def _for_a_report(findings: Iterable[Finding]) -> str:
     rows = (f"{finding.state:<7} {finding.subject}: {finding.found}" for finding in findings)
-    return "\n".join(("```text", *(visible_text(row).replace("```", "'''") for row in rows), "```"))
+    return "\n".join(("```text", *(escape_controls(row).replace("```", "'''") for row in rows), "```"))

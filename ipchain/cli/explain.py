@@ -13,11 +13,11 @@ from ipchain.names import OfficeId
 from ipchain.scenario.data.law_editions import cited_values
 from ipchain.scenario.data.offices import is_real, names_of, real_codes
 from ipchain.scenario.describing import explain as plainly
-from ipchain.scenario.describing.writer import resolved as written_out
+from ipchain.scenario.describing.writer import dump_resolved_yaml as written_out
 from ipchain.scenario.files import SUFFIX, shipped_scenarios
 from ipchain.scenario.loader import load
 from ipchain.scenario_driver.random_faults import with_chaos
-from ipchain.sentences.visible_text import visible_text
+from ipchain.sentences.visible_text import escape_controls
 
 
 def explain(
@@ -65,5 +65,5 @@ def _office(what: str) -> str:
 
 def _say(text: str) -> Exit:
     for line in text.splitlines():
-        print(visible_text(line))
+        print(escape_controls(line))
     return Exit.HELD

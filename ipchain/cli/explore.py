@@ -12,14 +12,14 @@ from ipchain.cli.options import flag
 from ipchain.consensus.catalogue import MODELS
 from ipchain.errors import UsageError
 from ipchain.plugins.plugin import Plugin
-from ipchain.problems import shortened
+from ipchain.problems import truncate
 from ipchain.report.folder import writable
 from ipchain.search.exploration.diagram import story_diagram
 from ipchain.search.exploration.explore import Exploration, exploration
 from ipchain.search.exploration.global_state import Allowed, Step
 from ipchain.search.exploration.search import Found, NoLongerApplies, Progress
 from ipchain.search.exploration.story_file import replay, save
-from ipchain.sentences.amounts import counted
+from ipchain.sentences.amounts import format_count
 
 USUAL: Final = Allowed()
 
@@ -53,7 +53,7 @@ def explore(
     plugin = _plugin_of(what)
     if what not in MODELS and plugin is None:
         if not Path(what).is_file():
-            raise UsageError(f"'{shortened(what)}' is neither a model ({', '.join(MODELS)}) nor a file with a story")
+            raise UsageError(f"'{truncate(what)}' is neither a model ({', '.join(MODELS)}) nor a file with a story")
         return _again(Path(what))
     if min(surprises, rings, reads) < 0 or worlds < 1:
         raise UsageError("--surprises, --rings and --reads are 0 or more, --worlds 1 or more")
@@ -109,7 +109,7 @@ def _summary(explored: Exploration, most: Allowed, found: Found, surprises: int)
 
 
 def _surprises(count: int) -> str:
-    return counted(count, "surprise")
+    return format_count(count, "surprise")
 
 
 def _again(path: Path) -> Exit:

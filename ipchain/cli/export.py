@@ -14,7 +14,7 @@ from ipchain.report.data.stored import stored_facts
 from ipchain.report.export import Export, ExportFormat, run_files, table_files
 from ipchain.report.run_folder import read_run
 from ipchain.scenario_driver.gc_pause import gc_paused
-from ipchain.sentences.visible_text import visible_text
+from ipchain.sentences.visible_text import escape_controls
 
 To = Annotated[ExportFormat, flag("--to", help="The format of the files; st96 writes the registers as WIPO's XML.")]
 
@@ -46,4 +46,4 @@ def write(files: Export, folder: Path, output: Output, *, force: bool) -> None:
     paths = files.write(folder, force=force)
     lines = (f"{path}  {file.holds}" for path, file in zip(paths, files.files, strict=True))
     for line in () if output.quiet else (*lines, *files.notes):
-        print(visible_text(line))
+        print(escape_controls(line))

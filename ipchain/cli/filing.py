@@ -47,7 +47,7 @@ from ipchain.node.local_network.state import status_advice
 from ipchain.office.confidential_request import DepositRequest
 from ipchain.office.state import is_entry_of
 from ipchain.office.used_references import NUMBER_USED, REFERENCE_USED
-from ipchain.problems import InvalidValue, shortened
+from ipchain.problems import InvalidValue, truncate
 from ipchain.rights.action_fields import action_with, fields_of
 from ipchain.rights.actions import DEPOSIT_VERBS, VERBS, Action, Awaits, Extend, HandOut, Homes, License, RoyaltyTerms
 from ipchain.rights.acts import ACTS
@@ -59,7 +59,7 @@ from ipchain.scenario.sections.steps.duties import Royalty
 from ipchain.scenario.yaml.money import CURRENCIES, money
 from ipchain.scenario.yaml.values import legal_term
 from ipchain.sentences.reasons import OF_REGISTERS
-from ipchain.sentences.visible_text import visible_text
+from ipchain.sentences.visible_text import escape_controls
 from ipchain.suggestions import nearest
 from ipchain.trace import AdmissionRefused, EntryExecuted
 
@@ -124,7 +124,7 @@ def _share(text: str) -> Fraction:
 def _one_of(noun: str, known: Collection[str], text: str) -> str:
     if text not in known:
         hint = f"did you mean '{meant}'? If not, " if (meant := nearest(text, known)) else ""
-        raise UsageError(f"there is no {noun} '{shortened(text)}'; {hint}write one of {', '.join(known)}")
+        raise UsageError(f"there is no {noun} '{truncate(text)}'; {hint}write one of {', '.join(known)}")
     return text
 
 
@@ -266,7 +266,7 @@ def enter(
             shown = {"message": " ".join(result.message), "block": result.block or None}
             print_json(msgspec.json.encode({"reference": name, **result._asdict(), **shown}))
         else:
-            print(*map(visible_text, result.message), sep="\n")
+            print(*map(escape_controls, result.message), sep="\n")
             is_unexpected = result.on not in {None, day}
             if result.block and (on is not None or is_unexpected):
                 print(_describe_day(office, day, result.on))
@@ -277,7 +277,7 @@ def enter(
     except TimeoutError:
         raise ComputerError(f"{office} has not answered for {TIMEOUT_S} s. {outcome.again}") from None
     except KeyboardInterrupt:
-        print(visible_text(f"{office} may have stored it. {outcome.again}"), file=sys.stderr if json else None)
+        print(escape_controls(f"{office} may have stored it. {outcome.again}"), file=sys.stderr if json else None)
         raise
 
 

@@ -14,7 +14,7 @@ from ipchain.cli.options import PLAIN, Output, flag
 from ipchain.cli.printer import Printer
 from ipchain.cli.report import show
 from ipchain.errors import UsageError
-from ipchain.problems import shortened
+from ipchain.problems import truncate
 from ipchain.report.document.blocks import Paragraph
 from ipchain.report.document.terminal import BLANK
 from ipchain.report.findings.briefing import briefing
@@ -22,11 +22,11 @@ from ipchain.report.findings.check import Checked, check, command_of
 from ipchain.report.findings.file import Finding, shipped_findings
 from ipchain.report.findings.shown import FindingShown, Shown, shown
 from ipchain.report.folder import on_this_computer
-from ipchain.report.page.words import Words
+from ipchain.report.page.words import Localizer
 from ipchain.scenario.yaml.writing import one_line
 from ipchain.sentences.catalogue import ENGLISH, Language, language_of
 from ipchain.sentences.sentence import Section
-from ipchain.sentences.visible_text import visible_text
+from ipchain.sentences.visible_text import escape_controls
 
 _say: Final = Section("terminal")
 
@@ -48,7 +48,7 @@ def findings(
     if briefing_file is not None and which:
         raise UsageError("the briefing has all findings; leave out the numbers")
     if briefing_file is not None and briefing_file.suffix.lower() not in {".html", ".htm"}:
-        name = shortened(briefing_file.stem or "briefing")
+        name = truncate(briefing_file.stem or "briefing")
         raise UsageError(f"the briefing is an HTML file; name it {name}.html, and print it from a browser for a PDF")
     if open_it and briefing_file is None:
         raise UsageError("--open needs a file to open; add --briefing briefing.html")
@@ -63,7 +63,7 @@ def findings(
     if briefing_file is not None:
         with on_this_computer(briefing_file, "another file with --briefing"):
             briefing_file.write_bytes(briefing(language))
-        terminal.draw([] if output.quiet else [Paragraph(visible_text(str(briefing_file)))])
+        terminal.draw([] if output.quiet else [Paragraph(escape_controls(str(briefing_file)))])
         if open_it:
             show(briefing_file)
     elif output.json and not checks:
@@ -81,7 +81,7 @@ def _chosen(which: Sequence[str]) -> dict[int, Finding]:
     for name in which:
         if name not in numbers:
             ids = ", ".join(one.id for one in every.values())
-            raise UsageError(f"there is no finding '{shortened(name)}'; name 1 to {len(every)}, or one of {ids}")
+            raise UsageError(f"there is no finding '{truncate(name)}'; name 1 to {len(every)}, or one of {ids}")
     return {number: every[number] for number in sorted(map(numbers.__getitem__, which))} or every
 
 
@@ -108,7 +108,7 @@ def _check_lines(checked: Sequence[Checked], chosen: dict[int, Finding], *, quie
 def _lines(
     told: Shown, chosen: dict[int, Finding], language: Language, *, is_whole: bool, has_values: bool
 ) -> Iterator[Paragraph]:
-    say = Words(language).say
+    say = Localizer(language).say
 
     def labelled(key: str, text: str) -> Paragraph:
         return Paragraph(f"    {say(f'finding.{key}')}{say('language.space')}{text}")

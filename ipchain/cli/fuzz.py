@@ -28,14 +28,14 @@ from ipchain.experiment.processes import Processes
 from ipchain.experiment.runner import Signatures
 from ipchain.names import MINUTE
 from ipchain.plugins.mistakes import BrokenProgram, PluginError, not_repeatable
-from ipchain.problems import shortened
+from ipchain.problems import truncate
 from ipchain.report.build import commit
 from ipchain.report.folder import ready, writable, write_whole
-from ipchain.scenario.describing.writer import files_beside, resolved
+from ipchain.scenario.describing.writer import dump_resolved_yaml, files_beside
 from ipchain.scenario.files import SUFFIX
 from ipchain.scenario.loader import load
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.sections.comparison import Choice
+from ipchain.scenario.sections.comparison import CellCoordinates
 from ipchain.search.fuzz.campaign import Breach, Campaign, Played, is_model, play_for, schedule_of, variant_of
 from ipchain.search.fuzz.guidance import Corpus, Lineage
 from ipchain.search.fuzz.hash_seeds import SAME_TRACE, Process, begin, differing, started
@@ -127,7 +127,7 @@ def fuzz(
     first = schedule_of(target, seeds[0], cells, draw=search.draw)
     if search.liars and (not is_model(target) or first.ledgers or MODELS[first.consensus.model].trust != "may lie"):
         able = ", ".join(name for name, model in MODELS.items() if model.trust == "may lie")
-        raise UsageError(f"--liars is for a model that tolerates them ({able}), not for '{shortened(target)}'")
+        raise UsageError(f"--liars is for a model that tolerates them ({able}), not for '{truncate(target)}'")
     budget_us = time_budget_us(search.time_budget) if search.time_budget else None
     if budget_us == 0:
         raise UsageError(f"--time-budget {search.time_budget} leaves no time to search; write --time-budget 8min")
@@ -206,7 +206,7 @@ def fuzz(
     return Exit.NOT_TESTED if missing else Exit.HELD
 
 
-def _cells(target: str, where: tuple[str, ...]) -> tuple[Choice, ...]:
+def _cells(target: str, where: tuple[str, ...]) -> tuple[CellCoordinates, ...]:
     """The cells of a comparison that `--where` leaves; none where the target has no cells."""
     try:
         comparing = None if is_model(target) else load(target).compare
@@ -215,7 +215,7 @@ def _cells(target: str, where: tuple[str, ...]) -> tuple[Choice, ...]:
     if comparing is not None:
         return tuple(cell.choice for cell in cells_where(comparing, where))
     if where:
-        raise UsageError(f"--where {where[0]} chooses cells of a comparison, and '{shortened(target)}' is none")
+        raise UsageError(f"--where {where[0]} chooses cells of a comparison, and '{truncate(target)}' is none")
     return ()
 
 
@@ -239,7 +239,7 @@ def _is_same(one: Path, other: Path) -> bool:
 
 
 def _played(
-    target: str, cells: tuple[Choice, ...], seeds: list[int], search: Search, deadline: Deadline
+    target: str, cells: tuple[CellCoordinates, ...], seeds: list[int], search: Search, deadline: Deadline
 ) -> Iterator[tuple[Lineage, Played]]:
     """In the order of seeds, a few at a time, until the deadline is over."""
     pool = WorkerPool(search.jobs)
@@ -265,11 +265,13 @@ def _played(
                     return
 
 
-def _play(target: str, cells: tuple[Choice, ...], search: Search, plan: list[Lineage]) -> list[tuple[Lineage, Played]]:
+def _play(
+    target: str, cells: tuple[CellCoordinates, ...], search: Search, plan: list[Lineage]
+) -> list[tuple[Lineage, Played]]:
     return [(one, _one(target, partial(_schedule, target, cells, search, one), one[-1], search)) for one in plan]
 
 
-def _schedule(target: str, cells: tuple[Choice, ...], search: Search, lineage: Lineage) -> Scenario:
+def _schedule(target: str, cells: tuple[CellCoordinates, ...], search: Search, lineage: Lineage) -> Scenario:
     return variant_of(target, lineage, cells, liars=search.liars, draw=search.draw)
 
 
@@ -291,7 +293,7 @@ def _one(target: str, drawn: Callable[[], Scenario], seed: int, search: Search) 
 
 def _repeat(
     campaign: Campaign,
-    cells: tuple[Choice, ...],
+    cells: tuple[CellCoordinates, ...],
     novel: list[tuple[Lineage, str]],
     search: Search,
     other: Process,
@@ -321,12 +323,12 @@ def _keep(target: str, schedule: Scenario, seed: int, broken: tuple[str, ...], f
     if search.liars:
         options += " --liars"
     head = f"# Written by ipchain fuzz {target}{options}, seed {seed}. Breaks {', '.join(broken)}.\n"
-    write_whole(file, head + resolved(replace(schedule, ask=())), "another folder with --found DIR")
+    write_whole(file, head + dump_resolved_yaml(replace(schedule, ask=())), "another folder with --found DIR")
     for name, raw in files_beside(schedule):
         write_whole(file.parent / name, raw, "another folder with --found DIR")
 
 
-def _tell(target: str, cells: tuple[Choice, ...], lineage: Lineage, played: Played, search: Search) -> bool:
+def _tell(target: str, cells: tuple[CellCoordinates, ...], lineage: Lineage, played: Played, search: Search) -> bool:
     """Report the violations, check that they reproduce, and write the schedule as a file. False if there is none."""
     for breach in played.breaches:
         print(f"seed {played.seed}: {breach.check}: {breach.observed}", flush=True)
@@ -359,7 +361,10 @@ def _fails_alike(played: Played, search: Search, story: Scenario) -> bool:
 
 
 def _shrink(
-    target: str, cells: tuple[Choice, ...], findings: Mapping[tuple[str, tuple[str, ...]], Lineage], search: Search
+    target: str,
+    cells: tuple[CellCoordinates, ...],
+    findings: Mapping[tuple[str, tuple[str, ...]], Lineage],
+    search: Search,
 ) -> None:
     """The smallest case of every kind of finding, from the first schedule that showed it."""
     from ipchain.cli.shrink import REGRESSIONS, describe, save  # noqa: PLC0415 - few campaigns shrink
@@ -406,14 +411,14 @@ def _seeds(text: str, shard: str, target: str) -> list[int]:
     read = _RANGE.fullmatch(text)
     first, last = (int(read[1]), int(read[2] or read[1])) if read else (0, _MOST_SEEDS)
     if last < first:
-        raise UsageError(f"--seeds {shortened(text)} runs backwards; write --seeds {last}-{first}")
+        raise UsageError(f"--seeds {truncate(text)} runs backwards; write --seeds {last}-{first}")
     if last - first >= _MOST_SEEDS:
-        raise UsageError(f"--seeds '{shortened(text)}' is no range of at most {_MOST_SEEDS:,}; write --seeds 0-9999")
+        raise UsageError(f"--seeds '{truncate(text)}' is no range of at most {_MOST_SEEDS:,}; write --seeds 0-9999")
     if not shard:
         return list(range(first, last + 1))
     part = _SHARD.fullmatch(shard)
     if part is None or not 1 <= int(part[1]) <= int(part[2]):
-        raise UsageError(f"--shard {shortened(shard)} is no part of a whole; write --shard 1/4")
+        raise UsageError(f"--shard {truncate(shard)} is no part of a whole; write --shard 1/4")
     number, count = int(part[1]), int(part[2])
 
     def shard_of(seed: int) -> int:

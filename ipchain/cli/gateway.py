@@ -11,7 +11,7 @@ from ipchain.cli.running_office import Data, Folder, Running, data_of, office_co
 from ipchain.errors import ComputerError, UsageError, require_linux
 from ipchain.node.local_network.gateways import LOOPBACK, TOKEN, publish_address, token_in
 from ipchain.scenario.files import names_a_folder
-from ipchain.sentences.visible_text import visible_text
+from ipchain.sentences.visible_text import escape_controls
 
 
 def gateway(
@@ -47,7 +47,7 @@ def gateway(
     token = token_in(token_file)
     with _listening(listen, port) as listening:
         address = publish_address(home, listening)
-        print(visible_text(f"The gateway of {office} is at {address}; its token is in {token_file}"), flush=True)
+        print(escape_controls(f"The gateway of {office} is at {address}; its token is in {token_file}"), flush=True)
         serve(link, listening, token, rate)
     return Exit.HELD
 

@@ -15,7 +15,7 @@ from ipchain.cli.json_output import print_json
 from ipchain.cli.options import PLAIN, Output, flag
 from ipchain.errors import ComputerError, UsageError
 from ipchain.names import OfficeId, PartyId, RightId
-from ipchain.problems import InvalidValue, shortened
+from ipchain.problems import InvalidValue, truncate
 from ipchain.register_files.reading import Reading, open_points, read_register
 from ipchain.register_files.records import (
     ENCODINGS,
@@ -25,7 +25,7 @@ from ipchain.register_files.records import (
     STATES,
     File,
     Hints,
-    Taken,
+    ParsedRight,
     UnreadableRegister,
 )
 from ipchain.rights.importing import part_of
@@ -45,9 +45,9 @@ from ipchain.scenario.data.offices import (
 from ipchain.scenario.files import data_files_in
 from ipchain.scenario.reading.binding import write_fields
 from ipchain.scenario.yaml.values import calendar_date
-from ipchain.scenario.yaml.writing import flow, quoted
-from ipchain.sentences.visible_text import visible_text
-from ipchain.suggestions import did_you_mean, listed
+from ipchain.scenario.yaml.writing import format_inline_list, quoted
+from ipchain.sentences.visible_text import escape_controls
+from ipchain.suggestions import did_you_mean, format_short_list
 
 _MOST_REFUSED: Final = 20
 _EXAMPLES: Final = 3
@@ -110,7 +110,7 @@ def preview(
         if output.json:
             print_json(msgspec.json.encode({"mapping": write_mapping}))
         elif not output.quiet:
-            print(visible_text(f"Wrote a guess. Correct it, then import with --mapping {write_mapping}"))
+            print(escape_controls(f"Wrote a guess. Correct it, then import with --mapping {write_mapping}"))
         return Exit.HELD
     reading = read_register(tuple(_read(files)), hints, law, today, office=code)
     states = [_state(taken, law, today) for taken in reading.taken]
@@ -120,15 +120,15 @@ def preview(
         every = output.verbose > 0
         lines = _refused(reading, every=every) if output.quiet else _lines(reading, states, code, today, every=every)
         for line in (*lines, *(() if output.quiet else _next_steps(reading, files, own, mapping, code, today))):
-            print(visible_text(line))
+            print(escape_controls(line))
     return Exit.NOT_HELD if reading.refused else Exit.HELD
 
 
 def _write(path: Path, lines: Iterator[str]) -> None:
     if not path.suffix or path.exists():
-        raise UsageError(f"--write-mapping needs a new file such as marks.mapping.yaml, not '{shortened(str(path))}'")
+        raise UsageError(f"--write-mapping needs a new file such as marks.mapping.yaml, not '{truncate(str(path))}'")
     try:
-        path.write_text("".join(f"{visible_text(line)}\n" for line in lines), encoding="utf-8")
+        path.write_text("".join(f"{escape_controls(line)}\n" for line in lines), encoding="utf-8")
     except OSError as error:
         raise ComputerError(f"{path}: {error.strerror or 'cannot be written'}") from error
 
@@ -138,13 +138,15 @@ def _pairs(name: str, texts: Sequence[str], *, first: bool = False) -> Iterator[
     for text in texts:
         left, _, right = text.partition("=") if first else text.rpartition("=")
         if not left.strip() or not right.strip():
-            raise UsageError(f"{name}: '{shortened(text)}' needs a text on both sides of '='")
+            raise UsageError(f"{name}: '{truncate(text)}' needs a text on both sides of '='")
         yield left.strip(), right.strip()
 
 
 def _one_of(noun: str, word: str, known: Collection[str]) -> str:
     if word not in known:
-        raise UsageError(f"there is no {noun} '{shortened(word)}'; {did_you_mean(word, known) or listed(known, 30)}")
+        raise UsageError(
+            f"there is no {noun} '{truncate(word)}'; {did_you_mean(word, known) or format_short_list(known, 30)}"
+        )
     return word
 
 
@@ -162,7 +164,7 @@ def _read(names: Sequence[str]) -> Iterator[File]:
         for path in [Path(name, inner) for inner in data_files_in(Path(name))] or [Path(name)]:
             if not path.is_file():
                 raise UsageError(
-                    f"there is no {'table or XML file in' if path.is_dir() else 'file'} '{shortened(name)}'"
+                    f"there is no {'table or XML file in' if path.is_dir() else 'file'} '{truncate(name)}'"
                 )
             left -= path.stat().st_size
             if left < 0:
@@ -173,7 +175,7 @@ def _read(names: Sequence[str]) -> Iterator[File]:
                 raise ComputerError(f"{path}: {error.strerror or 'cannot be read'}") from error
 
 
-def _state(taken: Taken, law: OfficeLaw, today: date) -> str:
+def _state(taken: ParsedRight, law: OfficeLaw, today: date) -> str:
     """The state that the register shows on this day: an expiry date can say more than the status."""
     if taken.expires and taken.expires > today:
         return taken.state
@@ -201,17 +203,17 @@ def _lines(reading: Reading, states: Sequence[str], office: str, today: date, *,
     )
     for file in reading.files[: None if every else 10]:
         yield from ("", f"Columns of {file.name}")
-        width = max((len(shortened(name, 100)) for name in file.columns), default=0)
-        yield from (f"  {shortened(name, 100):<{width}}  {field}" for name, field in file.columns.items())
+        width = max((len(truncate(name, 100)) for name in file.columns), default=0)
+        yield from (f"  {truncate(name, 100):<{width}}  {field}" for name, field in file.columns.items())
         if file.unused:
-            yield f"  not used: {listed(map(shortened, file.unused), 30)}"
+            yield f"  not used: {format_short_list(map(truncate, file.unused), 30)}"
     if taken:
         yield from ("", f"Taken, as of {today}")
         words: dict[str, dict[str, None]] = {}
         for one, state in zip(reading.taken, states, strict=True):
             words.setdefault(state, {})[one.status] = None
         for state, count in Counter(states).most_common():
-            said = listed((f"'{shortened(word)}'" for word in words[state] if word), 5)
+            said = format_short_list((f"'{truncate(word)}'" for word in words[state] if word), 5)
             yield f"  {count:>7,}  {state:<12} {f'from {said}' if said else ''}".rstrip()
         kinds = Counter(one.kind for one in reading.taken).most_common()
         yield f"  by kind: {', '.join(f'{count:,} {kind}' for kind, count in kinds)}"
@@ -227,11 +229,11 @@ def _lines(reading: Reading, states: Sequence[str], office: str, today: date, *,
         yield from _refused(reading, every=every)
 
 
-def _owners(taken: Sequence[Taken]) -> Iterator[str]:
+def _owners(taken: Sequence[ParsedRight]) -> Iterator[str]:
     """The extremes, which show a wrong column, a name that is cut in two, and a list that is taken for one name."""
 
     def names(texts: Sequence[str]) -> str:
-        return listed((f"'{shortened(text, 100)}'" for text in texts), 6)
+        return format_short_list((f"'{truncate(text, 100)}'" for text in texts), 6)
 
     counts = Counter(name for one in taken for name in one.owners)
     by_length = sorted(counts, key=len)
@@ -245,19 +247,19 @@ def _owners(taken: Sequence[Taken]) -> Iterator[str]:
         yield f"  co-owned     {len(shared):,}, such as {most.number} by {names(most.owners)}"
 
 
-def _right(one: Taken, state: str, office: str) -> str:
+def _right(one: ParsedRight, state: str, office: str) -> str:
     days = {"filed": one.filed, "registered": one.registered, "expires": one.expires, "fee due": one.fee_due}
     facts = (
-        f"'{shortened(one.words)}'" if one.words else "",
+        f"'{truncate(one.words)}'" if one.words else "",
         f"{one.kind}, {state}",
-        f"of {' and '.join(map(shortened, one.owners))}",
+        f"of {' and '.join(map(truncate, one.owners))}",
         f"classes {' '.join(map(str, one.classes))}" if one.classes else "",
         *(f"{name} {day}" for name, day in days.items() if day),
         f"also at {' '.join(one.territory)}" if one.territory else "",
-        *(f"licensed to {shortened(licence.licensee)}" for licence in one.licences),
-        *(f"pledged to {shortened(pledge.pledgee)}" for pledge in one.pledges),
+        *(f"licensed to {truncate(licence.licensee)}" for licence in one.licences),
+        *(f"pledged to {truncate(pledge.pledgee)}" for pledge in one.pledges),
         *(f"priority {claim.filed}" for claim in one.priorities),
-        *(f"based on {mark.office} {shortened(mark.number)}" for mark in one.basic_marks),
+        *(f"based on {mark.office} {truncate(mark.number)}" for mark in one.basic_marks),
     )
     return f"{right_name(office, one) if office else one.number}  {', '.join(filter(None, facts))}"
 
@@ -285,7 +287,7 @@ def _next_steps(
     reading: Reading, files: Sequence[str], hints: Hints, mapping: str, office: str, today: date
 ) -> Iterator[str]:
     said = {
-        "files": flow([_beside(Path(name)) for name in files]),
+        "files": format_inline_list([_beside(Path(name)) for name in files]),
         "mapping": mapping and quoted(_beside(Path(mapping))),
         **write_fields(MAPPING.fields, hints),
         "unreadable": "skip" if reading.refused else "",

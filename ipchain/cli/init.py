@@ -11,7 +11,7 @@ from ipchain.cli.options import Force, flag
 from ipchain.cli.scenarios import SCHEMA_FILE, example, with_schema, write_files
 from ipchain.errors import UsageError
 from ipchain.scenario.files import NEEDS_SUFFIX
-from ipchain.sentences.visible_text import visible_text
+from ipchain.sentences.visible_text import escape_controls
 
 _FIRST_FILE: Final = "my-question.ipchain.yaml"
 _FIRST: Final = b"""\
@@ -147,11 +147,11 @@ def init(
         raise UsageError(f"{folder} is a file; name a folder to make")
     if file.endswith(NEEDS_SUFFIX):
         write_files(with_schema(folder / file, content, is_needs=True), force=force)
-        print(visible_text(f"Created {folder} with {file} and its schema (for your editor)"))
-        print(visible_text(f"Next: ipchain advise {shlex.quote(str(folder / file))} --open"))
+        print(escape_controls(f"Created {folder} with {file} and its schema (for your editor)"))
+        print(escape_controls(f"Next: ipchain advise {shlex.quote(str(folder / file))} --open"))
         return Exit.HELD
     readme = _README.format(file=file, schema=SCHEMA_FILE).encode()
     write_files({**with_schema(folder / file, content), folder / "README.md": readme}, force=force)
-    print(visible_text(f"Created {folder} with {file}, README.md and {SCHEMA_FILE} (for your editor)"))
-    print(visible_text(f"Next: ipchain run {shlex.quote(str(folder / file))} --open"))
+    print(escape_controls(f"Created {folder} with {file}, README.md and {SCHEMA_FILE} (for your editor)"))
+    print(escape_controls(f"Next: ipchain run {shlex.quote(str(folder / file))} --open"))
     return Exit.HELD

@@ -40,7 +40,7 @@ from ipchain.node.keys.key_store import later_names, next_key, open_key
 from ipchain.node.local_network.state import status_advice
 from ipchain.node.storage.disk import FolderOnDisk
 from ipchain.recovery.record_chain import StoreIdentity
-from ipchain.sentences.visible_text import visible_text
+from ipchain.sentences.visible_text import escape_controls
 from ipchain.trace import AdmissionRefused, EntryExecuted, KeyChanged
 
 TIMEOUT_S: Final = 60
@@ -85,13 +85,13 @@ def rotate_at(
 
     async def hand_over(client: ControlClient, outcome: Outcome) -> Exit:
         if role is KeyRole.RECOVERY:
-            print(visible_text(f"the new recovery key lies in {folder}; keep it offline"))
+            print(escape_controls(f"the new recovery key lies in {folder}; keep it offline"))
         elif (status := await client.standing()).office == office:
             if role is KeyRole.CONSENSUS and recovery is not None and status.may_vote:
                 remember_store(folder, data, StoreIdentity(network, office, change.new))
             await client.take_key(new, role)
         else:
-            print(visible_text(f"{office} holds the new key from its next start on"))
+            print(escape_controls(f"{office} holds the new key from its next start on"))
         entered = await _enter(client, outcome, data, network, signed)
         if role is KeyRole.CONSENSUS and recovery is not None and outcome.ended.is_set():
             note_entered(folder, public_half(new))
@@ -140,7 +140,7 @@ class Outcome:
             self.height = event.height
             self.ended.set()
             if event.contested:
-                print(visible_text(f"contested since the theft: {', '.join(one[:12] for one in event.contested)}"))
+                print(escape_controls(f"contested since the theft: {', '.join(one[:12] for one in event.contested)}"))
 
 
 async def _enter(client: ControlClient, outcome: Outcome, data: Path, network: str, signed: SignedChange) -> Exit:
@@ -162,21 +162,21 @@ async def _enter(client: ControlClient, outcome: Outcome, data: Path, network: s
         path = Path(f"{act.office}-{act.role}-pending.yaml")
         write_files({path: change_text(network, signed).encode()}, force=True)
         print("the office has stored the change, but it is not final: the old key still counts")
-        print(visible_text(f"See who is up with {status_advice(data)}; then: {_enter_command(path, data)}"))
+        print(escape_controls(f"See who is up with {status_advice(data)}; then: {_enter_command(path, data)}"))
         return Exit.NOT_TESTED
     if outcome.reason:
         raise UsageError(f"block {outcome.height} refused the change: {_words(outcome.reason)}")
     if has_ended:
         print(
-            visible_text(
+            escape_controls(
                 f"the key {key}… of {act.office} had ended before; the new one counts after block {outcome.height}"
             )
         )
     else:
-        print(visible_text(f"the key {key}… of {act.office} counts up to block {outcome.height}, and no later"))
+        print(escape_controls(f"the key {key}… of {act.office} counts up to block {outcome.height}, and no later"))
     path = Path(f"{act.office}-{act.role}-after-{outcome.height}.yaml")
     write_files({path: change_text(network, signed).encode()}, force=True)
-    print(visible_text(f"keep {path}: 'ipchain consortium renew' needs it before any later change"))
+    print(escape_controls(f"keep {path}: 'ipchain consortium renew' needs it before any later change"))
     return Exit.HELD
 
 
@@ -334,7 +334,7 @@ def agree(
     others = {**signed.by_others, member: signature_of(signed.change, network, member, key)}
     more = SignedChange(signed.change, signed.by_old, signed.by_new, signed.by_recovery, others)
     write_files({change: change_text(network, more).encode()}, force=True)
-    print(visible_text(f"{office} agrees; {change} is signed by {', '.join(sorted(others))}"))
+    print(escape_controls(f"{office} agrees; {change} is signed by {', '.join(sorted(others))}"))
     return Exit.HELD
 
 
@@ -356,7 +356,9 @@ def _check_folder(folder: Path, network: str, office: OfficeId, role: KeyRole, p
         open_key(folder, network, office, other, passphrase, test_keys=True)
     except KeyRefused as refused:
         if refused.reason == "absent":
-            print(visible_text(f"{folder} has no {other.value} key; {office} must start with all keys in one folder"))
+            print(
+                escape_controls(f"{folder} has no {other.value} key; {office} must start with all keys in one folder")
+            )
         elif refused.reason == "passphrase":
             raise UsageError(
                 f"the keys in {folder} have another passphrase than the recovery key; give both the same with "
@@ -407,14 +409,14 @@ def _written(
     change = signed.change
     path = out or _change_file(change.office, change.role)
     write_files({path: change_text(file.network, signed).encode()}, force=force)
-    print(visible_text(f"made {path}, which contains the signed change"))
+    print(escape_controls(f"made {path}, which contains the signed change"))
     name = shlex.quote(str(path))
     if isinstance(change, RevokeKey) and not signed.by_recovery:
         agree = f"ipchain node agree OFFICE {name} --keys ITS-KEYS"
         options = (" --at-window ITS-DATA" if at_window else " --consortium CONSORTIUM") + " --test-keys" * test_keys
-        print(visible_text(f"Two thirds of the other offices have to sign it: {agree}{options}"))
+        print(escape_controls(f"Two thirds of the other offices have to sign it: {agree}{options}"))
     renew = f"Now: ipchain consortium renew CONSORTIUM {name} --after BLOCK"
-    print(visible_text(f"Then: {_enter_command(path, at_window)}" if at_window else renew))
+    print(escape_controls(f"Then: {_enter_command(path, at_window)}" if at_window else renew))
     return Exit.HELD
 
 

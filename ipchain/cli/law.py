@@ -35,7 +35,7 @@ from ipchain.scenario.data.law_editions import (
     installed_law,
     profiles_under,
 )
-from ipchain.sentences.visible_text import visible_text
+from ipchain.sentences.visible_text import escape_controls
 
 OPEN_DAYS: Final = 30
 _POLL_S: Final = 0.05
@@ -150,7 +150,7 @@ def _show(status: LawStatus, installed: str, command: str, offices: Sequence[Off
         lines += _changes(status.law, installed, offices, new_facts=new_facts)
         lines.append(f"To adopt it: {command} --propose")
     for line in lines:
-        print(visible_text(line))
+        print(escape_controls(line))
 
 
 def _changes(before: str, after: str, offices: Sequence[OfficeId], *, new_facts: bool) -> list[str]:

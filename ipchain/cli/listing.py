@@ -24,7 +24,7 @@ from ipchain.scenario.sections.expectations import ANY_GUARANTEE, BUILT_IN, CHEC
 from ipchain.scenario.sections.faults import FAULT
 from ipchain.scenario.sections.metric_words import ANY_METRIC
 from ipchain.scenario.sections.top_level import TOP
-from ipchain.sentences.visible_text import visible_text
+from ipchain.sentences.visible_text import escape_controls
 
 What = Literal[
     "offices", "models", "faults", "checks", "metrics", "reasons", "examples", "languages", "mappings", "pairs",
@@ -71,7 +71,7 @@ def show(
         print(*remarkable_pairs(), sep="\n", end="\n\n")
     width = max((len(name) for name, _ in rows), default=0)
     for name, meaning in rows:
-        print(visible_text(f"{name:<{width}}  {meaning}"))
+        print(escape_controls(f"{name:<{width}}  {meaning}"))
     return Exit.HELD
 
 

@@ -38,7 +38,7 @@ from ipchain.node.local_network.state import NetworkState, Region, folder_option
 from ipchain.node.presence import is_present
 from ipchain.scenario.loader import load
 from ipchain.scenario.parts import refuse_for_real_offices
-from ipchain.sentences.visible_text import visible_text
+from ipchain.sentences.visible_text import escape_controls
 
 HERE: Final = Path("network")
 
@@ -108,7 +108,7 @@ def up(
         state = set_up(folder, _consortium(folder, scenario, name, consortium), site)
         if no_start:
             for arguments in prepare(folder, state):
-                print(visible_text(f"{state.network} is ready. Its broker is started by: {shlex.join(arguments)}"))
+                print(escape_controls(f"{state.network} is ready. Its broker is started by: {shlex.join(arguments)}"))
             _tell_offices(folder, state)
             return Exit.HELD
         state = bring_up(folder, state)
@@ -119,17 +119,17 @@ def up(
             state = start_gateways(folder, state)
     for one, took_us in rounds.items():
         place = state.place(one)
-        print(visible_text(f"{state.network} is up: {state.make} at {place}, round trip {_milliseconds(took_us)}"))
+        print(escape_controls(f"{state.network} is up: {state.make} at {place}, round trip {_milliseconds(took_us)}"))
     if max(rounds.values()) > SLOW_US:
         print("That is slow: the broker holds small packets back. Mosquitto wants 'set_tcp_nodelay true'.")
     if offices:
-        print(visible_text(f"All offices are connected: {', '.join(state.offices)}"))
+        print(escape_controls(f"All offices are connected: {', '.join(state.offices)}"))
     else:
         _tell_offices(folder, state)
     for office, at in _gateways(folder, state).items():
-        print(visible_text(f"Gateway of {office}: {at or 'ended'}, token in {folder / 'offices' / office / TOKEN}"))
-    print(visible_text(f"Check it:  ipchain network status{folder_option(folder)}"))
-    print(visible_text(f"Stop it:   ipchain network down{folder_option(folder)}"))
+        print(escape_controls(f"Gateway of {office}: {at or 'ended'}, token in {folder / 'offices' / office / TOKEN}"))
+    print(escape_controls(f"Check it:  ipchain network status{folder_option(folder)}"))
+    print(escape_controls(f"Stop it:   ipchain network down{folder_option(folder)}"))
     return Exit.HELD
 
 
@@ -174,16 +174,16 @@ def status(*, folder: Folder = HERE, output: Output = PLAIN) -> Exit:
     elif warnings or not (is_healthy and output.quiet):
         for region, (took_us, reason) in answers.items():
             answer = reason if took_us is None else f"answers, round trip {_milliseconds(took_us)}"
-            print(visible_text(f"{state.network}: {state.make} at {state.place(region)}: {answer}"))
+            print(escape_controls(f"{state.network}: {state.make} at {state.place(region)}: {answer}"))
             for name in (region.name, *region.offices):
                 office = OfficeId(name)
                 health = _health(statuses.get(office), problems.get(office))
-                print(visible_text(f"  {name:<8} {_process(state, running, name)}{health}"))
+                print(escape_controls(f"  {name:<8} {_process(state, running, name)}{health}"))
         for office, address in gateways.items():
             ended = f"has ended; 'ipchain network up --gateways{folder_option(folder)}' starts it"
-            print(visible_text(f"  gateway of {office}: {address or ended}"))
+            print(escape_controls(f"  gateway of {office}: {address or ended}"))
         for warning in warnings:
-            print(visible_text(f"warning: {warning}"))
+            print(escape_controls(f"warning: {warning}"))
     return Exit.HELD if is_healthy else Exit.NOT_HELD
 
 
@@ -195,10 +195,10 @@ def renew(*, folder: Folder = HERE) -> Exit:
         print(f"Renewed all certificates; they are valid until {renew_certificates(folder, state).at:%Y-%m-%d}.")
         serves = {region.name: reload_broker(folder, state, region) for region in state.regions}
     for name, is_served in serves.items():
-        print(visible_text(f"{name} {_RELOADED[is_served]}."))
+        print(escape_controls(f"{name} {_RELOADED[is_served]}."))
     if not has_test_keys(folder, state):
         source = folder / "offices/OFFICE/credentials"
-        print(visible_text(f"Copy {CERTIFICATE} and {AUTHORITY} from {source} into each office's 'credentials'."))
+        print(escape_controls(f"Copy {CERTIFICATE} and {AUTHORITY} from {source} into each office's 'credentials'."))
         print("They are not secret, and the office needs no restart.")
     return Exit.NOT_HELD if False in serves.values() else Exit.HELD
 
@@ -215,10 +215,10 @@ def down(*, folder: Folder = HERE) -> Exit:
     with _writing(folder), locked(folder):
         ended = take_down(folder, require_state(folder))
         others = started_elsewhere(folder, require_state(folder))
-    print(visible_text(f"{state.network} is down; ended: {', '.join(ended) or 'nothing, as nothing ran'}"))
+    print(escape_controls(f"{state.network} is down; ended: {', '.join(ended) or 'nothing, as nothing ran'}"))
     if others:
-        print(visible_text(f"Not started from here, and still running: {', '.join(others)}"))
-    print(visible_text(f"Its folder stays: '{_up_again(folder, state)}' goes on with it."))
+        print(escape_controls(f"Not started from here, and still running: {', '.join(others)}"))
+    print(escape_controls(f"Its folder stays: '{_up_again(folder, state)}' goes on with it."))
     print("For another scenario, use another --folder or delete this one.")
     return Exit.HELD
 
@@ -234,9 +234,9 @@ def revoke(
     require_state(folder)
     with _writing(folder), locked(folder):
         state = end_certificate(folder, require_state(folder), OfficeId(office))
-    print(visible_text(f"the old certificate of {office} is revoked"))
+    print(escape_controls(f"the old certificate of {office} is revoked"))
     print(
-        visible_text(
+        escape_controls(
             f"the new one is in {credentials_of(folder, OfficeId(office)).folder}; send it over a secure channel"
         )
     )
@@ -283,10 +283,12 @@ def _tell_offices(folder: Path, state: NetworkState) -> None:
     if has_test_keys(folder, state):
         print("Run each office in a terminal of its own, or all of them here with --offices:")
     else:
-        print(visible_text(f"Every office needs {folder / CONSORTIUM} and its own {folder / 'offices/*/credentials'}."))
+        print(
+            escape_controls(f"Every office needs {folder / CONSORTIUM} and its own {folder / 'offices/*/credentials'}.")
+        )
         print("Put both beside the office's keys, and start it in that folder:")
     for office in idle:
-        print(visible_text(f"  ipchain {shlex.join(command_of(folder, state, office))}"))
+        print(escape_controls(f"  ipchain {shlex.join(command_of(folder, state, office))}"))
 
 
 def _up_again(folder: Path, state: NetworkState) -> str:

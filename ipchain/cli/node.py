@@ -26,7 +26,7 @@ from ipchain.node.keys import make_keys
 from ipchain.node.keys.cards import NAME
 from ipchain.node.keys.key_file import MODERATE
 from ipchain.node.keys.key_store import FILES, seal_again
-from ipchain.sentences.visible_text import visible_text
+from ipchain.sentences.visible_text import escape_controls
 
 node = App(
     name="node",
@@ -56,9 +56,9 @@ def keygen(
     # The administrator collects one from each office, so this copy has the office in its name.
     named = f"{code}-{NAME}"
     write_files({folder / named: (folder / NAME).read_bytes()}, force=True)
-    print(visible_text(f"made the keys of {code} for '{network}' in {folder}"))
-    print(visible_text(f"  {named}  goes to the network's administrator; its fingerprint is {card.fingerprint}"))
-    print(visible_text(f"  {FILES[KeyRole.RECOVERY]}  replaces lost or stolen keys: move it to an offline medium"))
+    print(escape_controls(f"made the keys of {code} for '{network}' in {folder}"))
+    print(escape_controls(f"  {named}  goes to the network's administrator; its fingerprint is {card.fingerprint}"))
+    print(escape_controls(f"  {FILES[KeyRole.RECOVERY]}  replaces lost or stolen keys: move it to an offline medium"))
     return Exit.HELD
 
 
@@ -82,7 +82,7 @@ def reseal(
     names = seal_again(folder, network, OfficeId(office), old, new, MODERATE)
     if not names:
         raise UsageError(f"there are no keys in {folder}")
-    print(visible_text(f"under the new passphrase now: {', '.join(names)}"))
+    print(escape_controls(f"under the new passphrase now: {', '.join(names)}"))
     return Exit.HELD
 
 

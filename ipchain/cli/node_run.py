@@ -35,7 +35,7 @@ from ipchain.node.start import configure_process, run_node
 from ipchain.node.storage.disk import check_access
 from ipchain.node.storage.errors import StorageStopped
 from ipchain.recovery.record_chain import StoreIdentity
-from ipchain.sentences.visible_text import visible_text
+from ipchain.sentences.visible_text import escape_controls
 
 EXITS: Final = (
     "Exit codes: 0 stopped as requested, 2 wrong usage, 4 a problem with permissions, keys, broker or store, "
@@ -132,7 +132,7 @@ def run(
         with present(data), configure_process():
             asyncio.run(run_node(config, identity, log, ready))
     except StorageStopped as error:
-        print(visible_text(f"ipchain: the store of {me} failed: {error}"), file=sys.stderr)
+        print(escape_controls(f"ipchain: the store of {me} failed: {error}"), file=sys.stderr)
         print(f"(exit {error.exit_code})", file=sys.stderr)
         drain_log()
         # At once: closing a store that failed would write to its disk again.

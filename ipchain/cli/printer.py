@@ -22,8 +22,8 @@ from ipchain.report.document.terminal import Terminal, find_width
 from ipchain.report.github import annotations, is_github
 from ipchain.report.summary import together
 from ipchain.report.terminal import ShownRun, conclusion, failures, header, one_of_several, one_run
-from ipchain.scenario.reading.figures import span_text
-from ipchain.sentences.visible_text import visible_text
+from ipchain.scenario.reading.figures import format_duration
+from ipchain.sentences.visible_text import escape_controls
 from ipchain.version import VERSION
 
 _UNWATCHED_US: Final = 30 * SECOND
@@ -37,7 +37,7 @@ def transport_label(settings: RunSettings, duration_us: Micros | None = None) ->
     label = f"live over {settings.transport}" + ("" if settings.speed == 1 else f", speed {settings.speed}")
     if settings.speed == "max" or duration_us is None:
         return label
-    takes = span_text(ceil(duration_us / settings.speed / SECOND) * SECOND)
+    takes = format_duration(ceil(duration_us / settings.speed / SECOND) * SECOND)
     faster = "a higher --speed" if settings.transport in BY_PROCESSES else "--speed max"
     if settings.transport in BY_PROCESSES and settings.speed == 1:
         faster = "--speed 5"
@@ -82,7 +82,7 @@ class Printer:
     @contextmanager
     def progress_display(self, planned: PlannedRun) -> Iterator[progress.RunDisplay]:
         """The progress display of this run. In a pipe it goes to standard error, so that the answer comes first."""
-        name = "running" if self._alone else f"{visible_text(Path(planned.scenario).name)} seed {planned.seed}"
+        name = "running" if self._alone else f"{escape_controls(Path(planned.scenario).name)} seed {planned.seed}"
         if self.output.quiet:
             yield progress.RunDisplay(progress.silence)
         elif self._is_live:

@@ -10,7 +10,7 @@ from ipchain.cli.options import flag
 from ipchain.errors import NothingToRun, UsageError
 from ipchain.node.recording import SUFFIX
 from ipchain.node.replay import Difference, replay
-from ipchain.sentences.visible_text import visible_text
+from ipchain.sentences.visible_text import escape_controls
 from ipchain.version import code_sha256
 
 
@@ -30,14 +30,16 @@ def replay_lives(
     for path in paths:
         played = replay(path, model)
         if played.difference is None:
-            print(visible_text(f"{path.name}: {played.inputs:,} inputs, {played.effects:,} effects, all as recorded"))
+            print(
+                escape_controls(f"{path.name}: {played.inputs:,} inputs, {played.effects:,} effects, all as recorded")
+            )
             if played.left or not played.inputs:
                 code = code or Exit.NOT_TESTED
-                print(visible_text(f"  NOT TESTED  {_untested(played.left)}"))
+                print(escape_controls(f"  NOT TESTED  {_untested(played.left)}"))
         else:
             code = Exit.NOT_HELD
             for line in _told(played.difference, path.name):
-                print(visible_text(line))
+                print(escape_controls(line))
             if not played.opening.code_sha256 and not model:
                 raise UsageError(
                     f"{path} was made by an earlier version, whose protocol code acts otherwise at this input; "

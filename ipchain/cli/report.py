@@ -13,7 +13,7 @@ from ipchain.errors import UsageError
 from ipchain.report.page.sections import Reader
 from ipchain.report.rewrite import USUAL_READER, write_page_again
 from ipchain.sentences.catalogue import language_of
-from ipchain.sentences.visible_text import visible_text
+from ipchain.sentences.visible_text import escape_controls
 
 _RUNS: Final = Path("runs")
 
@@ -34,7 +34,7 @@ def report(
     """Write the page of a run again, in another language or for another reader."""
     language = language_of(lang) if lang else None
     path = write_page_again(_folder(run, runs), language, reader, output)
-    print(visible_text(str(path)))
+    print(escape_controls(str(path)))
     if open_it:
         show(path)
     return Exit.HELD
@@ -51,7 +51,7 @@ def try_to_show(path: Path) -> None:
     try:
         show(path)
     except UsageError as error:
-        print(visible_text(str(error)), file=sys.stderr)
+        print(escape_controls(str(error)), file=sys.stderr)
 
 
 def _folder(run: Path, runs: Path) -> Path:

@@ -36,7 +36,7 @@ from ipchain.scenario.loader import cell_of, cells_of, load_text, text_of
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.comparison import MOST_RUNS
 from ipchain.sentences.catalogue import language_of
-from ipchain.sentences.visible_text import visible_text
+from ipchain.sentences.visible_text import escape_controls
 from ipchain.version import VERSION, code_sha256, is_earlier_release
 
 _MOST_NAMED: Final = 5
@@ -111,7 +111,7 @@ class ArchivedRun(StoredRun):
             if not self.other_build and register.parsed_by == VERSION:
                 raise DamagedRun(f"{self._folder} is damaged: its records of {office} are not those of its files")
             warning = f"this version parses the register files of {office} differently ('ipchain import' shows how)"
-            print(visible_text(f"warning: {warning}; {self._name} keeps its stored records"), file=sys.stderr)
+            print(escape_controls(f"warning: {warning}; {self._name} keeps its stored records"), file=sys.stderr)
 
     def _check_size(self) -> None:
         """Check both texts that may be played."""

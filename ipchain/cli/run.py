@@ -42,10 +42,10 @@ from ipchain.scenario.loader import cells_of
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import models_of, promise_of_models
 from ipchain.scenario.sections.comparison import describe_comparison
-from ipchain.sentences.amounts import counted
+from ipchain.sentences.amounts import format_count
 from ipchain.sentences.catalogue import language_of
-from ipchain.sentences.moments import clock
-from ipchain.sentences.visible_text import as_json, visible_text
+from ipchain.sentences.moments import format_run_time
+from ipchain.sentences.visible_text import as_json, escape_controls
 
 if TYPE_CHECKING:
     from ipchain.cli.reproduce import Reproduction
@@ -67,30 +67,30 @@ def print_plan(
     for run, scenario in planned:
         if run.scenario not in told:
             told.add(run.scenario)
-            print(visible_text(f"{scenario.title} ({run.scenario})"))
+            print(escape_controls(f"{scenario.title} ({run.scenario})"))
             print(f"  {promise_of_models(scenario)}")
-            print(f"  {len(scenario.expect)} expectations, {clock(scenario.duration_us)} simulated")
+            print(f"  {len(scenario.expect)} expectations, {format_run_time(scenario.duration_us)} simulated")
             for line in timeline(scenario):
-                print(visible_text(f"  {line}"))
+                print(escape_controls(f"  {line}"))
         print(f"  seed {run.seed}")
     for comparison in comparisons:
         _tell_comparison(comparison)
     count = len(planned) + sum(len(one.cells) * len(one.seeds) for one in comparisons)
-    runs_word = counted(count, "run")
+    runs_word = format_count(count, "run")
     cost = in_turn([*(estimate(scenario) for _, scenario in planned), *map(_comparison_cost, comparisons)])
     print(f"Simulated on one processor, this needs roughly {cost}.")
-    print(visible_text(f"{runs_word} would be kept below {runs}. Nothing was run."))
+    print(escape_controls(f"{runs_word} would be kept below {runs}. Nothing was run."))
     return Exit.HELD
 
 
 def _tell_comparison(comparison: PlannedComparison) -> None:
     scenario = comparison.scenario
-    print(visible_text(f"{scenario.title} ({comparison.named})"))
+    print(escape_controls(f"{scenario.title} ({comparison.named})"))
     for line in describe_comparison(comparison.comparing):
-        print(visible_text(f"  {line}"))
+        print(escape_controls(f"  {line}"))
     print(f"  now: {len(comparison.cells)} cells, {len(comparison.seeds)} seeds")
     for line in timeline(scenario):
-        print(visible_text(f"  {line}"))
+        print(escape_controls(f"  {line}"))
 
 
 def _comparison_cost(comparison: PlannedComparison) -> Estimate:
@@ -365,9 +365,9 @@ def _find_problems(
 ) -> Iterator[str]:
     """Yield the reasons for a non-zero exit code that the checks of the finished runs may not show."""
     if len(reports.runs) < planned:
-        yield f"Not started: {planned - len(reports.runs)} of {counted(planned, 'run')}."
+        yield f"Not started: {planned - len(reports.runs)} of {format_count(planned, 'run')}."
     if len(reports.comparisons) < comparisons:
-        yield f"Not started: {comparisons - len(reports.comparisons)} of {counted(comparisons, 'comparison')}."
+        yield f"Not started: {comparisons - len(reports.comparisons)} of {format_count(comparisons, 'comparison')}."
     if Exit.INTERRUPTED in [done.code for done in reports.runs] + [done.code for done in reports.comparisons]:
         yield "The command was interrupted."
     for archive in archives:

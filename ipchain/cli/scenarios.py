@@ -18,7 +18,7 @@ from ipchain.scenario.describing.json_schema import SCHEMA_ID, scenario_schema
 from ipchain.scenario.files import NEEDS_SUFFIX, shipped_cases, shipped_needs, shipped_scenarios
 from ipchain.scenario.loader import load
 from ipchain.scenario.needs import reading
-from ipchain.sentences.visible_text import visible_text
+from ipchain.sentences.visible_text import escape_controls
 
 SCHEMA_FILE: Final = "ipchain.schema.json"
 
@@ -105,5 +105,5 @@ def copy(
     is_needs = file.endswith(NEEDS_SUFFIX)
     write_files(with_schema(target, content, is_needs=is_needs) | beside, force=force)
     verb = "advise" if is_needs else "run"
-    print(visible_text(f"{target} is yours to change. Run it: ipchain {verb} {shlex.quote(str(target))}"))
+    print(escape_controls(f"{target} is yours to change. Run it: ipchain {verb} {shlex.quote(str(target))}"))
     return Exit.HELD

@@ -28,13 +28,13 @@ from ipchain.errors import ComputerError, UsageError
 from ipchain.names import RightId
 from ipchain.node.control_messages import EntryTold, RightTold
 from ipchain.node.local_network.state import status_advice
-from ipchain.problems import shortened
+from ipchain.problems import truncate
 from ipchain.rights.items import Deposited
 from ipchain.rights.lifecycle import PHASE, Phase, State
 from ipchain.rights.view import LicenceView, RightView
-from ipchain.sentences.amounts import counted
+from ipchain.sentences.amounts import format_count
 from ipchain.sentences.sentence import Count
-from ipchain.sentences.visible_text import visible_text
+from ipchain.sentences.visible_text import escape_controls
 
 
 def show(
@@ -56,7 +56,7 @@ def show(
     try:
         right.encode()
     except UnicodeEncodeError:
-        raise UsageError(f"'{shortened(right)}' cannot be read; write a text") from None
+        raise UsageError(f"'{truncate(right)}' cannot be read; write a text") from None
 
     async def ask() -> Exit:
         async with connect_when_ready(place) as client:
@@ -69,10 +69,12 @@ def show(
             shown = {"on": read.on, "height": read.height, "right": read.view, "entries": read.entries}
             print_json(msgspec.json.encode(shown))
         elif read.view is None:
-            print(visible_text(f"{office} knows no right '{right}'; its ledger has {_blocks(read)}"))
+            print(escape_controls(f"{office} knows no right '{right}'; its ledger has {_blocks(read)}"))
         else:
-            print("\n".join(visible_text(line) for line in _lines(read.view, read)))
-            print(visible_text(f"  by the copy of {office}, which has {_blocks(read)}; simulated law, no legal effect"))
+            print("\n".join(escape_controls(line) for line in _lines(read.view, read)))
+            print(
+                escape_controls(f"  by the copy of {office}, which has {_blocks(read)}; simulated law, no legal effect")
+            )
         return Exit.HELD if read.view is not None else Exit.NOT_HELD
 
     try:
@@ -82,7 +84,7 @@ def show(
 
 
 def _blocks(read: RightTold) -> str:
-    return counted(Count(read.height), "block")
+    return format_count(Count(read.height), "block")
 
 
 def _lines(view: RightView, read: RightTold) -> Iterator[str]:
@@ -100,7 +102,7 @@ def _lines(view: RightView, read: RightTold) -> Iterator[str]:
     yield from (f"  {line}" for line in _items(view))
     for deposit in view.deposits:
         yield f"  {deposit.office}  {'; '.join(_deposit(deposit, read.on))}"
-    entries = counted(len(view.history), "entry", "entries")
+    entries = format_count(len(view.history), "entry", "entries")
     yield f"  {entries}, the newest by {view.newest_entry.office} in block {view.newest_entry.height}"
 
 

@@ -22,7 +22,7 @@ from ipchain.errors import UsageError
 from ipchain.experiment.comparisons.workers import WorkerPool
 from ipchain.experiment.explanation import explanation, explanation_of_error
 from ipchain.experiment.runner import Signatures, run_through
-from ipchain.problems import ScenarioError, shortened
+from ipchain.problems import ScenarioError, truncate
 from ipchain.report.folder import ready, write_whole
 from ipchain.scenario.completing.guarantees import built_in_guarantees
 from ipchain.scenario.files import SUFFIX
@@ -30,8 +30,8 @@ from ipchain.scenario.loader import cells_of, load
 from ipchain.scenario.parts import ledgers_of, link_guarantees
 from ipchain.search.shrinking.reproduction import CRASH, PLUGIN_CRASH, failure
 from ipchain.search.shrinking.shrink import Shrunk, shrink
-from ipchain.sentences.visible_text import visible_text
-from ipchain.suggestions import did_you_mean, listed
+from ipchain.sentences.visible_text import escape_controls
+from ipchain.suggestions import did_you_mean, format_short_list
 
 REGRESSIONS: Final = Path("regressions")
 _ELSEWHERE: Final = "another folder with --folder DIR"
@@ -61,8 +61,8 @@ def shrink_scenario(
     known = {CRASH, PLUGIN_CRASH, *(one.id for one in scenarios[0].expect), *link_guarantees(scenarios[0])}
     known.update(*map(built_in_guarantees, ledgers_of(scenarios[0])))
     if check and check not in known:
-        hint = did_you_mean(check, known) or f"checks: {listed(sorted(known))}"
-        raise UsageError(f"{file} has no check '{shortened(check)}'; {hint}")
+        hint = did_you_mean(check, known) or f"checks: {format_short_list(sorted(known))}"
+        raise UsageError(f"{file} has no check '{truncate(check)}'; {hint}")
     ready(folder, _ELSEWHERE)
     deadline = Deadline.after(budget_us * 9 // 10)  # the rest is for tidying and verifying the result
     stream = sys.stderr if output.json else sys.stdout
@@ -79,7 +79,7 @@ def shrink_scenario(
     with suppress(OSError):
         folder.rmdir()  # only if it is empty
     what = f"'{check}' does not break" if check else "no check breaks"
-    print(visible_text(f"{file}: {what}, so there is nothing to shrink"), file=stream)
+    print(escape_controls(f"{file}: {what}, so there is nothing to shrink"), file=stream)
     if output.json:
         print_json(msgspec.json.encode({"file": None}))
     return Exit.NOT_TESTED
@@ -130,4 +130,4 @@ def describe(small: Shrunk, path: Path, diagram: Diagram | None = None) -> str:
         *(("", *(f"  {line}" for line, _ in diagram.lines()), "") if diagram else ()),
         f"  Reproduce: ipchain run {shlex.quote(str(path))}{allowed}",
     )
-    return "\n".join(map(visible_text, lines))
+    return "\n".join(map(escape_controls, lines))

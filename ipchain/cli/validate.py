@@ -13,7 +13,7 @@ from ipchain.cli.options import PLAIN, Output, flag
 from ipchain.errors import UsageError
 from ipchain.experiment.validation.catalogue import MEASUREMENTS, rerun
 from ipchain.experiment.validation.rows import Measurement, Rerun
-from ipchain.problems import shortened
+from ipchain.problems import truncate
 from ipchain.report.document.terminal import Terminal
 from ipchain.report.validation import as_values, begun, conclusion, done, lines_while_it_runs
 
@@ -57,6 +57,6 @@ def _chosen(only: str) -> tuple[Measurement, ...]:
     for name in names:
         if name not in MEASUREMENTS:
             raise UsageError(
-                f"--only names '{shortened(name)}', which is no measurement; there are {', '.join(MEASUREMENTS)}"
+                f"--only names '{truncate(name)}', which is no measurement; there are {', '.join(MEASUREMENTS)}"
             )
     return tuple(MEASUREMENTS[name] for name in names)

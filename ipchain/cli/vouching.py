@@ -28,7 +28,7 @@ from ipchain.interop.consortium_keys import SUFFIX, read_keys
 from ipchain.node.certifying import with_voucher_of
 from ipchain.node.control_client import ControlClient
 from ipchain.report.verification import bytes_of, fingerprint_of, verify_certificate
-from ipchain.sentences.visible_text import visible_text
+from ipchain.sentences.visible_text import escape_controls
 
 
 def vouch(
@@ -52,7 +52,7 @@ def vouch(
             text = certificate_text(await with_voucher_of(client, shown, read_keys(known)))
         write_files({file: text}, force=True)
         found = verify_certificate(text, known)
-        print(visible_text(f"added the voucher of {office} to {file}"))
+        print(escape_controls(f"added the voucher of {office} to {file}"))
         print(found.headline)
         return EXITS[found.verdict]
 
@@ -76,7 +76,7 @@ def keys(
         known = read_keys(text)
         path = out or Path(known.network + SUFFIX)
         write_files({path: text}, force=force)
-        print(visible_text(f"made {path}, as of block {known.height}; its fingerprint is {fingerprint_of(known)}"))
+        print(escape_controls(f"made {path}, as of block {known.height}; its fingerprint is {fingerprint_of(known)}"))
         return Exit.HELD
 
     return answered(office, exchange())

@@ -31,7 +31,7 @@ from ipchain.consensus.core import (
 from ipchain.encoding import encode
 from ipchain.ledger.block import Batch
 from ipchain.names import Height, Micros, OfficeId
-from ipchain.plugins.mistakes import PluginError, called, misbehaved, raised
+from ipchain.plugins.mistakes import PluginError, call_plugin, make_plugin_error, raised
 from ipchain.plugins.plugin import Plugin
 from ipchain.trace import LeaderChosen, RoundEntered, SteppedDown, VoteCast
 from ipchain.trace.events import KINDS, ROUNDS_RESTART
@@ -72,9 +72,9 @@ class DurableState(Value, frozen=True):
 
 def declared_state(plugin: str, value: object) -> DurableState | None:
     """What a message or record of this plugin declares. Raises PluginError."""
-    state = called(plugin, getattr, value, "durable_state") if hasattr(type(value), "durable_state") else None
+    state = call_plugin(plugin, getattr, value, "durable_state") if hasattr(type(value), "durable_state") else None
     if state is not None and not isinstance(state, DurableState):
-        raise misbehaved(plugin, "'durable_state' is a property that gives a DurableState or None", type(value))
+        raise make_plugin_error(plugin, "'durable_state' is a property that gives a DurableState or None", type(value))
     return state
 
 
@@ -101,11 +101,13 @@ def _declared(plugin: Plugin, attribute: str) -> tuple[type, ...]:
     if not isinstance(kinds, tuple | list) or not all(
         isinstance(kind, type) and issubclass(kind, Struct) and kind.__struct_config__.array_like for kind in kinds
     ):
-        raise misbehaved(plugin.name, f"'{attribute}' is a tuple of classes that derive from extend.Value", None)
+        raise make_plugin_error(plugin.name, f"'{attribute}' is a tuple of classes that derive from extend.Value", None)
     if len({kind.__name__ for kind in kinds}) < len(kinds) or len(kinds) > _MOST_MESSAGES:
-        raise misbehaved(plugin.name, f"'{attribute}' has at most {_MOST_MESSAGES} classes of different names", None)
+        raise make_plugin_error(
+            plugin.name, f"'{attribute}' has at most {_MOST_MESSAGES} classes of different names", None
+        )
     for kind in kinds:
-        called(plugin.name, msgspec.msgpack.Decoder, kind)
+        call_plugin(plugin.name, msgspec.msgpack.Decoder, kind)
     return tuple(kinds)
 
 
@@ -146,11 +148,11 @@ class PluginCore:
         self._now, self._inputs = -1, 0
         self._committed = context.history.height
         recovered = tuple(
-            called(plugin.name, self._records[one.kind].decode, one.body) if isinstance(one, PluginRecord) else one
+            call_plugin(plugin.name, self._records[one.kind].decode, one.body) if isinstance(one, PluginRecord) else one
             for one in context.recovered
             if variant_of or isinstance(one, PluginRecord)
         )
-        self._core = called(plugin.name, plugin.code(), replace(context, recovered=recovered), settings)
+        self._core = call_plugin(plugin.name, plugin.code(), replace(context, recovered=recovered), settings)
 
     def start(self, now: Micros) -> Sequence[Effect]:
         """Forward a start."""
@@ -171,10 +173,12 @@ class PluginCore:
         handles = next(vars(one) for one in type(self._core).__mro__ if one is object or "receive" in vars(one))
         if self._package is None or "fast_path" not in handles:
             return fallback
-        counted = called(self._name, self._core.fast_path, lambda *_: None)
+        counted = call_plugin(self._name, self._core.fast_path, lambda *_: None)
 
         def receive(now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
-            return fallback(now, sender, message) if called(self._name, counted, now, sender, message) is None else ()
+            return (
+                fallback(now, sender, message) if call_plugin(self._name, counted, now, sender, message) is None else ()
+            )
 
         return receive
 
@@ -196,17 +200,17 @@ class PluginCore:
         """The core's own status. A core without one has no leader."""
         if not hasattr(type(self._core), "status") and not hasattr(self._core, "status"):
             return CoreStatus("member", 0, None, self._context.history.height)
-        status = called(self._name, getattr, self._core, "status")
+        status = call_plugin(self._name, getattr, self._core, "status")
         if not isinstance(status, CoreStatus) or type(status.round) is not int:
             what = "'status' is a property that gives CoreStatus(role, round, leader, committed)"
-            raise misbehaved(self._name, what, status)
+            raise make_plugin_error(self._name, what, status)
         return status
 
     def _handle(self, method: str, now: Micros, *arguments: object) -> list[Effect]:
-        handler: Callable[..., Any] = called(self._name, _method, self._core, method)
+        handler: Callable[..., Any] = call_plugin(self._name, _method, self._core, method)
         self._now, self._inputs = now, self._inputs + 1 if now == self._now else 1
         if self._inputs > _MOST_AT_ONCE:
-            raise misbehaved(self._name, f"no time passes between {_MOST_AT_ONCE:,} inputs", handler)
+            raise make_plugin_error(self._name, f"no time passes between {_MOST_AT_ONCE:,} inputs", handler)
         self._committed = self._context.history.height
         given: Iterable[object] = ()
         effects: list[Effect] = []
@@ -217,7 +221,7 @@ class PluginCore:
                 if isinstance(effect, Send | Broadcast):
                     effects += self._vote_in(effect.message, effects)
         except _WrongEffect as wrong:
-            raise misbehaved(self._name, str(wrong), given if hasattr(given, "gi_frame") else handler) from None
+            raise make_plugin_error(self._name, str(wrong), given if hasattr(given, "gi_frame") else handler) from None
         except (MemoryError, PluginError):
             raise
         except (Exception, SystemExit) as error:

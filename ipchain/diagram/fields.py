@@ -10,7 +10,7 @@ from typing import Any, Final
 from msgspec import Struct
 
 from ipchain.ledger.block import Batch
-from ipchain.problems import shortened
+from ipchain.problems import truncate
 
 DIGEST_BYTES: Final = 32
 SIGNATURE_BYTES: Final = 64
@@ -41,7 +41,7 @@ def is_signature(value: object) -> bool:
 def own_words(message: Struct) -> str:
     """What a message of opaque bytes `says` of itself; empty for any other."""
     is_opaque = isinstance(getattr(message, "data", None), bytes)
-    return shortened(str(getattr(message, "says", "")).strip(), _LONGEST_WORDS) if is_opaque else ""
+    return truncate(str(getattr(message, "says", "")).strip(), _LONGEST_WORDS) if is_opaque else ""
 
 
 class Writer:
@@ -97,7 +97,7 @@ class Writer:
             case tuple() | list():
                 return self._list(self._items(value, said, depth + 1))
             case _:
-                return shortened(repr(value)[1:-1] if type(value) is str else str(value))
+                return truncate(repr(value)[1:-1] if type(value) is str else str(value))
 
     def _signer_field(self, value: object) -> str:
         if not isinstance(value, Struct) or not any(is_signature(one) for _, one in fields_of(value)):

@@ -16,7 +16,7 @@ from ipchain.sentences.catalogue import ENGLISH, Language
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.sentence import Section
 
-say: Final = Section("messages")
+diagram_sentence: Final = Section("messages")
 
 SENDS: Final = "o"
 READS: Final = "*"
@@ -83,7 +83,7 @@ class Diagram(Struct, frozen=True, kw_only=True):
     def legend(self) -> list[tuple[str, LocalizedText]]:
         """The marks that occur, each with its meaning."""
         used = {mark for row in self.rows for mark in row.marks}
-        return [(mark, say(f"mark-{key}").stored()) for mark, key in MEANINGS.items() if mark in used]
+        return [(mark, diagram_sentence(f"mark-{key}").stored()) for mark, key in MEANINGS.items() if mark in used]
 
     def lines(self, language: Language = ENGLISH) -> Iterator[tuple[str, Tone]]:
         """The whole diagram as lines of text."""

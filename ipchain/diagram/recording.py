@@ -69,7 +69,7 @@ class Send:
 
 
 @dataclass(slots=True, eq=False)
-class Fact:
+class DiagramEvent:
     """An event of the trace, or a sentence. `office` is None for an event of the whole run."""
 
     place: int
@@ -98,16 +98,16 @@ class Recording:
         self._lies = [] if lies is None else lies
         self._told: dict[tuple[OfficeId, OfficeId, int], Lie] = {}
         self._moments = sorted(moments, reverse=True)
-        self._kept: list[Send | Fact] = []
-        self._older: dict[tuple[type, str | None], Fact] = {}
+        self._kept: list[Send | DiagramEvent] = []
+        self._older: dict[tuple[type, str | None], DiagramEvent] = {}
         """Of the events that were dropped, the last of each kind for each office or fault."""
-        self._latest: deque[Send | Fact] = deque()
+        self._latest: deque[Send | DiagramEvent] = deque()
         self._size = self._place = 0
         self._steps: dict[OfficeId, Step] = {}
         self._under_way: dict[tuple[OfficeId, OfficeId, int], list[Copy]] = {}
 
     @property
-    def entries(self) -> list[Send | Fact]:
+    def entries(self) -> list[Send | DiagramEvent]:
         """All that it has kept, in order."""
         return sorted((*self._kept, *self._older.values(), *self._latest), key=lambda entry: entry.place)
 
@@ -165,13 +165,13 @@ class Recording:
                 is_it = (what.sender, what.kind) == (cause.send.office, type(cause.send.message).__name__)
                 cause.refusal = what.reason if is_it else cause.refusal
         self._place += 1
-        self._add(Fact(self._place, now, office, what, step))
+        self._add(DiagramEvent(self._place, now, office, what, step))
 
-    def ends_with(self, error: str) -> Fact:
+    def ends_with(self, error: str) -> DiagramEvent:
         """The latest input raised an error."""
         office, step = max(self._steps.items(), key=lambda item: item[1].place)
         self._place += 1
-        self._add(fact := Fact(self._place, step.at_us, office, OfficeHalted(office, error), step))
+        self._add(fact := DiagramEvent(self._place, step.at_us, office, OfficeHalted(office, error), step))
         return fact
 
     def _send(self, now: Micros, sender: OfficeId, message: Message, lie: Lie | None) -> Send:
@@ -200,7 +200,7 @@ class Recording:
             del self._under_way[key]
         return first
 
-    def _add(self, entry: Send | Fact) -> None:
+    def _add(self, entry: Send | DiagramEvent) -> None:
         while self._moments and self._moments[-1] < entry.at_us:
             self._moments.pop()
             self._kept += self._latest

@@ -16,12 +16,25 @@ from msgspec import Struct
 from ipchain.adversary.lies import Lie, changes
 from ipchain.adversary.message_parts import walk
 from ipchain.diagram.fields import Writer, fields_of, is_signature, own_words
-from ipchain.diagram.model import ACTS, DOWN, LATE, LOST, READS, REFUSES, SENDS, UP, Diagram, Row, Tone, say
-from ipchain.diagram.recording import Copy, Fact, Recording, Send, Step, body_of
+from ipchain.diagram.model import (
+    ACTS,
+    DOWN,
+    LATE,
+    LOST,
+    READS,
+    REFUSES,
+    SENDS,
+    UP,
+    Diagram,
+    Row,
+    Tone,
+    diagram_sentence,
+)
+from ipchain.diagram.recording import Copy, DiagramEvent, Recording, Send, Step, body_of
 from ipchain.diagram.selection import Chosen, Rank, Selection
 from ipchain.encoding import encode
 from ipchain.names import Micros, OfficeId
-from ipchain.problems import printable, shortened
+from ipchain.problems import printable, truncate
 from ipchain.sentences.localized import LocalizedText, in_every_language
 from ipchain.sentences.sentence import translate
 from ipchain.trace import (
@@ -90,15 +103,17 @@ def diagram_of(
         if sum(line.height for line in lines) > MOST_LINES:
             lines = _merged(lines)
         wanted, lines = len(lines), _most_important(lines)
-        notes += [say("merged")] * any(len(line.senders) > 1 for line in lines)
-        notes += [say("too-many", count=wanted - len(lines))] * (wanted > len(lines))
+        notes += [diagram_sentence("merged")] * any(len(line.senders) > 1 for line in lines)
+        notes += [diagram_sentence("too-many", count=wanted - len(lines))] * (wanted > len(lines))
         shown = {copy for line in lines for copy in line.copies if not _is_kept_back(copy.send)}
-        notes.insert(0, say("left-out", shown=len(shown), sent=recording.copies_sent))
-        notes += [say("long-run")] * (not recording.is_whole)
+        notes.insert(0, diagram_sentence("left-out", shown=len(shown), sent=recording.copies_sent))
+        notes += [diagram_sentence("long-run")] * (not recording.is_whole)
     lanes = _lanes(lines, offices, selection.waiting)
     if others := len(offices) - len(lanes):
-        notes.append(say("other-lanes", count=others))
-    stops = [one for one in entries if isinstance(one, Fact) and isinstance(one.what, OfficeStopped | OfficeStarted)]
+        notes.append(diagram_sentence("other-lanes", count=others))
+    stops = [
+        one for one in entries if isinstance(one, DiagramEvent) and isinstance(one.what, OfficeStopped | OfficeStarted)
+    ]
     return Diagram(
         check=check,
         title=stored(title),
@@ -117,13 +132,13 @@ def _is_kept_back(send: Send) -> bool:
     return send.lie is not None and send.lie.told is None
 
 
-def _cause(fact: Fact, key: str) -> str:
+def _cause(fact: DiagramEvent, key: str) -> str:
     """Marks an event of the violation, with the message that its office had just read."""
     if fact.step.cause is None or isinstance(fact.what, OfficeStarted | LedgerShown):
-        return say(key)
+        return diagram_sentence(key)
     send = fact.step.cause.send
     kind = own_words(body_of(send.message)).partition(" ")[0] or type(send.message).__name__
-    return say(f"{key}-after", kind=kind, sender=send.office)
+    return diagram_sentence(f"{key}-after", kind=kind, sender=send.office)
 
 
 def _merged(lines: Sequence[_Line]) -> list[_Line]:
@@ -158,7 +173,9 @@ def _lanes(lines: Sequence[_Line], offices: Sequence[OfficeId], waiting: Sequenc
     return [office for office in offices if office in wanted]
 
 
-def _row(line: _Line, lanes: Sequence[OfficeId], stops: Sequence[Fact], *, has_others: bool, has_clock: bool) -> Row:
+def _row(
+    line: _Line, lanes: Sequence[OfficeId], stops: Sequence[DiagramEvent], *, has_others: bool, has_clock: bool
+) -> Row:
     is_down = {one.office: isinstance(one.what, OfficeStopped) for one in stops if one.place < line.place}
     marks = [line.marks.get(office, DOWN if is_down.get(office) else UP) for office in lanes]
     if has_others:
@@ -169,7 +186,7 @@ def _row(line: _Line, lanes: Sequence[OfficeId], stops: Sequence[Fact], *, has_o
     if len(line.senders) > 1 or has_others:
         missed = sorted({f"{copy.send.office}>{copy.receiver}" for copy in line.copies if copy.is_lost})
         some = " ".join(missed[:MOST_LANES]) + " ..." * (len(missed) > MOST_LANES)
-        remarks = [*remarks, *[say("lost-between", count=len(missed), pairs=some)] * bool(missed)]
+        remarks = [*remarks, *[diagram_sentence("lost-between", count=len(missed), pairs=some)] * bool(missed)]
     return Row(line.at_us if has_clock else None, "".join(marks), stored(text), tuple(map(stored, remarks)), line.tone)
 
 
@@ -210,14 +227,16 @@ class _Wording:
     def _message(self, chosen: Chosen, send: Send) -> Iterator[_Line]:
         """The row of a message, and one for each copy that is read late."""
         text = self._write.message(body_of(send.message), send.office)
-        text = shortened(text, _LONGEST_TEXT)
+        text = truncate(text, _LONGEST_TEXT)
         line = _Line(send.place, send.at_us, chosen.rank, {}, text, senders=[send.office], copies=list(chosen.copies))
         refusals: dict[str, list[OfficeId]] = {}
         for copy in chosen.copies:
             mark = LOST if copy.is_lost else LATE if copy.read is None else REFUSES if copy.refusal else READS
             if copy.read is not None and self._is_late(copy, copy.read):
                 if copy.read.place <= self._selection.last.get(copy.receiver, 0):
-                    said = say("reads-late", office=copy.receiver, sender=send.office, message=shortened(text))
+                    said = diagram_sentence(
+                        "reads-late", office=copy.receiver, sender=send.office, message=truncate(text)
+                    )
                     waiting = self._selection.waiting
                     rank = Rank.ASIDE if waiting and copy.receiver not in waiting else chosen.rank
                     yield _Line(copy.read.place, copy.read.at_us, rank, {copy.receiver: mark}, said)
@@ -229,7 +248,9 @@ class _Wording:
         if send.lie is not None:
             line.tone = "lie"
             line.remarks += self._lie(send, send.lie)
-        line.remarks += [say("refused", offices=tuple(by), reason=reason) for reason, by in refusals.items()]
+        line.remarks += [
+            diagram_sentence("refused", offices=tuple(by), reason=reason) for reason, by in refusals.items()
+        ]
         yield line
 
     def _is_late(self, copy: Copy, read: Step) -> bool:
@@ -251,41 +272,51 @@ class _Wording:
 
     def _lie(self, send: Send, lie: Lie) -> Iterator[str]:
         if lie.told is None or lie.truth is None:
-            yield say("lie-kept-back" if lie.told is None else "lie-added", office=send.office, how=lie.how)
+            yield diagram_sentence(
+                "lie-kept-back" if lie.told is None else "lie-added", office=send.office, how=lie.how
+            )
         else:
             every = list(changes(body_of(lie.truth), body_of(lie.told)))
             # A liar signs what it has changed; that needs no word.
             changed = [self._change(*one) for one in [one for one in every if not is_signature(one[2])] or every]
             some = (*changed[:_MOST_CHANGES], *["..."] * (len(changed) > _MOST_CHANGES))
-            yield say("lie-changed" if changed else "lie-added", office=send.office, how=lie.how, changes=some)
+            yield diagram_sentence(
+                "lie-changed" if changed else "lie-added", office=send.office, how=lie.how, changes=some
+            )
         if self._genuine is not None:
             signed = (part for part in self._signed_parts(send.message) if self._write.signer(part) not in self._liars)
             if forged := [part for part in signed if type(part) not in self._genuine.get(encode(part), ())]:
                 offices = tuple(dict.fromkeys(map(self._write.signer, forged)))
                 kind = min((one.__name__ for one in self._genuine.get(encode(forged[0]), ())), default="")
-                yield say("relabelled", offices=offices, kind=kind) if kind else say("forged", offices=offices)
+                yield (
+                    diagram_sentence("relabelled", offices=offices, kind=kind)
+                    if kind
+                    else diagram_sentence("forged", offices=offices)
+                )
 
     def _change(self, path: str, old: object, new: object) -> str:
         if is_signature(old) or is_signature(new):
-            return say("other-signature", field=path)
+            return diagram_sentence("other-signature", field=path)
         before, after = (self._write.value(one) if path else type(one).__name__ for one in (old, new))
         if before == after:
-            return say("other-contents", field=path)
-        return say("changed", field=path or "kind", old=shortened(before, _LETTERS), new=shortened(after, _LETTERS))
+            return diagram_sentence("other-contents", field=path)
+        return diagram_sentence(
+            "changed", field=path or "kind", old=truncate(before, _LETTERS), new=truncate(after, _LETTERS)
+        )
 
     def _event(self, event: Event) -> str:
         facts = {name: self._fact(one) for name, one in fields_of(event)}
         match event:
             case BlockCommitted():
-                return say("commits-certified" if event.certified_by else "commits", **facts)
+                return diagram_sentence("commits-certified" if event.certified_by else "commits", **facts)
             case OfficeStopped():
-                return say("crashes-unsynced" if event.unsynced > 0 else "crashes", **facts)
+                return diagram_sentence("crashes-unsynced" if event.unsynced > 0 else "crashes", **facts)
             case StoreOpened():
-                return say("store-damaged" if event.may_vote else "store-damaged-no-vote", **facts)
+                return diagram_sentence("store-damaged" if event.may_vote else "store-damaged-no-vote", **facts)
             case FaultBegan():
-                return say("fault-begins-at" if event.targets else "fault-begins", **facts)
+                return diagram_sentence("fault-begins-at" if event.targets else "fault-begins", **facts)
             case _ if type(event) in _EVENT_KEYS:
-                return say(_EVENT_KEYS[type(event)], **facts)
+                return diagram_sentence(_EVENT_KEYS[type(event)], **facts)
             case _:
                 return self._write.message(event)
 
@@ -293,7 +324,7 @@ class _Wording:
         if isinstance(value, tuple):
             return " ".join(map(self._fact, value))
         is_word = isinstance(value, str) and len(value) != 64
-        return shortened(str(value), _LONGEST_TEXT) if is_word else self._write.value(value)
+        return truncate(str(value), _LONGEST_TEXT) if is_word else self._write.value(value)
 
 
 _EVENT_KEYS: Final[dict[type[Event], str]] = {

@@ -23,7 +23,7 @@ from msgspec import Struct
 from ipchain.adversary.forger import batch_of
 from ipchain.adversary.message_parts import walk
 from ipchain.diagram.fields import DIGEST_BYTES, NIL, fields_of
-from ipchain.diagram.recording import Copy, Fact, Send, Step, body_of
+from ipchain.diagram.recording import Copy, DiagramEvent, Send, Step, body_of
 from ipchain.encoding import encode
 from ipchain.ledger.block import Batch
 from ipchain.names import Height, OfficeId
@@ -67,7 +67,7 @@ class Rank(IntEnum):
 class Chosen:
     """An entry of the recording that is shown; of a message, these copies."""
 
-    entry: Send | Fact
+    entry: Send | DiagramEvent
     rank: Rank
     copies: list[Copy]
 
@@ -83,7 +83,7 @@ class Selection:
     """In a standstill, the offices that lack the block at `height`."""
 
 
-def leading_to(entries: Sequence[Send | Fact], violation: Sequence[Fact]) -> Selection:
+def leading_to(entries: Sequence[Send | DiagramEvent], violation: Sequence[DiagramEvent]) -> Selection:
     """What these events depend on. If they are one office's, what that office sent and read goes first."""
     reads = [fact.what for fact in violation if isinstance(fact.what, CopyConfirmed)]
     violation = [*_first_missed(entries, reads), *violation]
@@ -108,7 +108,7 @@ def leading_to(entries: Sequence[Send | Fact], violation: Sequence[Fact]) -> Sel
                 rank = None if isinstance(entry.message, Relay) else Rank.CAUSE
             elif entry.place > (last.get(entry.office, 0) if entry.office else violation[-1].place):
                 continue
-            elif isinstance(entry, Fact):
+            elif isinstance(entry, DiagramEvent):
                 is_asked = isinstance(entry.what, CopyAsked) and (entry.office, entry.what.reference) in asked
                 rank = Rank.CAUSE if is_asked else stake.rank_of_fact(entry)
             elif entry in counted or (not causes.isdisjoint(entry.copies) and stake.may_cause(entry)):
@@ -131,7 +131,7 @@ def leading_to(entries: Sequence[Send | Fact], violation: Sequence[Fact]) -> Sel
     return Selection(_without_repeats(_without_vain_lies(chosen), last), last, height)
 
 
-def standing_still(entries: Sequence[Send | Fact], offices: Sequence[OfficeId]) -> Selection:
+def standing_still(entries: Sequence[Send | DiagramEvent], offices: Sequence[OfficeId]) -> Selection:
     """A standstill has no cause to follow: all that concerns the next block of the shortest ledger of these offices.
 
     Of the other messages of the offices that wait for it, the last of each kind is kept.
@@ -144,9 +144,9 @@ def standing_still(entries: Sequence[Send | Fact], offices: Sequence[OfficeId]) 
     last: dict[OfficeId | None, int] = dict.fromkeys((entry.office for entry in entries), end)
     chosen, latest = [], {}
     lives = (PeersAwaited, OfficeStarted, OfficeStopped)
-    states = {one.office: one for one in entries if isinstance(one, Fact) and isinstance(one.what, lives)}
+    states = {one.office: one for one in entries if isinstance(one, DiagramEvent) and isinstance(one.what, lives)}
     for entry in entries:
-        if isinstance(entry, Fact):
+        if isinstance(entry, DiagramEvent):
             if isinstance(entry.what, PeersAwaited) and states[entry.office] is entry:
                 chosen.append(Chosen(entry, Rank.CAUSE, []))
             elif (rank := stake.rank_of_fact(entry)) is not None:
@@ -160,17 +160,17 @@ def standing_still(entries: Sequence[Send | Fact], offices: Sequence[OfficeId]) 
     return Selection(_without_repeats(_without_vain_lies(chosen), last), last, height, waiting)
 
 
-def whole_story(entries: Sequence[Send | Fact], *, is_broken: bool) -> Selection:
+def whole_story(entries: Sequence[Send | DiagramEvent], *, is_broken: bool) -> Selection:
     """Every step of a story that is as short as can be. If it `is_broken`, its last step is the violation."""
     end = entries[-1].place
-    facts = [one for one in entries if isinstance(one, Fact) and one.step is entries[-1].step]
+    facts = [one for one in entries if isinstance(one, DiagramEvent) and one.step is entries[-1].step]
     breaking = facts[-1] if facts and is_broken else None
     chosen = [
         Chosen(entry, Rank.VIOLATION if entry is breaking else Rank.CAUSE, [])
-        if isinstance(entry, Fact)
+        if isinstance(entry, DiagramEvent)
         else Chosen(entry, Rank.CAUSE, list(entry.copies))
         for entry in entries
-        if isinstance(entry, Fact)
+        if isinstance(entry, DiagramEvent)
         or entry.step is entries[-1].step
         or entry.step.has_changed
         or any(copy.read or copy.is_lost for copy in entry.copies)
@@ -178,9 +178,11 @@ def whole_story(entries: Sequence[Send | Fact], *, is_broken: bool) -> Selection
     return Selection(chosen, dict.fromkeys((entry.office for entry in entries), end), None)
 
 
-def _first_missed(entries: Sequence[Send | Fact], reads: Sequence[CopyConfirmed]) -> list[Fact]:
+def _first_missed(entries: Sequence[Send | DiagramEvent], reads: Sequence[CopyConfirmed]) -> list[DiagramEvent]:
     """The first commit of a block that a stale read lacks. No message leads from it to the read."""
-    commits = ((one, one.what) for one in entries if isinstance(one, Fact) and isinstance(one.what, BlockCommitted))
+    commits = (
+        (one, one.what) for one in entries if isinstance(one, DiagramEvent) and isinstance(one.what, BlockCommitted)
+    )
     return [fact for fact, block in commits if any(block.height > read.height for read in reads)][:1]
 
 
@@ -189,7 +191,7 @@ def _round(send: Send) -> int | None:
     return next((one for name, one in fields if name in _ROUND_NAMES and type(one) is int), None)
 
 
-def _counted(entries: Sequence[Send | Fact], fact: Fact, stake: "_Stake") -> Collection[Send]:
+def _counted(entries: Sequence[Send | DiagramEvent], fact: DiagramEvent, stake: "_Stake") -> Collection[Send]:
     """The votes that the office held at this event, from the round of the message that it had just read.
 
     A vote has no batch, and has a digest or is of that message's kind. Of those without a digest, the last counts.
@@ -210,7 +212,7 @@ def _counted(entries: Sequence[Send | Fact], fact: Fact, stake: "_Stake") -> Col
     return votes.values()
 
 
-def _without_idle_rounds(chosen: list[Chosen], violation: Sequence[Fact], stake: "_Stake") -> list[Chosen]:
+def _without_idle_rounds(chosen: list[Chosen], violation: Sequence[DiagramEvent], stake: "_Stake") -> list[Chosen]:
     """Drop the rounds before those of the violation, unless one had a value that may bind its offices.
 
     That is a value that was decided, or that one of them sent, or a batch that it stored. A message also stays if they
@@ -239,7 +241,9 @@ def _without_idle_rounds(chosen: list[Chosen], violation: Sequence[Fact], stake:
     }
     # The leaders of those rounds go with them.
     shown = min((send.step.place for one, send, _ in sends if one not in idle), default=0) if idle else 0
-    leaders = (one for one in chosen if isinstance(one.entry, Fact) and isinstance(one.entry.what, LeaderChosen))
+    leaders = (
+        one for one in chosen if isinstance(one.entry, DiagramEvent) and isinstance(one.entry.what, LeaderChosen)
+    )
     idle.update(one for one in leaders if one.rank > Rank.CAUSE and one.entry.place < shown)
     return [one for one in chosen if one not in idle]
 
@@ -276,22 +280,24 @@ def _ends(send: Send) -> tuple[OfficeId, ...]:
     return send.office, *(copy.receiver for copy in send.copies)
 
 
-def _height_of_event(fact: Fact) -> Height | None:
+def _height_of_event(fact: DiagramEvent) -> Height | None:
     if isinstance(fact.what, CopyConfirmed):
         return fact.what.height + 1
     return fact.what.sequence if isinstance(fact.what, VoteCast) else getattr(fact.what, "height", None)
 
 
-def _reached(entries: Sequence[Send | Fact], office: OfficeId | None, place: int) -> Height:
+def _reached(entries: Sequence[Send | DiagramEvent], office: OfficeId | None, place: int) -> Height:
     """The height of the office's ledger at this place."""
     for entry in reversed(entries):
-        is_its = isinstance(entry, Fact) and entry.office == office and entry.place <= place
+        is_its = isinstance(entry, DiagramEvent) and entry.office == office and entry.place <= place
         if is_its and isinstance(what := getattr(entry, "what", None), BlockCommitted | OfficeStarted):
             return what.height
     return 0
 
 
-def _causal_past(entries: Sequence[Send | Fact], violation: Sequence[Fact]) -> dict[OfficeId | None, int]:
+def _causal_past(
+    entries: Sequence[Send | DiagramEvent], violation: Sequence[DiagramEvent]
+) -> dict[OfficeId | None, int]:
     last = {fact.office: fact.place for fact in violation}
     for entry in reversed(entries):
         if isinstance(entry, Send) and any(_is_past(copy, last) for copy in entry.copies):
@@ -329,7 +335,7 @@ def _without_repeats(chosen: Sequence[Chosen], last: dict[OfficeId | None, int])
     known: dict[OfficeId | None, dict[tuple[OfficeId, type, bytes], bool]] = {}
     for one in chosen:
         entry = one.entry
-        if isinstance(entry, Fact):
+        if isinstance(entry, DiagramEvent):
             if isinstance(entry.what, OfficeStopped):
                 known.pop(entry.office, None)
             kept.append(one)
@@ -352,19 +358,21 @@ def _without_repeats(chosen: Sequence[Chosen], last: dict[OfficeId | None, int])
     return kept
 
 
-def _how(entry: Send | Fact) -> tuple[str, bool] | None:
+def _how(entry: Send | DiagramEvent) -> tuple[str, bool] | None:
     return (entry.lie.how, entry.lie.told is None) if isinstance(entry, Send) and entry.lie else None
 
 
 class _Stake:
     """The height at stake; if not `is_exact`, also all above it. `since` is the place from which anything counts."""
 
-    def __init__(self, entries: Sequence[Send | Fact], height: Height, *, is_exact: bool) -> None:
+    def __init__(self, entries: Sequence[Send | DiagramEvent], height: Height, *, is_exact: bool) -> None:
         self._height, self._is_exact = height, is_exact
         self._decided: dict[bytes, set[Height]] = {}
         self._contents: dict[int, tuple[set[bytes], set[bytes]]] = {}
         blocks = [
-            (one.place, one.what) for one in entries if isinstance(one, Fact) and isinstance(one.what, BlockCommitted)
+            (one.place, one.what)
+            for one in entries
+            if isinstance(one, DiagramEvent) and isinstance(one.what, BlockCommitted)
         ]
         for _, block in blocks:
             self._decided.setdefault(bytes.fromhex(block.batch), set()).add(block.height)
@@ -377,7 +385,7 @@ class _Stake:
         # A protocol may count its heights from 0, or anew after a refounding.
         named = next(filter(None, map(_named, carriers)), {height})
         self._offset = 0 if any(map(self._has, named)) else max(named) - height
-        facts = [one for one in entries if isinstance(one, Fact)]
+        facts = [one for one in entries if isinstance(one, DiagramEvent)]
         self._faults = {
             one.what.fault for one in facts if isinstance(one.what, FaultBegan) and one.what.kind in _TELLING_FAULTS
         } - {one.what.fault for one in facts if isinstance(one.what, FaultEnded) and one.place < self.since}
@@ -411,7 +419,7 @@ class _Stake:
             return Rank.AT_STAKE
         return Rank.CONTEXT if batches or digests or (self._matters(send.step) and not send.step.committed) else None
 
-    def rank_of_fact(self, fact: Fact) -> Rank | None:
+    def rank_of_fact(self, fact: DiagramEvent) -> Rank | None:
         """None if it is left out."""
         match fact.what:
             case BlockCommitted() | QuorumReached() if self._has(fact.what.height):

@@ -15,7 +15,7 @@ from ipchain.interop.consortium_keys import ConsortiumKeys
 from ipchain.names import Micros, OfficeId, RightId
 from ipchain.office.office import Office
 from ipchain.plugins.plugin import ending_children, prepare
-from ipchain.problems import shortened
+from ipchain.problems import truncate
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.steps import Certify
 from ipchain.scenario_driver.known_keys import keys_known_to
@@ -56,9 +56,9 @@ def certificates_of(scenario: Scenario, right: str = "", office: str = "", goods
     for ledger, world in worlds.items() if right else ():
         files += ((right, ledger, file) for file in _at_end(world, RightId(right), office, goods))
     if not files and right:
-        what = f"goods '{shortened(goods)}' under " if goods else ""
-        who = f"{shortened(office)} is no running member with" if office else "no running member has"
-        raise UsageError(f"at the end of the run, {who} {what}a right '{shortened(right)}'{_rights_of(scenario)}")
+        what = f"goods '{truncate(goods)}' under " if goods else ""
+        who = f"{truncate(office)} is no running member with" if office else "no running member has"
+        raise UsageError(f"at the end of the run, {who} {what}a right '{truncate(right)}'{_rights_of(scenario)}")
     if not files:
         raise UsageError(f"no step of '{scenario.name}' got its certificate; 'ipchain run' says why")
     keys = {ledger: keys_known_to(_furthest(worlds[ledger]), worlds[ledger].scenario) for _, ledger, _ in files}

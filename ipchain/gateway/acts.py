@@ -17,7 +17,7 @@ from msgspec import UNSET, Meta, Struct
 
 from ipchain.gateway.refusals import Refusal
 from ipchain.names import OfficeId
-from ipchain.problems import shortened
+from ipchain.problems import truncate
 from ipchain.rights.action_fields import action_with, fields_of
 from ipchain.rights.actions import VERBS, Action, RoyaltyTerms
 from ipchain.rights.acts import ACTS
@@ -184,4 +184,4 @@ def _invalid(verb: str, form: type[Struct], why: str) -> Refusal:
     named = re.search(r"(?:at `\$\.|required field `)(\w+)[^`]*`$", why)
     name = named[1] if named else ""
     remedy = f"'{name}' is {_wanted(fields[name])}" if name in fields else f"its fields are {', '.join(fields)}"
-    return Refusal(400, "invalid", f"this is no request to {verb}: {shortened(why, 200)}", remedy)
+    return Refusal(400, "invalid", f"this is no request to {verb}: {truncate(why, 200)}", remedy)

@@ -13,12 +13,12 @@ from ipchain.node.control_client import ControlClient
 from ipchain.node.control_messages import BlockTold, MemberTold
 from ipchain.office.used_references import ListedEntry
 from ipchain.report.data.entry import details_of
-from ipchain.report.document.blocks import Content, Own, Paragraph, Span, Table, badge, noted
+from ipchain.report.document.blocks import AuthorText, Content, Paragraph, Span, Table, add_notes, badge
 from ipchain.report.document.html import Html
 from ipchain.report.page.frame import bare
 from ipchain.report.page.rights import action_said
 from ipchain.report.page.story import outcome_of
-from ipchain.report.page.writer import Writer
+from ipchain.report.page.writer import SectionLocalizer
 from ipchain.rights.actions import ALL_VERBS
 from ipchain.sentences.catalogue import ENGLISH, LANGUAGES, language_tag
 from ipchain.sentences.reasons import OF_REGISTERS, OF_VOTES
@@ -68,16 +68,16 @@ def page_of_problem(request: Request, office: str, problem: Problem) -> Response
     return response
 
 
-def _page(say: Writer, office: str, **facts: object) -> Response:
+def _page(say: SectionLocalizer, office: str, **facts: object) -> Response:
     draw = Html(say.language, ENGLISH).draw
     styles, scripts = ("page/assets/page.css", "page/assets/network.css"), ("page/assets/network.js",)
     shown = {"say": say, "draw": draw, "office": office, "language": language_tag(say.language), **facts}
     return HTMLResponse(bare("network.html.j2", styles, scripts, is_served=True, **shown))
 
 
-def _writer(request: Request) -> Writer:
+def _writer(request: Request) -> SectionLocalizer:
     asked = request.query_params.get("lang") or request.headers.get("accept-language", "")
-    return Writer(next((one for one in LANGUAGES if asked.lower().startswith(one)), ENGLISH), "network")
+    return SectionLocalizer(next((one for one in LANGUAGES if asked.lower().startswith(one)), ENGLISH), "network")
 
 
 async def _newest(office: ControlClient) -> list[_Placed]:
@@ -91,7 +91,7 @@ async def _newest(office: ControlClient) -> list[_Placed]:
     return found[:NEWEST_ENTRIES]
 
 
-def _members(status: Status, say: Writer) -> Table:
+def _members(status: Status, say: SectionLocalizer) -> Table:
     def role(one: MemberTold) -> str:
         roles = {"leader": one.office == status.leader, "this-office": one.office == status.office}
         return say.list(say(key) for key, has in roles.items() if has)
@@ -115,8 +115,8 @@ def _members(status: Status, say: Writer) -> Table:
     )
 
 
-def _entries(newest: Sequence[_Placed], say: Writer) -> Table:
-    of_rights = Writer(say.language, "rights")
+def _entries(newest: Sequence[_Placed], say: SectionLocalizer) -> Table:
+    of_rights = SectionLocalizer(say.language, "rights")
     rows: list[Sequence[Content]] = []
     for block, listed in newest:
         entry, (details, _) = Entry.of(listed), details_of(listed.body)
@@ -126,18 +126,18 @@ def _entries(newest: Sequence[_Placed], say: Writer) -> Table:
         time = Block.of(BlockTold(block.header, ())).time
         rows.append(
             (
-                noted(say.number(listed.height), Span(f"{time:%Y-%m-%d %H:%M:%S} UTC", "time")),
+                add_notes(say.number(listed.height), Span(f"{time:%Y-%m-%d %H:%M:%S} UTC", "time")),
                 entry.office,
-                entry.right and noted(Own(entry.right), details.words and Own(details.words)),
+                entry.right and add_notes(AuthorText(entry.right), details.words and AuthorText(details.words)),
                 of_rights("attempt", did=did) if entry.state == "refused" else did,
-                noted(badge(tone, say(key)), reason and reason.text(say.language)),
+                add_notes(badge(tone, say(key)), reason and reason.text(say.language)),
             )
         )
     head = (say("block"), say("rights.head-office"), say("right"), say("rights.head-did"), say("rights.head-result"))
     return Table(head, rows, "entries", say("entries"))
 
 
-def _rights(found: Sequence[Right], say: Writer) -> Table:
+def _rights(found: Sequence[Right], say: SectionLocalizer) -> Table:
     def states(one: Right) -> str:
         entered = (f"{part.office} {say.status(part.state)}" for part in one.registers)
         return say.list((*entered, *(say("awaited", office=office) for office in one.awaiting)))
@@ -146,9 +146,11 @@ def _rights(found: Sequence[Right], say: Writer) -> Table:
         "rights",
         say("search"),
         found,
-        right=lambda one: noted(Own(one.right), one.words and Own(one.words)),
+        right=lambda one: add_notes(AuthorText(one.right), one.words and AuthorText(one.words)),
         kind=lambda one: say(f"status.kind-{one.kind}"),
-        owners=lambda one: Own(say.list(f"{owner.party} {owner.share}".removesuffix(" 1/1") for owner in one.owners)),
+        owners=lambda one: AuthorText(
+            say.list(f"{owner.party} {owner.share}".removesuffix(" 1/1") for owner in one.owners)
+        ),
         states=states,
         as_of=lambda one: say.number(one.height),
     )

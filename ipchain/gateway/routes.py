@@ -32,7 +32,7 @@ from ipchain.node.control_readings import MOST_ITEMS
 from ipchain.node.status_page import ailment
 from ipchain.office.mempool import MOST_BODY_BYTES
 from ipchain.office.state import is_entry_of
-from ipchain.problems import shortened
+from ipchain.problems import truncate
 from ipchain.register_files.st96 import as_st96
 from ipchain.rights.actions import VERBS
 from ipchain.rights.legal_profile import Kind
@@ -124,7 +124,7 @@ async def file(call: Call) -> Response:
     """File an act. 202: stored and pending; 200: decided, so read `state`. Repeat with the same key when in doubt."""
     verb, key = call.request.path_params["verb"], call.given["Idempotency-Key"].strip('"')
     if verb not in VERBS:
-        raise Refusal(404, "unknown-act", f"there is no act '{shortened(verb)}'", f"use one of {', '.join(VERBS)}")
+        raise Refusal(404, "unknown-act", f"there is no act '{truncate(verb)}'", f"use one of {', '.join(VERBS)}")
     action = read_act(verb, await call.body(MOST_BODY_BYTES), call.link.registers)
     taken = await call.office.hand_in(call.on, key, action)
     if taken.refusal == "too-long" and not taken.is_in:
@@ -143,7 +143,7 @@ async def filing(call: Call) -> Response:
     key = call.request.path_params["key"]
     if listed := await call.office.read_filing(key, call.wait_s):
         return reply(Entry.of(listed))
-    raise Refusal(404, "unknown", f"the office has no filing '{shortened(key)}'", "send it again with the same key")
+    raise Refusal(404, "unknown", f"the office has no filing '{truncate(key)}'", "send it again with the same key")
 
 
 async def right(call: Call) -> Response:
@@ -151,7 +151,7 @@ async def right(call: Call) -> Response:
     name = RightId(call.request.path_params["right"])
     told = await call.office.read(name, call.on)
     if told.view is None:
-        raise Refusal(404, "unknown-right", f"there is no right '{shortened(name)}'", f"search: {API}/rights?q=TEXT")
+        raise Refusal(404, "unknown-right", f"there is no right '{truncate(name)}'", f"search: {API}/rights?q=TEXT")
     if not prefers(call.request, XML):
         return reply(Right.of(told))
     if document := await _st96(call, [Right.of(told)]):

@@ -42,7 +42,7 @@ from ipchain.gateway.routes import (
 from ipchain.node.control_client import OfficeGone, RequestRefused
 from ipchain.node.listening import Connections
 from ipchain.node.wire.rate_limit import Bucket, Rate
-from ipchain.problems import shortened
+from ipchain.problems import truncate
 from ipchain.scenario_driver.gc_pause import gc_reduced
 
 MOST_OPEN: Final = {"requests": 200, "streams": 32}
@@ -172,7 +172,7 @@ def _parameters(request: Request, names: tuple[str, ...]) -> dict[str, Any]:
     in_query, given = [name for name in names if name.islower()], {}
     for name in request.query_params.keys() - in_query:
         raise Refusal(
-            400, "parameter", f"there is no parameter '{shortened(name)}'", f"use {', '.join(in_query) or 'none'}"
+            400, "parameter", f"there is no parameter '{truncate(name)}'", f"use {', '.join(in_query) or 'none'}"
         )
     for name in names:
         texts = (request.query_params if name in in_query else request.headers).getlist(name)
@@ -190,7 +190,7 @@ def _parameters(request: Request, names: tuple[str, ...]) -> dict[str, Any]:
 
 def _no_route(request: Request, error: Exception) -> Response:
     assert isinstance(error, HTTPException)
-    detail = f"there is no route {request.method} {shortened(request.scope['path'])}"
+    detail = f"there is no route {request.method} {truncate(request.scope['path'])}"
     response = Refusal(error.status_code, "no-route", detail, f"see {API}/openapi.json").response()
     response.headers.update(error.headers or {})
     return response

@@ -59,7 +59,7 @@ class Taken(Struct, frozen=True):
     ballot: Cast
 
 
-class Decided(Struct, frozen=True):
+class MotionClosed(Struct, frozen=True):
     """A motion's status became final: by its ballots, or because its time was over."""
 
     poll: Poll
@@ -81,7 +81,7 @@ class Enacted(Struct, frozen=True):
     is_followed: bool = False
 
 
-Happening = Opened | Taken | Decided | Enacted
+Happening = Opened | Taken | MotionClosed | Enacted
 """An effect of an entry or of the end of a block."""
 
 
@@ -255,12 +255,12 @@ def _told(
 
 def _decided(
     before: VotingRecord, poll: Poll, height: Height, ended: Literal["ballots", "time"]
-) -> tuple[Decided, ...]:
+) -> tuple[MotionClosed, ...]:
     """The decision, if this act decided an open motion."""
     held = before.poll(poll.motion.name)
     if poll.status == "open" or (held is not None and held.status != "open"):
         return ()
-    return (Decided(poll, ended, height + ENACT_AFTER),)
+    return (MotionClosed(poll, ended, height + ENACT_AFTER),)
 
 
 def _after(standing: Standing, happened: tuple[Happening, ...]) -> Standing:
@@ -269,7 +269,7 @@ def _after(standing: Standing, happened: tuple[Happening, ...]) -> Standing:
     root = standing.root
     for one in happened:
         root = digest_of((root, *_plain(one)))
-        if isinstance(one, Decided) and one.poll.status == "adopted":
+        if isinstance(one, MotionClosed) and one.poll.status == "adopted":
             motion = one.poll.motion
             adopted = (*adopted, Enacted(motion.name, motion.content, one.in_force_from))
     return replace(standing, root=root, adopted=adopted)
@@ -314,7 +314,7 @@ def _plain(one: Happening) -> tuple[str | int, ...]:
             return "opened", poll.motion.name, poll.opened_at, poll.closes_at
         case Taken(motion, ballot):
             return "taken", motion, ballot.office, ballot.choice
-        case Decided(poll, ended, in_force_from):
+        case MotionClosed(poll, ended, in_force_from):
             return "decided", poll.motion.name, poll.status, poll.decided_at or 0, ended, in_force_from
         case Enacted(motion, _content, from_height, obstacle):
             return "enacted", motion, from_height, obstacle

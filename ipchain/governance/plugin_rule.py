@@ -10,7 +10,7 @@ from msgspec import Struct
 
 from ipchain.governance.electorate import Chamber, Weights, votes
 from ipchain.names import Micros, OfficeId
-from ipchain.plugins.mistakes import called, misbehaved
+from ipchain.plugins.mistakes import call_plugin, make_plugin_error
 from ipchain.plugins.plugin import Plugin, StoredChamber
 from ipchain.structs import replaceable
 
@@ -41,25 +41,25 @@ class PluginRule(Struct, frozen=True):
 
     def _asked(self, weights: dict[OfficeId, int], turn: Mapping[str, int]) -> tuple[Chamber, ...]:
         name, rule = self.plugin.name, self.plugin.code()
-        given = called(name, partial(rule, **turn), dict(weights))
+        given = call_plugin(name, partial(rule, **turn), dict(weights))
         if isinstance(given, Mapping):
             if not any(given.values()):
-                raise misbehaved(name, "no office has a vote", rule)
+                raise make_plugin_error(name, "no office has a vote", rule)
             self._check_votes(given.items(), weights)
-            given = (called(name, lambda: Chamber("weights", votes(given))),)
-        chambers = called(name, tuple, given) if isinstance(given, Iterable) else (given,)
+            given = (call_plugin(name, lambda: Chamber("weights", votes(given))),)
+        chambers = call_plugin(name, tuple, given) if isinstance(given, Iterable) else (given,)
         if not chambers or not all(isinstance(one, Chamber) for one in chambers):
-            raise misbehaved(name, "a rule returns the votes by office, or a list of chambers", rule)
+            raise make_plugin_error(name, "a rule returns the votes by office, or a list of chambers", rule)
         self._check_votes((held for one in chambers for held in one.weights), weights)
         if not all(one.quota is None or isinstance(one.quota, Fraction | int) for one in chambers):
-            raise misbehaved(name, "a quota is exact, such as Fraction(2, 3)", rule)
+            raise make_plugin_error(name, "a quota is exact, such as Fraction(2, 3)", rule)
         return tuple(replace(one, weights=votes(dict(one.weights))) for one in chambers)
 
     def _check_votes(self, held: Iterable[tuple[object, object]], members: Mapping[OfficeId, int]) -> None:
         for office, weight in held:
             if office not in members or type(weight) is not int:
                 what = f"only members have votes, in whole numbers: {office!r} has {weight!r}"
-                raise misbehaved(self.plugin.name, what, self.plugin.code())
+                raise make_plugin_error(self.plugin.name, what, self.plugin.code())
 
 
 def _stored(one: Chamber) -> StoredChamber:

@@ -88,7 +88,7 @@ DepositKey = tuple[OfficeId, str]
 """The office that entered a deposit, and the reference of that entry."""
 
 
-class Held(Struct, frozen=True, array_like=True):
+class DepositContents(Struct, frozen=True, array_like=True):
     """The contents of a deposit at one office. Only the depositing office has the access code."""
 
     opening: Opening
@@ -98,7 +98,7 @@ class Held(Struct, frozen=True, array_like=True):
         return "Held(not shown)"
 
 
-Vault = MutableMapping[DepositKey, Held]
+Vault = MutableMapping[DepositKey, DepositContents]
 
 Unread = Literal["not-named", "unreadable", "not-as-committed"]
 """Why an office cannot read contents.

@@ -67,7 +67,7 @@ from ipchain.rights.reasons import REASONS
 from ipchain.rights.receipt import Receipt
 from ipchain.rights.record_items import encode_items
 from ipchain.rights.register import Registers
-from ipchain.rights.requests import Judged, Sent
+from ipchain.rights.requests import RequestDecision, Sent
 from ipchain.rights.ruling import Refused, Ruling
 from ipchain.rights.view import EntryAt
 from ipchain.trace import (
@@ -277,7 +277,9 @@ class Border:
         name, reference = packet.right, entry.signed.content.reference.partition("/to/")[0]
         if size_bytes((packet, reference, sent.licence)) > MOST_PACKET_BYTES - PIECE_BYTES:
             return self._close(entry, Refused("packet-too-long"), name), ()
-        receipt = self._exchange.close(entry.place, entry.signed, name, NO_OFFICE, Judged(sent.ruling), None, reference)
+        receipt = self._exchange.close(
+            entry.place, entry.signed, name, NO_OFFICE, RequestDecision(sent.ruling), None, reference
+        )
         if packet.hashlock:
             return receipt, (
                 end.post(self._registers, entry.stamp, packet),
@@ -337,14 +339,14 @@ class Border:
         """Judge a packet and list the reply. Without a `proof` it comes from its review, and was in time."""
         is_locked = packet.hashlock or (end.link.hash_lock and packet.kind == "title")
         happened: Sequence[Happened] = ()
-        judged: Judged | None
+        judged: RequestDecision | None
         if proof is None:
             judged = self._exchange.judge(packet, entry.place)
         elif packet.notice is None:
-            judged = Judged(Refused("other-mechanism")) if is_locked else self._judge(entry, packet, copied)
+            judged = RequestDecision(Refused("other-mechanism")) if is_locked else self._judge(entry, packet, copied)
         else:
             refused, happened = self._take_notice(entry, end.link, packet)
-            judged = Judged(refused) if refused else None
+            judged = RequestDecision(refused) if refused else None
         reason, name, office = judged.ruling.reason if judged else "", packet.right, packet.to_office
         self._registers.shown_by_others.add(name)
         about = (entry.place, entry.signed, name, office, judged, copied, reference_of(packet))
@@ -365,15 +367,15 @@ class Border:
         )
         return receipt, (event, *happened)
 
-    def _judge(self, entry: _Entry, packet: Packet, copied: Copied | None = None) -> Judged | None:
+    def _judge(self, entry: _Entry, packet: Packet, copied: Copied | None = None) -> RequestDecision | None:
         if is_late(packet, entry.at):
-            return Judged(Refused("too-late"))
+            return RequestDecision(Refused("too-late"))
         if copied is not None and copied.reason:
-            return Judged(Refused(copied.reason))
+            return RequestDecision(Refused(copied.reason))
         if packet.kind in {"items", "again"} and packet.link not in self._registers.neighbours.shares:
-            return Judged(Refused("other-mechanism"))
+            return RequestDecision(Refused("other-mechanism"))
         if packet.kind in {"heartbeat", *OF_THE_BORDER}:
-            return None if packet.dossier is None else Judged(Refused("unreadable"))
+            return None if packet.dossier is None else RequestDecision(Refused("unreadable"))
         judged = self._exchange.judge(packet, entry.place)
         if not isinstance(judged.ruling, Refused):
             self._sharing.note_dossier(packet)
@@ -384,7 +386,7 @@ class Border:
         packet = end.unsettled.get(reply.answers)
         copied, arrived = self._sharing.copy(entry.stamp, entry.place, reply)
         if packet is None or packet.digest != reply.packet:
-            name, refused = arrived[0].right if arrived else NO_RIGHT, Judged(Refused("unknown-packet"))
+            name, refused = arrived[0].right if arrived else NO_RIGHT, RequestDecision(Refused("unknown-packet"))
             receipt = self._exchange.close(entry.place, entry.signed, RightId(name), NO_OFFICE, refused, copied)
             return receipt, (*arrived, ProofRefused(*entry.stamp, "unknown-packet"))
         del end.unsettled[reply.answers]

@@ -20,7 +20,7 @@ from ipchain.rights.crossing import Cargo
 from ipchain.rights.receipt import Receipt
 from ipchain.rights.record_items import FILING, Key, RecordItem, decode_items
 from ipchain.rights.register import Registers
-from ipchain.rights.requests import Judged, Sent
+from ipchain.rights.requests import RequestDecision, Sent
 from ipchain.rights.ruling import Entered, Refused, Ruling
 from ipchain.rights.view import EntryAt
 
@@ -91,30 +91,30 @@ class Exchange:
             registers.copy_in(name, newer, replace(at, office=NO_OFFICE))
         return Copied(items, newer)
 
-    def judge(self, packet: Packet, at: EntryAt) -> Judged:
+    def judge(self, packet: Packet, at: EntryAt) -> RequestDecision:
         """Judge a request that is in time. It changes nothing."""
         registers, cargo, dossier = self._registers, ABOUT_RIGHTS.get(packet.kind), packet.dossier
         is_whole = packet.link in registers.neighbours.shares
         if registers.neighbours.later is not None and not isinstance(packet, SharingPacket):
             is_whole = is_whole and bool(packet.hashlock) and packet.right in registers.records
         if cargo is None or (dossier is None and not is_whole):
-            return Judged(Refused("unreadable"))
+            return RequestDecision(Refused("unreadable"))
         if reason := registers.refusal_of_office(packet.to_office):
-            return Judged(Refused(reason))
+            return RequestDecision(Refused(reason))
         case = registers.case(packet.to_office, at)
         if is_whole:
             right = registers.right(packet.right)
             if right is None or right.id not in registers.records:
-                return Judged(Refused("unknown-right" if right is None else "right-exists"))
+                return RequestDecision(Refused("unknown-right" if right is None else "right-exists"))
             licence = packet.licence if isinstance(packet, SharingPacket) else None
             return requests.take(cargo, right, dossier, licence, case, registers)
         assert dossier is not None, packet
         ruling = crossing.take(cargo, dossier, case)
         if dossier.licence is None or ruling.reason in NOT_JUDGED:
-            return Judged(ruling)
-        return Judged(ruling, crossing.licence_asked(packet.right, dossier.licence, case.office, case.today))
+            return RequestDecision(ruling)
+        return RequestDecision(ruling, crossing.licence_asked(packet.right, dossier.licence, case.office, case.today))
 
-    def answered(self, packet: Packet, name: RightId, reason: str, at: EntryAt) -> Judged | None:
+    def answered(self, packet: Packet, name: RightId, reason: str, at: EntryAt) -> RequestDecision | None:
         """What the sender notes of the answer to its packet about this right."""
         registers, cargo = self._registers, ABOUT_RIGHTS.get(packet.kind)
         if cargo is None:
@@ -123,12 +123,12 @@ class Exchange:
         if shares is None or cargo == "title" or (cargo == "extension" and packet.dossier is not None):
             assert packet.dossier is not None, packet
             case = case if shares is None else replace(case, at=replace(at, office=NO_OFFICE))
-            return Judged(crossing.settle(cargo, packet.dossier, packet.to_office, case, taken=not reason))
+            return RequestDecision(crossing.settle(cargo, packet.dossier, packet.to_office, case, taken=not reason))
         right = registers.right(name)
         brings_part = "parts" in shares and reason not in {*NOT_JUDGED, "released", "unknown-right"}
         if cargo != "extension" or brings_part or right is None:
             return None
-        return Judged(requests.withdraw(right, packet.to_office, case, taken=not reason))
+        return RequestDecision(requests.withdraw(right, packet.to_office, case, taken=not reason))
 
     def close(
         self,
@@ -136,7 +136,7 @@ class Exchange:
         signed: SignedTransaction,
         name: RightId,
         office: OfficeId,
-        judged: Judged | None,
+        judged: RequestDecision | None,
         copied: Copied | None = None,
         reference: str = "",
     ) -> Receipt:

@@ -10,7 +10,7 @@ from ipchain.metrics.legal_calendar import legal_calendar
 from ipchain.metrics.replayed_registers import replay
 from ipchain.names import Micros, OfficeId
 from ipchain.rights.actions import IMPORT, Correct, Import, Register
-from ipchain.rights.earlier_marks import MarkIndex, comparable
+from ipchain.rights.earlier_marks import MarkIndex, normalise_mark
 from ipchain.rights.entry_reader import read
 from ipchain.rights.register import Registers
 from ipchain.scenario.checking.times import latest_start
@@ -50,13 +50,13 @@ def _imported_words(entries: Sequence[EntryExecuted]) -> Iterator[str]:
     for entry in entries:
         action = read(SignedTransaction(entry.body, entry.signature)).action if entry.verb == IMPORT else None
         if isinstance(action, Import):
-            yield from (comparable(holding.words) for holding in action.holdings)
+            yield from (normalise_mark(holding.words) for holding in action.holdings)
 
 
 def _words_of(entry: EntryExecuted) -> str:
     match read(SignedTransaction(entry.body, entry.signature)).action:
         case Register(words=words) | Correct(field="words", value=words):
-            return comparable(words)
+            return normalise_mark(words)
         case _:
             return ""
 
@@ -64,7 +64,7 @@ def _words_of(entry: EntryExecuted) -> str:
 def _at(office: OfficeId, registers: Registers, today: date, words: set[str]) -> Iterator[CoexistingMarks]:
     index = MarkIndex({office}, registers.right)
     held = (right for right in map(registers.right, registers.rights()) if right and right.part(office, today))
-    new = (right for right in held if comparable(right.words) in words)
+    new = (right for right in held if normalise_mark(right.words) in words)
     for right in sorted(new, key=lambda right: index.rank(right, office, today) or date.max):
         if earlier := index.earlier(right, office, today):
             mine, theirs = (

@@ -29,7 +29,7 @@ from ipchain.rights.reasons import LINK_REASONS
 from ipchain.rights.record_items import decode_items, deposits_in
 from ipchain.rights.register import Registers
 from ipchain.rights.right import Designation, Right
-from ipchain.rights.ruling import Case, Entered, Imported, Refused, Ruling
+from ipchain.rights.ruling import Entered, Imported, Refused, RuleContext, Ruling
 from ipchain.rights.shared_record import SharedRecord
 from ipchain.rights.view import EntryAt, Owners
 from ipchain.scenario.checking.times import latest_start
@@ -286,7 +286,7 @@ class NewsWindow:
         return None if change is None else self.spread.arrival(change, ledger)
 
 
-def _recognised(first: License, then: Right, entry: Digest, right: Right, case: Case) -> Ruling:
+def _recognised(first: License, then: Right, entry: Digest, right: Right, case: RuleContext) -> Ruling:
     """A licence in this register, judged by the owners at its first entry."""
     entered = next((one for one in right.licences if one.entry == entry), None)
     if entered is None:

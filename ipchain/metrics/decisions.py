@@ -12,7 +12,16 @@ from typing import Final
 from msgspec import Struct
 
 from ipchain.metrics.entries import MESSAGES, PAYLOADS, WIRE_BYTES, Traffic, Weight, count_inside, traffic_per
-from ipchain.metrics.metric import BulkFold, Cut, Figure, MakeRule, Sample, chosen, of_samples, over
+from ipchain.metrics.metric import (
+    BulkFold,
+    MakeRule,
+    Sample,
+    SampleFilter,
+    ValueAndCount,
+    bind_to_fold,
+    chosen,
+    of_samples,
+)
 from ipchain.names import Micros, OfficeId
 from ipchain.scenario.sections.faults import FAULT_WORDS
 from ipchain.trace import BlockCommitted, Event, FaultBegan, RunStarted
@@ -65,12 +74,12 @@ class Decisions(BulkFold):
                 self._blocks[event.block] = None
 
 
-def proposal_to_first_commit(decisions: Decisions, stat: str, cut: Cut) -> Figure:
+def proposal_to_first_commit(decisions: Decisions, stat: str, cut: SampleFilter) -> ValueAndCount:
     """Microseconds from a proposal until the first office commits it."""
     return of_samples(stat, chosen(decisions.to_first, cut))
 
 
-def proposal_to_last_commit(decisions: Decisions, stat: str, cut: Cut) -> Figure:
+def proposal_to_last_commit(decisions: Decisions, stat: str, cut: SampleFilter) -> ValueAndCount:
     """Microseconds from a proposal until all offices have committed it. A block that one never commits is left out."""
     return of_samples(stat, chosen(decisions.to_last, cut))
 
@@ -93,12 +102,14 @@ class FirstCommits(BulkFold):
                 self.at += [now] * bool(event.entries)
 
 
-def per_decision(traffic: Traffic, commits: FirstCommits, cut: Cut, weight: Weight) -> Figure:
+def per_decision(traffic: Traffic, commits: FirstCommits, cut: SampleFilter, weight: Weight) -> ValueAndCount:
     """Messages or bytes sent inside the windows for each decision there; only the mean."""
     return traffic.per(commits.at, cut, weight)
 
 
-def per_decision_by_kind(traffic: Traffic, commits: FirstCommits, cut: Cut, weight: Weight) -> dict[str, Fraction]:
+def per_decision_by_kind(
+    traffic: Traffic, commits: FirstCommits, cut: SampleFilter, weight: Weight
+) -> dict[str, Fraction]:
     """The same for each kind of message, sorted by name."""
     decided = sum(count_inside(commits.at, cut.windows))
     sent = traffic.sent_by_kind(cut.windows, weight) if decided else {}
@@ -112,7 +123,7 @@ WEIGHTS: Final = {
 }
 
 RULES: Final[Mapping[str, MakeRule]] = {
-    "proposal_to_first_commit": over(Decisions, proposal_to_first_commit),
-    "proposal_to_last_commit": over(Decisions, proposal_to_last_commit),
+    "proposal_to_first_commit": bind_to_fold(Decisions, proposal_to_first_commit),
+    "proposal_to_last_commit": bind_to_fold(Decisions, proposal_to_last_commit),
     **{name: traffic_per(FirstCommits, partial(per_decision, weight=weight)) for name, weight in WEIGHTS.items()},
 }

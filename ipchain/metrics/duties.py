@@ -13,7 +13,7 @@ from typing import Final
 from msgspec.structs import replace
 
 from ipchain.metrics.legal_calendar import legal_calendar
-from ipchain.metrics.metric import BulkFold, Cut, Figure, Folds, MakeRule, over
+from ipchain.metrics.metric import BulkFold, Folds, MakeRule, SampleFilter, ValueAndCount, bind_to_fold
 from ipchain.metrics.replayed_registers import WATCHED, replay
 from ipchain.metrics.requests import TAKES_EFFECT
 from ipchain.names import Digest, Height, Micros, OfficeId, RightId
@@ -123,7 +123,7 @@ def _was_in_time(registers: Registers, office: OfficeId, action: Action, day: da
     return isinstance(judge(action, case), Entered)
 
 
-def lapsed_by_delay(upkeep: Upkeep, _stat: str, cut: Cut) -> Figure:
+def lapsed_by_delay(upkeep: Upkeep, _stat: str, cut: SampleFilter) -> ValueAndCount:
     """Of the rights for which a renewal or a fee was handed in."""
     lapsed = [
         is_lapsed
@@ -133,7 +133,7 @@ def lapsed_by_delay(upkeep: Upkeep, _stat: str, cut: Cut) -> Figure:
     return Fraction(sum(lapsed)) if lapsed else None, len(lapsed)
 
 
-def _lapses(folds: Folds) -> Callable[[str, Cut], Figure]:
+def _lapses(folds: Folds) -> Callable[[str, SampleFilter], ValueAndCount]:
     """A run that renews nothing does not pay for the fold. Callers of `measure` may pass less than a scenario."""
     scenario = folds.scenario
     if not isinstance(scenario, Scenario) or not (
@@ -159,7 +159,7 @@ class Royalties(BulkFold):
         self.shown += (event for _, event in records if type(event) is DutyShown and event.duty == ROYALTY)
 
 
-def charged_after_end(royalties: Royalties, _stat: str, cut: Cut) -> Figure:
+def charged_after_end(royalties: Royalties, _stat: str, cut: SampleFilter) -> ValueAndCount:
     """A part of an instalment counts as one."""
     counts = [-(-one.after_end // (one.amount or 1)) for one in royalties.shown if cut.office in {None, one.office}]
     return Fraction(sum(counts)) if counts else None, len(counts)
@@ -167,5 +167,5 @@ def charged_after_end(royalties: Royalties, _stat: str, cut: Cut) -> Figure:
 
 RULES: Final[Mapping[str, MakeRule]] = {
     "lapsed_by_delay": _lapses,
-    "charged_after_end": over(Royalties, charged_after_end),
+    "charged_after_end": bind_to_fold(Royalties, charged_after_end),
 }

@@ -18,15 +18,15 @@ from msgspec import Struct
 
 from ipchain.metrics.metric import (
     BulkFold,
-    Cut,
-    Figure,
     Folded,
     Folds,
     MakeRule,
+    SampleFilter,
+    ValueAndCount,
     Window,
+    bind_to_fold,
     length,
     of_weighted,
-    over,
     overlap,
     statistic,
 )
@@ -107,7 +107,7 @@ class Entries(BulkFold):
             self._lags[office, end] = moments, behind
         return self._lags[office, end]
 
-    def was_up(self, cut: Cut) -> bool:
+    def was_up(self, cut: SampleFilter) -> bool:
         """True when the office, or any office, ran for some of the time inside the windows."""
         offices = self.at if cut.office is None else (cut.office,)
         spans = [span for name in offices for span in self.up_spans(name, cut.end)]
@@ -119,7 +119,7 @@ class Entries(BulkFold):
         return [*self.up.get(office, ()), *(() if since is None else ((since, end + 1),))]
 
 
-def final_entries(entries: Entries, _stat: str, cut: Cut) -> Figure:
+def final_entries(entries: Entries, _stat: str, cut: SampleFilter) -> ValueAndCount:
     """How many entries became final inside the windows, at one office or anywhere; only the total.
 
     None, not 0, when the office did not run inside the windows at all; the samples are the windows.
@@ -129,7 +129,7 @@ def final_entries(entries: Entries, _stat: str, cut: Cut) -> Figure:
     return Fraction(sum(count_inside(entries.moments(cut.office), cut.windows))), len(cut.windows)
 
 
-def throughput(entries: Entries, stat: str, cut: Cut) -> Figure:
+def throughput(entries: Entries, stat: str, cut: SampleFilter) -> ValueAndCount:
     """Entries that become final per second.
 
     The mean is the exact quotient of entries and time; the other statistics are over whole seconds, counted from
@@ -153,7 +153,7 @@ def count_per_second(moments: Sequence[Micros], window: Window) -> Counter[int]:
     return Counter((moment - first) // SECOND for moment in inside)
 
 
-def office_lag(entries: Entries, stat: str, cut: Cut) -> Figure:
+def office_lag(entries: Entries, stat: str, cut: SampleFilter) -> ValueAndCount:
     """How many final entries an office is behind the most advanced, each lag weighed by how long it lasted.
 
     `max` is the largest that lasted at all. Without an office, the lags of all offices together.
@@ -293,7 +293,7 @@ class Traffic(BulkFold):
         """The bytes of the MQTT packets that the office sent, or that were sent to it, inside the windows."""
         return sum(self._inside(window).at_offices[office] for window in windows)
 
-    def per(self, moments: Sequence[Micros], cut: Cut, weight: Weight) -> Figure:
+    def per(self, moments: Sequence[Micros], cut: SampleFilter, weight: Weight) -> ValueAndCount:
         """Messages or bytes for each of the moments inside the windows. None if the run sent or kept no message."""
         count = sum(count_inside(moments, cut.windows))
         if not count or not self._parts:
@@ -343,7 +343,7 @@ def _by_kind(records: Iterable[tuple[Micros, Event]]) -> list[tuple[str, int, in
     return [(kind, count, sizes[kind]) for kind, count in copies.items()]
 
 
-def per_final(traffic: Traffic, entries: Entries, cut: Cut, weight: Weight) -> Figure:
+def per_final(traffic: Traffic, entries: Entries, cut: SampleFilter, weight: Weight) -> ValueAndCount:
     """Messages or bytes sent inside the windows for each entry that became final there; only the mean."""
     return traffic.per(entries.anywhere, cut, weight)
 
@@ -355,10 +355,10 @@ def traffic_of(folds: Folds) -> Traffic:
     return traffic
 
 
-def traffic_per(kind: type[Folded], rule: Callable[[Traffic, Folded, Cut], Figure]) -> MakeRule:
+def traffic_per(kind: type[Folded], rule: Callable[[Traffic, Folded, SampleFilter], ValueAndCount]) -> MakeRule:
     """A rule that divides the traffic by what another fold counts."""
 
-    def make(folds: Folds) -> Callable[[str, Cut], Figure]:
+    def make(folds: Folds) -> Callable[[str, SampleFilter], ValueAndCount]:
         traffic, fold = traffic_of(folds), folds.of(kind)
         return lambda _stat, cut: rule(traffic, fold, cut)
 
@@ -366,9 +366,9 @@ def traffic_per(kind: type[Folded], rule: Callable[[Traffic, Folded, Cut], Figur
 
 
 RULES: Final[Mapping[str, MakeRule]] = {
-    "throughput": over(Entries, throughput),
-    "office_lag": over(Entries, office_lag),
-    "final_entries": over(Entries, final_entries),
+    "throughput": bind_to_fold(Entries, throughput),
+    "office_lag": bind_to_fold(Entries, office_lag),
+    "final_entries": bind_to_fold(Entries, final_entries),
     "messages_per_final": traffic_per(Entries, partial(per_final, weight=MESSAGES)),
     "bytes_per_final": traffic_per(Entries, partial(per_final, weight=PAYLOADS)),
     "wire_bytes_per_final": traffic_per(Entries, partial(per_final, weight=WIRE_BYTES)),

@@ -13,7 +13,16 @@ from typing import Final
 from msgspec import Struct
 
 from ipchain.identity.purposes import KeyRole
-from ipchain.metrics.metric import Cut, Figure, Measurement, MetricFold, Sample, chosen, measured, of_samples
+from ipchain.metrics.metric import (
+    Measurement,
+    MetricFold,
+    Sample,
+    SampleFilter,
+    ValueAndCount,
+    chosen,
+    measured,
+    of_samples,
+)
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.metric_words import REGISTRY_METRICS
@@ -134,7 +143,7 @@ class Identities:
         """How the registry's identifiers compare with the truth now."""
         return pairs_of((one.holder, one.party) for one in self.named.get(self._scenario.registry, {}).values())
 
-    def figure(self, metric: str, stat: str, cut: Cut) -> Figure:
+    def figure(self, metric: str, stat: str, cut: SampleFilter) -> ValueAndCount:
         """A revocation that has not reached every ledger counts with the time until the end of the run."""
         if metric == "revocation_time":
             took = (
@@ -156,5 +165,5 @@ def measure_registry(scenario: Scenario, records: Iterable[tuple[Micros, Event]]
     if not scenario.registry:
         return ()
     fold = Identities(scenario, records)
-    cut = Cut(((scenario.warm_up_us, fold.end + 1),), fold.end)
+    cut = SampleFilter(((scenario.warm_up_us, fold.end + 1),), fold.end)
     return tuple(measured(one, partial(fold.figure, name, cut=cut), {}) for name, one in REGISTRY_METRICS.items())

@@ -7,7 +7,7 @@ from typing import Final
 from msgspec import Struct, field
 
 from ipchain.ledger.key_registry import KEY_FAULTS
-from ipchain.metrics.metric import BulkFold, Cut, Figure, MakeRule, of_samples, over
+from ipchain.metrics.metric import BulkFold, MakeRule, SampleFilter, ValueAndCount, bind_to_fold, of_samples
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.rights.actions import IMPORT
 from ipchain.trace import EntryExecuted, Event, ImportBegan, OfficeStarted
@@ -80,13 +80,13 @@ def _count(one: OfficeImport, event: EntryExecuted) -> None:
         one.entered += size
 
 
-def catch_up_time(imports: Imports, stat: str, cut: Cut) -> Figure:
+def catch_up_time(imports: Imports, stat: str, cut: SampleFilter) -> ValueAndCount:
     """One sample for each office; no figure while one of them is incomplete."""
     times = [one.catch_up_us for one in _chosen(imports, cut)]
     return (None, 0) if None in times else of_samples(stat, [time or 0 for time in times])
 
 
-def refused_records(imports: Imports, _stat: str, cut: Cut) -> Figure:
+def refused_records(imports: Imports, _stat: str, cut: SampleFilter) -> ValueAndCount:
     """The share of all records; no figure while entries wait for the ledger."""
     chosen = _chosen(imports, cut)
     records = sum(one.records for one in chosen)
@@ -95,7 +95,7 @@ def refused_records(imports: Imports, _stat: str, cut: Cut) -> Figure:
     return Fraction(sum(one.unreadable + one.refused for one in chosen), records), records
 
 
-def _chosen(imports: Imports, cut: Cut) -> list[OfficeImport]:
+def _chosen(imports: Imports, cut: SampleFilter) -> list[OfficeImport]:
     """The imports that were under way inside the windows, or over before them all: a warm-up does not hide them."""
     return [
         one
@@ -109,6 +109,6 @@ def _chosen(imports: Imports, cut: Cut) -> list[OfficeImport]:
 
 
 RULES: Final[Mapping[str, MakeRule]] = {
-    "catch_up_time": over(Imports, catch_up_time),
-    "refused_records": over(Imports, refused_records),
+    "catch_up_time": bind_to_fold(Imports, catch_up_time),
+    "refused_records": bind_to_fold(Imports, refused_records),
 }

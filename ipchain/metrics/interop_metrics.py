@@ -15,16 +15,16 @@ from ipchain.interop.office_pairs import Pair
 from ipchain.interop.round_trip import Trip, together
 from ipchain.metrics.deadlines import survival
 from ipchain.metrics.interoperability import Interoperability
-from ipchain.metrics.metric import Cut, Figure, Folds, MakeRule
+from ipchain.metrics.metric import Folds, MakeRule, SampleFilter, ValueAndCount
 from ipchain.names import Micros, OfficeId
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.expectations import Limit
 from ipchain.trace import Event
 
-_NOT_MEASURED: Final[Figure] = (None, 0)
+_NOT_MEASURED: Final[ValueAndCount] = (None, 0)
 _OVER_PAIRS: Final[Mapping[str, Callable[[Sequence[Fraction]], Fraction]]] = {"min": min, "mean": mean, "max": max}
 
-Rule = Callable[[Interoperability, str, OfficeId | None], Figure]
+Rule = Callable[[Interoperability, str, OfficeId | None], ValueAndCount]
 """Takes a statistic from the measures of a run, for one office or for all."""
 
 
@@ -52,12 +52,12 @@ def _round_trip(measures: Interoperability, office: OfficeId | None) -> Trip:
     return together(trip for (home, _), trip in measures.losses.items() if office in {None, home})
 
 
-def _round_trip_loss(measures: Interoperability, _stat: str, office: OfficeId | None) -> Figure:
+def _round_trip_loss(measures: Interoperability, _stat: str, office: OfficeId | None) -> ValueAndCount:
     trip = _round_trip(measures, office)
     return trip.loss, trip.fields
 
 
-def _certain_round_trip_loss(measures: Interoperability, _stat: str, office: OfficeId | None) -> Figure:
+def _certain_round_trip_loss(measures: Interoperability, _stat: str, office: OfficeId | None) -> ValueAndCount:
     trip = _round_trip(measures, office)
     return trip.least, trip.fields
 
@@ -66,30 +66,30 @@ def _rates(measures: Interoperability, office: OfficeId | None) -> tuple[Passed,
     return measures.layers.rates if office is None else measures.layers.by_office[office]
 
 
-def _pass_rate(layer: Layer, measures: Interoperability, _stat: str, office: OfficeId | None) -> Figure:
+def _pass_rate(layer: Layer, measures: Interoperability, _stat: str, office: OfficeId | None) -> ValueAndCount:
     counts = next(counts for counts in _rates(measures, office) if counts.layer is layer)
     return counts.rate, counts.reached
 
 
-def _strict_score(measures: Interoperability, _stat: str, office: OfficeId | None) -> Figure:
+def _strict_score(measures: Interoperability, _stat: str, office: OfficeId | None) -> ValueAndCount:
     rates = _rates(measures, office)
     strict = score(rates).strict
     return _NOT_MEASURED if strict is None else (strict, rates[0].reached)
 
 
-def _weakest_link(measures: Interoperability, _stat: str, office: OfficeId | None) -> Figure:
+def _weakest_link(measures: Interoperability, _stat: str, office: OfficeId | None) -> ValueAndCount:
     rates = _rates(measures, office)
     weakest = score(rates).weakest
     return _NOT_MEASURED if weakest is None else (weakest, rates[0].reached)
 
 
-def _divergence(measures: Interoperability, _stat: str, _office: OfficeId | None) -> Figure:
+def _divergence(measures: Interoperability, _stat: str, _office: OfficeId | None) -> ValueAndCount:
     if len(measures.offices) < 2:
         return _NOT_MEASURED
     return measures.divergence.share, measures.divergence.rights
 
 
-def _staleness(measures: Interoperability, _stat: str, office: OfficeId | None) -> Figure:
+def _staleness(measures: Interoperability, _stat: str, office: OfficeId | None) -> ValueAndCount:
     """Each reader is a sample. The age is cut to whole microseconds, like every other time."""
     staleness = measures.staleness
     age_us = staleness.p95_us if office is None else staleness.by_reader.get(office)
@@ -98,14 +98,14 @@ def _staleness(measures: Interoperability, _stat: str, office: OfficeId | None) 
     return Fraction(int(age_us)), len(staleness.by_reader) if office is None else 1
 
 
-def _deadlines_met(measures: Interoperability, _stat: str, _office: OfficeId | None) -> Figure:
+def _deadlines_met(measures: Interoperability, _stat: str, _office: OfficeId | None) -> ValueAndCount:
     claims = survival(measures.claims)
     return claims.share, claims.without
 
 
 def _over_pairs(
     value_of: Callable[[Pair], Fraction | None], measures: Interoperability, stat: str, _office: OfficeId | None
-) -> Figure:
+) -> ValueAndCount:
     """Each ordered pair of offices for which the value is defined is a sample."""
     values = [value for value in map(value_of, measures.pairs) if value is not None]
     if not values or stat not in _OVER_PAIRS:
@@ -113,7 +113,7 @@ def _over_pairs(
     return _OVER_PAIRS[stat](values), len(values)
 
 
-def _status_contradictions(measures: Interoperability, _stat: str, _office: OfficeId | None) -> Figure:
+def _status_contradictions(measures: Interoperability, _stat: str, _office: OfficeId | None) -> ValueAndCount:
     """Each meaning whose labels can be compared is a sample."""
     groups = measures.synonyms
     if not groups:
@@ -121,7 +121,7 @@ def _status_contradictions(measures: Interoperability, _stat: str, _office: Offi
     return Fraction(sum(group.is_contradictory for group in groups)), len(groups)
 
 
-def _bind(rule: Rule, folds: Folds) -> Callable[[str, Cut], Figure]:
+def _bind(rule: Rule, folds: Folds) -> Callable[[str, SampleFilter], ValueAndCount]:
     source = folds.of(InteropSource)
     return lambda stat, cut: _NOT_MEASURED if source.measures is None else rule(source.measures, stat, cut.office)
 

@@ -12,7 +12,7 @@ from typing import Final
 from msgspec import Struct
 
 from ipchain.metrics.entries import count_inside
-from ipchain.metrics.metric import Cut, Figure, MakeRule, Window, over, overlap, statistic
+from ipchain.metrics.metric import MakeRule, SampleFilter, ValueAndCount, Window, bind_to_fold, overlap, statistic
 from ipchain.names import Micros, OfficeId
 from ipchain.trace import (
     TURN_OVER,
@@ -125,7 +125,7 @@ class Leadership:
             self.reigns[-1].until = now
 
 
-def leader_changes(leadership: Leadership, _stat: str, cut: Cut) -> Figure:
+def leader_changes(leadership: Leadership, _stat: str, cut: SampleFilter) -> ValueAndCount:
     """The number of leader changes inside the windows, without the first election and regular rotation.
 
     None if the run never had a leader. The samples are the windows.
@@ -135,7 +135,7 @@ def leader_changes(leadership: Leadership, _stat: str, cut: Cut) -> Figure:
     return Fraction(sum(count_inside(leadership.elected_at[1:], cut.windows))), len(cut.windows)
 
 
-def time_without_leader(leadership: Leadership, stat: str, cut: Cut) -> Figure:
+def time_without_leader(leadership: Leadership, stat: str, cut: SampleFilter) -> ValueAndCount:
     """Microseconds without a leader inside the windows."""
     spans = cut.spans
     if not spans:
@@ -147,6 +147,6 @@ def time_without_leader(leadership: Leadership, stat: str, cut: Cut) -> Figure:
 
 
 RULES: Final[Mapping[str, MakeRule]] = {
-    "leader_changes": over(Leadership, leader_changes),
-    "time_without_leader": over(Leadership, time_without_leader),
+    "leader_changes": bind_to_fold(Leadership, leader_changes),
+    "time_without_leader": bind_to_fold(Leadership, time_without_leader),
 }

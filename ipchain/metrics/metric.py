@@ -27,12 +27,12 @@ from ipchain.trace.journal import Reader, one_by_one, show_in_turn
 Window = tuple[Micros, Micros]
 """Half-open part of a run: from, until."""
 
-Figure = tuple[Fraction | None, int]
+ValueAndCount = tuple[Fraction | None, int]
 """A statistic and the number of samples it was taken from; None when there was none, or too few for it."""
 
 
 @replaceable
-class Cut(Struct, frozen=True):
+class SampleFilter(Struct, frozen=True):
     """The part of a run that a figure is taken from, which ended at `end`.
 
     `windows` are in order and apart from each other. `verb` and `office` narrow it to requests with this verb and
@@ -85,7 +85,7 @@ class Measurement:
         return next(iter(self.stats.values()), None)
 
 
-def measured(metric: Metric, figure: Callable[[str], Figure], detail: Mapping[str, Fraction]) -> Measurement:
+def measured(metric: Metric, figure: Callable[[str], ValueAndCount], detail: Mapping[str, Fraction]) -> Measurement:
     """Take every statistic of a metric."""
     figures = {stat: figure(stat) for stat in metric.stats}
     stats = {stat: value for stat, (value, _) in figures.items() if value is not None}
@@ -130,7 +130,7 @@ def of_weighted(stat: str, values: Sequence[int], weights: Sequence[int]) -> Fra
     return Fraction(in_order[bisect_left(list(accumulate(weight for _, weight in in_order)), wanted)][0])
 
 
-def of_samples(stat: str, values: Sequence[int]) -> Figure:
+def of_samples(stat: str, values: Sequence[int]) -> ValueAndCount:
     """`statistic` of values of equal weight, and their number. A 99th percentile of fewer than 1,000 is left out."""
     count = len(values)
     if not count or (stat == "p99" and count < P99_NEEDS):
@@ -142,7 +142,7 @@ def of_samples(stat: str, values: Sequence[int]) -> Figure:
     return Fraction(sorted(values)[-(-PERCENTILES[stat] * count // 100) - 1]), count
 
 
-def chosen(samples: Sequence[Sample], cut: Cut) -> list[int]:
+def chosen(samples: Sequence[Sample], cut: SampleFilter) -> list[int]:
     """The values of the samples that began inside the windows and fit the rest of the cut."""
     if cut.verb is not None:
         samples = [sample for sample in samples if sample.verb == cut.verb]
@@ -240,11 +240,11 @@ class Folds:
         return fold
 
 
-MakeRule = Callable[[Folds], Callable[[str, Cut], Figure]]
+MakeRule = Callable[[Folds], Callable[[str, SampleFilter], ValueAndCount]]
 """Binds the rule of a metric to folds that other metrics may share."""
 
 
-def over(kind: type[Folded], rule: Callable[[Folded, str, Cut], Figure]) -> MakeRule:
+def bind_to_fold(kind: type[Folded], rule: Callable[[Folded, str, SampleFilter], ValueAndCount]) -> MakeRule:
     """A rule that reads the fold of this kind."""
     return lambda folds: partial(rule, folds.of(kind))
 
@@ -264,7 +264,7 @@ class MetricFold:
 
     __slots__ = ("_rule", "handlers", "watches")
 
-    def __init__(self, rule: Callable[[str, Cut], Figure], *folds: Fold) -> None:
+    def __init__(self, rule: Callable[[str, SampleFilter], ValueAndCount], *folds: Fold) -> None:
         self._rule = rule
         self.handlers: dict[type[Event], Callable[[Micros, Event], None]] = {}
         for fold in folds:
@@ -287,6 +287,6 @@ class MetricFold:
         verb: str | None = None,
         office: OfficeId | None = None,
         whole: bool = False,
-    ) -> Figure:
-        """The statistic over these parts of the run, in the metric's unit, and from how many samples. See `Cut`."""
-        return self._rule(stat, Cut(windows, end, verb, office, whole))
+    ) -> ValueAndCount:
+        """The statistic over these parts of the run, in the metric's unit, and from how many samples. See `SampleFilter`."""
+        return self._rule(stat, SampleFilter(windows, end, verb, office, whole))

@@ -15,7 +15,7 @@ from typing import Final
 
 from msgspec import Struct, field
 
-from ipchain.metrics.metric import Cut, Figure, MakeRule, Sample, chosen, of_samples, over
+from ipchain.metrics.metric import MakeRule, Sample, SampleFilter, ValueAndCount, bind_to_fold, chosen, of_samples
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.trace import BallotTaken, Event, MotionDecided, MotionOpened, OfficeStarted, Requested, StepDecided
 
@@ -90,7 +90,7 @@ class Motions:
                 motion.known = now
 
 
-def decision_time(motions: Motions, stat: str, cut: Cut) -> Figure:
+def decision_time(motions: Motions, stat: str, cut: SampleFilter) -> ValueAndCount:
     """From due until the proposing office knows the result, over the motions due inside the windows."""
     samples = []
     for motion in motions:
@@ -99,10 +99,10 @@ def decision_time(motions: Motions, stat: str, cut: Cut) -> Figure:
     return of_samples(stat, chosen(samples, cut))
 
 
-def _over_ended(share: Callable[[Motion], Fraction]) -> Callable[[Motions, str, Cut], Figure]:
+def _over_ended(share: Callable[[Motion], Fraction]) -> Callable[[Motions, str, SampleFilter], ValueAndCount]:
     """A figure over the motions that came to an end, from one share for each."""
 
-    def figure(motions: Motions, stat: str, cut: Cut) -> Figure:
+    def figure(motions: Motions, stat: str, cut: SampleFilter) -> ValueAndCount:
         ended = [motion for motion in motions if motion.outcome]
         shares = [share(motion) for motion in ended]
         # Brought to one denominator, so that samples stay whole numbers.
@@ -149,7 +149,7 @@ def records_of(motions: Iterable[Motion]) -> dict[OfficeId, Record]:
     return records
 
 
-def losing_share(motions: Motions, stat: str, cut: Cut) -> Figure:
+def losing_share(motions: Motions, stat: str, cut: SampleFilter) -> ValueAndCount:
     """Of each office's yes and no ballots, those that lost; the statistic is over the offices."""
     records = records_of(motion for motion in motions if cut.covers(motion.due))
     asked = [one for office, one in records.items() if one.sided and cut.office in {None, office}]
@@ -161,9 +161,9 @@ def losing_share(motions: Motions, stat: str, cut: Cut) -> Figure:
 
 
 RULES: Final[Mapping[str, MakeRule]] = {
-    "decision_time": over(Motions, decision_time),
-    "participation": over(Motions, participation),
-    "deadlock_rate": over(Motions, deadlock_rate),
-    "losing_share": over(Motions, losing_share),
-    "motions_adopted": over(Motions, motions_adopted),
+    "decision_time": bind_to_fold(Motions, decision_time),
+    "participation": bind_to_fold(Motions, participation),
+    "deadlock_rate": bind_to_fold(Motions, deadlock_rate),
+    "losing_share": bind_to_fold(Motions, losing_share),
+    "motions_adopted": bind_to_fold(Motions, motions_adopted),
 }

@@ -12,7 +12,16 @@ from ipchain.interop.layers import Family, Handed, Layer, Passed, layer_of, pass
 from ipchain.interop.packets import OF_THE_BORDER
 from ipchain.metrics.crossed import WATCHED, NewsWindow
 from ipchain.metrics.identities import measure_registry
-from ipchain.metrics.metric import Cut, Figure, Measurement, MetricFold, Sample, chosen, measured, of_samples
+from ipchain.metrics.metric import (
+    Measurement,
+    MetricFold,
+    Sample,
+    SampleFilter,
+    ValueAndCount,
+    chosen,
+    measured,
+    of_samples,
+)
 from ipchain.names import Micros, OfficeId
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.ledgers import Ledger, LedgerLink
@@ -148,7 +157,7 @@ RULES: Final[Mapping[str, Callable[[Journey, Micros], int | None]]] = {
 """What one packet adds to each metric; None for no sample."""
 
 
-def figure_of(metric: str, journeys: Iterable[Journey], stat: str, cut: Cut) -> Figure:
+def figure_of(metric: str, journeys: Iterable[Journey], stat: str, cut: SampleFilter) -> ValueAndCount:
     """A statistic of a metric over these packets. A packet belongs to the window in which it was sent."""
     samples = [
         Sample(one.sent_at, one.settled_at or cut.end, value, office=one.sent.to_office)
@@ -174,7 +183,7 @@ WINDOW_RULES: Final[Mapping[str, Callable[[NewsWindow, Micros], list[Sample]]]] 
 """The samples of each metric on the time in which ledgers have not heard of each other."""
 
 
-def _window_figure(metric: str, window: NewsWindow, stat: str, cut: Cut) -> Figure:
+def _window_figure(metric: str, window: NewsWindow, stat: str, cut: SampleFilter) -> ValueAndCount:
     return of_samples(stat, chosen(WINDOW_RULES[metric](window, cut.end), cut))
 
 
@@ -203,7 +212,7 @@ def gauge_of(metric: str, scenario: Scenario) -> MetricFold:
 def measure_links(scenario: Scenario, records: Sequence[tuple[Micros, Event]]) -> tuple[Measurement, ...]:
     """The metrics of all links together. `detail` has each metric's own statistic for each direction."""
     journeys = Journeys(records)
-    cut = Cut(((scenario.warm_up_us, journeys.end + 1),), journeys.end)
+    cut = SampleFilter(((scenario.warm_up_us, journeys.end + 1),), journeys.end)
     found = []
     for name in RULES:
         metric = LINK_METRICS[name]

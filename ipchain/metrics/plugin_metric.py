@@ -11,9 +11,9 @@ from numbers import Rational, Real
 from operator import itemgetter
 from typing import Any, cast
 
-from ipchain.metrics.metric import Cut, Figure, MetricFold, of_samples
+from ipchain.metrics.metric import MetricFold, SampleFilter, ValueAndCount, of_samples
 from ipchain.names import Micros
-from ipchain.plugins.mistakes import called, misbehaved
+from ipchain.plugins.mistakes import call_plugin, make_plugin_error
 from ipchain.plugins.plugin import Plugin
 from ipchain.trace import Event, Lost, Sent
 from ipchain.trace.events import KINDS
@@ -52,7 +52,7 @@ def metric_from(plugin: Plugin, recorded: Recorded | None = None) -> MetricFold:
     fold = recorded or Recorded(plugin)
     found: list[list[tuple[Micros, Fraction]]] = []
 
-    def rule(stat: str, cut: Cut) -> Figure:
+    def rule(stat: str, cut: SampleFilter) -> ValueAndCount:
         if not found:
             found.append(_samples(plugin, fold.events()))
         inside = [value for at, value in found[0] if plugin.description.is_whole_run or cut.covers(at)]
@@ -64,10 +64,12 @@ def metric_from(plugin: Plugin, recorded: Recorded | None = None) -> MetricFold:
 def _samples(plugin: Plugin, events: list[tuple[Micros, Event]]) -> list[tuple[Micros, Fraction]]:
     name, code = plugin.name, plugin.code()
     if plugin.description.is_whole_run:
-        return [(0, value) for value in _numbers(name, called(name, code, events), code)]
-    observe = called(name, code).observe
+        return [(0, value) for value in _numbers(name, call_plugin(name, code, events), code)]
+    observe = call_plugin(name, code).observe
     return [
-        (now, value) for now, event in events for value in _numbers(name, called(name, observe, now, event), observe)
+        (now, value)
+        for now, event in events
+        for value in _numbers(name, call_plugin(name, observe, now, event), observe)
     ]
 
 
@@ -75,7 +77,7 @@ def _numbers(name: str, given: Any, function: object) -> list[Fraction]:
     if given is None:
         return []
     is_several = isinstance(given, Iterable) and not isinstance(given, str | dict)
-    return [_exact(name, one, function) for one in (called(name, list, given) if is_several else (given,))]
+    return [_exact(name, one, function) for one in (call_plugin(name, list, given) if is_several else (given,))]
 
 
 def _exact(name: str, value: object, function: object) -> Fraction:
@@ -84,4 +86,4 @@ def _exact(name: str, value: object, function: object) -> Fraction:
     if isinstance(value, Real):
         with suppress(ValueError):  # not a number, or infinite
             return Fraction(repr(float(value)))
-    raise misbehaved(name, f"a metric gives finite numbers or None, not {value!r}", function)
+    raise make_plugin_error(name, f"a metric gives finite numbers or None, not {value!r}", function)

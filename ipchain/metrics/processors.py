@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 from fractions import Fraction
 from typing import Final
 
-from ipchain.metrics.metric import Cut, Figure, MakeRule, Window, of_samples, over, overlap
+from ipchain.metrics.metric import MakeRule, SampleFilter, ValueAndCount, Window, bind_to_fold, of_samples, overlap
 from ipchain.names import Micros, OfficeId
 from ipchain.trace import Event, Worked
 
@@ -41,7 +41,7 @@ class Work:
         return self._known[key]
 
 
-def busy_share(work: Work, stat: str, cut: Cut) -> Figure:
+def busy_share(work: Work, stat: str, cut: SampleFilter) -> ValueAndCount:
     """One sample for each office, in millionths."""
     worked = (work.inside(office, cut.windows) for office in work.reports if cut.office in {None, office})
     value, samples = of_samples(stat, [round(busy / whole * _MILLION) for busy, whole in worked if whole])
@@ -49,5 +49,5 @@ def busy_share(work: Work, stat: str, cut: Cut) -> Figure:
 
 
 RULES: Final[Mapping[str, MakeRule]] = {
-    "busy_share": over(Work, busy_share),
+    "busy_share": bind_to_fold(Work, busy_share),
 }

@@ -8,7 +8,7 @@ is still open when the run ends, or when the next fault begins, counts with the 
 from collections.abc import Callable, Mapping, Sequence
 from typing import Final
 
-from ipchain.metrics.metric import Cut, Figure, Folds, MakeRule, Sample, chosen, of_samples
+from ipchain.metrics.metric import Folds, MakeRule, Sample, SampleFilter, ValueAndCount, chosen, of_samples
 from ipchain.metrics.requests import Requests, samples_of, time_to_final
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.trace import BlockCommitted, Event, FaultBegan, FaultEnded, OfficeStarted, OfficeStopped
@@ -97,14 +97,14 @@ class Recoveries:
         self._behind = set()
 
 
-def recovery_time(folds: Folds) -> Callable[[str, Cut], Figure]:
+def recovery_time(folds: Folds) -> Callable[[str, SampleFilter], ValueAndCount]:
     """The statistic over the faults that ended inside the windows."""
     recoveries, requests = folds.of(Recoveries), folds.of(Requests)
 
-    def figure(stat: str, cut: Cut) -> Figure:
+    def figure(stat: str, cut: SampleFilter) -> ValueAndCount:
         waits = samples_of(time_to_final, requests, cut.end)
         samples = [recoveries.with_requests(one, waits, cut.end) for one in recoveries.until(cut.end)]
-        return of_samples(stat, chosen(samples, Cut(cut.windows, cut.end)))
+        return of_samples(stat, chosen(samples, SampleFilter(cut.windows, cut.end)))
 
     return figure
 

@@ -28,7 +28,7 @@ from ipchain.names import RightId
 from ipchain.rights.crossing import Dossier
 from ipchain.rights.receipt import Receipt
 from ipchain.rights.register import Registers
-from ipchain.rights.requests import Judged
+from ipchain.rights.requests import RequestDecision
 from ipchain.rights.ruling import Refused
 from ipchain.rights.view import EntryAt
 from ipchain.trace import EntryExecuted, PacketHeld, PacketSent, PacketSettled, PacketTaken, ProofRefused
@@ -59,13 +59,13 @@ class ReplayedBorder:
         if isinstance(event, PacketTaken) and isinstance(item, Packet) and item.kind in ABOUT_RIGHTS:
             self._registers.shown_by_others.add(item.right)
             is_judged = event.reason not in NOT_JUDGED
-            judged = exchange.judge(item, at) if is_judged else Judged(Refused(event.reason))
+            judged = exchange.judge(item, at) if is_judged else RequestDecision(Refused(event.reason))
             return exchange.close(at, signed, item.right, item.to_office, judged, copied, reference_of(item))
         if isinstance(event, PacketSent) and isinstance(act, Send) and act.kind in ABOUT_RIGHTS:
             sent = exchange.send(act, ABOUT_RIGHTS[act.kind], at)
             if not isinstance(sent, Refused):
                 self._dossiers[event.packet] = sent.dossier
-                exchange.close(at, signed, act.right, NO_OFFICE, Judged(sent.ruling))
+                exchange.close(at, signed, act.right, NO_OFFICE, RequestDecision(sent.ruling))
         elif isinstance(event, PacketSettled) and (first := self._sent.get(event.packet)):
             self._settle(first, event.reason, at, signed)
         return None

@@ -15,7 +15,16 @@ from typing import Final
 from msgspec import Struct
 
 from ipchain.ledger.key_registry import KEY_FAULTS
-from ipchain.metrics.metric import BulkFold, Cut, Figure, MakeRule, Sample, chosen, of_samples, over
+from ipchain.metrics.metric import (
+    BulkFold,
+    MakeRule,
+    Sample,
+    SampleFilter,
+    ValueAndCount,
+    bind_to_fold,
+    chosen,
+    of_samples,
+)
 from ipchain.names import SECOND, Micros, OfficeId
 from ipchain.scenario.sections.steps import ENTERS_NOTHING
 from ipchain.trace import EntryExecuted, Event, OfficeStarted, Replied, Requested, RunStarted
@@ -167,7 +176,7 @@ def samples_of(rule: Rule, requests: Requests, end: Micros, office: OfficeId | N
     return found[office]
 
 
-def of_requests(rule: Rule) -> Callable[[Requests, str, Cut], Figure]:
+def of_requests(rule: Rule) -> Callable[[Requests, str, SampleFilter], ValueAndCount]:
     """The figure over the requests that were due inside the windows."""
     return lambda requests, stat, cut: of_samples(stat, chosen(samples_of(rule, requests, cut.end, cut.office), cut))
 
@@ -188,7 +197,7 @@ def time_to_everywhere(request: Request, end: Micros) -> Observation | None:
     return request.everywhere - request.due, request.everywhere
 
 
-def time_to_reply(requests: Requests, stat: str, cut: Cut) -> Figure:
+def time_to_reply(requests: Requests, stat: str, cut: SampleFilter) -> ValueAndCount:
     """From due until the client has the reply, a refusal too. No figure in a run without replies."""
     return of_requests(_until_reply)(requests, stat, cut) if requests.has_replies else (None, 0)
 
@@ -217,9 +226,9 @@ def _waited(request: Request, end: Micros) -> Observation | None:
 
 
 RULES: Final[Mapping[str, MakeRule]] = {
-    "time_to_final": over(Requests, of_requests(time_to_final)),
-    "time_to_everywhere": over(Requests, of_requests(time_to_everywhere)),
-    "time_to_reply": over(Requests, time_to_reply),
-    "availability": over(Requests, of_requests(availability)),
-    "refused_share": over(Requests, of_requests(refused_share)),
+    "time_to_final": bind_to_fold(Requests, of_requests(time_to_final)),
+    "time_to_everywhere": bind_to_fold(Requests, of_requests(time_to_everywhere)),
+    "time_to_reply": bind_to_fold(Requests, time_to_reply),
+    "availability": bind_to_fold(Requests, of_requests(availability)),
+    "refused_share": bind_to_fold(Requests, of_requests(refused_share)),
 }

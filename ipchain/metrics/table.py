@@ -25,7 +25,7 @@ from ipchain.metrics import (
 from ipchain.metrics.decisions import FirstCommits, per_decision_by_kind
 from ipchain.metrics.entries import Entries, Traffic, longest_lag_us
 from ipchain.metrics.interoperability import Interoperability
-from ipchain.metrics.metric import Cut, Folds, MakeRule, Measurement, MetricFold, Window, measured, reader_of
+from ipchain.metrics.metric import Folds, MakeRule, Measurement, MetricFold, SampleFilter, Window, measured, reader_of
 from ipchain.metrics.plugin_metric import Recorded, metric_from
 from ipchain.metrics.requests import Requests
 from ipchain.names import Micros, OfficeId
@@ -96,7 +96,7 @@ def measure(
     own = {plugin: Recorded(plugin) for plugin in scenario.plugins if plugin.kind == "metric"}
     metrics |= {plugin.name: metric_from(plugin, fold) for plugin, fold in own.items()}
     folds.show(records, *map(reader_of, own.values()))
-    whole = Cut(((scenario.warm_up_us, timeline.end + 1),), timeline.end)
+    whole = SampleFilter(((scenario.warm_up_us, timeline.end + 1),), timeline.end)
     more = {
         name: per_decision_by_kind(folds.of(Traffic), folds.of(FirstCommits), whole, weight)
         for name, weight in decisions.WEIGHTS.items()

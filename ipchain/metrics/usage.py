@@ -13,7 +13,7 @@ from functools import partial
 from typing import Final
 
 from ipchain.metrics.entries import Entries, traffic_of
-from ipchain.metrics.metric import Cut, Figure, Folds, MakeRule, Window, length, of_samples
+from ipchain.metrics.metric import Folds, MakeRule, SampleFilter, ValueAndCount, Window, length, of_samples
 from ipchain.metrics.processors import Work
 from ipchain.names import SECOND, YEAR, Micros, OfficeId
 from ipchain.office.footprint import ECHO_EVERY_S, PACKET_BYTES
@@ -21,7 +21,7 @@ from ipchain.scenario.sections.metric_words import PER_YEAR
 from ipchain.trace import Event, Trace
 from ipchain.trace.meter import Meter
 
-Used = Callable[[OfficeId, Cut], int | None]
+Used = Callable[[OfficeId, SampleFilter], int | None]
 """What an office used inside the windows; None if the run does not tell."""
 
 
@@ -60,7 +60,7 @@ def _storage(folds: Folds) -> Used:
 def _traffic(folds: Folds) -> Used:
     traffic, entries, meters = traffic_of(folds), folds.of(Entries), folds.of(_Meters)
 
-    def used(office: OfficeId, cut: Cut) -> int | None:
+    def used(office: OfficeId, cut: SampleFilter) -> int | None:
         is_relayed = folds.scenario is not None and folds.scenario.whole.links
         if not traffic.has_messages or (is_relayed and meters.stored is None):
             return None
@@ -86,10 +86,12 @@ def _common(first: Sequence[Window], second: Sequence[Window]) -> Iterator[Windo
         one, other = (one + 1, other) if first[one][1] == until else (one, other + 1)
 
 
-def _rule(make: Callable[[Folds], Used], folds: Folds, *, is_yearly: bool) -> Callable[[str, Cut], Figure]:
+def _rule(
+    make: Callable[[Folds], Used], folds: Folds, *, is_yearly: bool
+) -> Callable[[str, SampleFilter], ValueAndCount]:
     own, entries, meters = make(folds), folds.of(Entries), folds.of(_Meters)
 
-    def used(office: OfficeId, cut: Cut) -> int | None:
+    def used(office: OfficeId, cut: SampleFilter) -> int | None:
         amount = own(office, cut)
         for theirs, trace in meters.neighbours:
             there, seated = make(metered(theirs, trace)), theirs.filled(Entries, trace.compact).at
@@ -97,7 +99,7 @@ def _rule(make: Callable[[Folds], Used], folds: Folds, *, is_yearly: bool) -> Ca
                 amount += there(office, cut) or 0
         return amount
 
-    def figure(stat: str, cut: Cut) -> Figure:
+    def figure(stat: str, cut: SampleFilter) -> ValueAndCount:
         if not (lasts_us := length(cut.spans)):
             return None, 0
         scale = Fraction(YEAR, lasts_us) if is_yearly else 1

@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from itertools import takewhile
 from typing import Final, NamedTuple
 
-from ipchain.metrics.metric import Cut, Figure, Folds, MakeRule, Sample, chosen, of_samples
+from ipchain.metrics.metric import Folds, MakeRule, Sample, SampleFilter, ValueAndCount, chosen, of_samples
 from ipchain.names import Micros, OfficeId
 from ipchain.scenario.sections.witness import TIME_TO_WITNESSED, Witness
 from ipchain.trace import (
@@ -168,7 +168,7 @@ class History:
             head = block.previous
 
 
-def time_to_witnessed(folds: Folds) -> Callable[[str, Cut], Figure]:
+def time_to_witnessed(folds: Folds) -> Callable[[str, SampleFilter], ValueAndCount]:
     """An entry that no look has covered counts until the last look, unless it was taken back."""
     witness = folds.scenario.witness if folds.scenario else None
     if witness is None:
@@ -176,7 +176,7 @@ def time_to_witnessed(folds: Folds) -> Callable[[str, Cut], Figure]:
     history = folds.of(History)
     history.witness = witness
 
-    def figure(stat: str, cut: Cut) -> Figure:
+    def figure(stat: str, cut: SampleFilter) -> ValueAndCount:
         samples = []
         for name, (final, block) in history.blocks.items():
             if name in history.seen or name not in history.taken_back:

@@ -20,7 +20,7 @@ from ipchain.interop.consortium_keys import SIGNER_CHANGED, ConsortiumKeys, faul
 from ipchain.names import RightId
 from ipchain.node.control_client import ControlClient, OfficeGone, RequestRefused, connect
 from ipchain.office.queries import VoucherQuery
-from ipchain.problems import shortened
+from ipchain.problems import truncate
 
 TIMEOUT_S: Final = 30
 _CATCH_UP_S: Final = 3
@@ -55,8 +55,8 @@ async def _issued(data: Path, right: str, goods: str) -> tuple[CertificateFile, 
         keys = read_keys(await issuer.keys_file())
         text = await issuer.certificate_file(RightId(right), datetime.now(UTC).date(), goods)
     if not text:
-        what = f"goods '{shortened(goods)}' under " if goods else ""
-        raise NothingToCertify(f"the office in {data} has no {what}right '{shortened(right)}', or no key to sign with")
+        what = f"goods '{truncate(goods)}' under " if goods else ""
+        raise NothingToCertify(f"the office in {data} has no {what}right '{truncate(right)}', or no key to sign with")
     file = read_certificate(text)
     issuer_code = file.certificate.issuer
     for office in keys.members[-1].weights:

@@ -21,7 +21,7 @@ from msgspec import MsgspecError, Struct, msgpack
 
 from ipchain.encoding import decode, encode
 from ipchain.errors import ComputerError, IpchainError
-from ipchain.identity.confidential import DepositKey, Held
+from ipchain.identity.confidential import DepositContents, DepositKey
 from ipchain.identity.purposes import KeyRole
 from ipchain.identity.secret import Secret
 from ipchain.ledger.transaction import SignedTransaction
@@ -304,7 +304,7 @@ class ControlClient(asyncio.Protocol):
         """Back up the store to a new file. Returns when the file is durable."""
         await self._ask(lambda call: Copy(call, str(to.absolute())), Done)
 
-    async def keep_contents(self, key: DepositKey, held: Held) -> None:
+    async def keep_contents(self, key: DepositKey, held: DepositContents) -> None:
         """Offer the contents of a deposit from a backup."""
         await self._ask(lambda call: KeepContents(call, key, held), Done)
 

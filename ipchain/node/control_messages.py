@@ -18,7 +18,7 @@ from typing import Annotated, Any, Final
 from msgspec import Meta, Struct, msgpack
 
 from ipchain.errors import IpchainError
-from ipchain.identity.confidential import DepositKey, Held
+from ipchain.identity.confidential import DepositContents, DepositKey
 from ipchain.identity.purposes import KeyRole
 from ipchain.interop.certificate import Certificate
 from ipchain.interop.link import LinkView
@@ -147,7 +147,7 @@ class KeepContents(Struct, frozen=True, array_like=True, tag=479):
 
     call: int
     key: DepositKey
-    held: Held
+    held: DepositContents
 
 
 class WantProof(Struct, frozen=True, array_like=True, tag=200):

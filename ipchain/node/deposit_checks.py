@@ -10,12 +10,12 @@ from collections import deque
 from itertools import islice
 from typing import Final
 
-from ipchain.identity.confidential import DepositKey, Held, TextCipher
+from ipchain.identity.confidential import DepositContents, DepositKey, TextCipher
 from ipchain.node.log import Log
 from ipchain.node.storage.vault import GuardedVault
 from ipchain.office.disclosure import Disclosure, check_disclosure, entry_with_contents
 from ipchain.office.office import Office
-from ipchain.problems import shortened
+from ipchain.problems import truncate
 
 CHECKS_A_TICK: Final = 50
 _NAMED: Final = 5
@@ -49,7 +49,7 @@ class DepositChecks:
         faults = [(key, fault) for key, fault in self._faults.items() if self._is_to_be_kept(key)]
         if not faults:
             return ""
-        named = (f"the deposit '{shortened(name)}' of {by} is {fault}" for (by, name), fault in faults[:_NAMED])
+        named = (f"the deposit '{truncate(name)}' of {by} is {fault}" for (by, name), fault in faults[:_NAMED])
         more = f", and {len(faults) - _NAMED:,} more need repair" if len(faults) > _NAMED else ""
         return f"{', '.join(named)}{more}; {self._advice}"
 
@@ -76,7 +76,7 @@ class DepositChecks:
             self._faults.pop(key, None)
         return not fault
 
-    def restore(self, key: DepositKey, held: Held) -> None:
+    def restore(self, key: DepositKey, held: DepositContents) -> None:
         """Keep these contents if they fit the ledger, and the office lacks them. Raises OSError."""
         if not (key in self._vault and self.check(key)) and (entry := entry_with_contents(self._office, *key)):
             check_disclosure(self._office, self._cipher, Disclosure(entry, held.opening), keep=True, code=held.code)

@@ -11,7 +11,7 @@ from collections.abc import Sequence
 from msgspec import Struct
 
 from ipchain.encoding import encode
-from ipchain.identity.confidential import Fingerprint, Held, Opening, Terms, TextCipher
+from ipchain.identity.confidential import DepositContents, Fingerprint, Opening, Terms, TextCipher
 from ipchain.ledger.transaction import Endorsements
 from ipchain.names import OfficeId
 from ipchain.office.endorsements import Endorsed
@@ -88,7 +88,7 @@ def _sealed(asked: ConfidentialRequest, reference: str, cipher: TextCipher, *, i
     bound_to = about(cipher.office, reference, asked.verb, asked.action)
     if not isinstance(asked, DepositRequest):
         return ConfidentialAction(asked.verb, asked.action, cipher.seal(bound_to, asked.readers, asked.text))
-    held = Held(Opening(asked.text, cipher.salt()), asked.code)
+    held = DepositContents(Opening(asked.text, cipher.salt()), asked.code)
     if is_new:
         held = cipher.vault.setdefault((cipher.office, reference), held)
     fingerprint = Fingerprint(cipher.commit(bound_to, held.opening), asked.readers, asked.terms)

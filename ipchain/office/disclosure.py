@@ -13,7 +13,7 @@ from typing import Final, Literal
 
 from msgspec import Struct
 
-from ipchain.identity.confidential import DepositKey, Fingerprint, Held, Opening, TextCipher, Unread
+from ipchain.identity.confidential import DepositContents, DepositKey, Fingerprint, Opening, TextCipher, Unread
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import OfficeId
 from ipchain.office.office import Office
@@ -126,7 +126,7 @@ def check_disclosure(
         had = cipher.vault.get(key)
         if code or had is None or had.opening != shown.opening:
             is_asked = office.registers.deposits[key].asks_code_at(cipher.office)
-            cipher.vault[key] = Held(shown.opening, (code or (had.code if had else "")) if is_asked else "")
+            cipher.vault[key] = DepositContents(shown.opening, (code or (had.code if had else "")) if is_asked else "")
     return fault if fault is not None and (keep or fault == "unknown-deposit") else ""
 
 

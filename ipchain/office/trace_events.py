@@ -2,7 +2,7 @@
 
 from typing import assert_never
 
-from ipchain.governance.council import Decided, Enacted, Happening, Opened, Taken
+from ipchain.governance.council import Enacted, Happening, MotionClosed, Opened, Taken
 from ipchain.governance.electorate import Electorate
 from ipchain.governance.motions import (
     KIND_OF,
@@ -69,7 +69,7 @@ def event_of(me: OfficeId, height: Height, one: Happening) -> Event:
             )
         case Taken(motion, ballot):
             return BallotTaken(me, height, motion, ballot.office, ballot.choice)
-        case Decided(poll, ended, in_force_from):
+        case MotionClosed(poll, ended, in_force_from):
             assert poll.decided_at is not None, poll
             return MotionDecided(
                 me,

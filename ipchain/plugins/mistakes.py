@@ -47,7 +47,7 @@ def raised(name: str, error: BaseException) -> PluginError:
     return _mistake(name, what, *line_of(error))
 
 
-def misbehaved(name: str, what: str, function: object) -> PluginError:
+def make_plugin_error(name: str, what: str, function: object) -> PluginError:
     """The report of a wrong result, at the line where the generator stands or the function begins."""
     if (frame := getattr(function, "gi_frame", None)) is not None:
         return _mistake(name, what, frame.f_code.co_filename, frame.f_lineno)
@@ -74,7 +74,7 @@ def watching_random(*, is_wanted: bool) -> Iterator[None]:
         warnings.warn_explicit(said, RuntimeWarning, "ipchain", 0)
 
 
-def called(name: str, function: Callable[..., Any], *arguments: object) -> Any:
+def call_plugin(name: str, function: Callable[..., Any], *arguments: object) -> Any:
     """Call a function of the plugin of this name. Raises PluginError for whatever it raises."""
     try:
         return function(*arguments)
@@ -91,7 +91,7 @@ def check_call(name: str, function: Callable[..., Any], *parameters: str) -> Non
     except TypeError as error:
         inner = getattr(function, "func", function)
         what = f"{getattr(inner, '__name__', name)} is called with ({', '.join(parameters)}): {error}"
-        raise misbehaved(
+        raise make_plugin_error(
             name, what, inspect.getattr_static(inner, "__init__") if inspect.isclass(inner) else inner
         ) from None
     except ValueError:

@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING, Annotated, Any, Final, Literal, TypeVar, get_a
 from msgspec import Meta, Struct
 
 from ipchain.plugins import Files
-from ipchain.plugins.mistakes import CodeNotAllowed, PluginError, called
+from ipchain.plugins.mistakes import CodeNotAllowed, PluginError, call_plugin
 
 if TYPE_CHECKING:
     from importlib.metadata import EntryPoint
@@ -111,7 +111,7 @@ class Plugin:
             said = f"'{self.name}' is code ({self.reference}), which runs only if you allow it"
             raise CodeNotAllowed(f"{said}; read it, then run the folder or scenario with --allow-code")
         if self.reference.startswith(INSTALLED):
-            return called(self.name, installed(self.kind)[attribute].load)
+            return call_plugin(self.name, installed(self.kind)[attribute].load)
         if self.reference in BUILT_IN:
             return getattr(import_module(file), attribute)
         digest = digest_of(self.files)
@@ -121,7 +121,7 @@ class Plugin:
         from ipchain.plugins.modules import module_of  # noqa: PLC0415 - few runs need it
 
         other = (beside.files, digest_of(beside.files)) if beside and beside.files and beside.is_allowed else None
-        names = vars(called(self.name, module_of, self.files, digest, other))
+        names = vars(call_plugin(self.name, module_of, self.files, digest, other))
         if attribute not in names:
             own = [key for key, one in names.items() if getattr(one, "__module__", "") == names["__name__"]]
             raise PluginError(f"{file} has no '{attribute}'; it defines {', '.join(own) or 'nothing'}")

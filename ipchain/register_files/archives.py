@@ -10,7 +10,7 @@ import zlib
 from collections.abc import Iterable, Iterator
 from typing import IO, Final
 
-from ipchain.problems import shortened
+from ipchain.problems import truncate
 from ipchain.register_files.records import MOST_BYTES, MOST_FILES, File, UnreadableRegister, data_files
 
 _DEEPEST: Final = 2
@@ -41,7 +41,7 @@ class Unpacker:
                 try:
                     inner = self._unpacked(name, raw)
                 except _DAMAGED as error:
-                    raise UnreadableRegister(f"{name} is damaged: {shortened(str(error))}", "get it again") from None
+                    raise UnreadableRegister(f"{name} is damaged: {truncate(str(error))}", "get it again") from None
                 if isinstance(inner, dict):
                     yield name, inner
                 else:
@@ -65,7 +65,7 @@ class Unpacker:
             ]
         if not members:
             raise UnreadableRegister(f"{name} holds no table and no XML file", "name the files of the register")
-        return dict(members) if is_workbook else [(f"{name}/{shortened(inner, 100)}", raw) for inner, raw in members]
+        return dict(members) if is_workbook else [(f"{name}/{truncate(inner, 100)}", raw) for inner, raw in members]
 
     def _member(self, name: str, archive: zipfile.ZipFile, member: zipfile.ZipInfo) -> bytes:
         if member.flag_bits & 0x61 or member.compress_type not in _METHODS:

@@ -11,7 +11,7 @@ from functools import lru_cache
 from typing import Final
 from unicodedata import normalize
 
-from ipchain.register_files.columns import folded
+from ipchain.register_files.columns import normalise_words
 from ipchain.register_files.records import AND, InvalidField
 
 LONGEST_TEXT: Final = 2_000
@@ -63,7 +63,7 @@ _IN_FORCE: Final = "active|live|current|valid|in force|recorded|registered|en vi
 _OVER: Final = "terminated|cancell?ed|expired|ended|lapsed|inactive|revoked|resiliee|terminada|beendet|终止|已终止"
 
 _COUNTRIES: Final = {
-    folded(name): code
+    normalise_words(name): code
     for code, _, names in (
         country.partition(" ")
         for country in (  # noqa: SIM905 - a list would take five times the lines
@@ -189,13 +189,13 @@ def _listed_classes(text: str, plain: str, *, is_padded: bool) -> list[str]:
 @lru_cache(maxsize=256)
 def yes_or_no(text: str) -> bool | None:
     """None for any other word."""
-    word = folded(text)
+    word = normalise_words(text)
     return True if word in _YES else False if word in _NO else None
 
 
 def exclusive_in(text: str) -> bool:
     """Whether a licence is exclusive."""
-    word = re.sub(r" ?\b(?:licen[cs]e|licencia|lizenz|лицензия)\b ?", "", folded(text))
+    word = re.sub(r" ?\b(?:licen[cs]e|licencia|lizenz|лицензия)\b ?", "", normalise_words(text))
     if yes_or_no(text) or re.fullmatch(_EXCLUSIVE, word):
         return True
     if yes_or_no(text) is False or re.fullmatch(_SIMPLE, word):
@@ -205,9 +205,9 @@ def exclusive_in(text: str) -> bool:
 
 def licence_in_force(status: str) -> bool:
     """Whether a licence of this status counts. One without a status does."""
-    if is_blank(status) or yes_or_no(status) or re.fullmatch(_IN_FORCE, folded(status)):
+    if is_blank(status) or yes_or_no(status) or re.fullmatch(_IN_FORCE, normalise_words(status)):
         return True
-    if yes_or_no(status) is False or re.fullmatch(_OVER, folded(status)):
+    if yes_or_no(status) is False or re.fullmatch(_OVER, normalise_words(status)):
         return False
     raise InvalidField("licence_status", status, "this does not say whether the licence is in force", "write yes or no")
 
@@ -215,7 +215,7 @@ def licence_in_force(status: str) -> bool:
 @lru_cache(maxsize=1024)
 def country_in(text: str) -> str:
     """The code of a country or office (WIPO ST.3); the text itself if it is not known."""
-    return _COUNTRIES.get(folded(text)) or (text.upper() if len(text) == 2 else text)
+    return _COUNTRIES.get(normalise_words(text)) or (text.upper() if len(text) == 2 else text)
 
 
 def office_before(number: str) -> str:

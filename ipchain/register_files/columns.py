@@ -244,7 +244,7 @@ def meaning_of(name: str) -> Meaning | None:
     return first if first and second and first.field == second.field else None
 
 
-def folded(text: str) -> str:
+def normalise_words(text: str) -> str:
     """The words of a text in lower case, without accents and punctuation."""
     return " ".join(re.findall(r"[^\W_]+", _without_accents(text).casefold()))
 

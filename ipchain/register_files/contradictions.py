@@ -4,10 +4,10 @@ from collections.abc import Iterator, Sequence
 from datetime import date
 from typing import Final
 
-from ipchain.problems import shortened
-from ipchain.register_files.records import NO_STATE, Taken
+from ipchain.problems import truncate
+from ipchain.register_files.records import NO_STATE, ParsedRight
 from ipchain.register_files.statuses import GRANTED, PENDING
-from ipchain.register_files.tables import as_value
+from ipchain.register_files.tables import quote_for_scenario
 from ipchain.rights.law import KindLaw, OfficeLaw
 from ipchain.rights.legal_profile import Kind
 
@@ -17,22 +17,22 @@ _LONGEST_EXTENSION: Final = 6
 """Years after which a note is given. They are no law, and change no state."""
 
 
-def contradictions(taken: Sequence[Taken], law: OfficeLaw, today: date) -> Iterator[str]:
+def contradictions(taken: Sequence[ParsedRight], law: OfficeLaw, today: date) -> Iterator[str]:
     """One note for each sort, with the count and the first number."""
     laws = {kind.value: law.kinds[kind] for kind in map(Kind, {one.kind for one in taken})}
-    found: dict[tuple[str, str], list[Taken]] = {}
+    found: dict[tuple[str, str], list[ParsedRight]] = {}
     for right in taken:
         if contradiction := _contradiction(right, laws[right.kind], today):
             found.setdefault(contradiction, []).append(right)
     for (said, remedy), rights in found.items():
-        yield f"{said}: {len(rights):,}, first {shortened(rights[0].number)}; {remedy}"
+        yield f"{said}: {len(rights):,}, first {truncate(rights[0].number)}; {remedy}"
 
 
-def _contradiction(right: Taken, law: KindLaw, today: date) -> tuple[str, str] | None:
+def _contradiction(right: ParsedRight, law: KindLaw, today: date) -> tuple[str, str] | None:
     """What is wrong, and the remedy."""
     if right.state in PENDING and right.status and right.registered not in {None, right.filed}:
-        remedy = f"say 'statuses: {{{as_value(right.status)}: {NO_STATE}}}' if the date counts"
-        return f"'{shortened(right.status)}' despite a date of grant", remedy
+        remedy = f"say 'statuses: {{{quote_for_scenario(right.status)}: {NO_STATE}}}' if the date counts"
+        return f"'{truncate(right.status)}' despite a date of grant", remedy
     if right.state in PENDING and (today - (right.filed or right.published or today)).days > _LONGEST_PENDING * 365.25:
         return f"still an application after {_LONGEST_PENDING} years", _CORRECT
     if right.state not in GRANTED or not right.expires:

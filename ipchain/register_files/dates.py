@@ -11,9 +11,9 @@ from collections.abc import Iterable
 from datetime import date, timedelta
 from typing import Final
 
-from ipchain.problems import shortened
+from ipchain.problems import truncate
 from ipchain.register_files.cells import is_blank
-from ipchain.register_files.columns import folded
+from ipchain.register_files.columns import normalise_words
 from ipchain.register_files.records import DAY_FIRST, MONTH_FIRST, InvalidField
 from ipchain.register_files.statuses import is_dead, is_ended, state_of
 
@@ -106,12 +106,12 @@ class DateReader:
             plain = plain[: remark.start()]
         if is_end and (span := _SPAN.fullmatch(plain)):
             plain = span[1]
-        word = folded(plain[:60]) if not plain.startswith("#") else plain
+        word = normalise_words(plain[:60]) if not plain.startswith("#") else plain
         is_missing = _NOT_YET.fullmatch(word) or (is_end and word in _NO_END)
         is_missing = is_missing or (word in _NO_DATA and not self._is_old)
         parts = (0, 0, 0) if is_missing else self._parts(name, plain, is_end=is_end)
         if parts in _NO_DATE:
-            self.notes[f"{shortened(text)} is read as no date"] = None
+            self.notes[f"{truncate(text)} is read as no date"] = None
             return None
         try:
             if 1800 < parts[0] < 2200:
@@ -140,7 +140,11 @@ class DateReader:
             self.notes["dates that are numbers of five digits are read as Excel counts days, from 1900"] = None
             counted = _EXCEL_EPOCH + timedelta(int(found[1]))
             return counted.year, counted.month, counted.day
-        if len(text) < 50 and (found := _NAMED.fullmatch(folded(text))) and (month := _month(found[2] or found[3])):
+        if (
+            len(text) < 50
+            and (found := _NAMED.fullmatch(normalise_words(text)))
+            and (month := _month(found[2] or found[3]))
+        ):
             return self._year(found[5], is_end=is_end), month, int(found[1] or found[4])
         if not self._is_old and (found := _UNIX_TIME.fullmatch(text)) and (unix_day := _unix_day(found[1])):
             self.notes["dates that are long numbers are read as Unix time, each as the midnight nearest to it"] = None

@@ -18,7 +18,7 @@ from unicodedata import normalize
 
 from msgspec import Struct
 
-from ipchain.problems import InvalidValue, Position, Problem, ScenarioError, Source, shortened
+from ipchain.problems import InvalidValue, Position, Problem, ScenarioError, Source, truncate
 from ipchain.text_files import BYTE_ORDER_MARKS
 
 MOST_TITLE_ROWS: Final = 50
@@ -135,7 +135,7 @@ class NumberReader:
             text = text.replace(grouped[1], "")
         found = _NUMBER.fullmatch(text)
         if found is None:
-            return InvalidValue("E302", f"'{shortened(cell)}' is not a number", "write it like '121.5'")
+            return InvalidValue("E302", f"'{truncate(cell)}' is not a number", "write it like '121.5'")
         note = "write a point or a comma, the same everywhere, and nothing between thousands"
         if found[1] == self._separator and len(found[2]) == 3 and not self._mark:
             return InvalidValue("E302", f"'{cell}': does the comma mark thousands or decimals?", note)

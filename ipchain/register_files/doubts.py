@@ -12,21 +12,21 @@ from datetime import date
 from itertools import product
 from typing import Final
 
-from ipchain.problems import shortened
-from ipchain.register_files.columns import folded
+from ipchain.problems import truncate
+from ipchain.register_files.columns import normalise_words
 from ipchain.register_files.dates import DateReader
 from ipchain.register_files.evidence import is_evident, values_say, weigh
 from ipchain.register_files.guessing import OF_ANOTHER, sign_of_patents, words_of
 from ipchain.register_files.owner_places import doubts_about_owners
 from ipchain.register_files.owner_points import owner_points, owners_of
 from ipchain.register_files.paths import alternatives, conditions_in
-from ipchain.register_files.places import DATE, NAMES, NOUNS, OWNER, Places, field_at, or_ignore, say_ignore
+from ipchain.register_files.places import DATE, NAMES, NOUNS, OWNER, SourceFields, field_at, or_ignore, say_ignore
 from ipchain.register_files.publications import code_of
-from ipchain.register_files.records import DAY_FIRST, MONTH_FIRST, NO_STATE, InvalidField, Point
+from ipchain.register_files.records import DAY_FIRST, MONTH_FIRST, NO_STATE, ImportIssue, InvalidField
 from ipchain.register_files.statuses import is_ended, is_live, state_for, state_of
-from ipchain.register_files.tables import as_value
+from ipchain.register_files.tables import quote_for_scenario
 from ipchain.rights.legal_profile import Kind
-from ipchain.suggestions import did_you_mean, listed
+from ipchain.suggestions import did_you_mean, format_short_list
 
 _KIND_CODES: Final = re.compile(r"(?=.*\d)A\d?(?: [ABCTUY]\d?)+")
 _OTHER_COUNTRY: Final = "addr|lang|desig|publi|origin|receiv|search|prio|first|validat|conflict|client"
@@ -35,7 +35,7 @@ _DEADLINE: Final = re.compile(r"\b(?:due|deadline|sec(?:tion)?|use)\b|declar|aff
 _BY_VALUES: Final = frozenset({"status", "kind", "owner"})
 """The fields for which a place is not guessed by its name alone."""
 _MOST_CODES: Final = 12
-SAY_KIND: Final = f"say 'kind: KIND' with {listed(kind.value for kind in Kind)}"
+SAY_KIND: Final = f"say 'kind: KIND' with {format_short_list(kind.value for kind in Kind)}"
 _NEEDED: Final = {
     "number": ({"number", "registration_number"}, ""),
     "owner": ({"owner"}, ", add the table that has it, or say 'owner: NAME'"),
@@ -46,7 +46,7 @@ _NEEDED: Final = {
 }
 
 
-def missing(places: Places) -> Iterator[Point]:
+def missing(places: SourceFields) -> Iterator[ImportIssue]:
     """The fields that every right needs and no place holds."""
     rest = f"; not used: {places.samples(places.unused, 30)}" if places.unused else ""
     are_granted = any(one.rows and all("registered" in row.fields for row in one.rows) for one in places.sheets)
@@ -71,7 +71,7 @@ def missing(places: Places) -> Iterator[Point]:
             yield places.ask_for(f"no column holds the {field}{where}", field, likely, "" if likely else otherwise)
 
 
-def doubts(places: Places) -> Iterator[Point]:
+def doubts(places: SourceFields) -> Iterator[ImportIssue]:
     """What may change the reading. Version 0.2 asked none of it."""
     filled = {
         field for sheet in places.sheets for row in sheet.rows for part in (row.fields, *row.more) for field in part
@@ -120,30 +120,30 @@ def doubts(places: Places) -> Iterator[Point]:
     yield from owner_points(dict.fromkeys(filter(None, cells)), places.hints, has_items=has_items)
     if places.kinds == {"mark"} and "kind" not in places.choices and (sign := sign_of_patents(places.sheets)):
         said = f"the rights may be no trade marks, since the file has {places.samples([sign])}"
-        yield Point(said, SAY_KIND, stops=sign not in places.unused or is_evident(places, "patent", sign))
+        yield ImportIssue(said, SAY_KIND, stops=sign not in places.unused or is_evident(places, "patent", sign))
 
 
-def _agrees(places: Places, field: str, values: Sequence[str]) -> bool:
+def _agrees(places: SourceFields, field: str, values: Sequence[str]) -> bool:
     """True if the place says what is read anyway."""
     if field == "status":
         said = state_for(Kind.TRADE_MARK, places.hints.status or "registered")
         return all(places.state(text) == said or (is_live(text) and said == "registered") for text in values)
     if field == "kind":
         return len(set(map(places.kind, (*values, *places.kinds)))) == 1
-    return set(map(folded, values)) <= {folded(places.hints.owner), "0", "no", "false"}
+    return set(map(normalise_words, values)) <= {normalise_words(places.hints.owner), "0", "no", "false"}
 
 
-def _further_numbers(places: Places) -> Iterator[Point]:
+def _further_numbers(places: SourceFields) -> Iterator[ImportIssue]:
     rows = (row.fields for sheet in places.sheets for row in sheet.rows)
     has_gaps = any(not row.get("number", row.get("registration_number", "")).strip("0") for row in rows)
     if has_gaps and "number" not in places.choices and (likely := places.likely("number")):
         said = f"some records have no number; not read: {places.samples(likely, 4)}"
         whole = [name for name in likely if "application" in words_of(name) and name not in places.gaps]
         guess = (("number", places.exact(whole[0])),) if len(whole) == 1 else ()
-        yield Point(said, "name a better place for 'number' in 'columns'", guess, stops=False)
+        yield ImportIssue(said, "name a better place for 'number' in 'columns'", guess, stops=False)
 
 
-def _unnamed_codes(places: Places) -> Iterator[Point]:
+def _unnamed_codes(places: SourceFields) -> Iterator[ImportIssue]:
     """In any language, a status has few values, which repeat."""
     most = min(_MOST_CODES, sum(len(sheet.rows) for sheet in places.sheets) // 2)
     coded = [
@@ -154,10 +154,10 @@ def _unnamed_codes(places: Places) -> Iterator[Point]:
     ]
     if coded and {"status", "publication"}.isdisjoint(places.choices) and "status" not in places.fields:
         said = f"not read, but with few values, as a status has: {places.samples(coded, 6)}"
-        yield Point(said, "name the status in 'columns' if it is there", stops=False)
+        yield ImportIssue(said, "name the status in 'columns' if it is there", stops=False)
 
 
-def _unnamed_kind_codes(places: Places) -> Iterator[Point]:
+def _unnamed_kind_codes(places: SourceFields) -> Iterator[ImportIssue]:
     """Under any heading, `A1` beside `B4` tells applications from grants."""
     kind_codes = [name for name, values in places.unused.items() if _KIND_CODES.fullmatch(" ".join(sorted(values)))]
     is_open = places.fields.isdisjoint(("status", "publication", "registered")) and "status" not in places.choices
@@ -167,17 +167,17 @@ def _unnamed_kind_codes(places: Places) -> Iterator[Point]:
         yield weigh(point, places, "publication", kind_codes)
 
 
-def _codes_of_families(places: Places) -> Iterator[Point]:
+def _codes_of_families(places: SourceFields) -> Iterator[ImportIssue]:
     """No WO application is granted, so a grant among its kind codes is that of another right."""
     rows = (row.fields for sheet in places.sheets for row in sheet.rows if "status" not in row.fields)
     several = (row for row in rows if row.get("number", "").startswith("WO") and len(row.get("publication", "")) > 3)
     if number := next((row["number"] for row in several if code_of(row) in {"B", "B2", "C"}), ""):
         names = places.of("publication")
-        said = f"{shortened(number)} has the kind codes of its whole family in {places.samples(names)}"
-        yield Point(said, f"name the right's own code as 'publication' in 'columns', or {say_ignore(names)}")
+        said = f"{truncate(number)} has the kind codes of its whole family in {places.samples(names)}"
+        yield ImportIssue(said, f"name the right's own code as 'publication' in 'columns', or {say_ignore(names)}")
 
 
-def _other_statuses(places: Places) -> Iterator[Point]:
+def _other_statuses(places: SourceFields) -> Iterator[ImportIssue]:
     """Another place is only named, unless it ends rights and the one that counts is a guess."""
     read = [name for name, field in places.used.items() if field == "status"]
     words = {word for name in read for word in places.values.get(name, ())}
@@ -189,15 +189,15 @@ def _other_statuses(places: Places) -> Iterator[Point]:
         if not all(word.isdecimal() or (places.state(word) or word) in same for word in values)
     ]
     if others:
-        said = f"not read, but with other statuses than {shortened(read[0], 200)}: {places.samples(others, 4)}"
+        said = f"not read, but with other statuses than {truncate(read[0], 200)}: {places.samples(others, 4)}"
         is_guess = any("status" in dict(sheet.guessed) for sheet in places.sheets)
         own = (name for name in others if not re.search("(?i)/|prior|simple|group", name))
         ending = [name for name in own if any(is_ended(state_of(word, places.office)) for word in places.unused[name])]
-        point = Point(said, "name the one that counts as 'status' in 'columns'", stops=is_guess)
+        point = ImportIssue(said, "name the one that counts as 'status' in 'columns'", stops=is_guess)
         yield weigh(point, places, "status", ending)
 
 
-def _other_offices(places: Places) -> Iterator[Point]:
+def _other_offices(places: SourceFields) -> Iterator[ImportIssue]:
     """A firm's list has the rights of many registers. A code that is no country cannot be that of an owner."""
     for name, values in places.unused.items() if places.office and "office" not in places.fields else ():
         codes, words = {text for text in values if re.fullmatch("[A-Z]{2}", text)}, words_of(name)
@@ -209,17 +209,17 @@ def _other_offices(places: Places) -> Iterator[Point]:
             yield point._replace(guess=(), stops=False)
 
 
-def _restorations(places: Places) -> Iterator[Point]:
+def _restorations(places: SourceFields) -> Iterator[ImportIssue]:
     """Without a status, the date of an end would end a right that was restored."""
     dated = places.unused_dates()
     restored = [name for name in dated if re.search("(?:restor|reinstat|reviv)(?!.*(?:deadline|due))", words_of(name))]
     if restored and "ended" in places.fields and "status" not in places.fields:
         said = f"not read, but a right may live again after its end: {places.samples(restored)}"
-        point = Point(said, f"add a column with the status, or {say_ignore(restored)}")
+        point = ImportIssue(said, f"add a column with the status, or {say_ignore(restored)}")
         yield weigh(point, places, "restored", restored)
 
 
-def _unnamed_dates(places: Places) -> Iterator[Point]:
+def _unnamed_dates(places: SourceFields) -> Iterator[ImportIssue]:
     """A mark can expire after its status was written. Without a status, only the dates can end any right."""
     wanted = "expires" if Kind.TRADE_MARK in map(places.kind, places.kinds) else "filed"
     dated = places.unused_dates()
@@ -228,10 +228,10 @@ def _unnamed_dates(places: Places) -> Iterator[Point]:
     dated = [name for name in dated if field_at(name) in {"", wanted} and name not in named_already]
     if dated and enough.isdisjoint((*places.used.values(), *places.choices.keys() - {"status"})):
         said = f"not read, but with dates that may show the term: {places.samples(dated, 6)}"
-        yield Point(said, f"name '{wanted}' in 'columns' if it is there", stops=False)
+        yield ImportIssue(said, f"name '{wanted}' in 'columns' if it is there", stops=False)
 
 
-def _expiry_by_values(places: Places) -> Iterator[Point]:
+def _expiry_by_values(places: SourceFields) -> Iterator[ImportIssue]:
     """In any language, expiry dates lie years ahead."""
     has_expiry = "expires" in places.fields or "expires" in dict(places.hints.columns)
     if has_expiry or Kind.TRADE_MARK not in map(places.kind, places.kinds):
@@ -252,19 +252,19 @@ def _day(text: str, today: date) -> date | None:
     return None
 
 
-def _further_grants(places: Places) -> Iterator[Point]:
+def _further_grants(places: SourceFields) -> Iterator[ImportIssue]:
     """Where the dates decide the state, some notices may have that of the grant in another place."""
     read = [name for name, field in places.used.items() if field == "registered"]
     decides = NO_STATE in dict(places.hints.statuses).values()
     if decides and read and places.gaps.issuperset(read) and (likely := places.likely("registered")):
         path = " | ".join(map(places.exact, (*read, *likely[:1])))
         said = f"not read, but perhaps a further date of grant: {places.samples(likely)}"
-        remedy = f"say 'columns: {{registered: {as_value(path)}}}'{or_ignore(likely)}"
-        point = Point(said, remedy, () if likely[1:] else (("registered", path),), "further grant")
+        remedy = f"say 'columns: {{registered: {quote_for_scenario(path)}}}'{or_ignore(likely)}"
+        point = ImportIssue(said, remedy, () if likely[1:] else (("registered", path),), "further grant")
         yield weigh(point, places, "registered", likely)
 
 
-def _repeated_designs(places: Places) -> Iterator[Point]:
+def _repeated_designs(places: SourceFields) -> Iterator[ImportIssue]:
     """Several designs can share the number of their application."""
     rows = (row.fields for sheet in places.sheets if sheet.is_xml and not sheet.is_standard for row in sheet.rows)
     numbers = Counter((row.get("number"), row.get("registration_number")) for row in rows)
@@ -279,60 +279,73 @@ def _repeated_designs(places: Places) -> Iterator[Point]:
         yield places.ask_for(said, "number", longer, or_ignore(longer))._replace(stops=False)
 
 
-def misnamed(places: Places) -> Iterator[Point]:
+def misnamed(places: SourceFields) -> Iterator[ImportIssue]:
     """The names in `columns` that fit no place, or several."""
     met = {path: list(dict.fromkeys(names)) for sheet in places.sheets for path, names in sheet.met.items()}
     names = [name for sheet in places.sheets for name in (*sheet.columns, *sheet.unused)]
-    known = {folded(name).replace(" ", "") for name in (*(names if places.hints.old_reading else places.used), *met)}
+    known = {
+        normalise_words(name).replace(" ", "") for name in (*(names if places.hints.old_reading else places.used), *met)
+    }
     for field, column in places.hints.columns:
         paths = alternatives(column)
-        if not column.endswith("?") and known.isdisjoint(folded(one).replace(" ", "") for one in (column, *paths)):
+        if not column.endswith("?") and known.isdisjoint(
+            normalise_words(one).replace(" ", "") for one in (column, *paths)
+        ):
             remedy = did_you_mean(column, names) or f"the columns are {places.samples(names, 30)}"
-            yield Point(f"it has no column '{shortened(column, 200)}'", remedy)
+            yield ImportIssue(f"it has no column '{truncate(column, 200)}'", remedy)
         for path in (path for path in paths if met.get(path, [])[1:] and "*" not in path):
-            said = f"'{shortened(path)}' fits several places: {places.samples(met[path])}"
+            said = f"'{truncate(path)}' fits several places: {places.samples(met[path])}"
             likely = [name for name in met[path] if name == path or field_at(name) == field]
             yield places.ask_for(said, field, likely, "; './' stands for the record")
 
 
-def _misplaced_conditions(places: Places) -> Iterator[Point]:
+def _misplaced_conditions(places: SourceFields) -> Iterator[ImportIssue]:
     """A condition without effect, or one that nothing meets, would change the reading in silence."""
     for path in (places.hints.records, *places.hints.ignore) if all(one.is_xml for one in places.sheets) else ():
         if any(map(_CONDITION.fullmatch, conditions_in(path))):
-            yield Point(f"'{shortened(path, 200)}' has a condition", "only 'columns' can have one; take it away")
+            yield ImportIssue(f"'{truncate(path, 200)}' has a condition", "only 'columns' can have one; take it away")
     for sheet, (field, column) in product(places.sheets, places.hints.columns):
-        paths, conditions, name = alternatives(column), conditions_in(column), shortened(column, 200)
+        paths, conditions, name = alternatives(column), conditions_in(column), truncate(column, 200)
         met = [place for path in paths for place in sheet.met.get(path, ())]
         if not (conditions and met):
             continue
         if "0" in conditions or not all(map(_CONDITION.fullmatch, conditions)):
-            yield Point(f"'{name}' has an unknown condition", "write [key=value], [1] for the first item, or [last]")
+            yield ImportIssue(
+                f"'{name}' has an unknown condition", "write [key=value], [1] for the first item, or [last]"
+            )
         elif sheet.found.isdisjoint(paths) and not column.endswith("?"):
             said = f"nothing meets the condition of '{name}': {places.samples(met)}"
-            yield Point(said, "correct it, or write '?' after the path if the files may lack it")
+            yield ImportIssue(said, "correct it, or write '?' after the path if the files may lack it")
         elif field == "owner" and (paths[1:] or any("=" not in one for one in conditions)):
             said = f"'{name}' may leave out other items of its list"
-            yield Point(said, "take the condition away if they are co-owners", stops=False)
+            yield ImportIssue(said, "take the condition away if they are co-owners", stops=False)
 
 
-def _missing_alternatives(places: Places) -> Iterator[Point]:
+def _missing_alternatives(places: SourceFields) -> Iterator[ImportIssue]:
     """After a slip in `Buyr | Seller`, the seller would count."""
-    found = {*map(folded, places.used), *(folded(path) for sheet in places.sheets for path in sheet.found)}
+    found = {
+        *map(normalise_words, places.used),
+        *(normalise_words(path) for sheet in places.sheets for path in sheet.found),
+    }
     headings = [name for sheet in places.sheets if not sheet.is_xml for name in sheet.unused if name in places.unused]
     for _, column in places.hints.columns:
         first, *others = alternatives(column)
-        if folded(first) not in found and not found.isdisjoint(map(folded, others)) and not column.endswith("?"):
+        if (
+            normalise_words(first) not in found
+            and not found.isdisjoint(map(normalise_words, others))
+            and not column.endswith("?")
+        ):
             similar = did_you_mean(first, headings)
-            said = f"nothing stands at '{shortened(first, 200)}', so its alternative counts"
-            yield Point(said, similar or "check its spelling, or write '?' at the end", stops=bool(similar))
+            said = f"nothing stands at '{truncate(first, 200)}', so its alternative counts"
+            yield ImportIssue(said, similar or "check its spelling, or write '?' at the end", stops=bool(similar))
 
 
-def _misspelt_words(places: Places) -> Iterator[Point]:
+def _misspelt_words(places: SourceFields) -> Iterator[ImportIssue]:
     """After a slip in a key of `statuses` or `kinds`, the usual meaning of the word would count."""
     for field, key in (("status", "statuses"), ("kind", "kinds")):
         words = [word for name in places.of(field) for word in places.values.get(name, ())]
-        said = {folded(word): word for word, _ in getattr(places.hints, key)}
-        others = [word for word in words if folded(word) not in said and not re.search(r"\d", word)]
-        for word in (word for one, word in said.items() if one not in map(folded, words)):
+        said = {normalise_words(word): word for word, _ in getattr(places.hints, key)}
+        others = [word for word in words if normalise_words(word) not in said and not re.search(r"\d", word)]
+        for word in (word for one, word in said.items() if one not in map(normalise_words, words)):
             if similar := did_you_mean(word, others):
-                yield Point(f"no record has '{shortened(word)}' of '{key}'", similar, stops=False)
+                yield ImportIssue(f"no record has '{truncate(word)}' of '{key}'", similar, stops=False)

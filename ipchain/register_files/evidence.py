@@ -11,12 +11,12 @@ from collections.abc import Callable, Sequence
 from typing import Final
 
 from ipchain.register_files.cells import yes_or_no
-from ipchain.register_files.columns import folded
+from ipchain.register_files.columns import normalise_words
 from ipchain.register_files.guessing import OF_ANOTHER, words_of
 from ipchain.register_files.owner_points import ASSIGNED_ON
-from ipchain.register_files.places import DATE, DOCUMENTS, Places, field_at
+from ipchain.register_files.places import DATE, DOCUMENTS, SourceFields, field_at
 from ipchain.register_files.publications import holds_codes
-from ipchain.register_files.records import Point
+from ipchain.register_files.records import ImportIssue
 from ipchain.register_files.statuses import is_dead, is_live
 
 # Chinese, Japanese and Korean have no spaces between words, so their terms match anywhere.
@@ -49,24 +49,24 @@ _FILLERS: Final = re.compile(
 """The words that may stand beside an event in a name. Any other, as in `Active ingredient`, changes the subject."""
 
 
-def is_evident(places: Places, field: str, name: str) -> bool:
+def is_evident(places: SourceFields, field: str, name: str) -> bool:
     """Tell whether both the name and the values of an unused place say that it holds this field."""
     return _name_says(field, name, places.unused[name]) and values_say(places, field, name)
 
 
-def weigh(point: Point, places: Places, field: str, names: Sequence[str]) -> Point:
+def weigh(point: ImportIssue, places: SourceFields, field: str, names: Sequence[str]) -> ImportIssue:
     """Turn the doubt about these places into a note, unless one of them evidently holds the field."""
     return point._replace(stops=point.stops and any(is_evident(places, field, name) for name in names))
 
 
-def values_say(places: Places, field: str, name: str) -> bool:
+def values_say(places: SourceFields, field: str, name: str) -> bool:
     """Tell whether the values of an unused place are those of this field, whatever its name is."""
     values = places.unused[name]
     match field:
         case "status":
             is_flag = _is_named_only(_FLAGS, name) and _are_most(_is_flag, values)
             statuses = [text for text in values if _is_status(places, text)]
-            return is_flag or DOCUMENTS.issubset(map(folded, values)) or len(statuses) * 3 >= len(values)
+            return is_flag or DOCUMENTS.issubset(map(normalise_words, values)) or len(statuses) * 3 >= len(values)
         case "kind":
             kinds = [text for text in values if places.kind(text)]
             return len(kinds) * 3 >= len(values) or holds_codes(name, values)
@@ -77,7 +77,7 @@ def values_say(places: Places, field: str, name: str) -> bool:
         case "patent":  # inventors, titles or classes, which a register of marks does not have
             return not _are_most(_is_flag, values)
         case "role":
-            return any(field_at(text) == "owner" or OF_ANOTHER.search(folded(text)) for text in values)
+            return any(field_at(text) == "owner" or OF_ANOTHER.search(normalise_words(text)) for text in values)
         case "current":
             return _are_most(_is_flag, values)
         case _:
@@ -91,7 +91,7 @@ def _name_says(field: str, name: str, values: Sequence[str]) -> bool:
         return False
     if field == "status" and _is_named_only(_FLAGS, name):
         return True
-    if field == "status" and DOCUMENTS.issubset(map(folded, values)):
+    if field == "status" and DOCUMENTS.issubset(map(normalise_words, values)):
         field = "kind"  # `Document type` tells applications from grants
     is_of_party = field in {"role", "current", "until", "first_name", "owner_rank"}
     words = words_of(name.rpartition("/")[2] if is_of_party else name)
@@ -113,13 +113,13 @@ def _is_flag(text: str) -> bool:
     return yes_or_no(text) is not None
 
 
-def _is_status(places: Places, text: str) -> bool:
-    is_mapped = folded(text) in {folded(word) for word, _ in places.hints.statuses}
+def _is_status(places: SourceFields, text: str) -> bool:
+    is_mapped = normalise_words(text) in {normalise_words(word) for word, _ in places.hints.statuses}
     is_word = any(map(str.isalpha, text))
     return is_mapped or (is_word and bool(places.state(text) or is_dead(text) or is_live(text)))
 
 
-def _is_name(places: Places, text: str) -> bool:
+def _is_name(places: SourceFields, text: str) -> bool:
     text = ASSIGNED_ON.sub("", text)
     is_mostly_letters = sum(map(str.isalpha, text)) >= max(1, sum(map(str.isdigit, text)))
     return is_mostly_letters and not (_is_flag(text) or DATE.match(text) or _is_status(places, text))

@@ -6,7 +6,7 @@ from functools import lru_cache
 from typing import Final
 
 from ipchain.register_files.cells import yes_or_no
-from ipchain.register_files.columns import BY_CONTEXT, DATES, Meaning, folded, meaning_of
+from ipchain.register_files.columns import BY_CONTEXT, DATES, Meaning, meaning_of, normalise_words
 from ipchain.register_files.delimited import header_words
 from ipchain.register_files.paths import Place, Steps, alternatives, fits
 from ipchain.register_files.records import Hints, Sheet
@@ -37,7 +37,7 @@ _SURE: Final = frozenset(("number", "registration_number", "kind", "office", "wo
 
 def words_of(name: str) -> str:
     """`applicantBag/@Name` as `applicant bag name`. JSON that was made from XML keeps prefixes such as `reg:`."""
-    return folded(" ".join(header_words(re.sub(r"\b[a-z]{2,3}:(?=\w)", "", name[:400]))))
+    return normalise_words(" ".join(header_words(re.sub(r"\b[a-z]{2,3}:(?=\w)", "", name[:400]))))
 
 
 @lru_cache(maxsize=4096)
@@ -58,7 +58,7 @@ def is_ignored(name: str, hints: Hints) -> bool:
     """True for a column or place that the user has left out, also with an element around it."""
     steps = tuple(name.split("/"))
     return any(
-        folded(path) == folded(name) or any(fits(path, steps[: at + 1]) for at in range(len(steps)))
+        normalise_words(path) == normalise_words(name) or any(fits(path, steps[: at + 1]) for at in range(len(steps)))
         for path in hints.ignore
     )
 

@@ -10,9 +10,9 @@ from ipchain.register_files.guessing import words_of
 from ipchain.register_files.publications import GRANT, code_of, office_of, state_shown
 from ipchain.register_files.records import Hints, Row, Sheet
 from ipchain.register_files.statuses import is_dead, kind_of, state_of
-from ipchain.register_files.tables import as_value
+from ipchain.register_files.tables import quote_for_scenario
 from ipchain.rights.lifecycle import PHASE, Phase, State
-from ipchain.suggestions import listed
+from ipchain.suggestions import format_short_list
 
 _FILLERS: Final = re.compile(r"\b(?:(?:application|case|right|registration)s?|(?<!filed )(?<!published )\d+)\b")
 """`Filed 2015` gives the year, and no status."""
@@ -55,7 +55,7 @@ def take_headings(sheets: Sequence[Sheet], hints: Hints) -> list[str]:
     """Give the rows what their headings say and no column does, and return notes on that."""
     counted = {"kind": _take_kinds(sheets, hints), "status": _take_statuses(sheets, hints)}
     return [
-        f"the records below {listed(map(as_value, headings), 5)} have that {field}; 'ignore' a heading that misleads"
+        f"the records below {format_short_list(map(quote_for_scenario, headings), 5)} have that {field}; 'ignore' a heading that misleads"
         for field, headings in counted.items()
         if headings
     ]

@@ -17,7 +17,7 @@ from typing import Final
 from msgspec import Struct
 
 from ipchain.register_files.cells import country_in, is_blank, is_lost, number_groups, number_in, number_key
-from ipchain.register_files.columns import folded
+from ipchain.register_files.columns import normalise_words
 from ipchain.register_files.owner_points import owners_of
 from ipchain.register_files.parties import is_whole
 from ipchain.register_files.publications import code_of
@@ -73,7 +73,7 @@ class Joiner:
         self._numbers: dict[str, str] = {}
         self._documents: dict[tuple[str, str], str] = {}
         self._office, self._usual_kind = office, kind
-        self._stateless = set(map(folded, stateless))
+        self._stateless = set(map(normalise_words, stateless))
         self._spellings: dict[str, tuple[str, ...]] = {}
 
     def records(self, published: Callable[[Row], date | None] | None = None) -> Iterator[Gathered]:
@@ -170,7 +170,7 @@ class Joiner:
         classes = next(filter(None, map(_classes, reversed(earlier))), ())
         for row in newest:
             is_grant = code_of(row.fields) or (_has(row, "registered") and "registered" not in lasting)
-            outdated = {"expires"} if _RENEWAL.match(folded(self._status(row))) else set()
+            outdated = {"expires"} if _RENEWAL.match(normalise_words(self._status(row))) else set()
             if status and not self._status(row) and not is_grant:
                 row.fields["status"] = status
             row.fields |= {name: text for name, text in lasting.items() if not _has(row, name) and name not in outdated}
@@ -179,7 +179,7 @@ class Joiner:
     def _status(self, row: Row) -> str:
         """Empty if it says nothing of the state."""
         word = row.fields.get("status", "")
-        return word if self._stateless.isdisjoint(map(folded, (word, _WITH_DECIMALS.sub(r"\1", word)))) else ""
+        return word if self._stateless.isdisjoint(map(normalise_words, (word, _WITH_DECIMALS.sub(r"\1", word)))) else ""
 
     def _of_several_designs(self, sheet: Sheet) -> set[str]:
         """The numbers of applications with several designs. Each design is a right, and goes by its own number."""

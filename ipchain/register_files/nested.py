@@ -10,7 +10,7 @@ from functools import partial
 from itertools import islice
 from typing import Any, Final, NamedTuple
 
-from ipchain.problems import shortened
+from ipchain.problems import truncate
 from ipchain.register_files.guessing import guessed_columns, is_ignored, meaning_at
 from ipchain.register_files.headings import XmlHeadings, said_by
 from ipchain.register_files.parties import NO_SEPARATOR, PartyColumn
@@ -29,7 +29,7 @@ from ipchain.register_files.records import (
 )
 from ipchain.register_files.safe_xml import DEEPEST, documents_in, is_xml, parse_xml, too_deep
 from ipchain.register_files.statuses import kind_of, state_of
-from ipchain.suggestions import listed
+from ipchain.suggestions import format_short_list
 
 INLINE: Final = frozenset(("b", "i", "u", "o", "sub", "sup", "smallcapital", "smallcaps", "ins", "br", "span", "em"))
 _SAMPLE: Final = 200
@@ -207,12 +207,12 @@ def sheet_of_nested(files: Sequence[File], hints: Hints, outline: Place) -> Shee
         _Splitter(name, sheet.records, partial(learn, name), partial(learn_around, name)).split(raw, hints.encoding)
     lists = [one for one in beside.root.below()[1:] if one.children]
     if hints.records and not survey.root.records:
-        known = listed(["./", *(one.path for one in lists)])
-        raise UnreadableRegister(f"{sheet.name} has no records at '{shortened(hints.records)}'", f"it has {known}")
+        known = format_short_list(["./", *(one.path for one in lists)])
+        raise UnreadableRegister(f"{sheet.name} has no records at '{truncate(hints.records)}'", f"it has {known}")
     names = survey.root.children.keys()
     alike = [one.path for one in lists if len(one.children.keys() & names) > max(1, len(names) // 2)]
     if alike and not hints.records:
-        said = f"{sheet.name} has records at {sheet.records}, and perhaps at {listed(alike)}"
+        said = f"{sheet.name} has records at {sheet.records}, and perhaps at {format_short_list(alike)}"
         raise UnreadableRegister(said, f"name one, or both: 'records: {sheet.records} | ./{alike[0]}'")
     sheet.notes += [f"{sheet.name}: the records at {path} are not read" for path in alike[:5]]
     sheet.guessed = guessed_columns(survey.root, hints)

@@ -8,7 +8,7 @@ from collections.abc import Mapping, Sequence
 from decimal import Decimal
 from typing import Final, Self
 
-from ipchain.problems import shortened
+from ipchain.problems import truncate
 from ipchain.register_files.delimited import TableRow
 
 DATE: Final = "dd-mmm"
@@ -108,7 +108,7 @@ def as_shown(
         if unknown:
             more = f" and {len(unknown) - 1:,} more" if unknown[1:] else ""
             notes.append(
-                f"{name}, row {unknown[0].number}{more}: '{shortened(title)}' is read without its format, as "
+                f"{name}, row {unknown[0].number}{more}: '{truncate(title)}' is read without its format, as "
                 f"'{unknown[0].cell(column)}'; if that is wrong, write it as text"
             )
     return changed, notes

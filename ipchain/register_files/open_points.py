@@ -6,7 +6,7 @@ from dataclasses import replace
 from datetime import date
 from typing import Final
 
-from ipchain.problems import shortened
+from ipchain.problems import truncate
 from ipchain.register_files.dates import order_shown
 from ipchain.register_files.doubts import SAY_KIND, doubts, misnamed, missing
 from ipchain.register_files.guessing import (
@@ -16,20 +16,20 @@ from ipchain.register_files.guessing import (
 from ipchain.register_files.owner_places import parties
 from ipchain.register_files.owner_points import owner_points, unclear_owners_point
 from ipchain.register_files.parties import names_in
-from ipchain.register_files.places import Places, say_ignore
+from ipchain.register_files.places import SourceFields, say_ignore
 from ipchain.register_files.records import (
     NO_STATE,
     REFUSE,
     Hints,
+    ImportIssue,
     Names,
-    Point,
     Refusal,
     Sheet,
     UnreadableRegister,
 )
 from ipchain.register_files.statuses import NOT_IN_FORCE, is_dead, is_live
-from ipchain.register_files.tables import as_value
-from ipchain.suggestions import listed
+from ipchain.register_files.tables import quote_for_scenario
+from ipchain.suggestions import format_short_list
 
 _DISPENSABLE: Final = frozenset({"words", "classes", "territory", "published", "registered"})
 _MOST_CAUSES: Final = 8
@@ -38,13 +38,13 @@ _MOST_CAUSES: Final = 8
 class OpenPoints(UnreadableRegister):
     """A refusal with a line for each point."""
 
-    def __init__(self, name: str, points: Sequence[Point]) -> None:
+    def __init__(self, name: str, points: Sequence[ImportIssue]) -> None:
         further = map(str, points[1:])
         offer = "'ipchain import ... --write-mapping FILE' writes all columns and a guess into a file to correct"
         super().__init__(f"{name}: {points[0].said}", points[0].remedy, (*further, offer))
 
 
-class Survey(Places):
+class Survey(SourceFields):
     """The `points` that stop the import of a register, and the `lesser` ones."""
 
     def __init__(self, sheets: Sequence[Sheet], hints: Hints, office: str, today: date) -> None:
@@ -55,7 +55,7 @@ class Survey(Places):
         found = [*misnamed(self), *missing(self), *(() if hints.old_reading else doubts(self))]
         self.points = [point for point in found if point.stops]
         if not self.points and {"number", "registration_number"}.isdisjoint(self.used.values()):
-            self.points.append(Point("no column is left for the number", "name one, and for no other field"))
+            self.points.append(ImportIssue("no column is left for the number", "name one, and for no other field"))
         self.lesser = [point for point in found if not point.stops]
 
     @property
@@ -92,29 +92,31 @@ class Survey(Places):
         points = self.points
         points += self.lesser
         if "number" in self.choices and self.sheets[0].records and not self.hints.records:
-            said = f"the records are taken to be those at {shortened(self.sheets[0].records, 200)}"
-            points.append(Point(said, "if they are not, say 'records: PATH'"))
+            said = f"the records are taken to be those at {truncate(self.sheets[0].records, 200)}"
+            points.append(ImportIssue(said, "if they are not, say 'records: PATH'"))
         if words := self.unknown("status"):
-            said = f"the statuses {listed(map(as_value, words), 30)} are unknown"
-            remedy = f"say what each means: 'statuses: {{{as_value(words[0])}: STATE}}'"
-            points.append(Point(said, f"{remedy}, with '{NO_STATE}' where the dates and the kind code are to decide"))
+            said = f"the statuses {format_short_list(map(quote_for_scenario, words), 30)} are unknown"
+            remedy = f"say what each means: 'statuses: {{{quote_for_scenario(words[0])}: STATE}}'"
+            points.append(
+                ImportIssue(said, f"{remedy}, with '{NO_STATE}' where the dates and the kind code are to decide")
+            )
         if not self.hints.status and (gaps := [name for name in self.of("status") if name in self.gaps]):
-            points.append(Point(f"some records have nothing in {listed(gaps)}", "say 'status: STATE' for these"))
+            points.append(
+                ImportIssue(f"some records have nothing in {format_short_list(gaps)}", "say 'status: STATE' for these")
+            )
         days = [text for values in self.values.values() for text in values if re.match(r"\d\d?[-/]\d\d?[-/]\d\d", text)]
         if days and not (self.hints.dates or self.sheets[0].date_order or order_shown(days)):
-            points.append(Point("day or month may come first", "say 'dates: day-first' or 'dates: month-first'"))
+            points.append(ImportIssue("day or month may come first", "say 'dates: day-first' or 'dates: month-first'"))
         if self.kinds == {"mark"} and "kind" not in self.choices and not any(map(kind_shown, self.sheets)):
-            self.add([Point("nothing shows the kind of right", SAY_KIND)])
+            self.add([ImportIssue("nothing shows the kind of right", SAY_KIND)])
         possible_owners = (self.choices["owner"] or self.unused) if "owner" in self.choices else ()
         self.add(one._replace(guess=()) for one in parties(self, self.choices.get("owner", ())))
         for name in possible_owners:
             texts = [names_in(text, self.hints.owner_separator) for text in self.values.get(name, ())]
             found = (one for one in owner_points(texts, self.hints) if one.stops or self.choices["owner"])
-            self.add(
-                one._replace(said=f"among the first values of {shortened(name, 200)}, {one.said}") for one in found
-            )
+            self.add(one._replace(said=f"among the first values of {truncate(name, 200)}, {one.said}") for one in found)
 
-    def add(self, points: Iterable[Point]) -> None:
+    def add(self, points: Iterable[ImportIssue]) -> None:
         """Add those that are not asked yet."""
         asked = {point.topic or point.remedy for point in self.points}
         self.points += [one for one in points if (one.topic or one.remedy) not in asked]
@@ -131,13 +133,13 @@ class Survey(Places):
         self.likely_owners = trial.likely_owners
         self._refused_statuses = [one.value for same in causes.values() for one in same if "'statuses:" in one.remedy]
         for same in sorted(causes.values(), key=len, reverse=True)[:_MOST_CAUSES]:
-            first, values = same[0], listed(dict.fromkeys(f"'{shortened(one.value)}'" for one in same), 5)
+            first, values = same[0], format_short_list(dict.fromkeys(f"'{truncate(one.value)}'" for one in same), 5)
             said = f"{len(same):,} would not be taken, first row {first.row}: {first.field} {values}: {first.why}"
             names = [name for name, field in trial.used.items() if field == first.field and field in _DISPENSABLE]
             otherwise = f", or {say_ignore(names)}" if names else ""
             if first.field == "number" and (others := trial.likely("number")):
                 otherwise = f", or name another place: {trial.samples(others, 4)}"
-            self.points.append(Point(said, first.remedy + otherwise))
+            self.points.append(ImportIssue(said, first.remedy + otherwise))
         if self.likely_owners:
             self.points.append(unclear_owners_point(len(self.likely_owners)))
 

@@ -5,9 +5,9 @@ from collections.abc import Iterator, Sequence
 from itertools import cycle, islice, product
 from typing import Final
 
-from ipchain.problems import shortened
+from ipchain.problems import truncate
 from ipchain.register_files.cells import is_blank, yes_or_no
-from ipchain.register_files.columns import folded, meaning_of
+from ipchain.register_files.columns import meaning_of, normalise_words
 from ipchain.register_files.evidence import is_evident, values_say, weigh
 from ipchain.register_files.guessing import (
     OF_ANOTHER,
@@ -16,14 +16,14 @@ from ipchain.register_files.guessing import (
 from ipchain.register_files.owner_points import ASSIGNED_ON, owners_of
 from ipchain.register_files.parties import letters_of
 from ipchain.register_files.paths import SPELLING, conditions_in, fits
-from ipchain.register_files.places import OWNER, Places, field_at, has_names, or_ignore, say_ignore
+from ipchain.register_files.places import OWNER, SourceFields, field_at, has_names, or_ignore, say_ignore
 from ipchain.register_files.records import (
     AND,
-    Point,
+    ImportIssue,
     Sheet,
 )
-from ipchain.register_files.tables import as_value
-from ipchain.suggestions import listed
+from ipchain.register_files.tables import quote_for_scenario
+from ipchain.suggestions import format_short_list
 
 _FURTHER: Final = re.compile(rf"\b(?:co|joint|second|2nd|other|additional|further|mit|weitere) ?(?:{OWNER})|共有|共同")
 _HOLDER: Final = re.compile("assignee|owner|holder|proprietor|privilege")
@@ -39,7 +39,7 @@ _OF_PARTIES: Final = {
 }  # fmt: skip
 
 
-def doubts_about_owners(places: Places) -> Iterator[Point]:
+def doubts_about_owners(places: SourceFields) -> Iterator[ImportIssue]:
     """Further and later owners, and parties that are none."""
     yield from _further_owners(places)
     yield from _owners_elsewhere(places)
@@ -49,7 +49,7 @@ def doubts_about_owners(places: Places) -> Iterator[Point]:
     yield from _later_notices(places)
 
 
-def _further_owners(places: Places) -> Iterator[Point]:
+def _further_owners(places: SourceFields) -> Iterator[ImportIssue]:
     owners = [name for name, field in places.used.items() if field == "owner"]
     stems = {_stem(name) for name in owners}
     named = {text for name in owners for text in places.values.get(name, ())}
@@ -58,21 +58,23 @@ def _further_owners(places: Places) -> Iterator[Point]:
     new = [name for name in others if not named.issuperset(places.unused[name])]
     if further := [name for name in further if name in new or "first" not in words_of(name)]:
         every = [*([name for field, name in places.hints.columns if field == "owner"] or owners), *further]
-        remedy = f"say 'columns: {{owner: [{', '.join(map(as_value, every))}]}}'{or_ignore(further)}"
+        remedy = f"say 'columns: {{owner: [{', '.join(map(quote_for_scenario, every))}]}}'{or_ignore(further)}"
         said = f"not read, but perhaps a further owner: {places.samples(further)}"
         # `Partner 2` is named as an owner if the owner stands in `Partner`.
         stops = any(
             values_say(places, "owner", name) if _stem(name) in stems else is_evident(places, "owner", name)
             for name in further
         )
-        yield Point(said, remedy, tuple(("owner", name) for name in every if stops), stops=stops)
+        yield ImportIssue(said, remedy, tuple(("owner", name) for name in every if stops), stops=stops)
     yield from _later_owners(places, owners, [name for name in others if name not in further])
     for names in (sheet.conflicting_owners for sheet in places.sheets if sheet.conflicting_owners):
-        remedy = f"say 'columns: {{owner: {as_value(' | '.join(names))}}}', or write [A, B] if they add up"
-        yield Point(f"two columns give the owner: {places.samples(names)}", remedy, (("owner", " | ".join(names)),))
+        remedy = f"say 'columns: {{owner: {quote_for_scenario(' | '.join(names))}}}', or write [A, B] if they add up"
+        yield ImportIssue(
+            f"two columns give the owner: {places.samples(names)}", remedy, (("owner", " | ".join(names)),)
+        )
 
 
-def _owners_elsewhere(places: Places) -> Iterator[Point]:
+def _owners_elsewhere(places: SourceFields) -> Iterator[ImportIssue]:
     """A record without a holder may still have an applicant."""
     read = [name for name, field in places.used.items() if field == "owner"]
     if not read or not (likely := places.likely("owner")):
@@ -80,11 +82,11 @@ def _owners_elsewhere(places: Places) -> Iterator[Point]:
     rows = (row for sheet in places.sheets if "owner" in sheet.columns.values() for row in sheet.rows)
     if any(is_blank(owners_of(row)) for row in rows):
         said = f"some records have no owner; not read: {places.samples(likely, 4)}"
-        path = as_value(" | ".join(map(places.exact, (read[0], likely[0]))))
-        yield Point(said, f"say 'columns: {{owner: {path}}}' if it stands there", stops=False)
+        path = quote_for_scenario(" | ".join(map(places.exact, (read[0], likely[0]))))
+        yield ImportIssue(said, f"say 'columns: {{owner: {path}}}' if it stands there", stops=False)
 
 
-def _later_owners(places: Places, owners: Sequence[str], others: Sequence[str]) -> Iterator[Point]:
+def _later_owners(places: SourceFields, owners: Sequence[str], others: Sequence[str]) -> Iterator[ImportIssue]:
     """An applicant may have sold the right. `Case owner` is a clerk, so only a clear name stops a table."""
     later = [name for name in others if _HOLDER.search(words_of(name))]
     empty = {name.partition("/")[0] for name in later} - places.values.keys()  # they only hold other elements
@@ -104,36 +106,38 @@ def _later_owners(places: Places, owners: Sequence[str], others: Sequence[str]) 
         clear = clear or [name for name in dated if _PRESENT_OWNER.match(name.partition("(")[0])]  # `Owners (US)`
         holders = clear or present
         paths = _holders_before_applicants(holders, owners)
-        said = f"the applicants count as owners, and '{shortened(holders[0], 200)}' is not read"
+        said = f"the applicants count as owners, and '{truncate(holders[0], 200)}' is not read"
         suspects = present if places.sheets[0].records else clear
-        yield Point(
+        yield ImportIssue(
             f"{said}; see {places.samples(later)}",
-            f"say 'columns: {{owner: [{', '.join(map(as_value, paths))}]}}'{or_ignore(later)}",
+            f"say 'columns: {{owner: [{', '.join(map(quote_for_scenario, paths))}]}}'{or_ignore(later)}",
             tuple(("owner", path) for path in paths if clear),
             stops=any(name in new and is_evident(places, "owner", name) for name in suspects),
         )
     elif new and any(sheet.is_xml for sheet in plain):
         said = f"not read, but perhaps an owner: {places.samples(new)}"
-        yield Point(said, f"name it in 'columns'{or_ignore(new)}", stops=False)
+        yield ImportIssue(said, f"name it in 'columns'{or_ignore(new)}", stops=False)
 
 
-def _other_roles(places: Places) -> Iterator[Point]:
+def _other_roles(places: SourceFields) -> Iterator[ImportIssue]:
     """`party[role=applicant]` would lose a `co-applicant`."""
     columns = [column for field, column in places.hints.columns if field == "owner"]
-    named = {folded(one.partition("=")[2]) for column in columns for one in conditions_in(column)}
+    named = {normalise_words(one.partition("=")[2]) for column in columns for one in conditions_in(column)}
     for column, (name, values) in product(columns, places.unused.items()):
         for step, key, role in re.findall(r"([^][/. ]+)\[([^]=]+)=([^]]+)\]", column):
             roles = values if fits(f"{step}/{key}", tuple(name.split("/"))) else ()
-            roles = [one for one in roles if folded(one) not in named and re.search(OWNER, folded(one))]
-            if roles := [one for one in roles if not OF_ANOTHER.search(folded(one))]:
+            roles = [
+                one for one in roles if normalise_words(one) not in named and re.search(OWNER, normalise_words(one))
+            ]
+            if roles := [one for one in roles if not OF_ANOTHER.search(normalise_words(one))]:
                 every = [*columns, *(column.replace(f"={role}]", f"={one}]") for one in roles)]
-                said = f"'{shortened(column, 200)}' leaves out the parties that are {listed(map(as_value, roles))}"
-                remedy = f"say 'columns: {{owner: [{', '.join(map(as_value, every))}]}}'{or_ignore([name])}"
-                stops = any(_FURTHER.search(folded(one)) for one in roles)
-                yield Point(said, remedy, tuple(("owner", one) for one in every if stops), stops=stops)
+                said = f"'{truncate(column, 200)}' leaves out the parties that are {format_short_list(map(quote_for_scenario, roles))}"
+                remedy = f"say 'columns: {{owner: [{', '.join(map(quote_for_scenario, every))}]}}'{or_ignore([name])}"
+                stops = any(_FURTHER.search(normalise_words(one)) for one in roles)
+                yield ImportIssue(said, remedy, tuple(("owner", one) for one in every if stops), stops=stops)
 
 
-def _creditors_as_owners(places: Places) -> Iterator[Point]:
+def _creditors_as_owners(places: SourceFields) -> Iterator[ImportIssue]:
     """The USPTO records a security interest as an assignment, with the creditor as the assignee."""
     owners = (name for name, field in places.used.items() if field == "owner")
     assignees = [name for name in owners if re.search("(?<!current )assignee", words_of(name))]
@@ -142,12 +146,12 @@ def _creditors_as_owners(places: Places) -> Iterator[Point]:
     for name, values in places.unused.items():
         is_beside = any(one.startswith(name.rpartition("/")[0]) for one in assignees)
         if is_beside and "conveyance" in words_of(name) and (text := next(filter(_NO_SALE.search, values), "")):
-            said = f"an assignee may be a creditor or licensee, since {shortened(name, 200)} has '{shortened(text)}'"
+            said = f"an assignee may be a creditor or licensee, since {truncate(name, 200)} has '{truncate(text)}'"
             remedy = "leave only the sales in the file, or choose them with [key=value] in the owner's path"
-            yield Point(said, f"{remedy}, or {say_ignore([name])}")
+            yield ImportIssue(said, f"{remedy}, or {say_ignore([name])}")
 
 
-def parties(places: Places, names: Sequence[str]) -> Iterator[Point]:
+def parties(places: SourceFields, names: Sequence[str]) -> Iterator[ImportIssue]:
     """A list of parties may have agents, former owners, and one name in two languages."""
     if any("=" in path for field, path in places.hints.columns if field == "owner"):
         return
@@ -163,13 +167,15 @@ def parties(places: Places, names: Sequence[str]) -> Iterator[Point]:
             said = f"not read, but it may be one owner in several spellings: {places.samples([name])}"
             remedy = f"write {places.conditions(name)} in the owner's path{or_ignore([name])}"
             have_several = [AND in owners_of(row) for sheet in places.sheets for row in sheet.rows]
-            yield Point(said, remedy, stops=bool(places.sheets[0].records) or sum(have_several) * 2 > len(have_several))
+            yield ImportIssue(
+                said, remedy, stops=bool(places.sheets[0].records) or sum(have_several) * 2 > len(have_several)
+            )
     beside = {*owners, *(name.rpartition("/")[0] for name in owners)} - {""}
     beside |= {one for name in owners if re.search(OWNER, words_of((one := name.rsplit("/", 2)[0]).rpartition("/")[2]))}
     for name, values in places.unused.items():
         parent, _, key = name.rpartition("/")
         named = (field for field, pattern in _OF_PARTIES.items() if re.search(pattern, words_of(key)))
-        field = next(named, "role" if any(OF_ANOTHER.fullmatch(folded(text)) for text in values) else "")
+        field = next(named, "role" if any(OF_ANOTHER.fullmatch(normalise_words(text)) for text in values) else "")
         if parent not in beside or not field or field in places.fields:
             continue
         if all(field_at(text) == "owner" if field == "role" else yes_or_no(text) for text in values) and not values[1:]:
@@ -177,7 +183,7 @@ def parties(places: Places, names: Sequence[str]) -> Iterator[Point]:
         if field == "owner_rank" and any(_is_one_date(sheet, name, owners) for sheet in places.sheets):
             continue
         if field == "first_name" and any(
-            folded(values[0]) in folded(" ".join(places.values.get(one, ()))) for one in owners
+            normalise_words(values[0]) in normalise_words(" ".join(places.values.get(one, ()))) for one in owners
         ):
             continue  # the name is whole already
         said = f"not read, but it may say which parties own the right: {places.samples([name])}"
@@ -186,7 +192,7 @@ def parties(places: Places, names: Sequence[str]) -> Iterator[Point]:
         yield weigh(point, places, field, [name])
 
 
-def _later_notices(places: Places) -> Iterator[Point]:
+def _later_notices(places: SourceFields) -> Iterator[ImportIssue]:
     """Rows of one number add co-owners, unless they are notices of different days."""
     if not places.fields.isdisjoint(("published", *_OF_PARTIES)):
         return
@@ -200,7 +206,7 @@ def _later_notices(places: Places) -> Iterator[Point]:
         if adds_owners and (likely := [name for name in dated if _OF_A_NOTICE.search(words_of(name))]):
             yield weigh(places.ask_for(said, "published", likely, or_ignore(likely)), places, "published", likely)
         elif adds_owners or not sheet.is_xml:
-            yield Point(said, "name it as 'published' in 'columns' if it does", stops=False)
+            yield ImportIssue(said, "name it as 'published' in 'columns' if it does", stops=False)
 
 
 def _is_one_date(sheet: Sheet, date: str, owners: Sequence[str]) -> bool:

@@ -6,8 +6,8 @@ from contextlib import suppress
 from itertools import combinations, filterfalse, islice, product
 from typing import Final, NamedTuple
 
-from ipchain.problems import shortened
-from ipchain.register_files.columns import folded
+from ipchain.problems import truncate
+from ipchain.register_files.columns import normalise_words
 from ipchain.register_files.parties import (
     BARE_SEMICOLON,
     NO_SEPARATOR,
@@ -21,8 +21,8 @@ from ipchain.register_files.parties import (
     split_at,
     without_address,
 )
-from ipchain.register_files.records import AND, MOST_PARTIES, TAKE, Hints, Names, Point, Row
-from ipchain.register_files.tables import as_value
+from ipchain.register_files.records import AND, MOST_PARTIES, TAKE, Hints, ImportIssue, Names, Row
+from ipchain.register_files.tables import quote_for_scenario
 
 _AND_OTHERS: Final = re.compile(r"(?i) (?:et\.? al\.?|and others|y otr[oa]s?|e outr[oa]s?|[他외] ?\d*[名명]?)$")
 _NO_NAME: Final = re.compile(
@@ -71,7 +71,7 @@ def owners_of(row: Row) -> str:
     )
 
 
-def owner_points(cells: Collection[str], hints: Hints, *, has_items: bool = False) -> Iterator[Point]:
+def owner_points(cells: Collection[str], hints: Hints, *, has_items: bool = False) -> Iterator[ImportIssue]:
     """A point stops the import only if its cells are clear and frequent."""
     every = [tuple(name for one in cell.split(AND) for name in owners_in(one)) for cell in cells]
     lists = [one for one in every if one[1:]]
@@ -79,10 +79,10 @@ def owner_points(cells: Collection[str], hints: Hints, *, has_items: bool = Fals
     with_address = [name for name in names if has_address(name)]
     has_addresses = len(with_address) * 2 > len(names)
     if has_addresses and hints.owner_address is None:
-        said = f"the name '{shortened(with_address[0], 100)}' seems to have an address"
+        said = f"the name '{truncate(with_address[0], 100)}' seems to have an address"
         remedy = "say 'owner_address: yes' to leave it out, or else 'owner_address: no'"
         stops = len(set(map(without_address, with_address))) < len(with_address)
-        yield Point(said, remedy, stops=stops, likely=Hints(owner_address=True))
+        yield ImportIssue(said, remedy, stops=stops, likely=Hints(owner_address=True))
     if hints.owner_address or has_addresses:
         names = dict.fromkeys(map(without_address, names))
     if not (hints.owner_separator or hints.owners or hints.unclear_owners == TAKE):
@@ -91,19 +91,19 @@ def owner_points(cells: Collection[str], hints: Hints, *, has_items: bool = Fals
         yield from _one_as_several(lists, {one[0] for one in every if len(one) == 1}, has_items=has_items)
 
 
-def _several_as_one(names: Collection[str], rare: int) -> Iterator[Point]:
+def _several_as_one(names: Collection[str], rare: int) -> Iterator[ImportIssue]:
     separator, sure, possible = listings_in(names)[0]
     if found := [*sure, *possible]:
-        said = f"'{shortened(found[0], 100)}' is one owner so far, but may be several"
+        said = f"'{truncate(found[0], 100)}' is one owner so far, but may be several"
         said += f", and so may {len(found) - 1:,} more" if found[1:] else ""
-        remedy = f"say 'owner_separator: {as_value(separator)}' if that stands between several (legal forms stay whole)"
+        remedy = f"say 'owner_separator: {quote_for_scenario(separator)}' if that stands between several (legal forms stay whole)"
         usual = NO_SEPARATOR if separator in {";", "|"} else '";"'
         otherwise = "settle each text in 'owners'" if sure else f"'owner_separator: {usual}'"
         likely = Hints(owner_separator=separator) if len(sure) > rare else None
-        yield Point(said, f"{remedy}, or else {otherwise}", stops=bool(likely), likely=likely)
+        yield ImportIssue(said, f"{remedy}, or else {otherwise}", stops=bool(likely), likely=likely)
 
 
-def _one_as_several(lists: Sequence[Names], alone: set[str], *, has_items: bool) -> Iterator[Point]:
+def _one_as_several(lists: Sequence[Names], alone: set[str], *, has_items: bool) -> Iterator[ImportIssue]:
     # Too few sole owners do not show that `Aurora; Drumil` is one person.
     persons = _cut_persons(lists, alone) if len(alone) > 5 and not has_items else []
     for found, doubt, remedy, likely in (
@@ -121,15 +121,17 @@ def _one_as_several(lists: Sequence[Names], alone: set[str], *, has_items: bool)
         ),
     ):
         if _are_frequent(found, lists):
-            said = f"the co-owners {' and '.join(repr(shortened(name)) for name in found[0][:6])} may be {doubt}"
+            said = f"the co-owners {' and '.join(repr(truncate(name)) for name in found[0][:6])} may be {doubt}"
             said += f", as in {len(found) - 1:,} more lists"
-            yield Point(said, f"{remedy}; 'unclear_owners: {TAKE}' takes them as different parties", likely=likely)
+            yield ImportIssue(
+                said, f"{remedy}; 'unclear_owners: {TAKE}' takes them as different parties", likely=likely
+            )
 
 
-def unclear_owners_point(count: int) -> Point:
+def unclear_owners_point(count: int) -> ImportIssue:
     """The ways to answer for many texts at once."""
     remedy = f"--write-mapping lists them to correct, and 'unclear_owners: {TAKE}' takes them as they are printed"
-    return Point(f"unclear texts of owners: {count:,}", remedy, stops=False)
+    return ImportIssue(f"unclear texts of owners: {count:,}", remedy, stops=False)
 
 
 def evident_doubt(texts: Names, owners: Names) -> Doubt | None:
@@ -270,7 +272,13 @@ def _words(name: str) -> frozenset[str]:
     """The JPO adds a name in Latin letters to a Japanese one, and puts substitutes for rare signs between triangles."""
     if name >= _FIRST_CJK and re.search("[\u3041-\u30ff]", name):
         name = re.sub(r"▲\w{1,4}▼|[ -~\uff01-\uff5e\u3000]{1,200}$", "", name)
-    return frozenset(_SHORT.get(word, word) for word in folded(name).split()) - {"the", "of", "and", "und", "et"}
+    return frozenset(_SHORT.get(word, word) for word in normalise_words(name).split()) - {
+        "the",
+        "of",
+        "and",
+        "und",
+        "et",
+    }
 
 
 def _repeats_a_name(names: Names) -> bool:

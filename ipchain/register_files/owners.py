@@ -5,15 +5,15 @@ from collections.abc import Iterable, Sequence
 from datetime import date
 from typing import Final
 
-from ipchain.problems import shortened
+from ipchain.problems import truncate
 from ipchain.register_files.cells import country_in, is_blank, text_in
-from ipchain.register_files.columns import folded
+from ipchain.register_files.columns import normalise_words
 from ipchain.register_files.dates import DateReader, order_shown
 from ipchain.register_files.owner_points import Doubt, doubts_in, evident_doubt, unclear_owners_point
 from ipchain.register_files.parties import SHARE, checked_name, letters_of, names_in, owners_in, without_address
-from ipchain.register_files.records import AND, REFUSE, TAKE, Fields, Hints, InvalidField, Names, Sheet, Taken
-from ipchain.register_files.tables import as_value
-from ipchain.suggestions import listed
+from ipchain.register_files.records import AND, REFUSE, TAKE, Fields, Hints, InvalidField, Names, ParsedRight, Sheet
+from ipchain.register_files.tables import quote_for_scenario
+from ipchain.suggestions import format_short_list
 
 _OWNERS: Final = frozenset(
     ("owner", "holder", "proprietor", "registrant", "current owner", "titulaire", "titular", "inhaber", "titolare",
@@ -107,10 +107,12 @@ class OwnerReader:
         if names := _distinct(map(without_address, texts) if self._hints.owner_address else texts):
             self._elsewhere[tuple({letters_of(name): name for name in names}.values())] = None
 
-    def unclear(self, taken: Sequence[Taken]) -> dict[Names, InvalidField]:
+    def unclear(self, taken: Sequence[ParsedRight]) -> dict[Names, InvalidField]:
         """The owners whose records are refused after all."""
         if self._unused:
-            self._notes[f"'owners' has texts that no record has: {listed(map(as_value, self._unused), 5)}"] = None
+            self._notes[
+                f"'owners' has texts that no record has: {format_short_list(map(quote_for_scenario, self._unused), 5)}"
+            ] = None
         if self._policy == TAKE:
             return {}
         doubts = doubts_in(self._every | self._elsewhere, self._hints, self._cut, has_items=self._has_items)
@@ -121,7 +123,7 @@ class OwnerReader:
                 self._notes[str(unclear_owners_point(len(self.guesses)))] = None
             return faults
         if found := [faults[one.owners] for one in taken if one.owners in faults]:
-            said = f"{len(found):,} taken with unclear owners, first '{shortened(found[0].value, 100)}': {found[0].why}"
+            said = f"{len(found):,} taken with unclear owners, first '{truncate(found[0].value, 100)}': {found[0].why}"
             self._notes[f"{said}; say 'unclear_owners: {REFUSE}' to see each, or '{TAKE}' if they are right"] = None
         return {}
 
@@ -168,7 +170,7 @@ class OwnerReader:
 
     def _fault(self, texts: Names, doubt: Doubt) -> InvalidField:
         text = _joined(texts)
-        key = as_value(text, _LONGEST_KEY)
+        key = quote_for_scenario(text, _LONGEST_KEY)
         if len(key) > _LONGEST_KEY:
             return InvalidField("owner", text, doubt.why, "write only the names, with ';' between them")
         self.guesses[text] = doubt.guess
@@ -186,7 +188,7 @@ def _distinct(names: Iterable[str]) -> Names:
 def _plain(party: Fields, dates: DateReader) -> Fields:
     """The party with `owner` for a role such as `Joint owner`, and a date as a number. Raises InvalidField."""
     if "role" in party and party["role"] not in _OWNERS:
-        role = _BEFORE_A_ROLE.sub("", folded(party["role"]))
+        role = _BEFORE_A_ROLE.sub("", normalise_words(party["role"]))
         party = party | {"role": role} if role in _OWNERS or role in _APPLICANTS else party
     rank = party.get("owner_rank", "")
     if re.match(r"\d\d\W\d\d\W9999", rank):  # databases give it to the present owner
@@ -202,7 +204,7 @@ def _plain(party: Fields, dates: DateReader) -> Fields:
 def _rank(party: Fields) -> int:
     """Of the parties of a right, those with the highest rank above 0 own it."""
     role = party.get("role", "owner")
-    role = role if role in _OWNERS else folded(role)
+    role = role if role in _OWNERS else normalise_words(role)
     # In a table that says which rows are current, a current applicant is an owner.
     rank = 2 if role in _OWNERS else (2 if "current" in party else 1) if role in _APPLICANTS else 0
     written = party.get("owner_rank", "").partition(",")[0].partition(".")[0]

@@ -6,7 +6,7 @@ A right is taken without one of these that cannot be read, and a note says so.
 from collections.abc import Callable, Sequence
 from datetime import date
 
-from ipchain.problems import shortened
+from ipchain.problems import truncate
 from ipchain.register_files import cells
 from ipchain.register_files.records import AND, EarlierFiling, Fields, InvalidField, Pledge
 
@@ -31,7 +31,7 @@ def particulars_in(parts: Sequence[tuple[str, Fields]], date_of: DateOf, notes: 
                 fee_due = date_of("fee_due", part["fee_due"])
         except InvalidField as fault:
             if len(notes) < 100:
-                notes[f"left out: {fault.name} '{shortened(fault.value)}': {fault.why}"] = None
+                notes[f"left out: {fault.name} '{truncate(fault.value)}': {fault.why}"] = None
     return tuple(dict.fromkeys(priorities)), tuple(basic_marks), tuple(dict.fromkeys(pledges)), fee_due
 
 

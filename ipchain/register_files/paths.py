@@ -8,12 +8,12 @@ from collections.abc import Collection, Iterator, Sequence
 from functools import lru_cache
 from typing import Any, Final, NamedTuple
 
-from ipchain.register_files.columns import LISTS, folded
+from ipchain.register_files.columns import LISTS, normalise_words
 from ipchain.register_files.parties import names_in, takes_first_name
 from ipchain.register_files.records import AND, MOST_VALUES, Fields, InvalidField, Row, Sheet, UnreadableRegister
 from ipchain.register_files.safe_xml import DEEPEST, too_deep
 from ipchain.register_files.xml_paths import word_of
-from ipchain.suggestions import listed
+from ipchain.suggestions import format_short_list
 
 Steps = tuple[str, ...]
 Chain = tuple[tuple[Any, int, list[Any]], ...]
@@ -50,7 +50,9 @@ def conditions_in(path: str) -> list[str]:
 @lru_cache(maxsize=4096)
 def _steps(path: str) -> tuple[tuple[str, str, str], ...]:
     """Each name, with the key and the value of its condition."""
-    return tuple((_word(name), _word(key), folded(value)) for name, key, value in _STEP.findall(path.lstrip("$")))
+    return tuple(
+        (_word(name), _word(key), normalise_words(value)) for name, key, value in _STEP.findall(path.lstrip("$"))
+    )
 
 
 @lru_cache(maxsize=4096)
@@ -110,7 +112,7 @@ class Condition(NamedTuple):
     def is_met_by(self, item: object) -> bool:
         """True if the item has this key with this value."""
         pairs = item.items() if isinstance(item, dict) else ()
-        return any(_word(name) == self.key and folded(_text(one)) == self.value for name, one in pairs)
+        return any(_word(name) == self.key and normalise_words(_text(one)) == self.value for name, one in pairs)
 
 
 def _conditions(path: str, steps: Steps) -> tuple[Condition, ...]:
@@ -276,7 +278,7 @@ def _choices(found: Sequence[Hit]) -> str:
     for choose in (by_key, by_position):
         paths = {"/".join(name + choose(*one) for name, one in zip(hit.steps, hit.chain, strict=True)) for hit in found}
         if len(paths) > 1:
-            return f", such as {listed(sorted(paths), 4)}"
+            return f", such as {format_short_list(sorted(paths), 4)}"
     return ""
 
 

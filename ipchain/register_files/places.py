@@ -5,9 +5,9 @@ from collections.abc import Iterable, Sequence
 from datetime import date
 from typing import Final
 
-from ipchain.problems import shortened
+from ipchain.problems import truncate
 from ipchain.register_files.cells import is_blank, yes_or_no
-from ipchain.register_files.columns import folded
+from ipchain.register_files.columns import normalise_words
 from ipchain.register_files.guessing import (
     OF_ANOTHER,
     is_ignored,
@@ -18,14 +18,14 @@ from ipchain.register_files.guessing import (
 from ipchain.register_files.publications import holds_codes
 from ipchain.register_files.records import (
     Hints,
-    Point,
+    ImportIssue,
     Sheet,
 )
 from ipchain.register_files.statuses import is_dead, kind_of, state_of
-from ipchain.register_files.tables import as_value
+from ipchain.register_files.tables import quote_for_scenario
 from ipchain.register_files.xml_codes import KINDS
 from ipchain.rights.legal_profile import Kind
-from ipchain.suggestions import listed
+from ipchain.suggestions import format_short_list
 
 OWNER: Final = (
     "owner|holder|proprietor|titul|inhaber|patentee|assignee|applicant|anmelder|deposant|权.{0,2}人|申请人|所有人|владел"
@@ -56,7 +56,7 @@ DOCUMENTS: Final = frozenset({"granted patent", "patent application"})
 _ANY_ID: Final = re.compile(r"\bid\b|(?:figure|claim|page|\bp) (?:num|number|no)$")
 
 
-class Places:
+class SourceFields:
     """The first `values` of each place, the field of each `used` one, and the `unused` ones that have values."""
 
     def __init__(self, sheets: Sequence[Sheet], hints: Hints, office: str, today: date) -> None:
@@ -102,7 +102,7 @@ class Places:
             says_end = is_flag and yes_or_no(values[0]) is not None
             known = sum(any(map(str.isalpha, text)) and bool(self.state(text) or is_dead(text)) for text in values)
             return not (are_dates or (holds_codes(name, values) and "publication" in self.fields)) and bool(
-                is_named or DOCUMENTS.issubset(map(folded, values)) or says_end or known * 3 >= len(values)
+                is_named or DOCUMENTS.issubset(map(normalise_words, values)) or says_end or known * 3 >= len(values)
             )
         are_marks = set(map(self.kind, self.kinds)) == {Kind.TRADE_MARK}
         if field == "kind":
@@ -126,29 +126,29 @@ class Places:
 
     def state(self, word: str) -> str:
         """What a word means as a status, if anything."""
-        said = (state for one, state in self.hints.statuses if folded(one) == folded(word))
+        said = (state for one, state in self.hints.statuses if normalise_words(one) == normalise_words(word))
         return next(said, "") or state_of(word, self.office)
 
     def kind(self, word: str) -> Kind | None:
         """What a word means as a kind, if anything."""
-        return kind_of(dict(self.hints.kinds).get(word) or KINDS.get(folded(word), word))
+        return kind_of(dict(self.hints.kinds).get(word) or KINDS.get(normalise_words(word), word))
 
-    def ask_for(self, said: str, field: str, likely: Sequence[str], otherwise: str = "") -> Point:
+    def ask_for(self, said: str, field: str, likely: Sequence[str], otherwise: str = "") -> ImportIssue:
         """The question for the place of a field. A single likely one is the guess."""
         self.choices[field] = likely
         name = self.exact(likely[0]) if len(likely) == 1 else ""
-        remedy = f"name it with 'columns: {{{field}: {as_value(name) if name else 'NAME'}}}'{otherwise}"
-        return Point(said, remedy, ((field, name),) if name else (), field)
+        remedy = f"name it with 'columns: {{{field}: {quote_for_scenario(name) if name else 'NAME'}}}'{otherwise}"
+        return ImportIssue(said, remedy, ((field, name),) if name else (), field)
 
     def samples(self, names: Iterable[str], most: int = 12, values: int = 3) -> str:
         """Places with their first values, and how to choose among the items of a list."""
 
         def sample(name: str) -> str:
-            texts = ", ".join(f"'{shortened(text, 30 + values)}'" for text in self.values.get(name, ())[:values])
+            texts = ", ".join(f"'{truncate(text, 30 + values)}'" for text in self.values.get(name, ())[:values])
             choice = next((f"; to choose, write {self.conditions(one)}" for one in self.selectors(name)), "")
-            return f"{shortened(name, 200)} ({texts}{choice})"
+            return f"{truncate(name, 200)} ({texts}{choice})"
 
-        return listed(map(sample, names), most)
+        return format_short_list(map(sample, names), most)
 
     def selectors(self, name: str) -> list[str]:
         """The places that tell the items of the lists around this one apart."""
@@ -158,7 +158,7 @@ class Places:
     def conditions(self, selector: str) -> str:
         """The ways to choose items by a selector, such as `party[role=holder]`."""
         *_, parent, key = selector.split("/")
-        return parent + " or ".join(f"[{key}={shortened(value)}]" for value in self.values[selector][:8])
+        return parent + " or ".join(f"[{key}={truncate(value)}]" for value in self.values[selector][:8])
 
     def exact(self, name: str) -> str:
         """A path that fits only this place."""
@@ -183,4 +183,4 @@ def or_ignore(names: Sequence[str]) -> str:
 
 def say_ignore(names: Sequence[str]) -> str:
     """The remedy that leaves these places out."""
-    return f"say 'ignore: [{', '.join(map(as_value, names[:30]))}]'"
+    return f"say 'ignore: [{', '.join(map(quote_for_scenario, names[:30]))}]'"

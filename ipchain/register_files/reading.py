@@ -17,10 +17,10 @@ from typing import Final
 
 from msgspec.structs import replace
 
-from ipchain.problems import shortened
+from ipchain.problems import truncate
 from ipchain.register_files import cells, publications
 from ipchain.register_files.archives import Unpacker
-from ipchain.register_files.columns import DATES, MAY_BE_DATES, folded
+from ipchain.register_files.columns import DATES, MAY_BE_DATES, normalise_words
 from ipchain.register_files.contradictions import contradictions
 from ipchain.register_files.dates import DateReader, order_shown
 from ipchain.register_files.guessing import kind_shown, words_of
@@ -43,15 +43,15 @@ from ipchain.register_files.records import (
     Fields,
     File,
     Hints,
+    ImportIssue,
     InvalidField,
     Licence,
     Names,
-    Point,
+    ParsedRight,
     Refusal,
     Repeat,
     Row,
     Sheet,
-    Taken,
     UnreadableRegister,
 )
 from ipchain.register_files.safe_xml import is_xml
@@ -67,7 +67,7 @@ from ipchain.register_files.statuses import (
     state_for,
     state_of,
 )
-from ipchain.register_files.tables import NoHeader, as_value, has_records, sheet_of_rows, sheet_of_text
+from ipchain.register_files.tables import NoHeader, has_records, quote_for_scenario, sheet_of_rows, sheet_of_text
 from ipchain.register_files.workbook import Workbook
 from ipchain.register_files.xml_codes import HABITS, KINDS
 from ipchain.register_files.xml_records import sheets_of_xml
@@ -75,7 +75,7 @@ from ipchain.rights.calendar import add_term
 from ipchain.rights.law import OfficeLaw
 from ipchain.rights.legal_profile import Kind, Term, TermStart
 from ipchain.rights.lifecycle import PHASE, Phase, State
-from ipchain.suggestions import listed
+from ipchain.suggestions import format_short_list
 
 LONGEST_RECORD: Final = 4_000
 """Characters in the words and names of one right, so that it fits into an entry."""
@@ -86,7 +86,9 @@ _MOST_TRIED: Final = 20_000
 _UNITS: Final = "day|month|year"
 _LENGTH: Final = re.compile(rf"(\d{{1,4}})(?:\.0)? ?(?:({_UNITS})s?)?", re.IGNORECASE)
 _MUST_AGREE: Final = tuple(
-    name for name in Taken.__struct_fields__ if name not in {"file", "row", "number", "words", "status", "published"}
+    name
+    for name in ParsedRight.__struct_fields__
+    if name not in {"file", "row", "number", "words", "status", "published"}
 )
 _WORD_TYPES: Final = ("trade mark word mark phrase", "trade mark image words")
 _NICE: Final = frozenset(("nice", "nizza", "niza", "ncl", "nice classification"))
@@ -120,7 +122,7 @@ class Reading:
     notes: tuple[str, ...]
     refused: tuple[Refusal, ...]
     repeated: tuple[Repeat, ...]
-    taken: tuple[Taken, ...]
+    taken: tuple[ParsedRight, ...]
 
 
 def read_register(
@@ -175,7 +177,7 @@ def _read(
     joiner = Joiner(survey.sheets, office, hints.kind, [word for word, state in hints.statuses if state == NO_STATE])
     sheets = (*joiner.main, *joiner.joined)
     reader = _RecordReader(sheets, hints, law, today, office)
-    results: list[Taken | Refusal] = []
+    results: list[ParsedRight | Refusal] = []
     for record in joiner.records(None if hints.old_reading else reader.published):
         if shared_with and cells.country_in(record.first.fields.get("office", "")) in shared_with:
             _read_owners_only(reader.owners, record, is_own=False)
@@ -189,7 +191,7 @@ def _read(
             raise UnreadableRegister(f"the register has more than {MOST_RECORDS:,} records", "take a part of it")
     if not results:
         raise UnreadableRegister(f"{sheets[0].name} has no record", "export the register with its rows")
-    unclear = reader.owners.unclear([one for one in results if isinstance(one, Taken)])
+    unclear = reader.owners.unclear([one for one in results if isinstance(one, ParsedRight)])
     survey.likely_owners = reader.owners.guesses
     taken, refused = [], []
     for one in results:
@@ -216,7 +218,7 @@ def _read_owners_only(reader: OwnerReader, record: Gathered, *, is_own: bool) ->
         (reader.read if is_own else reader.add_evidence)([part for _, part in _parts(record)])
 
 
-def _refusal(place: Row | Taken, number: str, fault: InvalidField) -> Refusal:
+def _refusal(place: Row | ParsedRight, number: str, fault: InvalidField) -> Refusal:
     value = fault.value.replace(AND, "; ")[:200]
     return Refusal(place.file, place.row, number, fault.name, value, fault.why, fault.remedy)
 
@@ -238,23 +240,25 @@ def _survey(files: Sequence[File], hints: Hints, office: str, today: date, notes
         notes += dict.fromkeys(_settle_kinds(numbered or sheets, hints, office))
     survey = Survey(numbered or sheets or [one.sheet for one in others[:1] if one.sheet], hints, office, today)
     if not sheets:
-        survey.points.insert(0, Point(others[0].message.removeprefix(f"{survey.sheets[0].name}: "), others[0].remedy))
+        survey.points.insert(
+            0, ImportIssue(others[0].message.removeprefix(f"{survey.sheets[0].name}: "), others[0].remedy)
+        )
     return survey
 
 
 def _settle_kinds(sheets: Sequence[Sheet], hints: Hints, office: str) -> Iterator[str]:
     """Give each row the kind that its file shows, and yield a note where that is not the expected one."""
-    words = KINDS | {folded(word): kind for word, kind in hints.kinds}
+    words = KINDS | {normalise_words(word): kind for word, kind in hints.kinds}
     series = [(word[:-1], kind) for word, kind in hints.kinds if word.endswith("*")]
     numbers = (row.fields.get("number", "") for sheet in sheets for row in sheet.rows)
     met = {start for number in (numbers if series else ()) for start, _ in series if number.startswith(start)}
-    if missed := [as_value(f"{start}*") for start, _ in series if start not in met]:
-        yield f"no number begins with {listed(missed, 5)} of 'kinds'; only a '*' at the end stands for other signs"
+    if missed := [quote_for_scenario(f"{start}*") for start, _ in series if start not in met]:
+        yield f"no number begins with {format_short_list(missed, 5)} of 'kinds'; only a '*' at the end stands for other signs"
     is_shown = hints.kind or any(map(kind_shown, sheets))
     for sheet in sheets:
         # A gazette of patents has utility models too, so a kind around the records counts as little as a flag.
         has_kinds = any(field == "kind" and not name.startswith("../") for name, field in sheet.columns.items())
-        has_titles = any(field == "words" and "title" in folded(name) for name, field in sheet.columns.items())
+        has_titles = any(field == "words" and "title" in normalise_words(name) for name, field in sheet.columns.items())
         usual = kind_shown(sheet) if not has_kinds and not hints.kind else ""
         for fields in (row.fields for row in sheet.rows):
             if usual not in {"", Kind.TRADE_MARK.value} and "kind" not in fields:
@@ -332,11 +336,11 @@ class _RecordReader:
         self._pads_classes = any(
             cells.PADDED_CLASSES.search(row.fields.get("classes", "")) for sheet in sheets for row in sheet.rows[:2000]
         )
-        self._mapped = {folded(word) or word: state for word, state in hints.statuses}
+        self._mapped = {normalise_words(word) or word: state for word, state in hints.statuses}
         self._states: dict[tuple[str, str, Kind], str] = {}
         self._notes: dict[str, None] = {}
         self.owners = OwnerReader(sheets, hints, today, self._notes)
-        shown = (_SHOWS_OFFICE.get(folded(name)) for sheet in sheets for name in sheet.columns)
+        shown = (_SHOWS_OFFICE.get(normalise_words(name)) for sheet in sheets for name in sheet.columns)
         words = {row.fields.get("status", "").casefold() for row in sheets[0].rows}
         self._words_of = next(filter(None, shown), "AU" if words >= {"protected", "accepted", "published"} else office)
         self._tells_grants = any(
@@ -374,10 +378,10 @@ class _RecordReader:
         except InvalidField:
             return None
 
-    def read(self, record: Gathered) -> Taken:
+    def read(self, record: Gathered) -> ParsedRight:
         """Raises InvalidField, also if further notices on the right disagree."""
 
-        def read_notice(notice: Gathered, owners: Names = ()) -> Taken:
+        def read_notice(notice: Gathered, owners: Names = ()) -> ParsedRight:
             try:
                 return self._right(notice, owners)
             except InvalidField as fault:
@@ -390,7 +394,7 @@ class _RecordReader:
             self._notes["records that agree on one right count as one"] = None
         return right
 
-    def _right(self, record: Gathered, known_owners: Names = ()) -> Taken:
+    def _right(self, record: Gathered, known_owners: Names = ()) -> ParsedRight:
         if record.fault:
             raise record.fault
         parts = _parts(record)
@@ -453,7 +457,7 @@ class _RecordReader:
             why = f"the right has more than {MOST_PARTIES} parties or {LONGEST_RECORD:,} characters"
             raise InvalidField("owner", owners[0], why, "shorten it")
         territory = AND.join(part["territory"] for _, part in parts if "territory" in part)
-        return Taken(
+        return ParsedRight(
             record.first.file, record.first.row, kind.value, record.number, registration, words, word,
             state, filed, days.get("published"), registered, expires, owners, country,
             self._classes(parts) if kind is Kind.TRADE_MARK else (),
@@ -518,7 +522,7 @@ class _RecordReader:
             sign, otherwise = f"the kind code {code}", f"give {code} that meaning"
         else:
             return
-        remedy = f"say 'statuses: {{{as_value(word)}: {NO_STATE}}}' if the grant counts, or else {otherwise}"
+        remedy = f"say 'statuses: {{{quote_for_scenario(word)}: {NO_STATE}}}' if the grant counts, or else {otherwise}"
         raise InvalidField("status", word, f"this makes it an application, but it has {sign}", remedy)
 
     def _meaning(self, word: str) -> str | None:
@@ -611,12 +615,12 @@ class _RecordReader:
         office = cells.country_in(own.get("office", ""))
         if self._office and office not in {"", self._office} and not self._office.startswith("Q"):
             why = f"the record is from another register than that of {self._office}"
-            remedy = f"give the file to that office too, or say 'ignore: {as_value(self._office_column)}'"
+            remedy = f"give the file to that office too, or say 'ignore: {quote_for_scenario(self._office_column)}'"
             raise InvalidField("office", own["office"], why, remedy)
         word = own.get("kind") or self._hints.kind or Kind.TRADE_MARK.value
         kind = _kind_of(word)
         if kind is None:
-            remedy = f"say 'kinds: {{{as_value(word)}: KIND}}' with {listed(kind.value for kind in Kind)}"
+            remedy = f"say 'kinds: {{{quote_for_scenario(word)}: KIND}}' with {format_short_list(kind.value for kind in Kind)}"
             raise InvalidField("kind", word, "kind unknown", remedy)
         if self._law.refusal_of(kind):
             why = f"ipchain has no law of {self._office or 'the office'} for this kind of right"
@@ -637,7 +641,7 @@ class _RecordReader:
             state, usual = mapped or state_of(plain, office, kind), state_of(plain, kind=kind)
             self._states[key] = state
             if not mapped and state != usual and not plain.isdecimal() and office != self._office:
-                self._notes[f"'{shortened(word)}' is read as {state}, as in the files of {office}"] = None
+                self._notes[f"'{truncate(word)}' is read as {state}, as in the files of {office}"] = None
         if self._states[key] and (word != NOT_IN_FORCE or word in self._mapped):
             return self._states[key]
         tells_registration = not self._fields.isdisjoint(("registered", "registration_number"))
@@ -659,7 +663,7 @@ class _RecordReader:
             remedy = "write it, or say 'status: registered' for all such records, or 'filed' for those without a grant"
             raise InvalidField("status", word, "the record has no status", remedy)
         why = "this status fits several states, or none" if has_no_equal(word) or is_live(word) else "status unknown"
-        raise InvalidField("status", word, why, f"say what it means: 'statuses: {{{as_value(word)}: STATE}}'")
+        raise InvalidField("status", word, why, f"say what it means: 'statuses: {{{quote_for_scenario(word)}: STATE}}'")
 
     def _check_dates(
         self,
@@ -716,12 +720,12 @@ class _RecordReader:
                 yield Licence(cells.text_in("licensee", name.strip()), exclusive, start, end, territory, classes)
 
 
-_folded: Final = lru_cache(maxsize=256)(folded)
+_folded: Final = lru_cache(maxsize=256)(normalise_words)
 _kind_of: Final = lru_cache(maxsize=256)(kind_of)
 _OWN: Final = frozenset(("kind", "office", "status", "state", "words", "extension", *DATES[:5]))
 
 
-def _merged(right: Taken, notice: Taken) -> Taken:
+def _merged(right: ParsedRight, notice: ParsedRight) -> ParsedRight:
     """The right with what a further notice adds. Raises InvalidField if the two disagree."""
     for name in _MUST_AGREE:
         one, other = getattr(right, name), getattr(notice, name)

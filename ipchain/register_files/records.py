@@ -9,7 +9,7 @@ from typing import Final, NamedTuple
 from msgspec import Struct
 
 from ipchain.errors import UsageError
-from ipchain.problems import shortened
+from ipchain.problems import truncate
 from ipchain.rights.lifecycle import State
 from ipchain.structs import reads_old_pickles
 
@@ -206,7 +206,7 @@ class Sheet(Struct):
         return not self.is_xml or bool(self.records and "/" not in "".join(self.columns))
 
 
-class Point(NamedTuple):
+class ImportIssue(NamedTuple):
     """One thing for the user to settle. `guess` is the field with its place, if only one is likely.
 
     A `topic` is asked once. A point that `stops` nothing is a note, or stands below those that do.
@@ -251,7 +251,7 @@ class EarlierFiling(Struct, frozen=True, gc=False):
     filed: date | None
 
 
-class Taken(Struct, frozen=True, gc=False):
+class ParsedRight(Struct, frozen=True, gc=False):
     """One right as its files state it. `status` is the office's word, `country` that of the first owner."""
 
     file: str
@@ -289,7 +289,7 @@ class Refusal(Struct, frozen=True):
     remedy: str
 
     def __str__(self) -> str:
-        return f"{self.file}, row {self.row}: {self.field} '{shortened(self.value)}': {self.why}; {self.remedy}"
+        return f"{self.file}, row {self.row}: {self.field} '{truncate(self.value)}': {self.why}; {self.remedy}"
 
 
 class Repeat(Struct, frozen=True):

@@ -10,7 +10,7 @@ from collections.abc import Callable, Iterator
 from typing import Final
 from xml.parsers import expat
 
-from ipchain.problems import shortened
+from ipchain.problems import truncate
 from ipchain.register_files.records import UnreadableRegister
 
 DEEPEST: Final = 64
@@ -58,7 +58,7 @@ def parse_xml(
 
     def refuse(entity: str, *_: object) -> None:
         line = lines_above + parser.CurrentLineNumber
-        said = f"{name}, line {line}: the XML has an entity of its own, '{shortened(entity)}'"
+        said = f"{name}, line {line}: the XML has an entity of its own, '{truncate(entity)}'"
         raise UnreadableRegister(said, "entities can read other files or fill the memory; write the text itself")
 
     parser.EntityDeclHandler = parser.SkippedEntityHandler = refuse

@@ -12,7 +12,7 @@ from collections import ChainMap
 from collections.abc import Mapping
 from typing import Final
 
-from ipchain.register_files.columns import folded
+from ipchain.register_files.columns import normalise_words
 from ipchain.register_files.records import NO_STATE, STATES
 from ipchain.rights.law import TABLES
 from ipchain.rights.legal_profile import Kind
@@ -107,8 +107,8 @@ _WORDS: Final[Mapping[str, str]] = {
         "widerrufen, revocata, revocado, 全部无效, 무효, 취소, 撤銷註冊, 廢止註冊, 處分撤銷"
     ),
 }
-_USUAL: Final = {folded(state): state for state in STATES} | {
-    folded(word): state for state, words in _WORDS.items() for word in words.split(", ")
+_USUAL: Final = {normalise_words(state): state for state in STATES} | {
+    normalise_words(word): state for state, words in _WORDS.items() for word in words.split(", ")
 }
 
 _US_CODES: Final = {
@@ -142,7 +142,10 @@ _FOR_PATENTS: Final = dict.fromkeys(("lapsed", "inactive", "ended", "terminated"
 _LIVE: Final = frozenset({"live", "active", "alive", "actif", "activo", "ativo", "aktiv", "attivo"})
 _DEAD: Final = frozenset({"dead", "inactive", "ended"})
 _ENDED: Final = _DEAD | frozenset(
-    map(folded, (NOT_IN_FORCE, "lapsed", "gelöscht", "Marke gelöscht", "прекращен", "не действует", "无效", "商标无效"))
+    map(
+        normalise_words,
+        (NOT_IN_FORCE, "lapsed", "gelöscht", "Marke gelöscht", "прекращен", "не действует", "无效", "商标无效"),
+    )
 )
 _STAGES: Final = frozenset({"application", "registration", "出願", "継続"})
 _PARTS: Final = re.compile(
@@ -155,7 +158,7 @@ _RESERVATION: Final = re.compile(
 
 _WITHOUT_EQUAL: Final = frozenset(
     map(
-        folded,
+        normalise_words,
         (
             "merged", "removed", "deleted", "deemed not filed", "appealed", "appealable", "registration pending",
             "linked", "voided", "not_filed", "accepted", "Akte vernichtet", "已分割", "000", "970",
@@ -163,8 +166,8 @@ _WITHOUT_EQUAL: Final = frozenset(
     )
 )  # fmt: skip
 
-_KINDS: Final = {folded(kind.value): kind for kind in Kind} | {
-    folded(word): kind
+_KINDS: Final = {normalise_words(kind.value): kind for kind in Kind} | {
+    normalise_words(word): kind
     for kind, words in {
         Kind.TRADE_MARK: (
             "trademark, mark, TM, service mark, collective mark, certification mark, marque, marca, Marke, marchio, "
@@ -203,9 +206,9 @@ def state_of(word: str, office: str = "", kind: Kind = Kind.TRADE_MARK) -> str:
     unknown part can only be the cause of an end, and only if it does not put the end in doubt.
     """
     known = ChainMap(_BY_OFFICE.get(office, {}), _USUAL, _FOR_PATENTS if TABLES[kind] is TABLES[Kind.PATENT] else {})
-    if state := known.get(folded(word)):
+    if state := known.get(normalise_words(word)):
         return state
-    parts = [part for part in map(folded, _PARTS.split(word[:200])) if part]
+    parts = [part for part in map(normalise_words, _PARTS.split(word[:200])) if part]
     states = {known[part] for part in parts if part in known and part not in _DEAD}
     if len(states) != 1:
         return ""
@@ -217,12 +220,12 @@ def state_of(word: str, office: str = "", kind: Kind = Kind.TRADE_MARK) -> str:
 
 def is_live(word: str) -> bool:
     """True for a word that says that a right has not ended, but not whether it is granted."""
-    return folded(word) in _LIVE
+    return normalise_words(word) in _LIVE
 
 
 def is_dead(word: str) -> bool:
     """True for a word that says that a right has ended, but not how."""
-    return folded(word) in _ENDED
+    return normalise_words(word) in _ENDED
 
 
 def is_ended(state: str) -> bool:
@@ -232,12 +235,12 @@ def is_ended(state: str) -> bool:
 
 def has_no_equal(word: str) -> bool:
     """True for a word that offices use, but that fits several states or none."""
-    return folded(word) in _WITHOUT_EQUAL
+    return normalise_words(word) in _WITHOUT_EQUAL
 
 
 def kind_of(word: str) -> Kind | None:
     """The kind of right that the word names."""
-    return _KINDS.get(folded(word))
+    return _KINDS.get(normalise_words(word))
 
 
 def state_for(kind: Kind, state: str) -> str:

@@ -12,9 +12,9 @@ from itertools import combinations, compress, islice, zip_longest
 from operator import itemgetter
 from typing import Final
 
-from ipchain.problems import ScenarioError, shortened
+from ipchain.problems import ScenarioError, truncate
 from ipchain.register_files.cells import UNSAVED_FORMULA, is_blank, number_in, unescaped, yes_or_no
-from ipchain.register_files.columns import BY_CONTEXT, DATES, LISTS, MAY_BE_DATES, Meaning, folded, meaning_of
+from ipchain.register_files.columns import BY_CONTEXT, DATES, LISTS, MAY_BE_DATES, Meaning, meaning_of, normalise_words
 from ipchain.register_files.dates import from_1904
 from ipchain.register_files.delimited import MOST_TITLE_ROWS, Table, TableRow, read_table
 from ipchain.register_files.guessing import may_hold
@@ -37,7 +37,7 @@ from ipchain.register_files.records import (
 )
 from ipchain.register_files.statuses import NOT_IN_FORCE, is_dead, is_ended, kind_of, state_of
 from ipchain.rights.legal_profile import Kind
-from ipchain.suggestions import listed
+from ipchain.suggestions import format_short_list
 
 _BY_HEADER: Final = ("gb18030", "windows-1251", "cp932", "cp949", "big5", "koi8-r", "mac-roman", "cp850")
 _NUMBERS: Final = frozenset({"number", "registration_number", "number or words"})
@@ -159,7 +159,7 @@ def _may_be_header(cells: Sequence[str]) -> bool:
 def _no_header(name: str, first_line: str, rows: Sequence[TableRow], hints: Hints) -> NoHeader:
     if not first_line:
         return NoHeader(f"{name} is empty", "export the register again")
-    said = f"{name}: no row names the columns of a register; it begins with '{shortened(first_line, 100)}'"
+    said = f"{name}: no row names the columns of a register; it begins with '{truncate(first_line, 100)}'"
     error = NoHeader(said, f"{_mapping('number')}, or add a row of names if the table has none")
     if rows[1:]:
         at = rows.index(max(rows[:MOST_TITLE_ROWS], key=lambda row: len(row.cells)))
@@ -171,19 +171,19 @@ def _no_header(name: str, first_line: str, rows: Sequence[TableRow], hints: Hint
 def _mapped(hints: Hints) -> dict[str, Meaning]:
     """The columns that the user has named. They rank before all others."""
     return {
-        folded(name): Meaning(field, min(rank - 100, -1))
+        normalise_words(name): Meaning(field, min(rank - 100, -1))
         for field, column in hints.columns
         for rank, name in ((0, column), *enumerate(alternatives(column)))
     }
 
 
-def as_value(text: str, longest: int = 200) -> str:
+def quote_for_scenario(text: str, longest: int = 200) -> str:
     """A user's text as a remedy writes it, so that it can be copied into a scenario."""
     return json.dumps(text[:longest], ensure_ascii=not text.isprintable())
 
 
 def _mapping(field: str, column: str = "") -> str:
-    return f"name the column with 'columns: {{{field}: {as_value(column) if column else 'NAME'}}}'"
+    return f"name the column with 'columns: {{{field}: {quote_for_scenario(column) if column else 'NAME'}}}'"
 
 
 def _header_tests(hints: Hints) -> tuple[Callable[[Sequence[str]], bool], ...]:
@@ -195,7 +195,9 @@ def _header_tests(hints: Hints) -> tuple[Callable[[Sequence[str]], bool], ...]:
             return set()  # a record, whose words may look like headings
         if not hints.old_reading and any(re.search(r'\d{6}"?[,;]', cell[:200]) for cell in cells[:_WIDEST]):
             return set()  # one that is split at the wrong sign
-        meanings = (mapped.get(folded(cell)) or meaning_of(cell) for cell in cells[:_WIDEST] if len(cell) < 200)
+        meanings = (
+            mapped.get(normalise_words(cell)) or meaning_of(cell) for cell in cells[:_WIDEST] if len(cell) < 200
+        )
         return {meaning.field for meaning in meanings if meaning}
 
     return (
@@ -242,7 +244,7 @@ def _readings(raw: bytes) -> Iterator[tuple[str, str]]:
             text = raw.decode(encoding)
             if found := re.search(r"[^\x00-\x7f][^\x00-\x2f;|]{0,12}", text):
                 before = re.split(r"\W", text[max(0, found.start() - 12) : found.start()])[-1]
-                yield encoding, shortened(before + found[0])
+                yield encoding, truncate(before + found[0])
 
 
 def _misaligned(table: Table) -> dict[int, InvalidField]:
@@ -256,7 +258,7 @@ def _misaligned(table: Table) -> dict[int, InvalidField]:
     faults = {}
     for row in rows if widths.keys() != {wanted} else ():
         if row.width > usual or len(row.cells) > table.header.width:
-            remedy = f"put quotes around a text that holds '{shortened(table.separator)}'"
+            remedy = f"put quotes around a text that holds '{truncate(table.separator)}'"
         elif row.width < wanted and (not is_ragged or (row is rows[-1] and len(short) == 1)):
             remedy = "complete the row; the file may be cut off"
         else:
@@ -286,8 +288,8 @@ def _sheet(
         sheet.repeating, faults = columns.repeating(rows), faults | columns.below_another_header(rows)
     for row in rows:
         if _is_no_record(row):
-            text = shortened(" ".join(row.cells)[:200].strip())
-            if row is not rows[-1] or not _TOTAL.fullmatch(folded(text)):
+            text = truncate(" ".join(row.cells)[:200].strip())
+            if row is not rows[-1] or not _TOTAL.fullmatch(normalise_words(text)):
                 sheet.notes.append(f"{name}, row {row.number} is no record: '{text}'")
             continue
         try:
@@ -315,7 +317,7 @@ def _is_no_record(row: TableRow) -> bool:
     if len(row.cells) - row.cells.count("") > 2:
         return False
     first, *others = filter(None, row.cells)
-    if _TOTAL.fullmatch(folded(first[:80])):
+    if _TOTAL.fullmatch(normalise_words(first[:80])):
         return True
     with suppress(InvalidField):
         number_in(first)
@@ -345,14 +347,18 @@ class _Columns:
         self._meanings: dict[int, Meaning] = {}
         self._by_name(hints)
         numbers = [at for at, one in self._meanings.items() if one.field == "number"]
-        self._design = next((at for at in numbers if numbers[1:] and _ONE_DESIGN.fullmatch(folded(header[at]))), None)
+        self._design = next(
+            (at for at in numbers if numbers[1:] and _ONE_DESIGN.fullmatch(normalise_words(header[at]))), None
+        )
         """The column that tells the designs of one application apart."""
         self._without_counters()
         if not hints.old_reading:
             self._without_yes_or_no()
         self._by_context(hints)
         if not hints.old_reading and not self._has("publication"):
-            free = (at for at, one in enumerate(header) if folded(one) not in map(folded, hints.ignore))
+            free = (
+                at for at, one in enumerate(header) if normalise_words(one) not in map(normalise_words, hints.ignore)
+            )
             coded = [at for at in free if at not in self._meanings and holds_codes(header[at], self._values(at))]
             self._meanings |= {at: Meaning("publication", at) for at in coded}
         self._note_renewal()
@@ -403,7 +409,11 @@ class _Columns:
         for one, other in combinations(owners[:_FEW], 2):
             names = [self._header[one], self._header[other]]
             is_equal = self._meanings[one] == self._meanings[other] == min(map(self._meanings.__getitem__, owners))
-            if is_equal and folded(names[0]) != folded(names[1]) and any(a != b for a, b in self._pairs(one, other)):
+            if (
+                is_equal
+                and normalise_words(names[0]) != normalise_words(names[1])
+                and any(a != b for a, b in self._pairs(one, other))
+            ):
                 return names[::-1] if all(map(str.isdecimal, self._values(one))) else names
         return []
 
@@ -483,13 +493,13 @@ class _Columns:
 
     def _by_name(self, hints: Hints) -> None:
         mapped = _mapped(hints)
-        ignored = set(map(folded, hints.ignore))
+        ignored = set(map(normalise_words, hints.ignore))
         # A field that the user gave to a column of this table is in no other.
-        given = {mapped[folded(name)].field for name in self._header if folded(name) in mapped}
+        given = {mapped[normalise_words(name)].field for name in self._header if normalise_words(name) in mapped}
         numbered = {}
         for column, name in enumerate(self._header):
-            if folded(name) in mapped:
-                self._meanings[column] = mapped[folded(name)]
+            if normalise_words(name) in mapped:
+                self._meanings[column] = mapped[normalise_words(name)]
                 continue
             meaning = meaning_of(name)
             counted = name[:200] if hints.old_reading else re.sub(r"^(\d\d?)(?:st|nd|rd|th) (.*)", r"\2 \1", name[:200])
@@ -497,7 +507,7 @@ class _Columns:
                 meaning = meaning_of(found[1])
                 meaning = meaning if meaning and meaning.field in LISTS else None
                 numbered[column] = int(found[2])
-            if meaning and meaning.field not in given and folded(name) not in ignored:
+            if meaning and meaning.field not in given and normalise_words(name) not in ignored:
                 self._meanings[column] = meaning
         classes = {at: number for at, number in numbered.items() if self._meanings.get(at, ("",))[0] == "classes"}
         values = {text for at in classes for text in self._values(at)}
@@ -516,9 +526,7 @@ class _Columns:
             if meaning.rank >= 0 and ((counts and len(numbers) > 1) or (is_named and _is_vague(meaning))):
                 del self._meanings[column]
             elif counts and meaning == _ANY_NUMBER:
-                self.notes.append(
-                    f"{self._name}: the numbers in '{shortened(self._header[column])}' may count the rows"
-                )
+                self.notes.append(f"{self._name}: the numbers in '{truncate(self._header[column])}' may count the rows")
 
     def _without_yes_or_no(self) -> None:
         """`Granted: yes` is no date. `Expired: yes` stays beside a status, which it may contradict."""
@@ -535,7 +543,9 @@ class _Columns:
         for column, question in sorted(open_names.items(), key=itemgetter(1)):
             if field := self._answer(column, question, hints):
                 self._meanings[column] = Meaning(field, 9)
-        names = " ".join(folded(self._header[at]) for at, one in self._meanings.items() if one.field in _NUMBERS)
+        names = " ".join(
+            normalise_words(self._header[at]) for at, one in self._meanings.items() if one.field in _NUMBERS
+        )
         shown = [kind for kind in ("patent", "design") if kind in open_names.values() or kind in names]
         if len(shown) == 1 and not hints.kind and not self._has("kind"):
             self._kind = shown[0]
@@ -549,7 +559,7 @@ class _Columns:
     def _note_renewal(self) -> None:
         ends = [at for at, one in self._meanings.items() if one.field == "expires"]
         if len(ends) == 1 and self._meanings[ends[0]] == meaning_of("renewal date"):
-            name = shortened(self._header[ends[0]])
+            name = truncate(self._header[ends[0]])
             self.notes.append(f"{self._name}: '{name}' is read as the next renewal; if it is the last, 'ignore' it")
 
     def _note_owners(self) -> None:
@@ -557,8 +567,8 @@ class _Columns:
         if len({rank for rank, _ in owners}) > 1:
             worst, last = owners[-1]
             self.notes += [
-                f"{self._name}: '{shortened(self._header[at])}' counts as the owner, and differs from "
-                f"'{shortened(self._header[last])}'; 'ignore' it if it holds something else"
+                f"{self._name}: '{truncate(self._header[at])}' counts as the owner, and differs from "
+                f"'{truncate(self._header[last])}'; 'ignore' it if it holds something else"
                 for rank, at in owners
                 if rank < worst and len(both := self._pairs(at, last)) > _FEW
                 if sum(a.startswith(b) or b.startswith(a) for a, b in both) * 10 < len(both)
@@ -606,20 +616,20 @@ class _Columns:
             return "owner"
         if hints.owner:
             return "words"
-        said = f"{self._name}: the column '{shortened(name)}' may hold the owner or the mark"
-        raise UnreadableRegister(said, f"{_mapping('owner', name)} or 'columns: {{words: {as_value(name)}}}'")
+        said = f"{self._name}: the column '{truncate(name)}' may hold the owner or the mark"
+        raise UnreadableRegister(said, f"{_mapping('owner', name)} or 'columns: {{words: {quote_for_scenario(name)}}}'")
 
     def _status_by_values(self, hints: Hints) -> None:
         """Without this, an unknown column of status words would leave ended rights alive."""
-        ignored = set(map(folded, hints.ignore))
+        ignored = set(map(normalise_words, hints.ignore))
         found = [
             column
             for column, name in enumerate(self._header)
-            if column not in self._meanings and folded(name) not in ignored
+            if column not in self._meanings and normalise_words(name) not in ignored
             if sum(bool(state_of(text)) for text in self._values(column)) * 2 > len(self._values(column))
         ]
         if len(found) > 1:
-            said = f"{self._name}: the status may be in {listed(shortened(self._header[at]) for at in found)}"
+            said = f"{self._name}: the status may be in {format_short_list(truncate(self._header[at]) for at in found)}"
             raise UnreadableRegister(said, _mapping("status", self._header[found[0]]))
         self._meanings |= dict.fromkeys(found, Meaning("status", 9))
 
@@ -629,7 +639,11 @@ class _Columns:
     def _pairs(self, one: int, other: int) -> set[tuple[str, str]]:
         """The values that two columns have together."""
         pairs = ((row.cell(one), row.cell(other)) for row in self._sample)
-        return {(folded(a[:200]), folded(b[:200])) for a, b in pairs if not is_blank(a) and not is_blank(b)}
+        return {
+            (normalise_words(a[:200]), normalise_words(b[:200]))
+            for a, b in pairs
+            if not is_blank(a) and not is_blank(b)
+        }
 
     def _values(self, column: int) -> list[str]:
         return [text[:200] for row in self._sample if (text := row.cell(column))]

@@ -15,7 +15,7 @@ from datetime import date, time
 from functools import lru_cache
 from typing import TYPE_CHECKING, Final
 
-from ipchain.problems import shortened
+from ipchain.problems import truncate
 from ipchain.register_files.cells import UNSAVED_FORMULA
 from ipchain.register_files.delimited import MOST_TITLE_ROWS, TableRow
 from ipchain.register_files.number_formats import BUILT_IN, DATE, Formatted, is_for_numbers
@@ -99,7 +99,7 @@ class Workbook:
         for at, whole in zip(longer, self._read([wholes[at] for at in longer]), strict=True):
             rows[at] = whole
         for title, found in zip(self._titles.values(), rows, strict=True):
-            yield (f"{self._name}/{shortened(title)}" if len(rows) > 1 else self._name), found
+            yield (f"{self._name}/{truncate(title)}" if len(rows) > 1 else self._name), found
 
     def title_of(self, sheet: str) -> str:
         """The title of a sheet that `sheets` has named. The name of the only sheet is that of the file."""
@@ -155,7 +155,7 @@ class Workbook:
             # A panic of the library has no class that can be imported.
             if not isinstance(error, python_calamine.CalamineError) and type(error).__name__ != "PanicException":
                 raise
-            raise UnreadableRegister(f"{self._name} is damaged: {shortened(str(error))}", _SAVE) from None
+            raise UnreadableRegister(f"{self._name} is damaged: {truncate(str(error))}", _SAVE) from None
 
     def _cells_at_most(self, sheet: bytes) -> int:
         """The library fills the rectangle around all cells, and copies a shared text into each cell that uses it."""

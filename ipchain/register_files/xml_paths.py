@@ -17,7 +17,7 @@ from collections.abc import Mapping
 from functools import cache
 from typing import Final
 
-from ipchain.register_files.columns import folded
+from ipchain.register_files.columns import normalise_words
 
 _APPLICATION_NUMBER: Final = "{0}/ApplicationNumberText {0} {0}/ST13ApplicationNumber"
 
@@ -254,7 +254,7 @@ _BEARS: Final = re.compile(
 
 def word_of(name: str) -> str:
     """The name of an element or attribute as paths have it."""
-    return folded(name.rpartition(":")[2]).replace(" ", "")
+    return normalise_words(name.rpartition(":")[2]).replace(" ", "")
 
 
 def is_container(word: str) -> bool:

@@ -11,7 +11,7 @@ import re
 from collections.abc import Sequence
 from typing import Final
 
-from ipchain.problems import shortened
+from ipchain.problems import truncate
 from ipchain.register_files.columns import BY_CONTEXT, meaning_of
 from ipchain.register_files.headings import XmlHeadings
 from ipchain.register_files.nested import INLINE, Tree, outline_of, records_in, sheet_of_nested
@@ -231,7 +231,7 @@ class XmlReader:
                     self._notes.add("an owner is named by the office's key; add the files of applicants for the names")
             self._maker.check_transfer(row.more)
         for number in self._recordals:
-            self._notes.doubt(f"entries on '{shortened(number)}', which is not in the files")
+            self._notes.doubt(f"entries on '{truncate(number)}', which is not in the files")
         if self._has_states and "status" not in sheet.columns.values():
             sheet.columns["its dates and attributes"] = "status"
         if any("publication" in row.fields for row in sheet.rows):

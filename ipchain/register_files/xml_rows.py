@@ -13,14 +13,14 @@ from typing import Final
 
 from msgspec import Struct
 
-from ipchain.problems import shortened
+from ipchain.problems import truncate
 from ipchain.register_files import xml_codes as codes
-from ipchain.register_files.columns import folded
+from ipchain.register_files.columns import normalise_words
 from ipchain.register_files.records import AND, Fields, InvalidField
 from ipchain.register_files.statuses import state_of
-from ipchain.suggestions import listed
+from ipchain.suggestions import format_short_list
 
-_folded: Final = lru_cache(maxsize=1024)(folded)
+_folded: Final = lru_cache(maxsize=1024)(normalise_words)
 _SPELLINGS: Final = ("original", "docdba", "docdb")
 _PERSON: Final = ("first_name", "middle_name", "last_name", "second_last_name")
 _NO_HABITS: Final = codes.Habits()
@@ -70,7 +70,7 @@ class Notes:
             for text, (file, row) in self._first.items()
         ]
         rest = [text.removeprefix("not understood: ") for text in list(self._first)[_MOST_NOTES:]]
-        return [*lines[:_MOST_NOTES], *([f"also: {listed(rest, 100)}"] if rest else [])]
+        return [*lines[:_MOST_NOTES], *([f"also: {format_short_list(rest, 100)}"] if rest else [])]
 
 
 class RowMaker:
@@ -122,7 +122,7 @@ class RowMaker:
             has_run_out = codes.RAN_OUT.search(grounds) or fields.get("expires", "9") <= fields.get("ended", "")
             state = "withdrawn" if not is_granted else "expired" if has_run_out else "cancelled"
             if not has_run_out and not right.scope.endswith("patent"):
-                self._notes.add(f"'{shortened(fields['status'])}' does not say how the right ended: read as {state}")
+                self._notes.add(f"'{truncate(fields['status'])}' does not say how the right ended: read as {state}")
             fields.setdefault("status", "ended")
         if state:
             fields["state"] = state
@@ -142,7 +142,7 @@ class RowMaker:
             if code.startswith("S"):
                 licensing.append(event)
             elif "licence_territory" in said and said["licence_territory"] != fields.get("office"):
-                self._notes.doubt(f"event {shortened(code)}, which counts in some states only")
+                self._notes.doubt(f"event {truncate(code)}, which counts in some states only")
                 continue
             if code.startswith("F"):
                 fields.setdefault("registered", day)
@@ -196,8 +196,8 @@ class RowMaker:
 
     def check_transfer(self, parts: Sequence[Fields]) -> None:
         """The record's own list of owners counts. Note it if the newest transfer names somebody else."""
-        transferees = {folded(part["transferee"]) for part in parts if part.get("transferee")}
-        if transferees and not transferees <= {folded(part["owner"]) for part in parts if "owner" in part}:
+        transferees = {normalise_words(part["transferee"]) for part in parts if part.get("transferee")}
+        if transferees and not transferees <= {normalise_words(part["owner"]) for part in parts if "owner" in part}:
             self._notes.doubt("the newest transfer names a party that is not listed as an owner")
 
     # ---- licences and pledges -----------------------------------------------------------------------
@@ -215,7 +215,7 @@ class RowMaker:
                 self._apply_security(recordal, standing, habits)
                 continue
             if not _is_known(recordal):
-                self._notes.doubt(f"an entry '{shortened(said['what'], 80)}'")
+                self._notes.doubt(f"an entry '{truncate(said['what'], 80)}'")
             elif said.get("share", "").startswith("Partial"):
                 self._notes.doubt("a partial transfer")
             else:
@@ -224,7 +224,7 @@ class RowMaker:
             for licence in recordal.of("recordal") or ([recordal] if is_licence else []):
                 self._apply_licence({**said, **licence.fields}, licence.of("licensee"), standing, habits)
             if said.get("event", "").startswith("S") and not is_licence and not recordal.of("recordal"):
-                self._notes.doubt(f"event {shortened(said['event'])}, which names no licensee")
+                self._notes.doubt(f"event {truncate(said['event'])}, which names no licensee")
         return [*standing, *({"transferee": name_of(party, habits)} for party in transferees)]
 
     def _apply_security(self, recordal: Node, standing: list[Fields], habits: codes.Habits) -> None:
@@ -233,8 +233,8 @@ class RowMaker:
             holders = (name_of(party, habits) for party in recordal.of("owner"))
             standing += ({"pledgee": name, "pledge_date": said.get("day", "")} for name in holders)
             return
-        releasing = {folded(name_of(party, habits)) for party in recordal.of("assignor")}
-        kept = [one for one in standing if folded(one.get("pledgee", "")) not in releasing]
+        releasing = {normalise_words(name_of(party, habits)) for party in recordal.of("assignor")}
+        kept = [one for one in standing if normalise_words(one.get("pledgee", "")) not in releasing]
         if len(kept) == len(standing):
             self._notes.doubt("a release by a party that holds no security")
         standing[:] = kept
@@ -289,7 +289,7 @@ class RowMaker:
         if "period" in said and "licence_end" not in said:
             self._notes.doubt("a licence's period in words; it is taken without an end")
         if status not in codes.IN_FORCE:
-            self._notes.doubt(f"a licence's status '{shortened(said['licence_status'])}'; it is taken as in force")
+            self._notes.doubt(f"a licence's status '{truncate(said['licence_status'])}'; it is taken as in force")
         if _is_true(said, "is_sublicence") or "sub" in f"{said.get('licence_event')} {said.get('category')}".lower():
             self._notes.add("a sub-licence is taken as a licence from the owner")
         return part

@@ -14,8 +14,8 @@ from ipchain.report.run_tables import NEEDS_EVENTS, tables_of
 from ipchain.report.summary import Summary
 from ipchain.report.tables import Format, Table, written
 from ipchain.rights.extracts import Extract
-from ipchain.sentences.amounts import counted
-from ipchain.suggestions import listed
+from ipchain.sentences.amounts import format_count
+from ipchain.suggestions import format_short_list
 
 ExportFormat = Literal["csv", "jsonl", "parquet", "st96"]
 
@@ -56,7 +56,7 @@ def run_files(summary: Summary, run: RunFacts | None, to: ExportFormat) -> Expor
         return Export(table_files(tables_of(summary, None), to).files, notes)
     day, extracts, names, unknown = run.registers
     files, said = st96_files(extracts, day, names) if to == "st96" else table_files(tables_of(summary, run), to)
-    lacking = f"not written: {listed(unknown)}; their entries cannot be judged again as the run judged them"
+    lacking = f"not written: {format_short_list(unknown)}; their entries cannot be judged again as the run judged them"
     return Export(files, (*said, lacking) if unknown else said)
 
 
@@ -64,7 +64,7 @@ def table_files(tables: Iterable[Table], form: Format) -> Export:
     """One file for each table. Raises ComputerError where a format needs a package that is not there."""
 
     def holds(table: Table) -> str:
-        return f"{counted(len(table.rows), 'row')}, one for each {table.grain}; {len(table.columns)} columns"
+        return f"{format_count(len(table.rows), 'row')}, one for each {table.grain}; {len(table.columns)} columns"
 
     return Export([ExportFile(f"{table.name}.{form}", written(table, form), holds(table)) for table in tables])
 
@@ -75,9 +75,11 @@ def st96_files(extracts: Sequence[Extract], on: date, names: Names) -> Export:
         return Export((), ("not written: no register holds a right",))
     files, counts = as_st96(extracts, on, names)
     notes = [
-        f"not carried, of {counted(counts[key], 'right')}: {said}" for key, said in NOT_CARRIED.items() if counts[key]
+        f"not carried, of {format_count(counts[key], 'right')}: {said}"
+        for key, said in NOT_CARRIED.items()
+        if counts[key]
     ]
     return Export(
-        [ExportFile(one.name, one.content, f"{counted(one.rights, 'right')} as of {on}") for one in files],
+        [ExportFile(one.name, one.content, f"{format_count(one.rights, 'right')} as of {on}") for one in files],
         (*notes, f"never carried: {NEVER_CARRIED}"),
     )

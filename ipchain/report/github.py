@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from ipchain.errors import ComputerError
-from ipchain.sentences.visible_text import visible_text
+from ipchain.sentences.visible_text import escape_controls
 
 if TYPE_CHECKING:  # `ipchain check` imports this module, and needs no checkers
     from ipchain.report.summary import Summary
@@ -63,7 +63,7 @@ def append_job_summary(environment: Mapping[str, str], text: str) -> None:
 
 
 def _text(text: str) -> str:
-    return visible_text(text).replace("%", "%25")
+    return escape_controls(text).replace("%", "%25")
 
 
 def _property(text: str) -> str:

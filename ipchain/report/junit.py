@@ -25,7 +25,7 @@ from ipchain.report.markdown import answer_lines, expected, headword
 from ipchain.report.provenance import reproduce_run
 from ipchain.report.summary import CheckWord, Judged, Summary, shows_a_break
 from ipchain.scenario.sections.expectations import is_needed
-from ipchain.sentences.visible_text import visible_text
+from ipchain.sentences.visible_text import escape_controls
 
 _OUTCOMES: Final = {
     (True, "does-not-hold"): ("failure", "does not hold"),
@@ -120,12 +120,12 @@ def suite_element(
     name: str, facts: Mapping[str, str], cases: Iterable[Case], output: str, took_us: int | None = None
 ) -> Element:
     """A suite with its properties, cases and counts. Only `output` must be visible text already."""
-    suite = Element("testsuite", name=visible_text(name))
+    suite = Element("testsuite", name=escape_controls(name))
     if took_us is not None:
         suite.set("time", f"{took_us / 1_000_000:.3f}")
     properties = SubElement(suite, "properties")
     for key, value in facts.items():
-        SubElement(properties, "property", name=key, value=visible_text(value))
+        SubElement(properties, "property", name=key, value=escape_controls(value))
     suite.extend([_case_element(name, case) for case in cases])
     SubElement(suite, "system-out").text = output
     suite.attrib |= {count: str(len(suite.findall(path))) for count, path in _COUNTED.items()}
@@ -134,17 +134,17 @@ def suite_element(
 
 def _case_element(suite: str, case: Case) -> Element:
     element = Element(
-        "testcase", classname=visible_text(suite), name=visible_text(case.id), file=visible_text(case.file)
+        "testcase", classname=escape_controls(suite), name=escape_controls(case.id), file=escape_controls(case.file)
     )
     if case.line:
         element.set("line", str(case.line))
     if case.verdict != "holds":
         tag, word = _OUTCOMES[case.is_needed, case.verdict]
         message = case.observed if case.is_alert else f"{word}: {case.observed}"
-        outcome = SubElement(element, tag, message=visible_text(message))
+        outcome = SubElement(element, tag, message=escape_controls(message))
         if case.is_needed:
             outcome.set("type", case.verdict)
-        outcome.text = "\n".join(visible_text(line) for line in case.why if line)
+        outcome.text = "\n".join(escape_controls(line) for line in case.why if line)
     elif case.output:
         SubElement(element, "system-out").text = case.output
     return element

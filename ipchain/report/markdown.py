@@ -7,6 +7,7 @@ from typing import Final
 from ipchain.answers.layout import Texts, layout_of
 from ipchain.answers.model import Answer, StepLine, as_text
 from ipchain.report.document.blocks import (
+    AuthorText,
     Block,
     Bullets,
     Code,
@@ -15,7 +16,6 @@ from ipchain.report.document.blocks import (
     Details,
     Heading,
     Lines,
-    Own,
     Paragraph,
     Strong,
     Table,
@@ -26,15 +26,15 @@ from ipchain.report.measures import MeasureLine, name_topic
 from ipchain.report.provenance import reproduce_run
 from ipchain.report.summary import SIMULATED, FaultStruck, Judged, Measured, PlayedLive, StepTaken, Summary, VerdictWord
 from ipchain.report.timeline.layout import format_for_markdown
-from ipchain.sentences.amounts import counted
+from ipchain.sentences.amounts import format_count
 from ipchain.sentences.catalogue import ENGLISH, Language
-from ipchain.sentences.clauses import say
+from ipchain.sentences.clauses import answer_clause
 from ipchain.sentences.localized import LocalizedText
-from ipchain.sentences.moments import clock, figure
+from ipchain.sentences.moments import figure, format_run_time
 from ipchain.sentences.reasons import OF_REGISTERS
 from ipchain.sentences.sentence import Section
 from ipchain.sentences.translation import translated
-from ipchain.sentences.visible_text import visible_text
+from ipchain.sentences.visible_text import escape_controls
 
 english: Final = Section("terminal")
 
@@ -116,7 +116,7 @@ def expected(summary: Summary, language: Language = ENGLISH) -> str:
     return (
         how_many_hold(summary)
         if summary.answer is None
-        else visible_text(summary.answer.expected.in_language(language))
+        else escape_controls(summary.answer.expected.in_language(language))
     )
 
 
@@ -126,7 +126,7 @@ def first_lines(answer: Answer, language: Language = ENGLISH) -> Iterator[tuple[
     if layout.opening:
         yield True, as_text(layout.opening, language)
     if layout.law is not None:
-        yield False, _labelled(say("label-law").stored(), (layout.law,), language)
+        yield False, _labelled(answer_clause("label-law").stored(), (layout.law,), language)
     for one in layout.questions:
         yield True, as_text((one.question, *one.answer), language)
         yield from ((False, _labelled(label, texts, language)) for label, texts in one.lines())
@@ -134,7 +134,9 @@ def first_lines(answer: Answer, language: Language = ENGLISH) -> Iterator[tuple[
 
 
 def _labelled(label: LocalizedText, texts: Texts, language: Language) -> str:
-    return say("labelled", label=label.in_language(language).capitalize(), text=as_text(texts, language)).text(language)
+    return answer_clause(
+        "labelled", label=label.in_language(language).capitalize(), text=as_text(texts, language)
+    ).text(language)
 
 
 def answer_lines(summary: Summary, language: Language = ENGLISH) -> Iterator[str]:
@@ -142,12 +144,12 @@ def answer_lines(summary: Summary, language: Language = ENGLISH) -> Iterator[str
     answer = summary.answer
     if answer is None:
         return
-    yield from (visible_text(line) for _, line in first_lines(answer, language))
+    yield from (escape_controls(line) for _, line in first_lines(answer, language))
     for step in answer.steps:
         if step.tone == "refused":
-            yield visible_text(say("labelled", label=step.step, text=step.became).text(language))
+            yield escape_controls(answer_clause("labelled", label=step.step, text=step.became).text(language))
     for remark in layout_of(answer).remarks:
-        yield visible_text(remark.in_language(language))
+        yield escape_controls(remark.in_language(language))
 
 
 def failed_registers(runs: Sequence[Summary], language: Language = ENGLISH) -> str:
@@ -160,13 +162,17 @@ def failed_registers(runs: Sequence[Summary], language: Language = ENGLISH) -> s
 
 def failures_among(states: Mapping[str, int], total: int, language: Language = ENGLISH) -> str:
     """`Of 3 runs, the register split in 2.` from the counts by `Answer.register`; empty without a failure."""
-    found = [say(f"runs-{state}", count=states[state]) for state in ("split", "broken", "stalled") if state in states]
-    return say("runs-failed", failures=tuple(found), total=total).text(language) if found else ""
+    found = [
+        answer_clause(f"runs-{state}", count=states[state])
+        for state in ("split", "broken", "stalled")
+        if state in states
+    ]
+    return answer_clause("runs-failed", failures=tuple(found), total=total).text(language) if found else ""
 
 
 def how_many_hold(summary: Summary) -> str:
     """`8 of 9 expectations hold`, or the count of guarantees that do; and what broke where the verdict hides it."""
-    broken = "; " + english("broke", checks=", ".join(map(visible_text, summary.broken))) if summary.broken else ""
+    broken = "; " + english("broke", checks=", ".join(map(escape_controls, summary.broken))) if summary.broken else ""
     failed = [check.id for check in summary.checks if check.built_in and check.verdict == "does-not-hold"]
     if failed and not broken:
         broken = "; " + english("built-in-broke", checks=", ".join(failed))
@@ -199,11 +205,11 @@ def _run(summary: Summary, file: str, language: Language) -> Iterator[Block]:
         yield Bullets([_format_measure(line, language) for line in summary.measures])
     yield Lines([(Strong(headword(summary)), f" · {expected(summary, language)}."), *map(Verbatim, _remarks(summary))])
     played = (
-        f"{counted(len(summary.offices), 'office')} ({', '.join(summary.offices)}), {summary.model}, "
-        f"seed {origin.seed}, {clock(summary.ended_at_us)} of {clock(summary.duration_us)} {how_played(summary.live)}."
+        f"{format_count(len(summary.offices), 'office')} ({', '.join(summary.offices)}), {summary.model}, "
+        f"seed {origin.seed}, {format_run_time(summary.ended_at_us)} of {format_run_time(summary.duration_us)} {how_played(summary.live)}."
     )
     yield Lines([Verbatim(text) for text in (played, summary.promise, *summary.cautions)])
-    yield Paragraph(Own(translated(summary.description, language)))
+    yield Paragraph(AuthorText(translated(summary.description, language)))
     lines = {line.step: line for line in answer.steps} if answer else {}
     steps = [_step(step, lines.get(step.id), language) for step in summary.steps]
     yield from _titled("What happened", ("Step", "What was done", "Result", "At"), steps)
@@ -224,7 +230,7 @@ def _format_grounds(answer: Answer, language: Language) -> Iterator[Block]:
     """Format the grounds and causes of each answer, then the remarks. One of several questions is repeated."""
     layout = layout_of(answer)
     if layout.law is not None:
-        yield Paragraph(_labelled(say("label-law").stored(), (layout.law,), language))
+        yield Paragraph(_labelled(answer_clause("label-law").stored(), (layout.law,), language))
     for question in layout.questions:
         wording = Paragraph(question.question.in_language(language))
         if len(layout.questions) > 1 and question.lines():
@@ -236,7 +242,7 @@ def _format_grounds(answer: Answer, language: Language) -> Iterator[Block]:
 
 
 def _format_measure(line: MeasureLine, language: Language) -> str:
-    return say("labelled", label=name_topic(line.topic), text=line.text).text(language)
+    return answer_clause("labelled", label=name_topic(line.topic), text=line.text).text(language)
 
 
 def _remarks(summary: Summary) -> Iterator[str]:
@@ -264,12 +270,19 @@ def _step(step: StepTaken, line: StepLine | None, language: Language) -> Sequenc
         result = f"{result}: {step.reason}. {OF_REGISTERS.get(step.reason, '')}".rstrip()
     if line is not None and line.tone in ("doubt", "refused") and line.became.en != result.partition(".")[0]:
         result = f"{result} ({line.became.in_language(language)})"
-    return step.id, translated(step.say, language), result, "" if step.decided_us is None else clock(step.decided_us)
+    return (
+        step.id,
+        translated(step.say, language),
+        result,
+        "" if step.decided_us is None else format_run_time(step.decided_us),
+    )
 
 
 def _fault(fault: FaultStruck, language: Language) -> Sequence[str]:
-    began = clock(fault.began_us) if fault.began_us is not None else "never"
-    ended = clock(fault.ended_us) if fault.ended_us is not None else "" if fault.began_us is None else "the end"
+    began = format_run_time(fault.began_us) if fault.began_us is not None else "never"
+    ended = (
+        format_run_time(fault.ended_us) if fault.ended_us is not None else "" if fault.began_us is None else "the end"
+    )
     return fault.id, translated(fault.say, language), ", ".join(fault.offices), began, ended
 
 

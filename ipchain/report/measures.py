@@ -13,7 +13,7 @@ from ipchain.metrics.metric import Measurement
 from ipchain.names import OfficeId
 from ipchain.scenario.completing.run_names import RunNames
 from ipchain.sentences.amounts import share
-from ipchain.sentences.clauses import joined, listed, rounded
+from ipchain.sentences.clauses import join_clauses, join_with_and, round_duration
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.sentence import Count, Section, Sentence
 
@@ -58,7 +58,7 @@ def _join_metrics(clauses: Sequence[Sentence]) -> Sentence:
     """Join the clauses. The metrics that were not measured share the last one."""
     measured = [clause for clause in clauses if clause.key != "not-measured"]
     missing = tuple(clause.facts["metric"] for clause in clauses if clause.key == "not-measured")
-    return joined((*measured, say("several-not-measured", metrics=missing) if missing else None))
+    return join_clauses((*measured, say("several-not-measured", metrics=missing) if missing else None))
 
 
 def _index_metrics(run: RunFacts) -> Mapping[str, Measurement]:
@@ -78,7 +78,7 @@ def _describe_time(metrics: Mapping[str, Measurement], name: str, stat: str) -> 
     value = metrics[name].stats.get(stat) if name in metrics else None
     if value is None:
         return say("not-measured", metric=say(name))
-    return say("time", metric=say(name), time=rounded(int(value)), stat=stat)
+    return say("time", metric=say(name), time=round_duration(int(value)), stat=stat)
 
 
 def _describe_consensus(run: RunFacts) -> Sentence:
@@ -116,7 +116,7 @@ def _describe_governance(run: RunFacts) -> Sentence:
     rule = _describe_rule(constitution, run.names)
     if any(motion.enacted and motion.opened.kind in _AMENDMENTS for motion in run.motions.values()):
         rule = say("at-first", rule=rule)
-    return joined((rule, _describe_blockers(constitution, run.names), motions))
+    return join_clauses((rule, _describe_blockers(constitution, run.names), motions))
 
 
 def _describe_rule(constitution: Constitution, names: RunNames) -> Sentence:
@@ -128,7 +128,8 @@ def _describe_rule(constitution: Constitution, names: RunNames) -> Sentence:
     electorate = electorates_over_turns(constitution, usual_kind)[0]
 
     rule = say(
-        "needs", majorities=listed(_describe_majority(electorate, chamber, names) for chamber in electorate.chambers)
+        "needs",
+        majorities=join_with_and(_describe_majority(electorate, chamber, names) for chamber in electorate.chambers),
     )
     has_exceptions = any(constitution.rule_for(kind) != electorate.rule for kind in KINDS)
     return say("by-default", rule=rule) if has_exceptions else rule

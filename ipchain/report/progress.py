@@ -12,8 +12,8 @@ from typing import Final, NamedTuple, TextIO, TypeVar
 from ipchain.experiment.runner import Observer, Progress
 from ipchain.names import MINUTE, SECOND, Micros
 from ipchain.scenario.checking.estimate import rough_time
-from ipchain.sentences.amounts import counted
-from ipchain.sentences.moments import clock, wall
+from ipchain.sentences.amounts import format_count
+from ipchain.sentences.moments import format_run_time, wall
 from ipchain.sentences.sentence import Section
 
 say: Final = Section("terminal")
@@ -108,12 +108,12 @@ def describe_progress(progress: Progress, elapsed_us: Micros) -> str:
     """Format the progress line of a run."""
     if progress.is_over:
         return f"writing the report · {wall(elapsed_us)}"
-    faults = counted(progress.faults_begun, "fault")
-    entries = counted(progress.entries_final, "entry", "entries")
+    faults = format_count(progress.faults_begun, "fault")
+    entries = format_count(progress.entries_final, "entry", "entries")
     how = "live" if progress.is_live else "simulated"
     late = " · " + say("progress-late", late=wall(progress.late_us)) if progress.late_us else ""
     left = " · " + say("progress-left", left=rough_time(progress.left_us)) if progress.left_us else ""
     return (
-        f"{clock(progress.now_us)} of {clock(progress.duration_us)} {how} · {wall(elapsed_us)}{left} · "
+        f"{format_run_time(progress.now_us)} of {format_run_time(progress.duration_us)} {how} · {wall(elapsed_us)}{left} · "
         f"{entries} final · {faults}{late}"
     )

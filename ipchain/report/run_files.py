@@ -34,7 +34,7 @@ from ipchain.report.page.render import page
 from ipchain.report.provenance import Invocation, with_provenance
 from ipchain.report.summary import Summary, made_from, summarise
 from ipchain.scenario.data.parsed_registers import ParsedRegister, encode_registers
-from ipchain.scenario.describing.writer import kept_beside, kept_source, resolved
+from ipchain.scenario.describing.writer import dump_resolved_yaml, kept_beside, kept_source
 from ipchain.scenario.loader import cells_of
 from ipchain.scenario.model import Scenario
 from ipchain.scenario_driver.gc_pause import gc_paused
@@ -129,7 +129,7 @@ def file_run(
     """
     register(result.scenario.plugins)
     language = language or or_english(result.scenario.language)
-    resolved_yaml = resolved(result.scenario).encode()
+    resolved_yaml = dump_resolved_yaml(result.scenario).encode()
     origin = made_from(result, resolved_yaml)
     inputs = {INPUTS + name: hashlib.sha256(raw).hexdigest() for name, raw in kept_beside(result.scenario)}
     identity = RunIdentity(origin, result.digest, result.complete, code_sha256(), inputs)

@@ -23,7 +23,7 @@ from ipchain.scenario.loader import cell_of, load_as_played, load_text, text_of
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import ledgers_of
 from ipchain.scenario.reading.repair import repaired_tree
-from ipchain.scenario.sections.comparison import Choice
+from ipchain.scenario.sections.comparison import CellCoordinates
 from ipchain.scenario.settings import data_of
 from ipchain.scenario.yaml.tree import MapNode, Node
 from ipchain.scenario.yaml.writing import one_line
@@ -104,7 +104,7 @@ def _old_readings(node: Node | None, path: str) -> Iterator[str]:
         yield from _old_readings(entry.value, f"{path}.{entry.key.text}".removeprefix("."))
 
 
-def scenario_to_repeat(folder: Path, name: str, overrides: tuple[str, ...], cell: Choice) -> Scenario:
+def scenario_to_repeat(folder: Path, name: str, overrides: tuple[str, ...], cell: CellCoordinates) -> Scenario:
     """The stored scenario, ready to be played again. Raises DamagedRun, and ScenarioError without --allow-code."""
     files = ResultFolder(folder)
     source, provenance = files.read("scenario.yaml", bytes), files.provenance(Provenance)

@@ -31,7 +31,7 @@ from ipchain.report.metric_summary import Measured as Measured  # noqa: PLC0414 
 from ipchain.report.registry_summary import FitMeasured, RegistryMeasured, fits_measured, registry_measured
 from ipchain.report.timeline.build import build_timeline
 from ipchain.report.timeline.model import Timeline
-from ipchain.scenario.completing.guarantees import byzantine_offices, links_promise, promises
+from ipchain.scenario.completing.guarantees import byzantine_offices, is_within_fault_bound, links_promise
 from ipchain.scenario.describing.writer import kept_source
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import ledgers_of, models_of, promise_of_models, validators_in_words
@@ -266,7 +266,7 @@ def _cautions(scenario: Scenario) -> tuple[str, ...]:
     """The model's caution, and whether this run stayed within its assumptions about liars."""
     name = scenario.consensus.name
     cautions = model_caution(name), *validators_in_words(scenario)
-    if not promises(scenario):
+    if not is_within_fault_bound(scenario):
         return *cautions, BEYOND
     return cautions if MODELS[name].trust == "may lie" else (*cautions, NOBODY_LIED)
 

@@ -32,13 +32,13 @@ from ipchain.report.timeline.condense import condense
 from ipchain.report.timeline.layout import STEP_TONES, format_for_terminal, list_footnotes
 from ipchain.report.timeline.model import Timeline
 from ipchain.scenario.model import Scenario
-from ipchain.sentences.amounts import counted
+from ipchain.sentences.amounts import format_count
 from ipchain.sentences.catalogue import ENGLISH, Language
-from ipchain.sentences.clauses import ask, say
+from ipchain.sentences.clauses import answer_clause, question_clause
 from ipchain.sentences.localized import LocalizedText
-from ipchain.sentences.moments import clock, wall
+from ipchain.sentences.moments import format_run_time, wall
 from ipchain.sentences.sentence import Section
-from ipchain.sentences.visible_text import visible_text
+from ipchain.sentences.visible_text import escape_controls
 
 english: Final = Section("terminal")
 
@@ -78,7 +78,7 @@ def header(scenario: Scenario, version: str, played: str = "simulated", signatur
         f"ipchain {version}",
         played,
         f"seed {scenario.seed}",
-        counted(len(scenario.offices), "office"),
+        format_count(len(scenario.offices), "office"),
         *(
             [f"{one.name}: {one.consensus.name}" for one in scenario.ledgers]
             or (scenario.consensus.name, scenario.governance.model)
@@ -121,7 +121,9 @@ def one_run(shown: ShownRun, *, verbose: int, head: Paragraph | None = None) -> 
     yield from _format_measures(summary.measures, language)
     if head:
         yield Hanging("  ", Span(head.text, "faint"))
-    extent = f"{clock(summary.ended_at_us)} of {clock(summary.duration_us)} {how_played(summary.live)}"
+    extent = (
+        f"{format_run_time(summary.ended_at_us)} of {format_run_time(summary.duration_us)} {how_played(summary.live)}"
+    )
     took = wall(shown.took_us)
     ran = english("ran", extent=extent, took=took) if verbose else english("ran-more", extent=extent, took=took)
     yield Hanging("  ", Span(" ".join((ran, *summary.cautions, summary.note)), "faint"))
@@ -135,11 +137,13 @@ def one_of_several(shown: ShownRun, *, verbose: int, before: ShownRun | None = N
     """
     summary, answer = shown.summary, shown.summary.answer
     origin = summary.made_from
-    name = f"{visible_text(origin.scenario)} · seed {origin.seed}"
+    name = f"{escape_controls(origin.scenario)} · seed {origin.seed}"
     if answer is not None:
         yield labelled(f"{name}: ", "faint", _first_line(answer, shown.language))
         if verbose or before is None or _details(before.summary) != _details(summary):
-            yield _labelled(ask("label-because").text(shown.language), answer.law.in_language(shown.language))
+            yield _labelled(
+                question_clause("label-because").text(shown.language), answer.law.in_language(shown.language)
+            )
             yield from _format_steps(answer.steps, shown.language) if verbose else _format_failed_steps(shown)
             yield from _format_remarks(answer.left_out + answer.remarks, shown.language)
     counts = expected(summary, shown.language)
@@ -265,7 +269,7 @@ def _format_grounds(
 
 def _format_remarks(remarks: Iterable[LocalizedText], language: Language) -> Iterator[Block]:
     for remark in remarks:
-        yield _labelled(say("label-note").text(language), Span(remark.in_language(language), "doubt"))
+        yield _labelled(answer_clause("label-note").text(language), Span(remark.in_language(language), "doubt"))
 
 
 def _format_measures(lines: Sequence[MeasureLine], language: Language) -> Iterator[Block]:
@@ -288,11 +292,11 @@ def _details(summary: Summary) -> object:
 def _format_steps(steps: Sequence[StepLine], language: Language) -> Iterator[Block]:
     """List the steps by id, with their outcomes and reason codes."""
     time_width = max((len(step.when.en) for step in steps), default=0)
-    id_width = min(_WIDEST_NAME, max((len(visible_text(step.step)) for step in steps), default=0))
+    id_width = min(_WIDEST_NAME, max((len(escape_controls(step.step)) for step in steps), default=0))
     for step in steps:
         time = Span(f"  {step.when.in_language(language):>{time_width}}  ", "faint")
         outcome = Span(step.became.in_language(language), STEP_TONES[step.tone])
-        yield Hanging((time, f"{visible_text(step.step):<{id_width}}  "), outcome)
+        yield Hanging((time, f"{escape_controls(step.step):<{id_width}}  "), outcome)
 
 
 def _format_failed_steps(shown: ShownRun) -> Iterator[Block]:
@@ -300,18 +304,20 @@ def _format_failed_steps(shown: ShownRun) -> Iterator[Block]:
     timeline = shown.summary.timeline
     for row in timeline.rows if timeline else ():
         if row.kind == "step" and row.tone in ("refused", "open"):
-            yield _labelled(clock(row.at_us), Span(row.text.in_language(shown.language), STEP_TONES[row.tone]))
+            yield _labelled(
+                format_run_time(row.at_us), Span(row.text.in_language(shown.language), STEP_TONES[row.tone])
+            )
 
 
 def _checks(checks: Sequence[Judged], *, verbose: int, whole: bool = False) -> Iterator[Block]:
-    width = min(_WIDEST_NAME, max((len(visible_text(check.id)) for check in checks), default=0))
+    width = min(_WIDEST_NAME, max((len(escape_controls(check.id)) for check in checks), default=0))
     for check in checks:
         is_expected_break = check.verdict == "holds" and shows_a_break(check.kind, check.verdict)
         word = f"  {'BROKE' if is_expected_break else _SHORT[check.verdict]:<10}  "
         tone = "bad" if is_expected_break else TONES[check.verdict]
         mark = "  (should)" if check.severity == "should" and check.verdict != "holds" else ""
         line = f"  line {check.line}" if check.line and check.verdict != "holds" else ""
-        label = (Span(word, tone), f"{visible_text(check.id):<{width}}  ")
+        label = (Span(word, tone), f"{escape_controls(check.id):<{width}}  ")
         yield Hanging(label, (check.observed, Span(f"{mark}{line}", "faint")))
         if verbose or (whole and check.verdict == "does-not-hold"):
             yield Hanging(Span("              required: ", "faint"), Span(check.required, "faint"))

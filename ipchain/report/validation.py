@@ -9,7 +9,7 @@ from ipchain.names import SECOND, Micros
 from ipchain.report.document.blocks import Block, Paragraph, Span, Table
 from ipchain.report.document.terminal import BLANK, Tone, aligned, labelled
 from ipchain.report.progress import periodic_lines
-from ipchain.sentences.amounts import counted
+from ipchain.sentences.amounts import format_count
 from ipchain.sentences.moments import wall
 
 _TONES: Final[Mapping[Finding, Tone]] = {
@@ -33,7 +33,7 @@ def lines_while_it_runs(stream: TextIO, measurement: Measurement) -> Callable[[R
 
     def told(update: Row | Standing, elapsed_us: Micros) -> str:
         part = f", {update.done} of {update.parts} parts of the next" if isinstance(update, Standing) else ""
-        return f"{counted(rows, 'figure')}{part} after {wall(elapsed_us)}"
+        return f"{format_count(rows, 'figure')}{part} after {wall(elapsed_us)}"
 
     say = periodic_lines(stream, f"  {measurement.name}", told, first_us=10 * SECOND)
 

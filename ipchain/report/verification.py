@@ -34,14 +34,14 @@ from ipchain.interop.extract_check import action_in, part_about
 from ipchain.names import OfficeId
 from ipchain.node.keys.cards import fingerprint
 from ipchain.node.keys.consortium import consortium_in
-from ipchain.problems import ScenarioError, shortened
+from ipchain.problems import ScenarioError, truncate
 from ipchain.rights.actions import Assign
 from ipchain.rights.confidential_action import CONFIDENTIAL_PREFIX
 from ipchain.scenario_driver.known_keys import keys_at_start
 from ipchain.sentences.catalogue import ENGLISH, Language
-from ipchain.sentences.clauses import day
+from ipchain.sentences.clauses import format_date
 from ipchain.sentences.sentence import Section, Sentence
-from ipchain.sentences.visible_text import visible_text
+from ipchain.sentences.visible_text import escape_controls
 from ipchain.text_files import text_in
 
 Verdict = Literal["genuine", "demonstration", "not-proven", "not-genuine", "unreadable"]
@@ -141,10 +141,10 @@ def verify_certificate(certificate: bytes, keys: bytes | None) -> Verification:
         (say("limits"), tuple(_limits(file, known))),
         on_keys,
     )
-    headline = say(verdict, office=content.office, day=day(on))
+    headline = say(verdict, office=content.office, day=format_date(on))
     if act and act.right != file.extract.right:
         rights = {"right": _quoted(act.right), "division": _quoted(file.extract.right)}
-        entry = headline if known.is_of_a_run else say("only-entry", office=content.office, day=day(on))
+        entry = headline if known.is_of_a_run else say("only-entry", office=content.office, day=format_date(on))
         headline = say("of-division", entry=entry, issuer=file.certificate.issuer, **rights)
     return Verification(verdict, "", headline, sections, _facts(file, known, act, digits))
 
@@ -155,7 +155,7 @@ def bytes_of(path: Path) -> bytes:
         with path.open("rb") as file:
             return file.read(MOST_BYTES + 1)
     except OSError as error:
-        raise UsageError(f"{shortened(str(path), _LONGEST_TEXT)} cannot be read: {error.strerror}") from error
+        raise UsageError(f"{truncate(str(path), _LONGEST_TEXT)} cannot be read: {error.strerror}") from error
 
 
 def _refusal(verdict: Verdict, reason: str, **facts: object) -> Verification:
@@ -181,7 +181,7 @@ def _shown(file: CertificateFile, keys: ConsortiumKeys, act: Struct | None) -> I
     """What the signatures of the entry, the votes and the vouchers show."""
     shown, model = file.certificate, MODELS[keys.model]
     content, height = shown.entry.content, shown.header.height
-    made = {"office": content.office, "day": day(_date(content.legal_date)), "verb": _own(content.kind)}
+    made = {"office": content.office, "day": format_date(_date(content.legal_date)), "verb": _own(content.kind)}
     yield say("entry" if act else "other-entry", **made)
     if particulars := _particulars(act):
         yield say("particulars", particulars=particulars)
@@ -208,7 +208,9 @@ def _share(offices: Iterable[OfficeId], weights: Mapping[OfficeId, int], keys: C
 
 def _word_of_issuer(extract: Extract) -> Iterator[Sentence]:
     right = _quoted(extract.right)
-    yield say("extract", day=day(_date(extract.day)), height=extract.height, right=right, kind=_own(extract.kind))
+    yield say(
+        "extract", day=format_date(_date(extract.day)), height=extract.height, right=right, kind=_own(extract.kind)
+    )
     if extract.words:
         yield say("words", words=_quoted(extract.words))
     owners = (
@@ -231,7 +233,7 @@ def _word_of_issuer(extract: Extract) -> Iterator[Sentence]:
 
 def _limits(file: CertificateFile, keys: ConsortiumKeys) -> Iterator[Sentence]:
     content = file.certificate.entry.content
-    yield say("later", day=day(_date(content.legal_date)))
+    yield say("later", day=format_date(_date(content.legal_date)))
     yield say(f"trust-{keys.model}" if MODELS[keys.model].trust != "may lie" else "trust-two-thirds")
     if content.payload.startswith(CONFIDENTIAL_PREFIX):
         yield say("confidential")
@@ -274,7 +276,7 @@ def _value(value: object) -> object:
         case bool():
             return say("yes" if value else "no")
         case date():
-            return day(value)
+            return format_date(value)
         case str():
             return _quoted(value)
         case tuple():
@@ -317,7 +319,7 @@ def _listed(items: Iterable[object]) -> tuple[object, ...]:
 
 
 def _own(text: str) -> str:
-    return visible_text(shortened(text, _LONGEST_TEXT))
+    return escape_controls(truncate(text, _LONGEST_TEXT))
 
 
 def _quoted(text: str) -> Sentence:

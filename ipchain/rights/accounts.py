@@ -12,7 +12,7 @@ from ipchain.rights.duties import CURRENCY, Schedule, next_due
 from ipchain.rights.items import RENEWAL_FEE, Duty, Royalty
 from ipchain.rights.law import OfficeLaw
 from ipchain.rights.lifecycle import State
-from ipchain.rights.parts import Part
+from ipchain.rights.parts import RegisterPart
 from ipchain.rights.right import Right
 from ipchain.rights.royalties import Balance, balance, split
 
@@ -62,7 +62,7 @@ def accounts_of(right: Right, law: OfficeLaw, on: date) -> Iterator[Account]:
                 yield _of_fee(duty, schedule, part, on)
 
 
-def _of_fee(duty: Duty, schedule: Schedule, part: Part, on: date) -> Account:
+def _of_fee(duty: Duty, schedule: Schedule, part: RegisterPart, on: date) -> Account:
     """Nothing is owed once the part has ended: a fee is no debt."""
     right, one = schedule.right, next_due(duty, schedule)
     amounts = [paid.amount for paid in right.items.payments if (paid.office, paid.duty) == (duty.office, duty.name)]

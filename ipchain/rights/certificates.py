@@ -13,15 +13,15 @@ from msgspec.structs import replace
 from ipchain.names import Digest, OfficeId
 from ipchain.rights import clauses
 from ipchain.rights.actions import Action, HandOver
-from ipchain.rights.parts import Part
+from ipchain.rights.parts import RegisterPart
 from ipchain.rights.right import Goods, Right
-from ipchain.rights.ruling import Case, Entered, Refused, Ruling
+from ipchain.rights.ruling import Entered, Refused, RuleContext, Ruling
 
 OUTDATED: Final = ("right-ended", "owner-changed", "goods-handed-on")
 """The reasons for which a genuine certificate is no longer true."""
 
 
-def hand_over(act: HandOver, case: Case, right: Right, part: Part) -> Ruling:
+def hand_over(act: HandOver, case: RuleContext, right: Right, part: RegisterPart) -> Ruling:
     """An owner certifies a batch under a live right, or its holder hands it on. An empty `by` stands for either."""
     if not case.law.has(clauses.CERTIFICATES):
         return Refused("unreadable")

@@ -25,7 +25,7 @@ from ipchain.rights.licences import Licence
 from ipchain.rights.lifecycle import Event
 from ipchain.rights.parts import new_office_record
 from ipchain.rights.right import Abroad, Right
-from ipchain.rights.ruling import Case, Entered, Refused, Ruling
+from ipchain.rights.ruling import Entered, Refused, RuleContext, Ruling
 from ipchain.rights.title import Title, Token, sole_title
 
 Cargo = Literal["extension", "licence", "title"]
@@ -76,7 +76,7 @@ class Dossier(Struct, frozen=True, array_like=True):
 # ---- the sender ---------------------------------------------------------------------------------
 
 
-def send(cargo: Cargo, name: RightId, to: OfficeId, entry: str, case: Case) -> tuple[Entered, Dossier] | Refused:
+def send(cargo: Cargo, name: RightId, to: OfficeId, entry: str, case: RuleContext) -> tuple[Entered, Dossier] | Refused:
     """The right after it was sent, and what the receiver is told. `entry` names a licence, in hexadecimal."""
     right = case.ledger.right(name)
     if right is None:
@@ -117,7 +117,7 @@ def send(cargo: Cargo, name: RightId, to: OfficeId, entry: str, case: Case) -> t
     return Entered(right.entered(case.at)), dossier_of(right, case.today, terms)
 
 
-def settle(cargo: Cargo, dossier: Dossier, to: OfficeId, case: Case, *, taken: bool) -> Entered:
+def settle(cargo: Cargo, dossier: Dossier, to: OfficeId, case: RuleContext, *, taken: bool) -> Entered:
     """Note the answer to a dossier that this ledger sent. A title that was not taken is here again."""
     right = case.ledger.right(dossier.right)
     assert right is not None, dossier
@@ -132,7 +132,7 @@ def settle(cargo: Cargo, dossier: Dossier, to: OfficeId, case: Case, *, taken: b
     return Entered(replace(right, abroad=abroad).entered(case.at))
 
 
-def barred(right: Right, case: Case) -> str:
+def barred(right: Right, case: RuleContext) -> str:
     """Why the title cannot go to a ledger that would not know of the right's interests, and could sell."""
     sorts = {one.sort for one in right.standing_interests(case.today)}
     return "seized" if "seizure" in sorts else "insolvent" if "insolvency" in sorts else ""
@@ -182,7 +182,7 @@ def dossier_of(right: Right, today: date, licence: LicenceTerms | None) -> Dossi
 # ---- the receiver -------------------------------------------------------------------------------
 
 
-def take(cargo: Cargo, dossier: Dossier, case: Case) -> Ruling:
+def take(cargo: Cargo, dossier: Dossier, case: RuleContext) -> Ruling:
     """Judge a dossier under the law of the receiving office."""
     shown = _right_of(dossier)
     if shown is None or (cargo == "licence") != (dossier.licence is not None):
@@ -222,7 +222,7 @@ def licence_asked(name: RightId, terms: LicenceTerms, office: OfficeId, today: d
     )
 
 
-def _open_part(dossier: Dossier, case: Case, right: Right) -> Ruling:
+def _open_part(dossier: Dossier, case: RuleContext, right: Right) -> Ruling:
     if right.part(case.office, case.today) is not None or right.designation(case.office) is not None:
         return Refused("already-extended")
     if reason := case.law.refusal_of(right.kind):
@@ -233,7 +233,7 @@ def _open_part(dossier: Dossier, case: Case, right: Right) -> Ruling:
     return Refused("earlier-mark") if part is None else Entered(right.with_part(part))
 
 
-def refusal_to_recognise(terms: LicenceTerms, case: Case, right: Right) -> str:
+def refusal_to_recognise(terms: LicenceTerms, case: RuleContext, right: Right) -> str:
     """Why this office does not judge a licence of another ledger at all."""
     part, abroad = right.part(case.office, case.today), abroad_of(right)
     if part is None:
@@ -247,7 +247,7 @@ def refusal_to_recognise(terms: LicenceTerms, case: Case, right: Right) -> str:
     return "licence-ended" if terms.until and terms.until <= case.today.toordinal() else ""
 
 
-def _recognise(terms: LicenceTerms, case: Case, right: Right) -> Ruling:
+def _recognise(terms: LicenceTerms, case: RuleContext, right: Right) -> Ruling:
     if reason := refusal_to_recognise(terms, case, right):
         return Refused(reason)
     part, abroad = right.part(case.office, case.today), abroad_of(right)
@@ -262,7 +262,7 @@ def _recognise(terms: LicenceTerms, case: Case, right: Right) -> Ruling:
     return Entered(replace(ruling.right, title=right.title, abroad=abroad))
 
 
-def _take_title(dossier: Dossier, shown: Right, case: Case, right: Right) -> Ruling:
+def _take_title(dossier: Dossier, shown: Right, case: RuleContext, right: Right) -> Ruling:
     abroad = abroad_of(right)
     if abroad.title == "here" or dossier.moves <= abroad.moves:
         return Refused("right-exists")

@@ -19,12 +19,12 @@ from ipchain.rights.law import OfficeLaw
 from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU, UNRECORDABLE_BINDS
 from ipchain.rights.legal_profile import Term
 from ipchain.rights.licences import Licence, collisions, lies_within, running, with_ends
-from ipchain.rights.parts import Part
+from ipchain.rights.parts import RegisterPart
 from ipchain.rights.periods import of_longest_term
 from ipchain.rights.right import Designation, Right
 from ipchain.rights.routes import refusal_of_holder
 from ipchain.rights.royalties import with_royalty
-from ipchain.rights.ruling import Case, Entered, Refused, Ruling
+from ipchain.rights.ruling import Entered, Refused, RuleContext, Ruling
 from ipchain.rights.split_by_offices import split
 from ipchain.rights.title import Title, transferred
 
@@ -37,7 +37,7 @@ _NO_TERM = Term()
 _IS_EXCLUSIVE = attrgetter("exclusive")
 
 
-def assign(act: Assign, case: Case, right: Right, part: Part) -> Ruling:
+def assign(act: Assign, case: RuleContext, right: Right, part: RegisterPart) -> Ruling:
     """The assignor hands over a share of the whole right, or of the right in some of its goods."""
     if not act.assignor or not act.assignee:
         return Refused("name-missing")
@@ -85,7 +85,9 @@ def assign(act: Assign, case: Case, right: Right, part: Part) -> Ruling:
     return _retitled(case, consented, part, goods, title)
 
 
-def _sold_at(parts: Sequence[Part], case: Case, right: Right, goods: tuple[int, ...], title: Title) -> Ruling:
+def _sold_at(
+    parts: Sequence[RegisterPart], case: RuleContext, right: Right, goods: tuple[int, ...], title: Title
+) -> Ruling:
     """Enter a new title to some of the right's parts, or to these goods of them."""
     if right.abroad is not None and (right.offices_abroad or not right.is_shared):
         return Refused("parts-abroad")
@@ -104,7 +106,7 @@ def _refusal_to_divide(law: OfficeLaw, right: Right) -> Refused | None:
     return None if law.value("transfer.partial_goods", right.kind) else Refused("partial-not-allowed", grounds)
 
 
-def awarded(party: PartyId, goods: tuple[int, ...], case: Case, right: Right, part: Part) -> Ruling:
+def awarded(party: PartyId, goods: tuple[int, ...], case: RuleContext, right: Right, part: RegisterPart) -> Ruling:
     """A decision gives the whole right, or the right in some goods, to a party."""
     if right.title_place != "here" and not right.is_shared:
         return Refused("title-elsewhere" if right.title_place == "elsewhere" else "title-in-transit")
@@ -114,7 +116,7 @@ def awarded(party: PartyId, goods: tuple[int, ...], case: Case, right: Right, pa
     return _retitled(case, right, part, goods, replace(right.title, tokens=tuple(tokens)))
 
 
-def _like_marks(right: Right, goods: tuple[int, ...], case: Case, part: Part) -> Iterable[Right]:
+def _like_marks(right: Right, goods: tuple[int, ...], case: RuleContext, part: RegisterPart) -> Iterable[Right]:
     """The marks that this register lets change hands only together with these goods of the right."""
     if not case.law.value(MOVE_TOGETHER):
         return ()
@@ -122,14 +124,14 @@ def _like_marks(right: Right, goods: tuple[int, ...], case: Case, part: Part) ->
     return case.ledger.like_marks(replace(right, scope=sold), case.office)
 
 
-def _live_goods(right: Right, live: Iterable[Part]) -> set[int]:
+def _live_goods(right: Right, live: Iterable[RegisterPart]) -> set[int]:
     """The classes that live in some register, or may still come to."""
     if right.awaiting or right.offices_abroad:
         return set(right.scope)
     return {number for part in live for number in right.classes_in(part)}
 
 
-def _retitled(case: Case, right: Right, part: Part, goods: tuple[int, ...], title: Title) -> Ruling:
+def _retitled(case: RuleContext, right: Right, part: RegisterPart, goods: tuple[int, ...], title: Title) -> Ruling:
     """Enter a new title to the right, or to these goods of it."""
     held_elsewhere = {held.office for held in right.live_parts(case.today)} - {case.office}
     right = replace(right, unrecorded_at=tuple(sorted({*right.unrecorded_at, *held_elsewhere})))
@@ -143,7 +145,7 @@ def _retitled(case: Case, right: Right, part: Part, goods: tuple[int, ...], titl
     return _divided(case, right, part, goods, title)
 
 
-def record(case: Case, right: Right, part: Part) -> Ruling:
+def record(case: RuleContext, right: Right, part: RegisterPart) -> Ruling:
     """Record here the changes of owner that other registers entered. The title stays the same."""
     if part.frozen_by:
         return Refused("frozen")
@@ -155,7 +157,7 @@ def record(case: Case, right: Right, part: Part) -> Ruling:
     return Entered(replace(right, unrecorded_at=tuple(one for one in right.unrecorded_at if one != case.office)))
 
 
-def license_use(act: License, case: Case, right: Right, part: Part) -> Ruling:
+def license_use(act: License, case: RuleContext, right: Right, part: RegisterPart) -> Ruling:
     """An owner, or a licensee with power, allows use in a territory for a term."""
     if not act.licensor or not act.licensee:
         return Refused("name-missing")
@@ -217,7 +219,7 @@ def license_use(act: License, case: Case, right: Right, part: Part) -> Ruling:
     return with_royalty(act.royalty, case, ruling.right) if act.royalty and isinstance(ruling, Entered) else ruling
 
 
-def end_licence(act: EndLicence, case: Case, right: Right, _part: Part) -> Ruling:
+def end_licence(act: EndLicence, case: RuleContext, right: Right, _part: RegisterPart) -> Ruling:
     """A party's licences in this register are over from today on. Their sub-licences end with them (`with_ends`)."""
     ending = {
         one.number
@@ -230,7 +232,7 @@ def end_licence(act: EndLicence, case: Case, right: Right, _part: Part) -> Rulin
     return Entered(replace(right, licences=tuple(licences)))
 
 
-def _refusal_of_goods(act: License, case: Case, right: Right) -> Refused | None:
+def _refusal_of_goods(act: License, case: RuleContext, right: Right) -> Refused | None:
     """Return why a licence cannot cover these goods. A partial licence is allowed unless the profile forbids it."""
     if not set(act.part_of) <= set(right.scope):
         return Refused("goods-outside-right")
@@ -239,7 +241,7 @@ def _refusal_of_goods(act: License, case: Case, right: Right) -> Refused | None:
     return _by_licence_law("partial-not-allowed", "partial_goods", case, right) if is_forbidden else None
 
 
-def _by_licence_law(reason: str, key: str, case: Case, right: Right) -> Refused:
+def _by_licence_law(reason: str, key: str, case: RuleContext, right: Right) -> Refused:
     return Refused(reason, case.law.grounds(clauses.LICENCE, right.kind, f"licence.{key}"))
 
 
@@ -248,7 +250,7 @@ def _too_fine(title: Title) -> bool:
     return finest > FINEST or max(denominator for _, _, denominator in title.owners()) > FINEST
 
 
-def _divided(case: Case, right: Right, part: Part, goods: tuple[int, ...], title: Title) -> Ruling:
+def _divided(case: RuleContext, right: Right, part: RegisterPart, goods: tuple[int, ...], title: Title) -> Ruling:
     """Split the goods off as a right of their own, with the title after the deal; the rest stays as it was.
 
     The scopes of the two add up to the old scope and share nothing. The signer divides its own part;
@@ -275,7 +277,7 @@ def _divided(case: Case, right: Right, part: Part, goods: tuple[int, ...], title
     return Entered(replace(right, scope=rest), divided=divided)
 
 
-def _free_name(case: Case, name: RightId) -> RightId:
+def _free_name(case: RuleContext, name: RightId) -> RightId:
     """The parent's name with the first number from 2 on that no right bears."""
     number = 2
     while case.ledger.right(RightId(f"{name}/{number}")) is not None:
@@ -283,7 +285,7 @@ def _free_name(case: Case, name: RightId) -> RightId:
     return RightId(f"{name}/{number}")
 
 
-def _refusal_to_record(act: License, case: Case, right: Right) -> Refused | None:
+def _refusal_to_record(act: License, case: RuleContext, right: Right) -> Refused | None:
     sorts = case.law.profile.licence.unrecordable
     if not case.law.value("licence.recordable", right.kind):
         return _by_licence_law("licence-not-recordable", "recordable", case, right)
@@ -292,7 +294,7 @@ def _refusal_to_record(act: License, case: Case, right: Right) -> Refused | None
     return None
 
 
-def _under_parent(asked: Licence, case: Case, right: Right) -> Licence | Refused:
+def _under_parent(asked: Licence, case: RuleContext, right: Right) -> Licence | Refused:
     """The sub-licence below the first running licence of the licensor that covers it."""
     held = tuple(licence for licence in running(right.licences, case.today) if licence.licensee == asked.licensor)
     if not held:
@@ -315,11 +317,11 @@ def _under_parent(asked: Licence, case: Case, right: Right) -> Licence | Refused
     return Refused("beyond-parent-licence")
 
 
-def _outlasts(licence: Licence, part: Part) -> bool:
+def _outlasts(licence: Licence, part: RegisterPart) -> bool:
     return licence.until is not None and part.ends_on is not None and licence.until > part.ends_on
 
 
-def _against_others(licence: Licence, case: Case, right: Right) -> Ruling:
+def _against_others(licence: Licence, case: RuleContext, right: Right) -> Ruling:
     """Enter the licence, unless this register's law lets an exclusive one on its record stop it."""
     # Naming all goods, or none, means the right as it stands.
     licence = replace(licence, goods=() if licence.goods == right.scope else licence.goods)

@@ -16,8 +16,8 @@ from ipchain.rights.lifecycle import (
     Event,
     LifeCycle,
     Role,
-    Row,
     State,
+    TransitionRow,
     cancelling,
     corrections,
     dealings,
@@ -26,23 +26,25 @@ from ipchain.rights.lifecycle import (
 )
 
 _FILED = (
-    Row(State.NONE, Event.FILE, State.FILED, Role.APPLICANT, "A", "CDR Art. 35, 36"),
-    Row(State.NONE, Event.DECLINE, State.REJECTED, Role.OFFICE, "B", "Hague Agreement (1999) Art. 12"),
+    TransitionRow(State.NONE, Event.FILE, State.FILED, Role.APPLICANT, "A", "CDR Art. 35, 36"),
+    TransitionRow(State.NONE, Event.DECLINE, State.REJECTED, Role.OFFICE, "B", "Hague Agreement (1999) Art. 12"),
 )
 
-_REGISTERED_AT_ONCE = (Row(State.FILED, Event.GRANT, State.REGISTERED, Role.OFFICE, "F", "CDR Art. 48"),)
+_REGISTERED_AT_ONCE = (TransitionRow(State.FILED, Event.GRANT, State.REGISTERED, Role.OFFICE, "F", "CDR Art. 48"),)
 
 _OPPOSITION_BEFORE = (
-    Row(State.FILED, Event.PUBLISH, State.PUBLISHED, Role.OFFICE, "Q", "national law"),
-    Row(State.PUBLISHED, Event.WINDOW_PASSED, State.REGISTERED, Role.CALENDAR, "F", "national law"),
-    Row(State.PUBLISHED, Event.OPPOSE, State.OPPOSED, Role.OPPONENT, "E", "national law"),
-    Row(State.PUBLISHED, Event.DECIDE_FOR, State.REGISTERED, Role.OFFICE, "F", "where the window has no stated end"),
-    Row(State.PUBLISHED, Event.DECIDE_AGAINST, State.REJECTED, Role.OFFICE, "B", "national law"),
-    Row(State.PUBLISHED, Event.SURRENDER, State.WITHDRAWN, Role.OWNER, "B", "national law"),
-    Row(State.OPPOSED, Event.DECIDE_FOR, State.REGISTERED, Role.OFFICE, "F", "national law"),
-    Row(State.OPPOSED, Event.DECIDE_AGAINST, State.REJECTED, Role.OFFICE, "B", "national law"),
-    Row(State.OPPOSED, Event.SURRENDER, State.WITHDRAWN, Role.OWNER, "B", "national law"),
-    Row(State.OPPOSED, Event.DISMISS, State.PUBLISHED, Role.OFFICE, "E", "while others may still oppose"),
+    TransitionRow(State.FILED, Event.PUBLISH, State.PUBLISHED, Role.OFFICE, "Q", "national law"),
+    TransitionRow(State.PUBLISHED, Event.WINDOW_PASSED, State.REGISTERED, Role.CALENDAR, "F", "national law"),
+    TransitionRow(State.PUBLISHED, Event.OPPOSE, State.OPPOSED, Role.OPPONENT, "E", "national law"),
+    TransitionRow(
+        State.PUBLISHED, Event.DECIDE_FOR, State.REGISTERED, Role.OFFICE, "F", "where the window has no stated end"
+    ),
+    TransitionRow(State.PUBLISHED, Event.DECIDE_AGAINST, State.REJECTED, Role.OFFICE, "B", "national law"),
+    TransitionRow(State.PUBLISHED, Event.SURRENDER, State.WITHDRAWN, Role.OWNER, "B", "national law"),
+    TransitionRow(State.OPPOSED, Event.DECIDE_FOR, State.REGISTERED, Role.OFFICE, "F", "national law"),
+    TransitionRow(State.OPPOSED, Event.DECIDE_AGAINST, State.REJECTED, Role.OFFICE, "B", "national law"),
+    TransitionRow(State.OPPOSED, Event.SURRENDER, State.WITHDRAWN, Role.OWNER, "B", "national law"),
+    TransitionRow(State.OPPOSED, Event.DISMISS, State.PUBLISHED, Role.OFFICE, "E", "while others may still oppose"),
     *dealings(State.PUBLISHED, State.OPPOSED),
     *lapsing(State.WITHDRAWN, State.PUBLISHED, State.OPPOSED),
     *restoring(State.PUBLISHED, State.WITHDRAWN),
@@ -50,11 +52,13 @@ _OPPOSITION_BEFORE = (
 )
 
 _OPPOSITION_AFTER = (
-    Row(State.REGISTERED, Event.OPPOSE, State.CHALLENGED, Role.OPPONENT, "L", "CDR Art. 52 (invalidity), windowed"),
-    Row(State.CHALLENGED, Event.DECIDE_FOR, State.REGISTERED, Role.OFFICE, "M", "CDR Art. 53"),
-    Row(State.CHALLENGED, Event.DECIDE_AGAINST, State.INVALIDATED, Role.OFFICE, "H", "CDR Art. 53, 26"),
-    Row(State.CHALLENGED, Event.RENEW, State.CHALLENGED, Role.OWNER, "U", "CDR Art. 13"),
-    Row(State.CHALLENGED, Event.SURRENDER, State.SURRENDERED, Role.OWNER, "H", "CDR Art. 51"),
+    TransitionRow(
+        State.REGISTERED, Event.OPPOSE, State.CHALLENGED, Role.OPPONENT, "L", "CDR Art. 52 (invalidity), windowed"
+    ),
+    TransitionRow(State.CHALLENGED, Event.DECIDE_FOR, State.REGISTERED, Role.OFFICE, "M", "CDR Art. 53"),
+    TransitionRow(State.CHALLENGED, Event.DECIDE_AGAINST, State.INVALIDATED, Role.OFFICE, "H", "CDR Art. 53, 26"),
+    TransitionRow(State.CHALLENGED, Event.RENEW, State.CHALLENGED, Role.OWNER, "U", "CDR Art. 13"),
+    TransitionRow(State.CHALLENGED, Event.SURRENDER, State.SURRENDERED, Role.OWNER, "H", "CDR Art. 51"),
     *cancelling(State.INVALIDATED, "CDR Art. 24", State.CHALLENGED),
     *dealings(State.CHALLENGED),
     *lapsing(State.EXPIRED, State.CHALLENGED),
@@ -62,13 +66,13 @@ _OPPOSITION_AFTER = (
 )
 
 _PROTECTED = (
-    Row(State.REGISTERED, Event.RENEW, State.REGISTERED, Role.OWNER, "U", "CDR Art. 13"),
-    Row(State.REGISTERED, Event.SURRENDER, State.SURRENDERED, Role.OWNER, "H", "CDR Art. 51"),
-    Row(State.REGISTERED, Event.RENEWAL_MISSED, State.IN_GRACE, Role.CALENDAR, "U", "CDR Art. 13(3)"),
-    Row(State.REGISTERED, Event.TERM_PASSED, State.EXPIRED, Role.CALENDAR, "H", "CDR Art. 12"),
-    Row(State.IN_GRACE, Event.RENEW, State.REGISTERED, Role.OWNER, "U", "CDR Art. 13(3)"),
-    Row(State.IN_GRACE, Event.SURRENDER, State.SURRENDERED, Role.OWNER, "H", "CDR Art. 51"),
-    Row(State.IN_GRACE, Event.GRACE_PASSED, State.EXPIRED, Role.CALENDAR, "H", "CDR Art. 12, 13"),
+    TransitionRow(State.REGISTERED, Event.RENEW, State.REGISTERED, Role.OWNER, "U", "CDR Art. 13"),
+    TransitionRow(State.REGISTERED, Event.SURRENDER, State.SURRENDERED, Role.OWNER, "H", "CDR Art. 51"),
+    TransitionRow(State.REGISTERED, Event.RENEWAL_MISSED, State.IN_GRACE, Role.CALENDAR, "U", "CDR Art. 13(3)"),
+    TransitionRow(State.REGISTERED, Event.TERM_PASSED, State.EXPIRED, Role.CALENDAR, "H", "CDR Art. 12"),
+    TransitionRow(State.IN_GRACE, Event.RENEW, State.REGISTERED, Role.OWNER, "U", "CDR Art. 13(3)"),
+    TransitionRow(State.IN_GRACE, Event.SURRENDER, State.SURRENDERED, Role.OWNER, "H", "CDR Art. 51"),
+    TransitionRow(State.IN_GRACE, Event.GRACE_PASSED, State.EXPIRED, Role.CALENDAR, "H", "CDR Art. 12, 13"),
     *cancelling(State.INVALIDATED, "CDR Art. 24", State.REGISTERED, State.IN_GRACE),
     *dealings(State.REGISTERED, State.IN_GRACE),
     *lapsing(State.EXPIRED, State.REGISTERED, State.IN_GRACE),

@@ -25,9 +25,9 @@ from ipchain.rights.grounds import Grounds
 from ipchain.rights.items import ANNUAL_FEE, DECLARATION, RENEWAL_FEE, ROYALTY, Duty
 from ipchain.rights.law import OfficeLaw
 from ipchain.rights.legal_profile import Kind, Term
-from ipchain.rights.parts import Lapse, Part, as_of
+from ipchain.rights.parts import Lapse, RegisterPart, as_of
 from ipchain.rights.right import Right
-from ipchain.rights.ruling import Case
+from ipchain.rights.ruling import RuleContext
 from ipchain.rights.settling import protected_on
 
 CURRENCY: Final = "fees.currency"
@@ -64,7 +64,7 @@ class Schedule(Struct, frozen=True):
 
     name: str
     right: Right
-    part: Part
+    part: RegisterPart
     law: OfficeLaw
 
     def path(self, key: str) -> str:
@@ -189,7 +189,7 @@ def next_due(duty: Duty, schedule: Schedule) -> Instalment | None:
     return next(schedule.unpaid(max(duty.since, schedule.part.stays[0].since)), None)
 
 
-def begun(right: Right, name: str, case: Case, office: OfficeId | None = None) -> Right:
+def begun(right: Right, name: str, case: RuleContext, office: OfficeId | None = None) -> Right:
     """The right, for which a register follows a duty from today on: that of the entry, unless `office` is another."""
     if followed(right, office or case.office, name):
         return right
@@ -197,10 +197,10 @@ def begun(right: Right, name: str, case: Case, office: OfficeId | None = None) -
     return with_lapses(right.with_items(duties=(*right.items.duties, duty)), case)
 
 
-def with_lapses(right: Right, case: Case) -> Right:
+def with_lapses(right: Right, case: RuleContext) -> Right:
     """The right, whose part in this register ends when a followed duty is missed. So do parts that silence opens."""
 
-    def dated(part: Part) -> Part:
+    def dated(part: RegisterPart) -> RegisterPart:
         law = case.laws[part.office]
         if right.kind not in law.kinds or not as_of(part, case.today).is_live:
             return part

@@ -42,7 +42,7 @@ class MarkIndex:
         named = (*(part.office for part in right.parts), *(asked.office for asked in right.awaiting))
         offices = [office for office in named if office in self._offices]
         # Interned, so that the replicas of a simulation share the text.
-        words = sys.intern(comparable(right.words)) if offices else ""
+        words = sys.intern(normalise_mark(right.words)) if offices else ""
         if not words or self._first.setdefault(words, right.id) == right.id:
             return
         for office in offices:
@@ -79,7 +79,11 @@ class MarkIndex:
         if right.basis is not None or part.route:
             return right.ranks_from(part, number)
         claimed = self._find(right.priority_of) if right.priority_of and office == right.origin else None
-        return claimed.filed_on if claimed and comparable(claimed.words) == comparable(right.words) else part.filed_on
+        return (
+            claimed.filed_on
+            if claimed and normalise_mark(claimed.words) == normalise_mark(right.words)
+            else part.filed_on
+        )
 
     def alike(self, right: Right, office: OfficeId, today: date) -> Iterator[Right]:
         """Yield the other live marks at this office that have the same words and a common class, whoever owns them."""
@@ -92,14 +96,17 @@ class MarkIndex:
         self, later: Right, applicants: frozenset[PartyId], office: OfficeId, today: date
     ) -> Iterator[tuple[int, Right]]:
         """Yield the live marks of others than `applicants` with the same words and a common class, and that class."""
-        words = comparable(later.words)
+        words = normalise_mark(later.words)
         if words not in self._first:
             return
 
         def current(name: RightId, number: int) -> Right | None:
             right = self._find(name)
             fits = (
-                right and number in right.scope and comparable(right.words) == words and self.rank(right, office, today)
+                right
+                and number in right.scope
+                and normalise_mark(right.words) == words
+                and self.rank(right, office, today)
             )
             part = right.part(office, today) if right and fits else None
             is_struck = right and part and part.is_live and number not in right.classes_in(part)
@@ -123,7 +130,7 @@ class MarkIndex:
                 del groups[owners]
 
 
-def comparable(words: str) -> str:
+def normalise_mark(words: str) -> str:
     """Return the words of a mark in the form in which they are compared."""
     return " ".join(normalize("NFKC", words).casefold().split())
 

@@ -19,7 +19,7 @@ from ipchain.rights.law import OfficeLaw
 from ipchain.rights.legal_profile import Kind
 from ipchain.rights.licences import Licence, with_ends
 from ipchain.rights.lifecycle import OPPOSED, PHASE, Phase, State
-from ipchain.rights.parts import Part
+from ipchain.rights.parts import RegisterPart
 from ipchain.rights.right import Right
 from ipchain.rights.view import Owners
 
@@ -85,7 +85,7 @@ def extracts_of(
                 yield replace(extract, accounts=accounts) if accounts else extract
 
 
-def _extract(right: Right, part: Part, rights: Mapping[RightId, Right], on: date, law: OfficeLaw) -> Extract:
+def _extract(right: Right, part: RegisterPart, rights: Mapping[RightId, Right], on: date, law: OfficeLaw) -> Extract:
     office, international, basis = part.office, right.international, right.basis
     registered_on = next((stay.since for stay in part.stays if PHASE[stay.state] is Phase.PROTECTED), None)
     has_term = part.phase is Phase.PROTECTED or part.state in {State.EXPIRED, State.CEASED}

@@ -18,17 +18,17 @@ from ipchain.rights.items import FEES
 from ipchain.rights.law import TABLES, OfficeLaw
 from ipchain.rights.legal_profile import Kind, OppositionMode
 from ipchain.rights.lifecycle import Event, Phase
-from ipchain.rights.parts import Part, awaiting, declined_part, without_classes
+from ipchain.rights.parts import RegisterPart, awaiting, declined_part, without_classes
 from ipchain.rights.reasons import LINK_REASONS, REASONS
 from ipchain.rights.right import Basis, Designation, Right, shared
-from ipchain.rights.ruling import Case, Entered, Ledger, Refused, Ruling
+from ipchain.rights.ruling import Entered, Ledger, Refused, RuleContext, Ruling
 from ipchain.rights.title import sole_title
 
 _KINDS = {kind.value: kind for kind in Kind}
 _NICE_CLASSES = frozenset(range(1, 46))
 
 
-def register(act: Register, case: Case) -> Ruling:
+def register(act: Register, case: RuleContext) -> Ruling:
     """File a right at the signing office, which becomes its office of origin."""
     kind = _KINDS.get(act.kind)
     if kind is None:
@@ -77,7 +77,7 @@ def register(act: Register, case: Case) -> Ruling:
     return Entered(right, reason=lost, grounds=period)
 
 
-def extend(act: Extend, case: Case, right: Right, part: Part) -> Ruling:
+def extend(act: Extend, case: RuleContext, right: Right, part: RegisterPart) -> Ruling:
     """The office of origin records which offices are asked to take the right.
 
     An international registration of a mark that has outlived its basis is still open to further offices,
@@ -117,7 +117,7 @@ def extend(act: Extend, case: Case, right: Right, part: Part) -> Ruling:
     return Entered(extended if neighbours.laws.keys().isdisjoint(concerned) else shared(extended))
 
 
-def answer(act: Answer, case: Case, right: Right) -> Ruling:
+def answer(act: Answer, case: RuleContext, right: Right) -> Ruling:
     """A designated office takes the right into its register, or refuses it."""
     asked = right.designation(case.office)
     if asked is None:
@@ -150,7 +150,7 @@ def obstacle(law: OfficeLaw, right: Right, asked: Designation) -> Refused | None
     return Refused("route-closed", period) if period and period.is_over(asked.asked_on) else None
 
 
-def _answered_part(act: Answer, case: Case, right: Right, asked: Designation) -> Part:
+def _answered_part(act: Answer, case: RuleContext, right: Right, asked: Designation) -> RegisterPart:
     # An earlier mark may have reached the register after the office signed its acceptance.
     part = None
     if act.accept and not asked.inherits:
@@ -174,7 +174,7 @@ def clashing_classes(right: Right, office: OfficeId, ledger: Ledger) -> tuple[in
     return tuple(one for one in right.scope if ledger.has_earlier_mark(replace(right, scope=(one,)), office))
 
 
-def without_clashes(part: Part, case: Case, right: Right) -> Part | None:
+def without_clashes(part: RegisterPart, case: RuleContext, right: Right) -> RegisterPart | None:
     """A new part without the classes of earlier marks; None if none is left. Before 2027-01 one clash costs all."""
     if not case.ledger.has_earlier_mark(right, case.office):
         return part
@@ -183,7 +183,7 @@ def without_clashes(part: Part, case: Case, right: Right) -> Part | None:
     return without_classes(part, clashing, case.today) if goes_on else None
 
 
-def _without_old_items(right: Right, asked: Designation, case: Case) -> Right:
+def _without_old_items(right: Right, asked: Designation, case: RuleContext) -> Right:
     """What stood on an office's ended part does not pass to its next one, also not through a division of the right."""
     is_fresh = case.law.has(clauses.FRESH_PART) and not asked.inherits
     if not is_fresh and all(part.office != case.office for part in right.parts):
@@ -199,7 +199,7 @@ def _without_old_items(right: Right, asked: Designation, case: Case) -> Right:
     return right.with_items(challenges=tuple(challenges), interests=tuple(interests))
 
 
-def _filing_refusal(act: Register, kind: Kind, case: Case) -> str:
+def _filing_refusal(act: Register, kind: Kind, case: RuleContext) -> str:
     if not act.right or not act.owner:
         return "name-missing"
     if case.ledger.right(act.right) is not None:

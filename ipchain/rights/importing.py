@@ -26,10 +26,10 @@ from ipchain.rights.law import KindLaw, table_for_imports
 from ipchain.rights.legal_profile import Kind
 from ipchain.rights.licences import Licence, collisions
 from ipchain.rights.lifecycle import State
-from ipchain.rights.parts import Part, existing_part
+from ipchain.rights.parts import RegisterPart, existing_part
 from ipchain.rights.right import Basis, Designation, Right
 from ipchain.rights.routes import resting_on
-from ipchain.rights.ruling import Case, Imported, Refused
+from ipchain.rights.ruling import Imported, Refused, RuleContext
 from ipchain.rights.title import Title, Token, sole_title
 
 _KINDS: Final = {kind.value: kind for kind in Kind}
@@ -38,7 +38,7 @@ _NICE_CLASSES: Final = frozenset(range(1, 46))
 _LAST_ORDINAL: Final = LAST_DAY.toordinal()
 
 
-def import_rights(act: Import, case: Case) -> Refused | Imported:
+def import_rights(act: Import, case: RuleContext) -> Refused | Imported:
     """Enter existing rights in the signing office's register."""
     if not act.holdings:
         return Refused("nothing-asked")
@@ -61,12 +61,12 @@ def import_rights(act: Import, case: Case) -> Refused | Imported:
     return Imported(tuple(rights))
 
 
-def part_of(holding: Holding, office: OfficeId, law: KindLaw, today: date) -> Part:
+def part_of(holding: Holding, office: OfficeId, law: KindLaw, today: date) -> RegisterPart:
     """The part that a valid holding has in an office's register, before the calendar moves it."""
     days = (holding.filed_on, holding.published_on, holding.registered_on, holding.expires_on)
     filed_on, published_on, registered_on, expires_on = (date.fromordinal(day) if day else None for day in days)
     return existing_part(
-        Part(office, table_for_imports(law.cycle), _STATES[holding.state], holding.number, filed_on or today),
+        RegisterPart(office, table_for_imports(law.cycle), _STATES[holding.state], holding.number, filed_on or today),
         law,
         today,
         published_on=published_on,
@@ -75,7 +75,7 @@ def part_of(holding: Holding, office: OfficeId, law: KindLaw, today: date) -> Pa
     )
 
 
-def _refusal(holding: Holding, known: Right | None, case: Case) -> str:
+def _refusal(holding: Holding, known: Right | None, case: RuleContext) -> str:
     kind = _KINDS.get(holding.kind)
     if kind is None:
         return "kind-not-kept"
@@ -99,7 +99,7 @@ def _refusal(holding: Holding, known: Right | None, case: Case) -> str:
     return _refusal_of_reach(holding, case) if holding.territory or holding.licences else ""
 
 
-def _refusal_of_reach(holding: Holding, case: Case) -> str:
+def _refusal_of_reach(holding: Holding, case: RuleContext) -> str:
     reach = {case.office, *holding.territory}
     if len(reach) <= len(holding.territory):
         return "already-extended"
@@ -121,7 +121,7 @@ def _refusal_of_particulars(more: Particulars, holding: Holding) -> str:
     return "" if all(map(_NICE_CLASSES.issuperset, limited)) else "class-unknown"
 
 
-def _with_particulars(right: Right, more: Particulars, case: Case) -> Right:
+def _with_particulars(right: Right, more: Particulars, case: RuleContext) -> Right:
     if more.ranks_from:
         basis = Basis("priority", more.priority_of, date.fromordinal(more.ranks_from), right.scope)
         right = replace(right, priority_of=more.priority_of, basis=basis)
@@ -141,7 +141,7 @@ def _with_particulars(right: Right, more: Particulars, case: Case) -> Right:
     return resting_on(right, more.basic_mark, OfficeId(more.basic_at), case) if more.basic_mark else right
 
 
-def _new_right(holding: Holding, part: Part, goods: Sequence[tuple[int, ...]], case: Case) -> Right:
+def _new_right(holding: Holding, part: RegisterPart, goods: Sequence[tuple[int, ...]], case: RuleContext) -> Right:
     licences: list[Licence] = []
     for held, classes in zip(holding.licences, chain(goods, repeat(())), strict=False):
         licence = replace(_licence(held, len(licences) + 1, holding, part, case), goods=classes)
@@ -164,7 +164,7 @@ def _new_right(holding: Holding, part: Part, goods: Sequence[tuple[int, ...]], c
     )
 
 
-def _with_part(right: Right, part: Part, case: Case) -> Right:
+def _with_part(right: Right, part: RegisterPart, case: RuleContext) -> Right:
     """A further office takes the right into its register. Title and licences stay as the first one entered them."""
     awaiting = tuple(asked for asked in right.awaiting if asked.office != case.office)
     return replace(right, awaiting=awaiting).with_part(part).entered(case.at)
@@ -178,7 +178,7 @@ def _equal_shares(owners: tuple[PartyId, ...]) -> Title:
     return Title(tuple(Token(number, 1, owner, share) for number, owner in enumerate(owners, 1)), len(owners))
 
 
-def _licence(held: HeldLicence, number: int, holding: Holding, part: Part, case: Case) -> Licence:
+def _licence(held: HeldLicence, number: int, holding: Holding, part: RegisterPart, case: RuleContext) -> Licence:
     return Licence(
         number=number,
         office=case.office,

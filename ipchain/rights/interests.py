@@ -20,12 +20,12 @@ from ipchain.rights.calendar import is_ordinal
 from ipchain.rights.items import Interest, MissingFact
 from ipchain.rights.legal_profile import path_for
 from ipchain.rights.licences import goods_overlap, running
-from ipchain.rights.parts import Part
+from ipchain.rights.parts import RegisterPart
 from ipchain.rights.right import Right
-from ipchain.rights.ruling import Case, Entered, Refused, Ruling
+from ipchain.rights.ruling import Entered, Refused, RuleContext, Ruling
 
 
-def pledge(act: Pledge, case: Case, right: Right, part: Part) -> Ruling:
+def pledge(act: Pledge, case: RuleContext, right: Right, part: RegisterPart) -> Ruling:
     """An owner gives the right, or its share of it, to a creditor as security."""
     if not act.by or not act.to:
         return Refused("name-missing")
@@ -50,7 +50,7 @@ def pledge(act: Pledge, case: Case, right: Right, part: Part) -> Ruling:
     return _entered(interest, consented)
 
 
-def seize(act: Seize, case: Case, right: Right, _part: Part) -> Ruling:
+def seize(act: Seize, case: RuleContext, right: Right, _part: RegisterPart) -> Ruling:
     """A creditor levies execution on the right."""
     if not act.by:
         return Refused("name-missing")
@@ -59,7 +59,7 @@ def seize(act: Seize, case: Case, right: Right, _part: Part) -> Ruling:
     return _entered(Interest(case.office, case.reference, "seizure", act.by, PartyId(""), (), case.today), right)
 
 
-def insolvency(act: Insolvency, case: Case, right: Right, _part: Part) -> Ruling:
+def insolvency(act: Insolvency, case: RuleContext, right: Right, _part: RegisterPart) -> Ruling:
     """An owner is insolvent, and an administrator has the power over what it owns."""
     if not act.of or not act.administrator:
         return Refused("name-missing")
@@ -81,7 +81,7 @@ def _entered(interest: Interest, right: Right) -> Ruling:
     return Entered(right.with_items(interests=(*right.items.interests, interest)))
 
 
-def discharge(act: Discharge, case: Case, right: Right, _part: Part) -> Ruling:
+def discharge(act: Discharge, case: RuleContext, right: Right, _part: RegisterPart) -> Ruling:
     """End every interest that a party holds in this register."""
     interests = tuple(
         replace(one, ended_on=case.today)
@@ -110,19 +110,19 @@ class Disposal(Struct, frozen=True):
     offices: Collection[OfficeId]
 
 
-def refusal_of_contract(signed_on: int, case: Case) -> str:
+def refusal_of_contract(signed_on: int, case: RuleContext) -> str:
     """Return why the contract date is invalid; empty if it is valid or absent."""
     if signed_on and not is_ordinal(signed_on):
         return "date-impossible"
     return "contract-later" if signed_on > case.today.toordinal() else ""
 
 
-def is_frozen(act: OwnersAct, case: Case, parts: Collection[Part]) -> bool:
+def is_frozen(act: OwnersAct, case: RuleContext, parts: Collection[RegisterPart]) -> bool:
     """True if an order stops dealings in one of these parts. A court passes the orders of the register it binds."""
     return any(part.frozen_by and not (act.ordered and part.office == case.office) for part in parts)
 
 
-def with_consent(act: OwnersAct, disposal: Disposal, case: Case, right: Right) -> Right | Refused:
+def with_consent(act: OwnersAct, disposal: Disposal, case: RuleContext, right: Right) -> Right | Refused:
     """Return the refusal for a missing consent, or the right with a note of each fact that the law lacks.
 
     A court's order takes the place of every consent in the register that it binds.
@@ -162,7 +162,7 @@ def with_consent(act: OwnersAct, disposal: Disposal, case: Case, right: Right) -
 
 
 def _concerned(
-    act: OwnersAct, disposal: Disposal, case: Case, right: Right, office: OfficeId
+    act: OwnersAct, disposal: Disposal, case: RuleContext, right: Right, office: OfficeId
 ) -> Iterator[tuple[str, Iterable[PartyId]]]:
     """The parties whose consent the law of this register could ask for, by their word in the office files."""
     # The title is one for all registers, so only the entering one judges who may sell it.
@@ -179,7 +179,7 @@ def _concerned(
     yield "licensees", _licensees(act, case, right, office)
 
 
-def _licensees(act: OwnersAct, case: Case, right: Right, office: OfficeId) -> Iterator[PartyId]:
+def _licensees(act: OwnersAct, case: RuleContext, right: Right, office: OfficeId) -> Iterator[PartyId]:
     """Found only if the law asks for them: a right may have thousands."""
     for one in running(right.licences, case.today):
         if office in one.territory and goods_overlap(one.goods, act.part_of):

@@ -11,10 +11,10 @@ from ipchain.rights.law import OfficeLaw
 from ipchain.rights.lifecycle import Event
 from ipchain.rights.right import Right
 from ipchain.rights.royalties import owed_once
-from ipchain.rights.ruling import Case, Entered, Imported, Refused, Ruling
+from ipchain.rights.ruling import Entered, Imported, Refused, RuleContext, Ruling
 
 
-def judge(act: Action, case: Case, fingerprint: Fingerprint | None = None) -> Ruling | Imported:
+def judge(act: Action, case: RuleContext, fingerprint: Fingerprint | None = None) -> Ruling | Imported:
     """Return the refusal, or the right after the action and the deposit that came with it. Changes nothing."""
     if fingerprint is None:
         return Refused("unreadable") if type(act) is Deposit else _judge(act, case)
@@ -24,7 +24,7 @@ def judge(act: Action, case: Case, fingerprint: Fingerprint | None = None) -> Ru
     return ruling if isinstance(ruling, Refused) else with_deposit(ruling, act, fingerprint, case)
 
 
-def _judge(act: Action, case: Case) -> Ruling | Imported:
+def _judge(act: Action, case: RuleContext) -> Ruling | Imported:
     kind = ACTS[VERB_OF[type(act)]]
     if not kind.is_readable(act, case.law):
         return Refused("unreadable")
@@ -52,7 +52,7 @@ def _judge(act: Action, case: Case) -> Ruling | Imported:
     return _add_to_history(kind.rule(act, case, right, part), case)
 
 
-def _prohibition(act: Action, kind: ActKind, case: Case, right: Right) -> Grounds | None:
+def _prohibition(act: Action, kind: ActKind, case: RuleContext, right: Right) -> Grounds | None:
     """The law of a register that the dealing reaches, if it forbids it for this kind of right. Heirs can take any."""
     named = getattr(act, "territory", (case.office,))
     laws = (case.laws[part.office] for part in right.live_parts(case.today) if not named or part.office in named)
@@ -71,7 +71,7 @@ def _refusal_without_title(kind: ActKind, right: Right) -> str:
     return "title-elsewhere" if right.title_place == "elsewhere" and kind.moves_title and not right.is_shared else ""
 
 
-def _add_to_history(ruling: Ruling | Imported, case: Case) -> Ruling | Imported:
+def _add_to_history(ruling: Ruling | Imported, case: RuleContext) -> Ruling | Imported:
     """Append an accepted entry to the history of its right, and follow what it means for the right's duties."""
     if not isinstance(ruling, Entered):
         return ruling

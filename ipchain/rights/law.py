@@ -31,7 +31,7 @@ from ipchain.rights.legal_profile import (
     Transition,
     path_for,
 )
-from ipchain.rights.lifecycle import PHASE, Event, LifeCycle, Phase, Role, Row, State, corrections, dealings
+from ipchain.rights.lifecycle import PHASE, Event, LifeCycle, Phase, Role, State, TransitionRow, corrections, dealings
 from ipchain.rights.patent import PATENT
 from ipchain.rights.trademark import TRADE_MARK
 from ipchain.rights.unknown_law import recording_table
@@ -302,9 +302,9 @@ def _for_imports(cycle: LifeCycle, family: Mapping[OppositionMode, LifeCycle]) -
     given_up = next((row for row in surrenders if PHASE[row.state] is Phase.PENDING), surrenders[0]).to
     source = "an application that was imported"
     filed = (
-        Row(State.FILED, Event.DECIDE_FOR, cycle.opened, Role.OFFICE, "D", source),
-        Row(State.FILED, Event.DECIDE_AGAINST, rows[State.NONE, Event.DECLINE].to, Role.OFFICE, "B", source),
-        Row(State.FILED, Event.SURRENDER, given_up, Role.OWNER, "B", source),
+        TransitionRow(State.FILED, Event.DECIDE_FOR, cycle.opened, Role.OFFICE, "D", source),
+        TransitionRow(State.FILED, Event.DECIDE_AGAINST, rows[State.NONE, Event.DECLINE].to, Role.OFFICE, "B", source),
+        TransitionRow(State.FILED, Event.SURRENDER, given_up, Role.OWNER, "B", source),
         *dealings(State.FILED),
         *corrections(State.FILED),
     )

@@ -159,7 +159,7 @@ CATEGORIES: Final[Mapping[str, str]] = MappingProxyType(
 
 
 @replaceable
-class Row(Struct, frozen=True):
+class TransitionRow(Struct, frozen=True):
     """In `state`, `event` leads to `to`. `source` names a rule the row is modelled on, not every office's law."""
 
     state: State
@@ -179,14 +179,14 @@ class LifeCycle:
 
     name: str
     opening: tuple[Event, ...] = field(hash=False)  # every filing hashes its table; the name is enough
-    rows: tuple[Row, ...] = field(hash=False)
+    rows: tuple[TransitionRow, ...] = field(hash=False)
     imported: frozenset[State] = frozenset()
     opened: State = field(init=False, hash=False)
     """The state in which a right stands when its office has taken it in."""
-    _next: Mapping[tuple[State, Event], Row] = field(init=False, repr=False, compare=False)
+    _next: Mapping[tuple[State, Event], TransitionRow] = field(init=False, repr=False, compare=False)
 
     def __post_init__(self) -> None:
-        table: dict[tuple[State, Event], Row] = {}
+        table: dict[tuple[State, Event], TransitionRow] = {}
         for row in self.rows:
             key = (row.state, row.event)
             invariant(key not in table, "lifecycle.no-ambiguous-row", table=self.name, row=row)
@@ -206,7 +206,7 @@ class LifeCycle:
         for row in self.rows:
             invariant(row.state in reached, "lifecycle.every-state-reachable", table=self.name, row=row)
 
-    def row(self, state: State, event: Event) -> Row | None:
+    def row(self, state: State, event: Event) -> TransitionRow | None:
         """The row for this event in this state; None when the law knows no such step."""
         return self._next.get((state, event))
 
@@ -235,12 +235,12 @@ class LifeCycle:
         return frozenset(reached)
 
 
-def staying(event: Event, by: Role, category: str, source: str, *states: State) -> tuple[Row, ...]:
+def staying(event: Event, by: Role, category: str, source: str, *states: State) -> tuple[TransitionRow, ...]:
     """Rows for an event that is entered and leaves the state as it is."""
-    return tuple(Row(state, event, state, by, category, source) for state in states)
+    return tuple(TransitionRow(state, event, state, by, category, source) for state in states)
 
 
-def dealings(*live: State) -> tuple[Row, ...]:
+def dealings(*live: State) -> tuple[TransitionRow, ...]:
     """The entries that every live right can take without a change of state."""
     return (
         *staying(Event.EXTEND, Role.OWNER, "W", "Madrid Protocol Art. 3ter", *live),
@@ -254,24 +254,24 @@ def dealings(*live: State) -> tuple[Row, ...]:
     )
 
 
-def cancelling(to: State, source: str, *protected: State) -> tuple[Row, ...]:
+def cancelling(to: State, source: str, *protected: State) -> tuple[TransitionRow, ...]:
     """Rows for a revocation or a declaration of invalidity."""
-    return tuple(Row(state, Event.CANCEL, to, Role.OFFICE, "H", source) for state in protected)
+    return tuple(TransitionRow(state, Event.CANCEL, to, Role.OFFICE, "H", source) for state in protected)
 
 
-def lapsing(to: State, *live: State) -> tuple[Row, ...]:
+def lapsing(to: State, *live: State) -> tuple[TransitionRow, ...]:
     """Rows for a fee or a declaration that is not made by its last day."""
     category = "B" if PHASE[live[0]] is Phase.PENDING else "H"
     source = "Paris Convention Art. 5bis(1); national law"
-    return tuple(Row(state, Event.DUTY_MISSED, to, Role.CALENDAR, category, source) for state in live)
+    return tuple(TransitionRow(state, Event.DUTY_MISSED, to, Role.CALENDAR, category, source) for state in live)
 
 
-def restoring(to: State, *ended: State) -> tuple[Row, ...]:
+def restoring(to: State, *ended: State) -> tuple[TransitionRow, ...]:
     """Rows for the restoration of a part that has lapsed."""
     category = "C" if PHASE[to] is Phase.PENDING else "K"
-    return tuple(Row(state, Event.RESTORE, to, Role.OFFICE, category, "national law") for state in ended)
+    return tuple(TransitionRow(state, Event.RESTORE, to, Role.OFFICE, category, "national law") for state in ended)
 
 
-def corrections(*states: State) -> tuple[Row, ...]:
+def corrections(*states: State) -> tuple[TransitionRow, ...]:
     """Corrections, which stay possible after the end."""
     return staying(Event.CORRECT, Role.OFFICE, "Y", "EUTMR Art. 102; EPC Rule 140", *states)

@@ -22,7 +22,7 @@ from ipchain.rights.actions import Answer, Assign, Extend, License, Pledge, Reco
 from ipchain.rights.law import TABLES, table_for_imports
 from ipchain.rights.legal_profile import Kind
 from ipchain.rights.lifecycle import LifeCycle
-from ipchain.rights.parts import Part
+from ipchain.rights.parts import RegisterPart
 from ipchain.rights.recorded_dealings import Act
 from ipchain.rights.right import Right
 from ipchain.rights.title import WHOLE
@@ -151,7 +151,7 @@ def _encoded(value: object) -> bytes:
     return memoryview(_ENCODER.encode(value)).tobytes()
 
 
-def _packed_part(part: Part) -> list[object]:
+def _packed_part(part: RegisterPart) -> list[object]:
     values = list(without_empty(part, LATER_FIELDS))
     values[_CYCLE] = part.cycle.name
     return values
@@ -163,12 +163,12 @@ def unpacked(right: bytes) -> Right:
     return Right(*_with(read, parts=_unpacked_parts(read.parts), tacit=_unpacked_parts(read.tacit)))
 
 
-def packed_part(part: Part) -> bytes:
+def packed_part(part: RegisterPart) -> bytes:
     """Encode a part. Its life cycle goes by name."""
     return _ENCODER.encode(_packed_part(part))
 
 
-def unpacked_part(raw: bytes) -> Part:
+def unpacked_part(raw: bytes) -> RegisterPart:
     """The inverse of `packed_part`. Raises EncodingError."""
     part: Any = decode(raw, _PackedPart, lambda one: encode(without_empty(one, LATER_FIELDS)))
     if _cycle_named(part.cycle) is None:
@@ -176,8 +176,8 @@ def unpacked_part(raw: bytes) -> Part:
     return _unpacked_parts((part,))[0]
 
 
-def _unpacked_parts(parts: Sequence[Any]) -> tuple[Part, ...]:
-    return tuple(Part(*_with(part, cycle=_cycle_named(part.cycle))) for part in parts)
+def _unpacked_parts(parts: Sequence[Any]) -> tuple[RegisterPart, ...]:
+    return tuple(RegisterPart(*_with(part, cycle=_cycle_named(part.cycle))) for part in parts)
 
 
 def _with(struct: Struct, **changed: object) -> Iterator[Any]:
@@ -213,10 +213,10 @@ _CYCLES: Final = {
     for filed in tables.values()
     for cycle in (filed, table_for_imports(filed))
 }
-_PackedPart: Final = _like(Part, cycle=str)
+_PackedPart: Final = _like(RegisterPart, cycle=str)
 _PackedParts: Final = GenericAlias(tuple, (_PackedPart, ...))
 _PackedRight: Final = _like(Right, parts=_PackedParts, tacit=_PackedParts)
-_CYCLE: Final = Part.__struct_fields__.index("cycle")
+_CYCLE: Final = RegisterPart.__struct_fields__.index("cycle")
 _PARTS: Final = Right.__struct_fields__.index("parts")
 _TACIT: Final = Right.__struct_fields__.index("tacit")
 _ENCODER: Final = msgpack.Encoder(enc_hook=_plain)

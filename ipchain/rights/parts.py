@@ -41,7 +41,7 @@ class Lapse(Struct, frozen=True, array_like=True):
     duty: str
 
 
-class Part(Struct, frozen=True):
+class RegisterPart(Struct, frozen=True):
     """A right's entry in one register.
 
     `opposable_until` None: no window, or one without a stated end. `expires_on` is the end of the paid term,
@@ -130,7 +130,7 @@ class Part(Struct, frozen=True):
         return self.cycle.row(self.state, event) is not None
 
 
-def new_office_record(office: OfficeId, law: KindLaw, number: str, filed_on: date, today: date) -> Part:
+def new_office_record(office: OfficeId, law: KindLaw, number: str, filed_on: date, today: date) -> RegisterPart:
     """The part of a right that its office takes into the register today."""
     cycle = law.cycle
     state = cycle.opened
@@ -142,7 +142,7 @@ def new_office_record(office: OfficeId, law: KindLaw, number: str, filed_on: dat
     starts_on = registered_on if law.term_from is TermStart.REGISTRATION else filed_on
     is_open = law.term_from in {TermStart.DEATH, TermStart.PUBLICATION} or not law.is_known
     expires_on, grace_until, ends_on = (None, None, None) if is_open else _first_term(law, starts_on, registered_on)
-    return Part(
+    return RegisterPart(
         office=office,
         cycle=cycle,
         state=state,
@@ -157,7 +157,7 @@ def new_office_record(office: OfficeId, law: KindLaw, number: str, filed_on: dat
     )
 
 
-def awaiting(part: Part, law: KindLaw, verbs: Collection[str]) -> Part:
+def awaiting(part: RegisterPart, law: KindLaw, verbs: Collection[str]) -> RegisterPart:
     """A new part whose office advertises or grants it by an entry of its own."""
     is_granted_unasked = part.state in {State.PUBLISHED, State.REGISTERED}
     awaits = tuple(verb for verb in (ADVERTISE, GRANT) if verb in verbs and (verb != GRANT or is_granted_unasked))
@@ -174,7 +174,7 @@ def awaiting(part: Part, law: KindLaw, verbs: Collection[str]) -> Part:
     return replace(part, awaits=awaits)
 
 
-def advertised(part: Part, law: KindLaw, today: date) -> Part:
+def advertised(part: RegisterPart, law: KindLaw, today: date) -> RegisterPart:
     """The part after the publication that it waited for. Its window opens, unless it does so only with the grant."""
     if part.allows(Event.PUBLISH) and law.mode is OppositionMode.PRE:
         part = moved(part, law, Event.PUBLISH, today)
@@ -184,7 +184,7 @@ def advertised(part: Part, law: KindLaw, today: date) -> Part:
     return replace(part, opposable_until=_window_end(law, today)) if law.mode is OppositionMode.PRE else part
 
 
-def with_term_from(part: Part, law: KindLaw, starts_on: date) -> Part:
+def with_term_from(part: RegisterPart, law: KindLaw, starts_on: date) -> RegisterPart:
     """The part with a first term that begins on this day."""
     own = law.for_right(part.filing_date, part.registered_on)
     expires_on, grace_until, ends_on = _first_term(own, starts_on, part.registered_on)
@@ -193,14 +193,14 @@ def with_term_from(part: Part, law: KindLaw, starts_on: date) -> Part:
 
 
 def existing_part(
-    part: Part,
+    part: RegisterPart,
     law: KindLaw,
     today: date,
     *,
     published_on: date | None,
     registered_on: date | None,
     expires_on: date | None,
-) -> Part:
+) -> RegisterPart:
     """The part of an imported right with its windows and terms. `part` has its state, number and filing date.
 
     A live right without an expiry date has been renewed until today. An application that is still published after its
@@ -253,15 +253,15 @@ def protected_state(cycle: LifeCycle) -> State:
     return State.IN_FORCE if cycle.row(State.IN_FORCE, Event.RENEW) else State.REGISTERED
 
 
-def declined_part(office: OfficeId, cycle: LifeCycle, today: date) -> Part:
+def declined_part(office: OfficeId, cycle: LifeCycle, today: date) -> RegisterPart:
     """The part of a right that its office refused to take in."""
     row = cycle.row(State.NONE, Event.DECLINE)
     invariant(row is not None, "parts.every-table-can-decline", table=cycle.name)
     assert row is not None
-    return Part(office, cycle, row.to, "", today, stays=(Stay(row.to, today),))
+    return RegisterPart(office, cycle, row.to, "", today, stays=(Stay(row.to, today),))
 
 
-def moved(part: Part, law: KindLaw, event: Event, today: date) -> Part:
+def moved(part: RegisterPart, law: KindLaw, event: Event, today: date) -> RegisterPart:
     """The part after an act that its table allows. A grant opens the window where opposition comes after it."""
     row = part.cycle.row(part.state, event)
     invariant(row is not None, "parts.moves-by-rows", state=part.state, event=event)
@@ -283,19 +283,19 @@ def moved(part: Part, law: KindLaw, event: Event, today: date) -> Part:
     return replace(after, entered_stays=len(after.stays)) if is_like_calendar else after
 
 
-def entering(part: Part, state: State, day: date) -> Part:
+def entering(part: RegisterPart, state: State, day: date) -> RegisterPart:
     """The part in a new state. An act that was received before the last change follows that change."""
     if part.counts_last_day:
         day = max(day, part.stays[-1].since)
     return replace(part, state=state, stays=(*part.stays, Stay(state, day)))
 
 
-def without_classes(part: Part, classes: Iterable[int], began_on: date) -> Part:
+def without_classes(part: RegisterPart, classes: Iterable[int], began_on: date) -> RegisterPart:
     """The part after it has lost some of its classes."""
     return replace(part, struck=(*part.struck, *((number, began_on) for number in sorted(set(classes)))))
 
 
-def as_of(part: Part, on: date) -> Part:
+def as_of(part: RegisterPart, on: date) -> RegisterPart:
     """The part on a legal date, after everything that the calendar brought about until then."""
     while True:
         due = _due(part, on)
@@ -307,7 +307,7 @@ def as_of(part: Part, on: date) -> Part:
         part = replace(part, state=row.to, stays=(*part.stays, Stay(row.to, day)))
 
 
-def rewound(part: Part, day: date = date.min) -> Part:
+def rewound(part: RegisterPart, day: date = date.min) -> RegisterPart:
     """The part without the latest changes that the calendar made after this day. `as_of` makes them again."""
     while len(part.stays) > (part.entered_stays or 1) and part.stays[-1].since > day:
         before = replace(part, state=part.stays[-2].state, stays=part.stays[:-1])
@@ -319,7 +319,7 @@ def rewound(part: Part, day: date = date.min) -> Part:
     return part
 
 
-def renewed(part: Part, law: KindLaw) -> Part:
+def renewed(part: RegisterPart, law: KindLaw) -> RegisterPart:
     """The part with its paid term moved on by one term, at most to the longest one. It is in force or in grace."""
     assert part.expires_on is not None, part
     law = _for_renewal(law, law.for_right(part.filing_date, part.registered_on), part.expires_on)
@@ -379,7 +379,7 @@ def _first_term(law: KindLaw, starts_on: date, registered_on: date) -> tuple[dat
     return expires_on, grace_end(law, expires_on, ends_on), ends_on
 
 
-def _due(part: Part, on: date) -> tuple[Event, date] | None:
+def _due(part: RegisterPart, on: date) -> tuple[Event, date] | None:
     """What the calendar has brought about by this date and the part has not gone through yet, and on which day."""
     missed = Event.TERM_PASSED if part.grace_until is None else Event.RENEWAL_MISSED
     lapses_on = None if part.lapse is None or not part.allows(Event.DUTY_MISSED) else part.lapse.day

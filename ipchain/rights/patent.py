@@ -17,8 +17,8 @@ from ipchain.rights.lifecycle import (
     Event,
     LifeCycle,
     Role,
-    Row,
     State,
+    TransitionRow,
     cancelling,
     corrections,
     dealings,
@@ -27,12 +27,12 @@ from ipchain.rights.lifecycle import (
 )
 
 _APPLICATION = (
-    Row(State.NONE, Event.FILE, State.FILED, Role.APPLICANT, "A", "EPC Art. 75"),
-    Row(State.NONE, Event.DECLINE, State.DISCONTINUED, Role.OFFICE, "B", "EPC Art. 90(5)"),
-    Row(State.FILED, Event.EXAMINE, State.EXAMINATION, Role.OFFICE, "D", "EPC Art. 94"),
-    Row(State.EXAMINATION, Event.DECIDE_FOR, State.IN_FORCE, Role.OFFICE, "F", "EPC Art. 97(1)"),
-    Row(State.EXAMINATION, Event.DECIDE_AGAINST, State.DISCONTINUED, Role.OFFICE, "B", "EPC Art. 97(2)"),
-    Row(State.EXAMINATION, Event.SURRENDER, State.DISCONTINUED, Role.OWNER, "B", "EPC Rule 15"),
+    TransitionRow(State.NONE, Event.FILE, State.FILED, Role.APPLICANT, "A", "EPC Art. 75"),
+    TransitionRow(State.NONE, Event.DECLINE, State.DISCONTINUED, Role.OFFICE, "B", "EPC Art. 90(5)"),
+    TransitionRow(State.FILED, Event.EXAMINE, State.EXAMINATION, Role.OFFICE, "D", "EPC Art. 94"),
+    TransitionRow(State.EXAMINATION, Event.DECIDE_FOR, State.IN_FORCE, Role.OFFICE, "F", "EPC Art. 97(1)"),
+    TransitionRow(State.EXAMINATION, Event.DECIDE_AGAINST, State.DISCONTINUED, Role.OFFICE, "B", "EPC Art. 97(2)"),
+    TransitionRow(State.EXAMINATION, Event.SURRENDER, State.DISCONTINUED, Role.OWNER, "B", "EPC Rule 15"),
     *lapsing(State.DISCONTINUED, State.EXAMINATION),
     *restoring(State.EXAMINATION, State.DISCONTINUED),
     *dealings(State.EXAMINATION),
@@ -40,23 +40,35 @@ _APPLICATION = (
 )
 
 _OPPOSITION_BEFORE = (
-    Row(State.EXAMINATION, Event.OPPOSE, State.PRE_GRANT_CHALLENGE, Role.OPPONENT, "E", "Patents Act (IN) s. 25(1)"),
-    Row(State.PRE_GRANT_CHALLENGE, Event.DECIDE_FOR, State.IN_FORCE, Role.OFFICE, "F", "Patents Act (IN) s. 43"),
-    Row(
+    TransitionRow(
+        State.EXAMINATION, Event.OPPOSE, State.PRE_GRANT_CHALLENGE, Role.OPPONENT, "E", "Patents Act (IN) s. 25(1)"
+    ),
+    TransitionRow(
+        State.PRE_GRANT_CHALLENGE, Event.DECIDE_FOR, State.IN_FORCE, Role.OFFICE, "F", "Patents Act (IN) s. 43"
+    ),
+    TransitionRow(
         State.PRE_GRANT_CHALLENGE, Event.DECIDE_AGAINST, State.DISCONTINUED, Role.OFFICE, "B", "Patents Act (IN) s. 25"
     ),
-    Row(State.PRE_GRANT_CHALLENGE, Event.SURRENDER, State.DISCONTINUED, Role.OWNER, "B", "Patents Act (IN) s. 11B(4)"),
+    TransitionRow(
+        State.PRE_GRANT_CHALLENGE, Event.SURRENDER, State.DISCONTINUED, Role.OWNER, "B", "Patents Act (IN) s. 11B(4)"
+    ),
     *lapsing(State.DISCONTINUED, State.PRE_GRANT_CHALLENGE),
     *dealings(State.PRE_GRANT_CHALLENGE),
     *corrections(State.PRE_GRANT_CHALLENGE),
 )
 
 _OPPOSITION_AFTER = (
-    Row(State.IN_FORCE, Event.OPPOSE, State.POST_GRANT_CHALLENGE, Role.OPPONENT, "L", "EPC Art. 99"),
-    Row(State.POST_GRANT_CHALLENGE, Event.DECIDE_FOR, State.IN_FORCE, Role.OFFICE, "M", "EPC Art. 101(2), second half"),
-    Row(State.POST_GRANT_CHALLENGE, Event.DECIDE_AGAINST, State.CEASED, Role.OFFICE, "H", "EPC Art. 101(2), 68"),
-    Row(State.POST_GRANT_CHALLENGE, Event.RENEW, State.POST_GRANT_CHALLENGE, Role.OWNER, "U", "EPC Art. 141"),
-    Row(State.POST_GRANT_CHALLENGE, Event.SURRENDER, State.CEASED, Role.OWNER, "H", "EPC Art. 105a (revocation)"),
+    TransitionRow(State.IN_FORCE, Event.OPPOSE, State.POST_GRANT_CHALLENGE, Role.OPPONENT, "L", "EPC Art. 99"),
+    TransitionRow(
+        State.POST_GRANT_CHALLENGE, Event.DECIDE_FOR, State.IN_FORCE, Role.OFFICE, "M", "EPC Art. 101(2), second half"
+    ),
+    TransitionRow(
+        State.POST_GRANT_CHALLENGE, Event.DECIDE_AGAINST, State.CEASED, Role.OFFICE, "H", "EPC Art. 101(2), 68"
+    ),
+    TransitionRow(State.POST_GRANT_CHALLENGE, Event.RENEW, State.POST_GRANT_CHALLENGE, Role.OWNER, "U", "EPC Art. 141"),
+    TransitionRow(
+        State.POST_GRANT_CHALLENGE, Event.SURRENDER, State.CEASED, Role.OWNER, "H", "EPC Art. 105a (revocation)"
+    ),
     *cancelling(State.CEASED, "EPC Art. 138", State.POST_GRANT_CHALLENGE),
     *lapsing(State.CEASED, State.POST_GRANT_CHALLENGE),
     *dealings(State.POST_GRANT_CHALLENGE),
@@ -64,13 +76,17 @@ _OPPOSITION_AFTER = (
 )
 
 _PROTECTED = (
-    Row(State.IN_FORCE, Event.RENEW, State.IN_FORCE, Role.OWNER, "U", "EPC Art. 141; national law"),
-    Row(State.IN_FORCE, Event.SURRENDER, State.CEASED, Role.OWNER, "H", "EPC Art. 105a (revocation)"),
-    Row(State.IN_FORCE, Event.RENEWAL_MISSED, State.IN_GRACE, Role.CALENDAR, "U", "Paris Convention Art. 5bis(1)"),
-    Row(State.IN_FORCE, Event.TERM_PASSED, State.CEASED, Role.CALENDAR, "H", "EPC Art. 63(1)"),
-    Row(State.IN_GRACE, Event.RENEW, State.IN_FORCE, Role.OWNER, "U", "Paris Convention Art. 5bis(1)"),
-    Row(State.IN_GRACE, Event.SURRENDER, State.CEASED, Role.OWNER, "H", "national law"),
-    Row(State.IN_GRACE, Event.GRACE_PASSED, State.CEASED, Role.CALENDAR, "H", "national law; renewal not paid"),
+    TransitionRow(State.IN_FORCE, Event.RENEW, State.IN_FORCE, Role.OWNER, "U", "EPC Art. 141; national law"),
+    TransitionRow(State.IN_FORCE, Event.SURRENDER, State.CEASED, Role.OWNER, "H", "EPC Art. 105a (revocation)"),
+    TransitionRow(
+        State.IN_FORCE, Event.RENEWAL_MISSED, State.IN_GRACE, Role.CALENDAR, "U", "Paris Convention Art. 5bis(1)"
+    ),
+    TransitionRow(State.IN_FORCE, Event.TERM_PASSED, State.CEASED, Role.CALENDAR, "H", "EPC Art. 63(1)"),
+    TransitionRow(State.IN_GRACE, Event.RENEW, State.IN_FORCE, Role.OWNER, "U", "Paris Convention Art. 5bis(1)"),
+    TransitionRow(State.IN_GRACE, Event.SURRENDER, State.CEASED, Role.OWNER, "H", "national law"),
+    TransitionRow(
+        State.IN_GRACE, Event.GRACE_PASSED, State.CEASED, Role.CALENDAR, "H", "national law; renewal not paid"
+    ),
     *cancelling(State.CEASED, "EPC Art. 138", State.IN_FORCE, State.IN_GRACE),
     *lapsing(State.CEASED, State.IN_FORCE, State.IN_GRACE),
     *restoring(State.IN_FORCE, State.CEASED),

@@ -25,10 +25,10 @@ from ipchain.rights.items import (
 )
 from ipchain.rights.right import Right
 from ipchain.rights.royalties import balance
-from ipchain.rights.ruling import Case, Entered, Refused, Ruling
+from ipchain.rights.ruling import Entered, Refused, RuleContext, Ruling
 
 
-def pay(act: Pay, case: Case, right: Right) -> Ruling:
+def pay(act: Pay, case: RuleContext, right: Right) -> Ruling:
     """Anybody may pay a fee. An owner files a declaration, and a licensee pays its royalty."""
     if not 0 <= act.amount <= LARGEST_AMOUNT or bool(act.amount) != bool(act.currency):
         return Refused("amount-impossible")
@@ -41,14 +41,14 @@ def pay(act: Pay, case: Case, right: Right) -> Ruling:
     return _renewal(act, case, right) if act.duty == RENEWAL_FEE else _fee(act, case, right)
 
 
-def renew(case: Case, right: Right) -> Ruling:
+def renew(case: RuleContext, right: Right) -> Ruling:
     """A renewal. Its fee counts as paid, and is recorded where the register follows it."""
     if followed(right, case.office, RENEWAL_FEE) is None:
         return maintenance.renew(case, right)
     return _renewal(Pay(right.id, RENEWAL_FEE), case, right)
 
 
-def _renewal(act: Pay, case: Case, right: Right) -> Ruling:
+def _renewal(act: Pay, case: RuleContext, right: Right) -> Ruling:
     ruling, part = maintenance.renew(case, right), right.part(case.office, case.today)
     if isinstance(ruling, Refused) or part is None:
         return ruling
@@ -58,7 +58,7 @@ def _renewal(act: Pay, case: Case, right: Right) -> Ruling:
     return replace(paid, grounds=ruling.grounds) if isinstance(paid, Entered) else paid
 
 
-def _fee(act: Pay, case: Case, right: Right) -> Ruling:
+def _fee(act: Pay, case: RuleContext, right: Right) -> Ruling:
     part = right.part(case.office, case.today)
     if part is None:
         return Refused("no-part-here")
@@ -90,7 +90,7 @@ def _first_followed(schedule: Schedule, today: date) -> Instalment | None:
     return second if second and (second.opens or today) <= today else first
 
 
-def _recorded(act: Pay, case: Case, right: Right, schedule: Schedule, instalment: Instalment | None) -> Ruling:
+def _recorded(act: Pay, case: RuleContext, right: Right, schedule: Schedule, instalment: Instalment | None) -> Ruling:
     """Record the payment of a fee, and each fact that the office's file lacks to judge it."""
     today, items, currency = case.today, right.items, act.currency or case.law.value(CURRENCY) or ""
     payment = Payment(case.office, case.reference, act.duty, act.by, today, act.amount or None, currency)
@@ -114,7 +114,7 @@ def _recorded(act: Pay, case: Case, right: Right, schedule: Schedule, instalment
     return Entered(right.with_items(duties=duties, payments=payments, missing_facts=(*items.missing_facts, *missing)))
 
 
-def _royalty(act: Pay, case: Case, right: Right) -> Ruling:
+def _royalty(act: Pay, case: RuleContext, right: Right) -> Ruling:
     """Of several royalties of one licensee, the first with arrears is paid. One that runs can be paid ahead."""
     found = [
         (duty, duty.royalty.currency, now)

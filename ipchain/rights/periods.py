@@ -17,7 +17,7 @@ from ipchain.rights.grounds import Grounds
 from ipchain.rights.law import OfficeLaw
 from ipchain.rights.legal_profile import Kind, OppositionMode, Term
 from ipchain.rights.lifecycle import State
-from ipchain.rights.parts import Part
+from ipchain.rights.parts import RegisterPart
 from ipchain.rights.right import Right
 from ipchain.rights.settling import protected_on
 
@@ -66,7 +66,7 @@ def to_restore(kind: Kind, days: Mapping[str, date], law: OfficeLaw) -> Grounds:
     return law.period(clauses.RESTORATION, kind, start, length, within, runs_from)
 
 
-def to_oppose(kind: Kind, part: Part, law: OfficeLaw) -> Grounds:
+def to_oppose(kind: Kind, part: RegisterPart, law: OfficeLaw) -> Grounds:
     """The window for opposition. One without a length ends with the grant; that of a designation may end sooner."""
     own, path = law.kinds[kind], "registers.KIND.opposition"
     if own.window is None or part.opposable_until is None:
@@ -79,7 +79,7 @@ def to_oppose(kind: Kind, part: Part, law: OfficeLaw) -> Grounds:
     return law.grounds(clauses.OPPOSITION, kind, f"{path}.window", last_day=day_before(part.opposable_until))
 
 
-def to_renew(kind: Kind, part: Part, law: OfficeLaw) -> Grounds:
+def to_renew(kind: Kind, part: RegisterPart, law: OfficeLaw) -> Grounds:
     """Until the end of the grace period, or else of the term."""
     own, expires_on = law.kinds[kind], part.expires_on
     if not own.renewable or expires_on is None:
@@ -96,7 +96,7 @@ def to_renew_from(kind: Kind, first_day: date | None, law: OfficeLaw) -> Grounds
     return law.grounds(clauses.RENEWAL, kind, OPENS, first_day=first_day)
 
 
-def of_term(kind: Kind, part: Part, law: OfficeLaw) -> Grounds:
+def of_term(kind: Kind, part: RegisterPart, law: OfficeLaw) -> Grounds:
     """The term that is paid for."""
     last, law = (
         part.expires_on and day_before(part.expires_on),
@@ -107,14 +107,14 @@ def of_term(kind: Kind, part: Part, law: OfficeLaw) -> Grounds:
     return law.grounds(clauses.TERM, kind, TERM, *law.stated(kind, *_SHAPE_OF_TERM), last_day=last)
 
 
-def of_longest_term(kind: Kind, part: Part, law: OfficeLaw) -> Grounds:
+def of_longest_term(kind: Kind, part: RegisterPart, law: OfficeLaw) -> Grounds:
     """The term with all its renewals."""
     law = law.for_part(kind, part.filing_date, part.registered_on)
     paths = law.stated(kind, "registers.KIND.protection.most") or (TERM, *law.stated(kind, *_SHAPE_OF_TERM))
     return law.grounds(clauses.TERM, kind, *paths, last_day=part.ends_on and day_before(part.ends_on))
 
 
-def of_end(right: Right, part: Part, law: OfficeLaw) -> Grounds:
+def of_end(right: Right, part: RegisterPart, law: OfficeLaw) -> Grounds:
     """Why a part has ended, and its last day in law."""
     kind, (cause, day) = right.kind, right.end(part)
     last = day and day_before(day)

@@ -10,18 +10,18 @@ from datetime import date
 
 from ipchain.rights import clauses, periods
 from ipchain.rights.actions import Register
-from ipchain.rights.earlier_marks import comparable
+from ipchain.rights.earlier_marks import normalise_mark
 from ipchain.rights.grounds import Grounds
 from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
 from ipchain.rights.legal_profile import Kind
 from ipchain.rights.right import Basis, Right
-from ipchain.rights.ruling import Case, Refused
+from ipchain.rights.ruling import Refused, RuleContext
 from ipchain.rights.settling import protected_on
 
 _INVENTIONS = frozenset({Kind.PATENT, Kind.UTILITY_MODEL})
 
 
-def claimed(act: Register, kind: Kind, earlier: Right, case: Case) -> tuple[Basis, Grounds | None]:
+def claimed(act: Register, kind: Kind, earlier: Right, case: RuleContext) -> tuple[Basis, Grounds | None]:
     """The priority of a filing, and its period. Since the edition 2027-01 a claim that fails costs nothing else."""
     period = periods.to_claim_priority(earlier.kind, earlier.filed_on, kind, case.law)
     classes = tuple(number for number in sorted(act.nice_classes) if not earlier.scope or number in earlier.scope)
@@ -40,7 +40,7 @@ def claimed(act: Register, kind: Kind, earlier: Right, case: Case) -> tuple[Basi
     return Basis("priority", earlier.id, lost=lost), None
 
 
-def refusal_of_filing(act: Register, kind: Kind, case: Case) -> Refused | None:
+def refusal_of_filing(act: Register, kind: Kind, case: RuleContext) -> Refused | None:
     """Before the edition 2027-01 a failed claim costs the filing: same kind, same applicant or successor, in time."""
     earlier = case.ledger.right(act.priority_of)
     if earlier is None:
@@ -53,7 +53,7 @@ def refusal_of_filing(act: Register, kind: Kind, case: Case) -> Refused | None:
     return Refused("priority-too-late", period) if period.is_over(case.today) else None
 
 
-def of_designation(right: Right, case: Case) -> date | None:
+def of_designation(right: Right, case: RuleContext) -> date | None:
     """The priority date of a Madrid or Hague designation of today that claims one; None if the claim fails.
 
     A filing at WIPO is the international one, and so no earlier filing of itself.
@@ -69,7 +69,7 @@ def priority_date(right: Right) -> date:
     return (right.basis and right.basis.ranks_from) or right.filed_on
 
 
-def first_classes(right: Right, classes: tuple[int, ...], case: Case) -> tuple[int, ...] | None:
+def first_classes(right: Right, classes: tuple[int, ...], case: RuleContext) -> tuple[int, ...] | None:
     """Those of these classes for which a right is its owner's first application; None if it is none at all.
 
     A filing that came too late for the priority of its predecessor still has that predecessor.
@@ -98,4 +98,4 @@ def _is_replaced(previous: Right, later: Right) -> bool:
 
 def differ(words: str, other: str) -> bool:
     """True if both marks have words, and not the same."""
-    return bool(words and other) and comparable(words) != comparable(other)
+    return bool(words and other) and normalise_mark(words) != normalise_mark(other)

@@ -24,7 +24,7 @@ from ipchain.rights.law import OfficeLaw
 from ipchain.rights.legal_profile import Kind, Term
 from ipchain.rights.licences import Licence
 from ipchain.rights.packed_store import LATER_FIELDS, unpacked_part
-from ipchain.rights.parts import Part
+from ipchain.rights.parts import RegisterPart
 from ipchain.rights.right import Basis, Correction, Designation, Goods, International, Right
 from ipchain.rights.routes import ROUTES, USUAL_ROUTE
 from ipchain.rights.view import Owners
@@ -95,7 +95,7 @@ class HeldPart(Struct, frozen=True, array_like=True):
     recorded: int = 0
 
     @property
-    def part(self) -> Part | None:
+    def part(self) -> RegisterPart | None:
         """Raises EncodingError."""
         return _part(self.packed)
 
@@ -107,7 +107,7 @@ class Asked(Struct, frozen=True, array_like=True):
     packed: bytes
 
     @property
-    def tacit(self) -> Part | None:
+    def tacit(self) -> RegisterPart | None:
         """Raises EncodingError."""
         return _part(self.packed)
 
@@ -211,7 +211,7 @@ def _decoded(sort: str, value: bytes) -> Any:
 
 
 @lru_cache(maxsize=1024)
-def _part(packed: bytes) -> Part | None:
+def _part(packed: bytes) -> RegisterPart | None:
     return unpacked_part(packed) if packed else None
 
 
@@ -229,7 +229,7 @@ def is_valid(item: RecordItem, name: RightId, kind: Kind | None, laws: Mapping[O
     def keeps(office: OfficeId) -> bool:
         return office in laws and kind in laws[office].kinds
 
-    def fits(part: Part | None, office: str) -> bool:
+    def fits(part: RegisterPart | None, office: str) -> bool:
         if part is None:
             return True
         is_whole = bool(part.stays) and part.stays[-1].state is part.state and part.state in part.cycle.states()

@@ -36,7 +36,7 @@ from ipchain.rights.legal_effect import (
 from ipchain.rights.legal_profile import Kind, LegalProfile, Term
 from ipchain.rights.licences import Licence, goods_overlap
 from ipchain.rights.lifecycle import PHASE, Phase
-from ipchain.rights.parts import Part
+from ipchain.rights.parts import RegisterPart
 from ipchain.rights.right import Right
 from ipchain.rights.settling import LifeView, opposed_while, protected_on, settled_on
 from ipchain.rights.view import Owners
@@ -199,7 +199,7 @@ def _concerns(act: Act, right: Right, office: OfficeId) -> bool:
     return part is not None and _lived(part, act.executed_on)
 
 
-def _lived(part: Part, on: date) -> bool:
+def _lived(part: RegisterPart, on: date) -> bool:
     states = [stay.state for stay in part.stays if stay.since <= on]
     return bool(states) and PHASE[states[-1]] is not Phase.ENDED
 
@@ -366,7 +366,7 @@ def _of_extension(
 
 
 def _effect_of_extension(
-    act: Act, right: Right, part: Part | None, declined: str, profile: LegalProfile
+    act: Act, right: Right, part: RegisterPart | None, declined: str, profile: LegalProfile
 ) -> LegalEffect:
     """The office's own answer decides, and then the state of the right in its register."""
     grounds = _opposition_grounds(profile, right.kind)

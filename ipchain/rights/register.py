@@ -39,7 +39,7 @@ from ipchain.rights.certificates import why_outdated
 from ipchain.rights.dealing import MOVE_TOGETHER
 from ipchain.rights.deposits import Deposits
 from ipchain.rights.duties import with_lapses
-from ipchain.rights.earlier_marks import MarkIndex, comparable
+from ipchain.rights.earlier_marks import MarkIndex, normalise_mark
 from ipchain.rights.entry_reader import ParsedEntry, counts_from, read
 from ipchain.rights.extracts import Extract, extracts_of
 from ipchain.rights.filing import clashing_classes, obstacle
@@ -52,14 +52,14 @@ from ipchain.rights.legal_effect import graver
 from ipchain.rights.legal_profile import Kind, LegalProfile
 from ipchain.rights.neighbours import ALONE, Neighbours
 from ipchain.rights.packed_store import Dealings, PackedRights
-from ipchain.rights.parts import Part, new_office_record
+from ipchain.rights.parts import RegisterPart, new_office_record
 from ipchain.rights.ranking import overturned, ranked_effect, standing, with_ranks
 from ipchain.rights.reasons import CLAUSE_OF
 from ipchain.rights.receipt import Outcome, Receipt
 from ipchain.rights.record_items import FILING, TITLE, RecordItem, deposits_in, is_valid
 from ipchain.rights.recorded_dealings import RECORDED, Act, ActsByOffice, EffectView, Known, effects_at, life_at
 from ipchain.rights.right import Right, plain, shared, view_of
-from ipchain.rights.ruling import Case, Entered, Imported, Refused, Ruling
+from ipchain.rights.ruling import Entered, Imported, Refused, RuleContext, Ruling
 from ipchain.rights.settling import LifeView
 from ipchain.rights.shared_record import Kept, SharedRecord
 from ipchain.rights.split_by_offices import following
@@ -209,7 +209,7 @@ class Registers:
         self._marks = self._index_marks()
         self._alike: dict[tuple[str, PartyId], dict[RightId, None]] | None = None
         """The rights by words and owner. The first claim of priority builds it."""
-        self._filed: dict[tuple[OfficeId, Kind], tuple[Part, ...]] = {}
+        self._filed: dict[tuple[OfficeId, Kind], tuple[RegisterPart, ...]] = {}
         """The parts of the newest filing of each office and kind, under the law in force."""
 
     @property
@@ -435,7 +435,7 @@ class Registers:
         """True when the office has never given this number to a right of the kind."""
         return digest_of((office, kind.value, number)) not in self._right_numbers
 
-    def filed_parts(self, office: OfficeId, kind: Kind, number: str) -> tuple[Part, ...]:
+    def filed_parts(self, office: OfficeId, kind: Kind, number: str) -> tuple[RegisterPart, ...]:
         """The parts of a right that is filed at this office today. A day's filings without a number share them."""
         parts, today = self._filed.get((office, kind)), self._earlier or self._today
         if parts is None or parts[0].number != number or parts[0].filed_on != today:
@@ -503,11 +503,11 @@ class Registers:
             return "unknown-office"
         return "office-suspended" if office in self._suspended else ""
 
-    def case(self, office: OfficeId, at: EntryAt, reference: str = "") -> Case:
+    def case(self, office: OfficeId, at: EntryAt, reference: str = "") -> RuleContext:
         """The context in which the rules judge an entry for the register of this office."""
         courts = tuple(court for court, bound in self._courts.items() if bound == office) if self._courts else ()
         day = self._earlier or self._today
-        return Case(office, self._laws[office], self._laws_anywhere, self, day, at, courts, reference)
+        return RuleContext(office, self._laws[office], self._laws_anywhere, self, day, at, courts, reference)
 
     def close_entry(
         self,
@@ -993,7 +993,7 @@ class Registers:
 
 
 def _words_and_owners(right: Right) -> list[tuple[str, PartyId]]:
-    words = comparable(right.words)
+    words = normalise_mark(right.words)
     return [(words, token.owner) for token in right.title.tokens if words]
 
 

@@ -20,7 +20,7 @@ from ipchain.rights.dealing import license_use
 from ipchain.rights.lifecycle import Event
 from ipchain.rights.register import Registers
 from ipchain.rights.right import Right, shared
-from ipchain.rights.ruling import Case, Entered, Refused, Ruling
+from ipchain.rights.ruling import Entered, Refused, RuleContext, Ruling
 from ipchain.rights.title import Title
 
 _NOBODY: Final = OfficeId("")
@@ -34,7 +34,7 @@ class Sent(Struct, frozen=True):
     licence: License | None = None
 
 
-class Judged(Struct, frozen=True):
+class RequestDecision(Struct, frozen=True):
     """What the receiver made of a request, and the act that it amounts to. A declined extension leaves a part."""
 
     ruling: Ruling
@@ -45,7 +45,13 @@ class Judged(Struct, frozen=True):
 
 
 def send(
-    cargo: Cargo, name: RightId, to: OfficeId, entry: str, case: Case, registers: Registers, shares: Collection[str]
+    cargo: Cargo,
+    name: RightId,
+    to: OfficeId,
+    entry: str,
+    case: RuleContext,
+    registers: Registers,
+    shares: Collection[str],
 ) -> Sent | Refused:
     """Judge a `send`. `entry` names a licence, in hexadecimal. An extension leaves with its `extend` entry."""
     right = case.ledger.right(name)
@@ -68,7 +74,7 @@ def send(
     return Sent(_noted(right, case), crossing.dossier_of(right, case.today, None))
 
 
-def refusal_to_leave(right: Right, to: OfficeId, case: Case) -> str:
+def refusal_to_leave(right: Right, to: OfficeId, case: RuleContext) -> str:
     """Why the title cannot go from this office to that one. It may leave an ended part for a live one."""
     own = right.part(case.office, case.today)
     if own is None:
@@ -78,7 +84,7 @@ def refusal_to_leave(right: Right, to: OfficeId, case: Case) -> str:
     return "frozen" if crossing.is_frozen(right, case.today) else ""
 
 
-def _show_licence(right: Right, to: OfficeId, entry: str, case: Case, registers: Registers) -> Sent | Refused:
+def _show_licence(right: Right, to: OfficeId, entry: str, case: RuleContext, registers: Registers) -> Sent | Refused:
     licence = next((one for one in right.licences if one.entry.hex() == entry), None)
     first = next((act for act in registers.acts_on(right.id) if act.entry.hex() == entry), None)
     if licence is None or first is None or not isinstance(first.action, License):
@@ -91,7 +97,7 @@ def _show_licence(right: Right, to: OfficeId, entry: str, case: Case, registers:
     return Sent(Entered(right), dossier, first.action)
 
 
-def withdraw(right: Right, office: OfficeId, case: Case, *, taken: bool) -> Entered:
+def withdraw(right: Right, office: OfficeId, case: RuleContext, *, taken: bool) -> Entered:
     """End a designation whose part will not be published. If the office took it, the part counts as live."""
     abroad = crossing.abroad_of(right)
     rest = replace(
@@ -108,59 +114,64 @@ def withdraw(right: Right, office: OfficeId, case: Case, *, taken: bool) -> Ente
 
 
 def take(
-    cargo: Cargo, right: Right, dossier: Dossier | None, licence: License | None, case: Case, registers: Registers
-) -> Judged:
+    cargo: Cargo,
+    right: Right,
+    dossier: Dossier | None,
+    licence: License | None,
+    case: RuleContext,
+    registers: Registers,
+) -> RequestDecision:
     """Judge a request under the law of the receiving office."""
     if cargo == "extension":
         return _answer(right, case, registers)
     title = crossing.title_of(dossier.tokens) if dossier else None
     if dossier is None or title is None or not crossing.is_readable(dossier):
-        return Judged(Refused("unreadable"))
+        return RequestDecision(Refused("unreadable"))
     abroad = crossing.abroad_of(right)
     if dossier.filing != abroad.filing:
-        return Judged(Refused("right-exists"))
+        return RequestDecision(Refused("right-exists"))
     if cargo == "licence":
         if dossier.licence is None or licence is None:
-            return Judged(Refused("unreadable"))
+            return RequestDecision(Refused("unreadable"))
         return recognise(licence, dossier.licence, title, right, case)
     if abroad.title == "here" or dossier.moves <= abroad.moves:
-        return Judged(Refused("right-exists"))
+        return RequestDecision(Refused("right-exists"))
     judged = arrive(right, case, registers)
     if isinstance(judged.ruling, Refused) or judged.ruling.reason:
         return judged
     right = judged.ruling.right
     unseen = {office for office in (*abroad.offices, *dossier.offices) if not right.part(office, case.today)}
     abroad = replace(abroad, title="here", moves=dossier.moves, offices=tuple(sorted(unseen)))
-    return Judged(
+    return RequestDecision(
         Entered(replace(right, title=title, scope=tuple(sorted({*dossier.scope})), abroad=abroad)), judged.act
     )
 
 
-def arrive(right: Right, case: Case, registers: Registers) -> Judged:
+def arrive(right: Right, case: RuleContext, registers: Registers) -> RequestDecision:
     """Judge whether this office can take the title, and open its part if it has none."""
     part = right.part(case.office, case.today)
     if part is not None and not part.allows(Event.ASSIGN):
-        return Judged(Refused("life-cycle"))
+        return RequestDecision(Refused("life-cycle"))
     if crossing.is_frozen(right, case.today):
-        return Judged(Refused("frozen"))
+        return RequestDecision(Refused("frozen"))
     if part is not None:
-        return Judged(_noted(right, case))
+        return RequestDecision(_noted(right, case))
     origin = right.part(right.origin, case.today)
     if origin is not None and not origin.allows(Event.EXTEND) and not right.designation(case.office):
-        return Judged(Refused("life-cycle"))
+        return RequestDecision(Refused("life-cycle"))
     asked = right if right.designation(case.office) else routes.designate(right, Extend(right.id, (case.office,)), case)
-    return Judged(asked) if isinstance(asked, Refused) else _answer(asked, case, registers)
+    return RequestDecision(asked) if isinstance(asked, Refused) else _answer(asked, case, registers)
 
 
-def _answer(right: Right, case: Case, registers: Registers) -> Judged:
+def _answer(right: Right, case: RuleContext, registers: Registers) -> RequestDecision:
     act = registers.answer_to(case.office, right)
     ruling = filing.answer(act, case, right)
     if isinstance(ruling, Refused):
-        return Judged(ruling)
-    return Judged(Entered(ruling.right.entered(replace(case.at, office=case.office)), reason=act.reason), act)
+        return RequestDecision(ruling)
+    return RequestDecision(Entered(ruling.right.entered(replace(case.at, office=case.office)), reason=act.reason), act)
 
 
-def recognise(first: License, terms: LicenceTerms, owners: Title, right: Right, case: Case) -> Judged:
+def recognise(first: License, terms: LicenceTerms, owners: Title, right: Right, case: RuleContext) -> RequestDecision:
     """Judge a licence of another ledger for this office's territory, by the owners at its `first` entry."""
     today, abroad = case.today.toordinal(), crossing.abroad_of(right)
     act = replace(
@@ -170,17 +181,17 @@ def recognise(first: License, terms: LicenceTerms, owners: Title, right: Right, 
         knew_of=first.knew_of,
     )
     if reason := crossing.refusal_to_recognise(terms, case, right):
-        return Judged(Refused(reason), None if reason == "already-recognised" else act)
+        return RequestDecision(Refused(reason), None if reason == "already-recognised" else act)
     part = right.part(case.office, case.today)
     assert part is not None, right.id
     ruling = license_use(act, case, replace(right, title=owners), part)
     if isinstance(ruling, Refused):
-        return Judged(ruling, act)
+        return RequestDecision(ruling, act)
     abroad = replace(abroad, recognised=(*abroad.recognised, (terms.entry, case.office)))
     entered = replace(ruling.right, title=right.title, abroad=abroad).entered(replace(case.at, office=case.office))
-    return Judged(Entered(entered), act)
+    return RequestDecision(Entered(entered), act)
 
 
-def _noted(right: Right, case: Case) -> Entered:
+def _noted(right: Right, case: RuleContext) -> Entered:
     """The right with an entry on its record that is no act of an office."""
     return Entered(right.entered(replace(case.at, office=_NOBODY)))

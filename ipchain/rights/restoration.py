@@ -21,13 +21,13 @@ from ipchain.rights.grounds import Grounds
 from ipchain.rights.items import RENEWAL_FEE, ROYALTY, MissingFact, Payment
 from ipchain.rights.legal_profile import NOT_OFFERED
 from ipchain.rights.lifecycle import Event, State
-from ipchain.rights.parts import Part, moved, renewed, with_term_from
+from ipchain.rights.parts import RegisterPart, moved, renewed, with_term_from
 from ipchain.rights.priority import first_classes
 from ipchain.rights.right import Basis, Right
-from ipchain.rights.ruling import Case, Entered, Refused, Ruling
+from ipchain.rights.ruling import Entered, Refused, RuleContext, Ruling
 
 
-def restore(case: Case, right: Right, part: Part) -> Ruling:
+def restore(case: RuleContext, right: Right, part: RegisterPart) -> Ruling:
     """Restore a part that has lapsed, or else the priority that its filing missed."""
     if not case.law.is_known:
         return Entered(right)
@@ -54,7 +54,7 @@ def restore(case: Case, right: Right, part: Part) -> Ruling:
     return _entered(right.with_part(back).with_items(challenges=challenges, payments=payments), window, case)
 
 
-def _missed_days(case: Case, right: Right, part: Part) -> Mapping[str, date] | None:
+def _missed_days(case: RuleContext, right: Right, part: RegisterPart) -> Mapping[str, date] | None:
     """The days of the fee or renewal for want of which a part has ended; None if it has ended otherwise."""
     cause, law = right.end(part).cause, case.law.kinds.get(right.kind)
     duty = followed(right, part.office, part.lapse.duty) if part.lapse and cause is clauses.LAPSE else None
@@ -66,7 +66,7 @@ def _missed_days(case: Case, right: Right, part: Part) -> Mapping[str, date] | N
     return None
 
 
-def _restored(case: Case, right: Right, part: Part) -> Part:
+def _restored(case: RuleContext, right: Right, part: RegisterPart) -> RegisterPart:
     """The part in force again, and renewed as often as its term has run out."""
     law = case.law.kinds[right.kind]
     if part.term_from is None:  # it was imported after its end, or filed under an older edition
@@ -79,7 +79,7 @@ def _restored(case: Case, right: Right, part: Part) -> Part:
     return part
 
 
-def _arrears(case: Case, right: Right, part: Part) -> Iterator[Payment]:
+def _arrears(case: RuleContext, right: Right, part: RegisterPart) -> Iterator[Payment]:
     """A payment of each instalment that fell due before today."""
     for duty in right.items.duties:
         if duty.office == part.office and duty.name not in {RENEWAL_FEE, ROYALTY}:
@@ -89,7 +89,7 @@ def _arrears(case: Case, right: Right, part: Part) -> Iterator[Payment]:
                 yield Payment(case.office, case.reference, duty.name, PartyId(""), *paid)
 
 
-def _restore_priority(case: Case, right: Right) -> Ruling:
+def _restore_priority(case: RuleContext, right: Right) -> Ruling:
     """The later application must lie in the window. So must the request, unless the law gives it one of its own."""
     basis = right.basis
     is_missed = basis is not None and basis.lost == "priority-too-late" and case.office == right.origin
@@ -113,6 +113,6 @@ def _refusal(window: Grounds, day: date) -> Refused | None:
     return Refused("restoration-too-late", window) if window.is_over(day) else None
 
 
-def _entered(right: Right, window: Grounds, case: Case) -> Entered:
+def _entered(right: Right, window: Grounds, case: RuleContext) -> Entered:
     missing = (MissingFact(case.office, case.reference, path) for path in window.missing)
     return Entered(right.with_items(missing_facts=(*right.items.missing_facts, *missing)), grounds=window)

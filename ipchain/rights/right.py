@@ -22,7 +22,7 @@ from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU, End
 from ipchain.rights.legal_profile import Kind, LegalProfile
 from ipchain.rights.licences import Licence, ancestors, goods_overlap, with_ends
 from ipchain.rights.lifecycle import PHASE, Phase, State
-from ipchain.rights.parts import Part, Stay, as_of, entering, rewound
+from ipchain.rights.parts import RegisterPart, Stay, as_of, entering, rewound
 from ipchain.rights.title import Title, Token
 from ipchain.rights.view import EntryAt, LicenceView, RightView, TitlePlace
 
@@ -70,7 +70,7 @@ class International(Struct, frozen=True, array_like=True):
     """The international registration on which the designations of one route rest. It is renewed at `keeper`.
 
     They end with the part at `basis`, if there is one, if that ends, or is attacked, before `independent_from`.
-    The other dates are as in `Part`.
+    The other dates are as in `RegisterPart`.
     After a sale by offices, `basis_in` is the other right that has that part; `fall` and `lost` are then
     copies of what `Right.fall` and `Right.lost_with_basis` say there.
     """
@@ -150,7 +150,7 @@ class Right(Struct, frozen=True, gc=False):
     documents: tuple[str, ...]
     priority_of: RightId
     title: Title
-    parts: tuple[Part, ...]
+    parts: tuple[RegisterPart, ...]
     history: tuple[EntryAt, ...]
     awaiting: tuple[Designation, ...] = ()
     licences: tuple[Licence, ...] = ()
@@ -160,7 +160,7 @@ class Right(Struct, frozen=True, gc=False):
     abroad: Abroad | None = None
     basis: Basis | None = None
     international: International | None = None
-    tacit: tuple[Part, ...] = ()
+    tacit: tuple[RegisterPart, ...] = ()
     goods: tuple[Goods, ...] = ()
     items: Items = NO_ITEMS
 
@@ -179,18 +179,18 @@ class Right(Struct, frozen=True, gc=False):
         """The offices of other ledgers that are known to have a part."""
         return () if self.abroad is None else self.abroad.offices
 
-    def part(self, office: OfficeId, on: date) -> Part | None:
+    def part(self, office: OfficeId, on: date) -> RegisterPart | None:
         """The part in this office's register as of the date; None when it has none."""
         for part in self._held(on) if self.tacit else self.parts:
             if part.office == office:
                 return self._following(part, on) if part.route else as_of(part, on)
         return None
 
-    def parts_on(self, on: date) -> tuple[Part, ...]:
+    def parts_on(self, on: date) -> tuple[RegisterPart, ...]:
         """All parts as of the date."""
         return tuple(self._following(part, on) if part.route else as_of(part, on) for part in self._held(on))
 
-    def live_parts(self, on: date) -> tuple[Part, ...]:
+    def live_parts(self, on: date) -> tuple[RegisterPart, ...]:
         """The parts that are pending or protected on the date."""
         return tuple(part for part in self.parts_on(on) if part.is_live)
 
@@ -228,7 +228,7 @@ class Right(Struct, frozen=True, gc=False):
         is_dependent = self._beginning_of_end(basis, on) < international.independent_from
         return Stay(State.CANCELLED, end.since) if is_dependent else None
 
-    def _beginning_of_end(self, basis: Part, on: date) -> date:
+    def _beginning_of_end(self, basis: RegisterPart, on: date) -> date:
         """The day on which that began which has ended a basic mark: an attack, the end of its term, or its end."""
         *_, before, end = basis.stays
         challenges = [one for one in self.items.challenges if one.office == basis.office and one.ground != "title"]
@@ -240,7 +240,7 @@ class Right(Struct, frozen=True, gc=False):
         unrenewed_since = before.since if before.state is State.IN_GRACE else end.since
         return min(min((one.asked_on for one in attacks), default=opposed_since), unrenewed_since, end.since)
 
-    def ranks_from(self, part: Part, number: int | None = None) -> date:
+    def ranks_from(self, part: RegisterPart, number: int | None = None) -> date:
         """The day from which a part ranks for a Nice class, or for its earliest class."""
         basis = self.basis
         if basis and basis.ranks_from and part.office == self.origin and (number is None or number in basis.classes):
@@ -252,12 +252,12 @@ class Right(Struct, frozen=True, gc=False):
         is_added = number is not None and self.basis is not None and number not in self.basis.classes
         return self.filed_on if priority_date and is_added else priority_date
 
-    def _held(self, on: date) -> tuple[Part, ...]:
+    def _held(self, on: date) -> tuple[RegisterPart, ...]:
         """The stored parts, and those that silence has brought about."""
         accepted = {part.office: part for part in self.tacit if part.stays[0].since <= on}
         return tuple({**{part.office: part for part in self.parts}, **accepted}.values()) if accepted else self.parts
 
-    def _following(self, part: Part, on: date) -> Part:
+    def _following(self, part: RegisterPart, on: date) -> RegisterPart:
         """A designation as of the date, with the term and the fate of its international registration."""
         international = self.international
         if international is None or part.route != international.route:
@@ -272,7 +272,7 @@ class Right(Struct, frozen=True, gc=False):
             return entering(then, fall.state, fall.since)
         return as_of(part, on)
 
-    def classes_in(self, part: Part) -> tuple[int, ...]:
+    def classes_in(self, part: RegisterPart) -> tuple[int, ...]:
         """The classes that a part has kept. A designation loses a class with its basis, as in `fall`."""
         lost = {number for number, _ in part.struck}
         if self.international is not None and part.route == self.international.route:
@@ -299,13 +299,13 @@ class Right(Struct, frozen=True, gc=False):
         lost_on = max((self._lost_on(part, number, on) for number in goods if number in self.scope), default=on)
         return end if end and end.day <= lost_on else End("ended-with-goods", lost_on)
 
-    def end(self, part: Part) -> Ending:
+    def end(self, part: RegisterPart) -> Ending:
         """Why and when an ended part has ended."""
         cause = self._cause(part)
         is_unknown = cause is clauses.LAPSE and part.lapse is not None and part.lapse.counts_from is None
         return Ending(cause, None if is_unknown else self.for_part(part).ended_on(part))
 
-    def for_part(self, part: Part) -> "Right":
+    def for_part(self, part: RegisterPart) -> "Right":
         """The right with only those challenges whose decision can date a loss of this part."""
         # A right without classes loses none with its basis, so only a fall lets that office's decision count.
         follows_basis = self.scope or self._cause(part) is clauses.DEPENDENCY
@@ -322,7 +322,7 @@ class Right(Struct, frozen=True, gc=False):
         part = self.part(office, on) if self.items.challenges and not self.scope else None
         return self.for_part(part) if part and law.has(clauses.OWN_END) else self
 
-    def _cause(self, part: Part) -> clauses.Clause:
+    def _cause(self, part: RegisterPart) -> clauses.Clause:
         """The states of a patent do not tell a surrender from a refusal."""
         end, international = part.stays[-1], self.international
         fall = self.fall(end.since) if international and part.route == international.route else None
@@ -339,7 +339,7 @@ class Right(Struct, frozen=True, gc=False):
             return clauses.SURRENDER
         return clauses.ENDED_BY_ENTRY
 
-    def ended_on(self, part: Part) -> date:
+    def ended_on(self, part: RegisterPart) -> date:
         """The first day on which an ended part surely has no effect in law. Its register may show the end only later.
 
         A right that is not renewed ends with its term (MarkenG s. 47(8)), and a decision may count from an earlier day.
@@ -353,12 +353,12 @@ class Right(Struct, frozen=True, gc=False):
             return last
         return max(self._lost_on(part, number, last) for number in self.scope or (0,))
 
-    def last_day(self, part: Part) -> date | None:
+    def last_day(self, part: RegisterPart) -> date | None:
         """The last day on which a part had effect in law, or by its present term will have. None: unknown."""
         over = part.expires_on if part.is_live else self.end(part).day
         return over and day_before(over)
 
-    def _lost_on(self, part: Part, number: int, at_latest: date) -> date:
+    def _lost_on(self, part: RegisterPart, number: int, at_latest: date) -> date:
         """The day from which a part is without a class. The class 0 stands for a right without classes."""
         upheld = [
             one
@@ -423,7 +423,7 @@ class Right(Struct, frozen=True, gc=False):
         came = self.designation(office) or next((part for part in self.parts if part.office == office), None)
         return came is not None and came.route == "madrid"
 
-    def with_part(self, part: Part) -> "Right":
+    def with_part(self, part: RegisterPart) -> "Right":
         """The right with this part put in the place of the office's earlier one, or added."""
         kept = [part if held.office == part.office else held for held in self.parts]
         if part not in kept:
@@ -443,7 +443,7 @@ class Right(Struct, frozen=True, gc=False):
         return replace(self, history=(*self.history, at))
 
 
-def _concerns(challenge: Challenge, part: Part) -> bool:
+def _concerns(challenge: Challenge, part: RegisterPart) -> bool:
     """False for a challenge to an earlier part of the same office, also one of the day on which this one began."""
     is_later = (challenge.decided_on or date.max) > part.stays[0].since
     has_lost = part.is_revoked or any(number in challenge.lost for number, _ in part.struck)
@@ -504,7 +504,7 @@ def _plain_correction(noted: Correction) -> Plain:
     return (noted.entry, noted.field, noted.value)
 
 
-def _plain_part(part: Part) -> Plain:
+def _plain_part(part: RegisterPart) -> Plain:
     has_later_fields = part.international_filing or part.entered_stays
     return (
         part.office,

@@ -29,7 +29,7 @@ from ipchain.rights.legal_profile import Kind, OppositionMode, Term, TermStart
 from ipchain.rights.lifecycle import Phase, State
 from ipchain.rights.parts import (
     ADVERTISE,
-    Part,
+    RegisterPart,
     Stay,
     first_day_to_renew,
     grace_end,
@@ -40,7 +40,7 @@ from ipchain.rights.parts import (
 )
 from ipchain.rights.priority import differ, priority_date
 from ipchain.rights.right import Basis, Designation, International, Right
-from ipchain.rights.ruling import Case, Refused
+from ipchain.rights.ruling import Refused, RuleContext
 from ipchain.rights.split_by_offices import following
 
 
@@ -82,7 +82,7 @@ _INTERNATIONAL_GRACE: Final = Term(months=6)
 # ---- filings ------------------------------------------------------------------------------------
 
 
-def basis_of(act: Register, kind: Kind, case: Case) -> tuple[Basis, Grounds | None] | Refused:
+def basis_of(act: Register, kind: Kind, case: RuleContext) -> tuple[Basis, Grounds | None] | Refused:
     """The basis that a filing names, and its period. A failed priority costs only itself, a transformation all."""
     earlier = case.ledger.right(act.transforms or act.priority_of)
     if act.transforms and act.priority_of:
@@ -92,7 +92,7 @@ def basis_of(act: Register, kind: Kind, case: Case) -> tuple[Basis, Grounds | No
     return (_transformation if act.transforms else priority.claimed)(act, kind, earlier, case)
 
 
-def _transformation(act: Register, kind: Kind, earlier: Right, case: Case) -> tuple[Basis, Grounds] | Refused:
+def _transformation(act: Register, kind: Kind, earlier: Right, case: RuleContext) -> tuple[Basis, Grounds] | Refused:
     period = ROUTES["transformation"].open_for.get((earlier.kind, kind))
     if period is None:
         return Refused("route-not-offered")
@@ -149,7 +149,7 @@ def _cancelled(right: Right, lost_before: Container[int], on: date) -> dict[int,
 # ---- designations -------------------------------------------------------------------------------
 
 
-def designate(right: Right, act: Extend, case: Case) -> Right | Refused:
+def designate(right: Right, act: Extend, case: RuleContext) -> Right | Refused:
     """The right with these offices designated. A named route must lead to all of them."""
     offices, named = act.to, act.route
     route = "" if named == DIRECT else named or USUAL_ROUTE.get(right.kind, "")
@@ -194,7 +194,7 @@ def designate(right: Right, act: Extend, case: Case) -> Right | Refused:
     return replace(right, tacit=(*right.tacit, *silent))
 
 
-def _priority_of_designation(right: Right, route: str, act: Extend, case: Case) -> date | None:
+def _priority_of_designation(right: Right, route: str, act: Extend, case: RuleContext) -> date | None:
     """A national phase has the priority date. A Madrid or Hague designation must claim it."""
     if route and ROUTES[route].rank:
         return priority_date(right)
@@ -235,7 +235,7 @@ def to_enter(right: Right, asked: Designation, law: OfficeLaw) -> Grounds | None
     return law.period(clauses.NATIONAL_PHASE, right.kind, priority_date(right), law.value(path) or usual, path)
 
 
-def designated_part(right: Right, asked: Designation, law: OfficeLaw, today: date) -> Part:
+def designated_part(right: Right, asked: Designation, law: OfficeLaw, today: date) -> RegisterPart:
     """The part that an office opens when it accepts a designation, and publishes it today."""
     kind_law = law.kinds[right.kind]
     part = new_office_record(law.office, kind_law, "", asked.asked_on, today)
@@ -254,7 +254,7 @@ def designated_part(right: Right, asked: Designation, law: OfficeLaw, today: dat
     return within_time_to_refuse(part, right.kind, law)
 
 
-def within_time_to_refuse(part: Part, kind: Kind, law: OfficeLaw) -> Part:
+def within_time_to_refuse(part: RegisterPart, kind: Kind, law: OfficeLaw) -> RegisterPart:
     """No opposition to a designation leads to a refusal after the time to refuse, unless the office has declared so."""
     mode = law.kinds[kind].mode
     is_unpublished = mode is OppositionMode.POST and ADVERTISE in part.awaits and part.phase is Phase.PROTECTED
@@ -265,7 +265,7 @@ def within_time_to_refuse(part: Part, kind: Kind, law: OfficeLaw) -> Part:
     return replace(part, opposable_until=min(part.opposable_until or over, over))
 
 
-def _tacit_part(right: Right, asked: Designation, law: OfficeLaw) -> Part:
+def _tacit_part(right: Right, asked: Designation, law: OfficeLaw) -> RegisterPart:
     """An office that has not refused in time protects the right."""
     over = _refusal_over(asked, law)
     part = designated_part(right, asked, law, over)
@@ -296,7 +296,7 @@ def _refusal_over(asked: Designation, law: OfficeLaw) -> date:
 # ---- the international registration -------------------------------------------------------------
 
 
-def _registered(right: Right, route: str, case: Case) -> International:
+def _registered(right: Right, route: str, case: RuleContext) -> International:
     """The international registration that the first designation makes."""
     has_bureau = INTERNATIONAL_BUREAU in case.laws and right.kind in case.laws[INTERNATIONAL_BUREAU].kinds
     keeper = (
@@ -326,7 +326,7 @@ def _registered(right: Right, route: str, case: Case) -> International:
     )
 
 
-def resting_on(right: Right, basic_mark: RightId, office: OfficeId, case: Case) -> Right:
+def resting_on(right: Right, basic_mark: RightId, office: OfficeId, case: RuleContext) -> Right:
     """An imported Madrid designation. It has the filing date of its international registration, and is renewed here."""
     part, fate = right.parts[0], ROUTES["madrid"].fate
     assert fate is not None
@@ -339,7 +339,7 @@ def resting_on(right: Right, basic_mark: RightId, office: OfficeId, case: Case) 
     return right if holder is None else following(holder, right)
 
 
-def renewed(right: Right, case: Case, *, with_own_part: bool = False) -> Right | Refused:
+def renewed(right: Right, case: RuleContext, *, with_own_part: bool = False) -> Right | Refused:
     """The right with its international registration, and so all its designations, renewed for one term.
 
     Along with the keeper's own part it is renewed even if no designation gains by that, since more can follow.
@@ -361,7 +361,7 @@ def renewed(right: Right, case: Case, *, with_own_part: bool = False) -> Right |
     return replace(right, international=replace(international, **dates))
 
 
-def _end_of(international: International, right: Right, case: Case) -> Grounds | None:
+def _end_of(international: International, right: Right, case: RuleContext) -> Grounds | None:
     """Why an international registration can no longer be renewed or extended; None if it can."""
     over = international.grace_until or international.expires_on
     fall = right.fall(case.today)

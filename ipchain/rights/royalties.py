@@ -25,7 +25,7 @@ from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
 from ipchain.rights.legal_profile import LegalProfile, Term, path_for
 from ipchain.rights.licences import Licence, goods_overlap, with_ends
 from ipchain.rights.right import Right
-from ipchain.rights.ruling import Case, Entered, Refused, Ruling
+from ipchain.rights.ruling import Entered, Refused, RuleContext, Ruling
 
 SHARED: Final = "registers.KIND.royalties.shared"
 AFTER_END: Final = "registers.KIND.royalties.after_end"
@@ -51,7 +51,7 @@ class Balance(Struct, frozen=True):
         return max(self.charged - self.paid, 0)
 
 
-def with_royalty(terms: RoyaltyTerms, case: Case, right: Right) -> Ruling:
+def with_royalty(terms: RoyaltyTerms, case: RuleContext, right: Right) -> Ruling:
     """Enter the royalty of the right's newest licence, as far as the law of its territory allows it."""
     if not 0 < terms.amount <= LARGEST_AMOUNT or not terms.currency:
         return Refused("amount-impossible")

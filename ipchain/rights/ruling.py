@@ -1,4 +1,4 @@
-"""The input (`Case`) and the result (`Ruling`) of the rules."""
+"""The input (`RuleContext`) and the result (`Ruling`) of the rules."""
 
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import date
@@ -12,7 +12,7 @@ from ipchain.rights.items import Deposited
 from ipchain.rights.law import OfficeLaw
 from ipchain.rights.legal_profile import Kind
 from ipchain.rights.neighbours import Neighbours
-from ipchain.rights.parts import Part
+from ipchain.rights.parts import RegisterPart
 from ipchain.rights.right import Right
 from ipchain.rights.view import EntryAt
 
@@ -63,12 +63,12 @@ class Ledger(Protocol):
         """True when the office has never given this number to a right of the kind."""
         ...
 
-    def filed_parts(self, office: OfficeId, kind: Kind, number: str) -> tuple[Part, ...]:
+    def filed_parts(self, office: OfficeId, kind: Kind, number: str) -> tuple[RegisterPart, ...]:
         """The parts of a right that is filed at this office today."""
         ...
 
 
-class Case(Struct, frozen=True):
+class RuleContext(Struct, frozen=True):
     """The context of one entry: its office, the law, the registers, the legal date and its ledger position.
 
     `office` is the office whose register is concerned; `at.office` signed the entry. `courts` are its courts.

@@ -13,7 +13,7 @@ from msgspec import Struct
 from ipchain.names import OfficeId, RightId
 from ipchain.rights.legal_profile import Confidence, Kind, OppositionMode
 from ipchain.rights.lifecycle import OPPOSED, PHASE, Phase, State
-from ipchain.rights.parts import Part
+from ipchain.rights.parts import RegisterPart
 from ipchain.structs import replaceable
 
 _CHALLENGED = frozenset({State.CHALLENGED, State.POST_GRANT_CHALLENGE})
@@ -48,12 +48,12 @@ class LifeView(Struct, frozen=True):
     lost: str = ""
 
 
-def protected_on(part: Part) -> date | None:
+def protected_on(part: RegisterPart) -> date | None:
     """The first day on which the part was protected; None while it never was."""
     return next((stay.since for stay in part.stays if PHASE[stay.state] is Phase.PROTECTED), None)
 
 
-def settled_on(part: Part, mode: OppositionMode, on: date) -> date | None:
+def settled_on(part: RegisterPart, mode: OppositionMode, on: date) -> date | None:
     """The day on which the part's status was settled, as of `on`; None while it is open.
 
     A refused or cancelled part is settled by the decision; a surrendered or expired one was settled before, if at all.
@@ -80,6 +80,6 @@ def settled_on(part: Part, mode: OppositionMode, on: date) -> date | None:
     return settled if settled <= on else None
 
 
-def opposed_while(part: Part) -> str:
+def opposed_while(part: RegisterPart) -> str:
     """The phase in which an opposition stood: `pending` or `protected`; empty where there never was one."""
     return next((PHASE[stay.state].value for stay in part.stays if stay.state in OPPOSED), "")

@@ -23,7 +23,7 @@ from ipchain.rights.crossing import abroad_of, title_of, tokens_of
 from ipchain.rights.items import Deposited, Items
 from ipchain.rights.licences import Licence, ancestors, collisions, with_ends
 from ipchain.rights.packed_store import packed_part
-from ipchain.rights.parts import Part
+from ipchain.rights.parts import RegisterPart
 from ipchain.rights.record_items import (
     FILING,
     INTERNATIONAL,
@@ -336,7 +336,7 @@ def _new_designations(before: Right, after: Right) -> Iterator[Asked]:
             yield Asked(asked, _packed(after.tacit, asked.office))
 
 
-def _packed(parts: Iterable[Part], office: OfficeId) -> bytes:
+def _packed(parts: Iterable[RegisterPart], office: OfficeId) -> bytes:
     return next((packed_part(part) for part in parts if part.office == office), b"")
 
 

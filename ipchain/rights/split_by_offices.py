@@ -13,14 +13,14 @@ from msgspec.structs import replace
 from ipchain.names import OfficeId, RightId
 from ipchain.rights.calendar import LAST_DAY
 from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
-from ipchain.rights.parts import Part, without_classes
+from ipchain.rights.parts import RegisterPart, without_classes
 from ipchain.rights.right import Right
-from ipchain.rights.ruling import Case, Entered
+from ipchain.rights.ruling import Entered, RuleContext
 from ipchain.rights.title import Title
 
 
 def split(
-    right: Right, offices: Collection[OfficeId], goods: tuple[int, ...], name: RightId, title: Title, case: Case
+    right: Right, offices: Collection[OfficeId], goods: tuple[int, ...], name: RightId, title: Title, case: RuleContext
 ) -> Entered:
     """Split off the live parts at these offices, or only these goods of them, under a new name and title."""
     sold = [part for part in right.live_parts(case.today) if part.office in offices]
@@ -48,7 +48,7 @@ def split(
     return Entered(_resting_on(divided, rest), divided=_resting_on(rest, divided))
 
 
-def _with_parts(right: Right, parts: tuple[Part, ...], without: Collection[OfficeId]) -> Right:
+def _with_parts(right: Right, parts: tuple[RegisterPart, ...], without: Collection[OfficeId]) -> Right:
     """The right with these parts, and without the challenges and interests of the other offices."""
     return replace(right, parts=parts).with_items(
         challenges=tuple(one for one in right.items.challenges if one.office not in without),

@@ -17,8 +17,8 @@ from ipchain.rights.lifecycle import (
     Event,
     LifeCycle,
     Role,
-    Row,
     State,
+    TransitionRow,
     cancelling,
     corrections,
     dealings,
@@ -28,28 +28,36 @@ from ipchain.rights.lifecycle import (
 )
 
 
-def _while_live(*states: State) -> tuple[Row, ...]:
+def _while_live(*states: State) -> tuple[TransitionRow, ...]:
     return (*dealings(*states), *staying(Event.USE, Role.OWNER, "W", "EUTMR Art. 18", *states))
 
 
 _FILED = (
-    Row(State.NONE, Event.FILE, State.FILED, Role.APPLICANT, "A", "ST.66 01; EUTMR Art. 30, 32"),
-    Row(State.NONE, Event.DECLINE, State.REFUSED, Role.OFFICE, "B", "ST.66 08; Madrid Protocol Art. 5"),
+    TransitionRow(State.NONE, Event.FILE, State.FILED, Role.APPLICANT, "A", "ST.66 01; EUTMR Art. 30, 32"),
+    TransitionRow(State.NONE, Event.DECLINE, State.REFUSED, Role.OFFICE, "B", "ST.66 08; Madrid Protocol Art. 5"),
 )
 
-_REGISTERED_AT_ONCE = (Row(State.FILED, Event.GRANT, State.REGISTERED, Role.OFFICE, "F", "ST.66 07; MarkenG s. 41"),)
+_REGISTERED_AT_ONCE = (
+    TransitionRow(State.FILED, Event.GRANT, State.REGISTERED, Role.OFFICE, "F", "ST.66 07; MarkenG s. 41"),
+)
 
 _OPPOSITION_BEFORE = (
-    Row(State.FILED, Event.PUBLISH, State.PUBLISHED, Role.OFFICE, "Q", "ST.66 05; EUTMR Art. 44"),
-    Row(State.PUBLISHED, Event.WINDOW_PASSED, State.REGISTERED, Role.CALENDAR, "F", "ST.66 07; EUTMR Art. 51(1)"),
-    Row(State.PUBLISHED, Event.OPPOSE, State.OPPOSED, Role.OPPONENT, "E", "ST.66 06; EUTMR Art. 46"),
-    Row(State.PUBLISHED, Event.DECIDE_FOR, State.REGISTERED, Role.OFFICE, "F", "where the window has no stated end"),
-    Row(State.PUBLISHED, Event.DECIDE_AGAINST, State.REFUSED, Role.OFFICE, "B", "ST.66 08; EUTMR Art. 45(3)"),
-    Row(State.PUBLISHED, Event.SURRENDER, State.WITHDRAWN, Role.OWNER, "B", "ST.66 09; EUTMR Art. 49"),
-    Row(State.OPPOSED, Event.DECIDE_FOR, State.REGISTERED, Role.OFFICE, "F", "ST.66 07; EUTMR Art. 47(5), 51(1)"),
-    Row(State.OPPOSED, Event.DECIDE_AGAINST, State.REFUSED, Role.OFFICE, "B", "ST.66 08; EUTMR Art. 47(5)"),
-    Row(State.OPPOSED, Event.SURRENDER, State.WITHDRAWN, Role.OWNER, "B", "ST.66 09; EUTMR Art. 49"),
-    Row(State.OPPOSED, Event.DISMISS, State.PUBLISHED, Role.OFFICE, "E", "while others may still oppose"),
+    TransitionRow(State.FILED, Event.PUBLISH, State.PUBLISHED, Role.OFFICE, "Q", "ST.66 05; EUTMR Art. 44"),
+    TransitionRow(
+        State.PUBLISHED, Event.WINDOW_PASSED, State.REGISTERED, Role.CALENDAR, "F", "ST.66 07; EUTMR Art. 51(1)"
+    ),
+    TransitionRow(State.PUBLISHED, Event.OPPOSE, State.OPPOSED, Role.OPPONENT, "E", "ST.66 06; EUTMR Art. 46"),
+    TransitionRow(
+        State.PUBLISHED, Event.DECIDE_FOR, State.REGISTERED, Role.OFFICE, "F", "where the window has no stated end"
+    ),
+    TransitionRow(State.PUBLISHED, Event.DECIDE_AGAINST, State.REFUSED, Role.OFFICE, "B", "ST.66 08; EUTMR Art. 45(3)"),
+    TransitionRow(State.PUBLISHED, Event.SURRENDER, State.WITHDRAWN, Role.OWNER, "B", "ST.66 09; EUTMR Art. 49"),
+    TransitionRow(
+        State.OPPOSED, Event.DECIDE_FOR, State.REGISTERED, Role.OFFICE, "F", "ST.66 07; EUTMR Art. 47(5), 51(1)"
+    ),
+    TransitionRow(State.OPPOSED, Event.DECIDE_AGAINST, State.REFUSED, Role.OFFICE, "B", "ST.66 08; EUTMR Art. 47(5)"),
+    TransitionRow(State.OPPOSED, Event.SURRENDER, State.WITHDRAWN, Role.OWNER, "B", "ST.66 09; EUTMR Art. 49"),
+    TransitionRow(State.OPPOSED, Event.DISMISS, State.PUBLISHED, Role.OFFICE, "E", "while others may still oppose"),
     *_while_live(State.PUBLISHED, State.OPPOSED),
     *lapsing(State.WITHDRAWN, State.PUBLISHED, State.OPPOSED),
     *restoring(State.PUBLISHED, State.WITHDRAWN),
@@ -57,11 +65,13 @@ _OPPOSITION_BEFORE = (
 )
 
 _OPPOSITION_AFTER = (
-    Row(State.REGISTERED, Event.OPPOSE, State.CHALLENGED, Role.OPPONENT, "L", "ST.66 06; MarkenG s. 42"),
-    Row(State.CHALLENGED, Event.DECIDE_FOR, State.REGISTERED, Role.OFFICE, "M", "MarkenG s. 43(2)"),
-    Row(State.CHALLENGED, Event.DECIDE_AGAINST, State.CANCELLED, Role.OFFICE, "H", "ST.66 12; MarkenG s. 43(2)"),
-    Row(State.CHALLENGED, Event.RENEW, State.CHALLENGED, Role.OWNER, "U", "MarkenG s. 47"),
-    Row(State.CHALLENGED, Event.SURRENDER, State.SURRENDERED, Role.OWNER, "H", "ST.66 14; MarkenG s. 48"),
+    TransitionRow(State.REGISTERED, Event.OPPOSE, State.CHALLENGED, Role.OPPONENT, "L", "ST.66 06; MarkenG s. 42"),
+    TransitionRow(State.CHALLENGED, Event.DECIDE_FOR, State.REGISTERED, Role.OFFICE, "M", "MarkenG s. 43(2)"),
+    TransitionRow(
+        State.CHALLENGED, Event.DECIDE_AGAINST, State.CANCELLED, Role.OFFICE, "H", "ST.66 12; MarkenG s. 43(2)"
+    ),
+    TransitionRow(State.CHALLENGED, Event.RENEW, State.CHALLENGED, Role.OWNER, "U", "MarkenG s. 47"),
+    TransitionRow(State.CHALLENGED, Event.SURRENDER, State.SURRENDERED, Role.OWNER, "H", "ST.66 14; MarkenG s. 48"),
     *cancelling(State.CANCELLED, "EUTMR Art. 58, 59", State.CHALLENGED),
     *_while_live(State.CHALLENGED),
     *lapsing(State.CANCELLED, State.CHALLENGED),
@@ -69,13 +79,13 @@ _OPPOSITION_AFTER = (
 )
 
 _PROTECTED = (
-    Row(State.REGISTERED, Event.RENEW, State.REGISTERED, Role.OWNER, "U", "EUTMR Art. 53"),
-    Row(State.REGISTERED, Event.SURRENDER, State.SURRENDERED, Role.OWNER, "H", "ST.66 14; EUTMR Art. 57"),
-    Row(State.REGISTERED, Event.RENEWAL_MISSED, State.IN_GRACE, Role.CALENDAR, "U", "EUTMR Art. 53(3)"),
-    Row(State.REGISTERED, Event.TERM_PASSED, State.EXPIRED, Role.CALENDAR, "H", "EUTMR Art. 52, 53(8)"),
-    Row(State.IN_GRACE, Event.RENEW, State.REGISTERED, Role.OWNER, "U", "EUTMR Art. 53(3)"),
-    Row(State.IN_GRACE, Event.SURRENDER, State.SURRENDERED, Role.OWNER, "H", "ST.66 14; EUTMR Art. 57"),
-    Row(State.IN_GRACE, Event.GRACE_PASSED, State.EXPIRED, Role.CALENDAR, "H", "EUTMR Art. 53(8)"),
+    TransitionRow(State.REGISTERED, Event.RENEW, State.REGISTERED, Role.OWNER, "U", "EUTMR Art. 53"),
+    TransitionRow(State.REGISTERED, Event.SURRENDER, State.SURRENDERED, Role.OWNER, "H", "ST.66 14; EUTMR Art. 57"),
+    TransitionRow(State.REGISTERED, Event.RENEWAL_MISSED, State.IN_GRACE, Role.CALENDAR, "U", "EUTMR Art. 53(3)"),
+    TransitionRow(State.REGISTERED, Event.TERM_PASSED, State.EXPIRED, Role.CALENDAR, "H", "EUTMR Art. 52, 53(8)"),
+    TransitionRow(State.IN_GRACE, Event.RENEW, State.REGISTERED, Role.OWNER, "U", "EUTMR Art. 53(3)"),
+    TransitionRow(State.IN_GRACE, Event.SURRENDER, State.SURRENDERED, Role.OWNER, "H", "ST.66 14; EUTMR Art. 57"),
+    TransitionRow(State.IN_GRACE, Event.GRACE_PASSED, State.EXPIRED, Role.CALENDAR, "H", "EUTMR Art. 53(8)"),
     *cancelling(State.CANCELLED, "EUTMR Art. 58, 59", State.REGISTERED, State.IN_GRACE),
     *_while_live(State.REGISTERED, State.IN_GRACE),
     *lapsing(State.CANCELLED, State.REGISTERED, State.IN_GRACE),

@@ -11,18 +11,22 @@ from types import MappingProxyType
 from typing import Final
 
 from ipchain.rights.legal_profile import OppositionMode
-from ipchain.rights.lifecycle import Event, LifeCycle, Role, Row, State, cancelling, corrections, dealings
+from ipchain.rights.lifecycle import Event, LifeCycle, Role, State, TransitionRow, cancelling, corrections, dealings
 
 _CYCLE: Final = LifeCycle(
     "work or secret",
     opening=(Event.FILE, Event.GRANT),
     rows=(
-        Row(State.NONE, Event.FILE, State.FILED, Role.APPLICANT, "A", "a voluntary entry"),
-        Row(State.NONE, Event.DECLINE, State.REFUSED, Role.OFFICE, "B", "an office that keeps no such right"),
-        Row(State.FILED, Event.GRANT, State.IN_FORCE, Role.OFFICE, "F", "Berne Convention Art. 5(2): no formality"),
-        Row(State.IN_FORCE, Event.RENEW, State.IN_FORCE, Role.OWNER, "U", "where an office's file allows it"),
-        Row(State.IN_FORCE, Event.SURRENDER, State.CEASED, Role.OWNER, "H", "national law"),
-        Row(State.IN_FORCE, Event.TERM_PASSED, State.CEASED, Role.CALENDAR, "H", "UrhG s. 64; GeschGehG s. 2"),
+        TransitionRow(State.NONE, Event.FILE, State.FILED, Role.APPLICANT, "A", "a voluntary entry"),
+        TransitionRow(State.NONE, Event.DECLINE, State.REFUSED, Role.OFFICE, "B", "an office that keeps no such right"),
+        TransitionRow(
+            State.FILED, Event.GRANT, State.IN_FORCE, Role.OFFICE, "F", "Berne Convention Art. 5(2): no formality"
+        ),
+        TransitionRow(State.IN_FORCE, Event.RENEW, State.IN_FORCE, Role.OWNER, "U", "where an office's file allows it"),
+        TransitionRow(State.IN_FORCE, Event.SURRENDER, State.CEASED, Role.OWNER, "H", "national law"),
+        TransitionRow(
+            State.IN_FORCE, Event.TERM_PASSED, State.CEASED, Role.CALENDAR, "H", "UrhG s. 64; GeschGehG s. 2"
+        ),
         *cancelling(State.CEASED, "a decision that there is no work or secret", State.IN_FORCE),
         *dealings(State.IN_FORCE),
         *corrections(State.IN_FORCE, State.REFUSED, State.CEASED),

@@ -21,7 +21,7 @@ from msgspec import Struct, structs
 
 from ipchain.errors import UsageError
 from ipchain.names import Micros
-from ipchain.problems import InvalidValue, ScenarioError, shortened
+from ipchain.problems import InvalidValue, ScenarioError, truncate
 from ipchain.rights.parts import ADVERTISE, GRANT
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.binding import ALIASES, Choice, Group
@@ -32,7 +32,7 @@ from ipchain.scenario.sections.questions import Question
 from ipchain.scenario.sections.steps import STEP, Extend, Register, Step, with_joint_sales
 from ipchain.scenario.sections.top_level import TOP
 from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node
-from ipchain.suggestions import did_you_mean, listed
+from ipchain.suggestions import did_you_mean, format_short_list
 
 Edit = Callable[[Node, ProblemReport], Node]
 Reread = Callable[[Scenario, Edit | None], Scenario]
@@ -141,7 +141,7 @@ def change_of(text: str, scenario: Scenario, question: Question, reread: Reread)
     keys = path.split(".")
     if not all(keys) or (equals and not value):
         remedy = "name a fault or a step, or write a setting such as 'dated_by=receipt'"
-        raise Unplayable("E209", f"'{shortened(text)}' is no change", remedy)
+        raise Unplayable("E209", f"'{truncate(text)}' is no change", remedy)
     if not equals and len(keys) == 1:
         return _without(text, scenario, question, reread)
     if path == "central":
@@ -176,8 +176,10 @@ def steps_named_by(step: Step) -> tuple[str, ...]:
 
 
 def _unknown(name: str, what: str, known: Collection[str], where: str = "") -> Unplayable:
-    remedy = did_you_mean(name, known) or (f"write one of {listed(known)}" if known else "take this change away")
-    return Unplayable("E404", f"there is no {what} '{shortened(name)}'{where}", remedy)
+    remedy = did_you_mean(name, known) or (
+        f"write one of {format_short_list(known)}" if known else "take this change away"
+    )
+    return Unplayable("E404", f"there is no {what} '{truncate(name)}'{where}", remedy)
 
 
 # ---- without a step or a fault ------------------------------------------------------------------
@@ -200,11 +202,11 @@ def _without(text: str, scenario: Scenario, question: Question, reread: Reread) 
     gone = {one for name in names for one in known[name]}
     for step in scenario.steps:
         for name in (name for name in _needs(step, scenario) if name in gone and step.id not in gone):
-            remedy = f"name another step, or leave both out: '{shortened(text)}+{step.id}'"
+            remedy = f"name another step, or leave both out: '{truncate(text)}+{step.id}'"
             raise Unplayable("E209", f"the step '{step.id}' cannot be played without '{name}'", remedy)
     gone |= _forged(scenario, gone)
     if subject := subject_among(gone, question, scenario):
-        said = f"the question is about '{subject}', which does not happen without '{shortened(text)}'"
+        said = f"the question is about '{subject}', which does not happen without '{truncate(text)}'"
         raise Unplayable("E209", said, "name a step or fault that came before it")
     return Change(text, "without", names, gone=frozenset(gone))
 
@@ -268,8 +270,8 @@ def _central(text: str, office: str, scenario: Scenario, reread: Reread) -> Chan
         raise Unplayable("E209", said, "take this change away")
     codes = [one.code for one in scenario.offices]
     if office not in codes:
-        remedy = did_you_mean(office, codes) or f"offices here: {listed(codes)}"
-        raise Unplayable("E401", f"{shortened(office)} takes no part in this scenario", remedy)
+        remedy = did_you_mean(office, codes) or f"offices here: {format_short_list(codes)}"
+        raise Unplayable("E401", f"{truncate(office)} takes no part in this scenario", remedy)
     hub = ("consensus.model=hub", f"consensus.first_leader={office}")
     altered = _altered(text, scenario, lambda tree, report: overridden(tree, hub, report), reread)
     return Change(text, "central", value=office, altered=altered)
@@ -327,8 +329,8 @@ def _with_key(item: Node, shape: Choice, name: str, keys: list[str], value: str,
             item = _lacking(item, [other])
         return overridden(item, (f"{'.'.join(keys)}={value}",), report)
     if not _has(item, keys):
-        remedy = f"give it a value: '{name}.{shortened(keys[-1])}=...'"
-        raise Unplayable("E209", f"'{name}' has no '{shortened(keys[-1])}' to leave out", remedy)
+        remedy = f"give it a value: '{name}.{truncate(keys[-1])}=...'"
+        raise Unplayable("E209", f"'{name}' has no '{truncate(keys[-1])}' to leave out", remedy)
     return _lacking(item, keys)
 
 
@@ -354,7 +356,7 @@ def _altered(text: str, scenario: Scenario, edit: Edit, reread: Reread) -> dict[
     except ScenarioError as error:
         first = next(one for one in error.problems if one.severity == "error")
         remedy = first.note or next(iter(first.advice), "")
-        raise Unplayable(first.code, f"'{shortened(text)}' cannot be played: {first.message}", remedy) from None
+        raise Unplayable(first.code, f"'{truncate(text)}' cannot be played: {first.message}", remedy) from None
     return differences(reread(scenario, None), new, scenario)
 
 

@@ -23,11 +23,11 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from ipchain.errors import ComputerError, UsageError
-from ipchain.problems import shortened
+from ipchain.problems import truncate
 from ipchain.register_files.records import MOST_BYTES, data_files, is_data_file
 from ipchain.scenario.yaml.guard import LARGE_SCENARIO
 from ipchain.structs import replaceable
-from ipchain.suggestions import listed, nearest
+from ipchain.suggestions import format_short_list, nearest
 
 SUFFIX = ".ipchain.yaml"
 """The suffix of scenario files. The part before it is the scenario's name."""
@@ -128,7 +128,7 @@ class CodeAccess(Struct, frozen=True):
 NO_CODE: Final = CodeAccess()
 
 
-class Found(Struct, frozen=True):
+class ScenarioSource(Struct, frozen=True):
     """A scenario file: its short name, display path and bytes, and a reader for the files it refers to.
 
     `folder` gives the names of the data files in a folder beside it; none if the name is not that of a folder.
@@ -150,7 +150,7 @@ def data_files_in(folder: Path) -> tuple[str, ...]:
     return data_files(path.relative_to(folder).as_posix() for path in found)
 
 
-def find(name_or_path: str | Path) -> Found:
+def find(name_or_path: str | Path) -> ScenarioSource:
     """The scenario file of that path or name. Raises UsageError where there is none, naming the nearest."""
     wanted = os.fspath(name_or_path)
     if "\0" in wanted or not wanted.strip():
@@ -159,31 +159,33 @@ def find(name_or_path: str | Path) -> Found:
         raise UsageError("the name of this file is not UTF-8; rename it")
     path = Path(wanted)
     if _is_file(path):
-        return Found(short_name(path.name), wanted, _read(path), _beside(path.parent), _folders_beside(path.parent))
+        return ScenarioSource(
+            short_name(path.name), wanted, _read(path), _beside(path.parent), _folders_beside(path.parent)
+        )
     shipped = shipped_scenarios(with_large=True)
     same = [(name, file) for name, file in shipped if wanted in {name, name.rpartition("/")[2]}]
     if len(same) > 1:
-        raise UsageError(f"'{shortened(wanted)}' means several scenarios: {listed(name for name, _ in same)}")
+        raise UsageError(f"'{truncate(wanted)}' means several scenarios: {format_short_list(name for name, _ in same)}")
     if same:
         full, file = same[0]
-        return Found(full.rpartition("/")[2], full, file.read_bytes(), _shipped_beside(full))
+        return ScenarioSource(full.rpartition("/")[2], full, file.read_bytes(), _shipped_beside(full))
     for suffix in (SUFFIX, NEEDS_SUFFIX):
         if path.name and _is_file(written := path.with_name(path.name + suffix)):
             return find(written)
     cases = (*shipped_cases(), *shipped_needs())
     for full, file in cases:
         if wanted in {full, full.rpartition("/")[2]}:
-            return Found(full.rpartition("/")[2], full, file.read_bytes(), _shipped_beside(full))
+            return ScenarioSource(full.rpartition("/")[2], full, file.read_bytes(), _shipped_beside(full))
     if _is_folder(path):
-        raise UsageError(f"'{shortened(wanted)}' is a folder; name one scenario in it")
+        raise UsageError(f"'{truncate(wanted)}' is a folder; name one scenario in it")
     names = [name.rpartition("/")[2] for name, _ in shipped]
     close = nearest(short_name(path.name), [*names, *(name.rpartition("/")[2] for name, _ in cases)])
-    hint = f"did you mean '{close}'?" if close else f"shipped scenarios: {listed(names)}"
+    hint = f"did you mean '{close}'?" if close else f"shipped scenarios: {format_short_list(names)}"
     what = "file" if path.suffix in {".yaml", ".yml"} or len(path.parts) > 2 else "scenario"
-    raise UsageError(f"there is no {what} '{shortened(wanted)}'; {hint}")
+    raise UsageError(f"there is no {what} '{truncate(wanted)}'; {hint}")
 
 
-def is_needs(found: Found) -> bool:
+def is_needs(found: ScenarioSource) -> bool:
     """True for a needs file, by its suffix or by its key `filings`."""
     text = found.raw.replace(b"\0", b"")
     keys = set(re.findall(rb"(?m)^(?:\xef\xbb\xbf|\xff\xfe)?(filings|offices) *:", text))
@@ -194,9 +196,9 @@ IN_CODE: Final = "scenario.yaml"
 """The path of a scenario that a program wrote. Its run folder keeps it under this name."""
 
 
-def in_code(raw: bytes) -> Found:
+def in_code(raw: bytes) -> ScenarioSource:
     """A scenario without a file. It refers to files in the working folder."""
-    return Found(short_name(IN_CODE), IN_CODE, raw, _beside(Path()), _folders_beside(Path()))
+    return ScenarioSource(short_name(IN_CODE), IN_CODE, raw, _beside(Path()), _folders_beside(Path()))
 
 
 def short_name(file_name: str) -> str:
@@ -234,28 +236,30 @@ class ScenarioText(Struct, frozen=True):
     """The parsed records that a run has stored (`data.parsed_registers`). They stand in for its register files."""
 
 
-def from_text(text: ScenarioText) -> Found:
+def from_text(text: ScenarioText) -> ScenarioSource:
     """A scenario file that reads the files it refers to from `text.beside`."""
     files = dict(text.beside)
 
     def read(wanted: str) -> bytes:
         if wanted not in files:
             missing = "was not carried along" if text.code.reads_disk else "is not attached"
-            raise NotReadable(f"'{shortened(wanted)}' {missing}")
+            raise NotReadable(f"'{truncate(wanted)}' {missing}")
         return files[wanted]
 
     def folder(wanted: str) -> tuple[str, ...]:
         return data_files(name for name in files if name.startswith(f"{wanted}/"))
 
-    found = Found(text.name, text.path, text.source, read, folder, NO_CODE, text.reads_holdings, text.stored_registers)
+    found = ScenarioSource(
+        text.name, text.path, text.source, read, folder, NO_CODE, text.reads_holdings, text.stored_registers
+    )
     return with_code(found, text.code)
 
 
-def in_memory(name: str, source: bytes, attached: Mapping[str, bytes]) -> Found:
+def in_memory(name: str, source: bytes, attached: Mapping[str, bytes]) -> ScenarioSource:
     """The scenario file of this name, in a folder that holds only the attached files. Raises UsageError."""
     short = short_name(name)
     if "/" in name or not is_file_name(name):
-        raise UsageError(f"'{shortened(name)}' is no name of a file; write one such as 'cable-cut'")
+        raise UsageError(f"'{truncate(name)}' is no name of a file; write one such as 'cable-cut'")
     for file in attached:
         try:
             checked_parts(file)
@@ -265,7 +269,7 @@ def in_memory(name: str, source: bytes, attached: Mapping[str, bytes]) -> Found:
     return from_text(ScenarioText(short, path, source, tuple(attached.items()), code=CodeAccess(reads_disk=False)))
 
 
-def with_code(found: Found, code: CodeAccess, overrides: Sequence[str] = ()) -> Found:
+def with_code(found: ScenarioSource, code: CodeAccess, overrides: Sequence[str] = ()) -> ScenarioSource:
     """The file with this permission and the handed files. An override names a Python file from the working folder."""
     handed = dict(code.handed)
     typed = {name for text in overrides for name in re.findall(r"([\w/.+-]+\.py):", text)}
@@ -282,7 +286,7 @@ def with_code(found: Found, code: CodeAccess, overrides: Sequence[str] = ()) -> 
 
 def no_neighbour(name: str) -> bytes:
     """The reader for a text without a folder: it refuses every name."""
-    raise NotReadable(f"'{shortened(name)}' cannot be found from a text without a folder")
+    raise NotReadable(f"'{truncate(name)}' cannot be found from a text without a folder")
 
 
 def is_file_name(name: str) -> bool:
@@ -295,9 +299,9 @@ def checked_parts(name: str) -> tuple[str, ...]:
     """Split a relative path that stays inside its folder. Raises NotReadable for any other path."""
     parts = tuple(name.split("/"))
     if len(parts) > _MOST_PARTS or _ELSEWHERE.match(name) or not all(parts):
-        raise NotReadable(f"'{shortened(name)}' is not the plain name of a file in this folder or below")
+        raise NotReadable(f"'{truncate(name)}' is not the plain name of a file in this folder or below")
     if not all(map(is_file_name, parts)):
-        raise NotReadable(f"'{shortened(name)}' is a name that some computers do not read as a file")
+        raise NotReadable(f"'{truncate(name)}' is a name that some computers do not read as a file")
     return parts
 
 
@@ -306,12 +310,12 @@ def _beside(folder: Path) -> Neighbour:
         root = folder.resolve()
         path = root.joinpath(*checked_parts(name)).resolve()
         if not path.is_relative_to(root):
-            raise NotReadable(f"'{shortened(name)}' leads out of this scenario's folder")
+            raise NotReadable(f"'{truncate(name)}' leads out of this scenario's folder")
         if not _is_file(path):
-            raise NotReadable(f"there is no file '{shortened(name)}' in this scenario's folder")
+            raise NotReadable(f"there is no file '{truncate(name)}' in this scenario's folder")
         most_bytes = MOST_BYTES if is_data_file(name) else LARGE_SCENARIO.size_bytes
         if path.stat().st_size > most_bytes:
-            raise NotReadable(f"'{shortened(name)}' is larger than {most_bytes >> 20} MiB")
+            raise NotReadable(f"'{truncate(name)}' is larger than {most_bytes >> 20} MiB")
         return _read(path, most_bytes)
 
     return read
@@ -332,7 +336,7 @@ def _shipped_beside(full: str) -> Neighbour:
         path = "/".join(parts)
         file = shipped("scenarios").joinpath(path if is_data_file(path) else path.removesuffix(SUFFIX) + SUFFIX)
         if not file.is_file():
-            raise NotReadable(f"there is no shipped file '{shortened(name)}' beside this one")
+            raise NotReadable(f"there is no shipped file '{truncate(name)}' beside this one")
         return file.read_bytes()
 
     return read

@@ -17,7 +17,7 @@ from ipchain.rights.clauses import NEWEST_EDITION
 from ipchain.scenario.data.offices import OfficeProfile, Party
 from ipchain.scenario.data.parsed_registers import ParsedRegister
 from ipchain.scenario.files import NO_CODE, CodeAccess
-from ipchain.scenario.sections.comparison import Choice, ComparisonPlan
+from ipchain.scenario.sections.comparison import CellCoordinates, ComparisonPlan
 from ipchain.scenario.sections.consensus import Consensus
 from ipchain.scenario.sections.costs import ClientLine, Costs, SignatureSizes
 from ipchain.scenario.sections.expectations import (
@@ -94,7 +94,7 @@ class Scenario:
     """The permission under which it was loaded, and is loaded again."""
     compare: ComparisonPlan | None = None
     """The comparison plan. If it is set, this is the baseline; `loader.cells_of` gives all cells."""
-    cell: Choice = ()
+    cell: CellCoordinates = ()
     """Which cell of a comparison this is; empty for a scenario that stands by itself."""
     ledgers: tuple[Ledger, ...] = ()
     """Empty for one ledger. Otherwise `parts.ledgers_of` gives the scenario of each, and `consensus` and `governance`

@@ -12,7 +12,7 @@ from typing import Final
 
 from msgspec import structs
 
-from ipchain.problems import shortened
+from ipchain.problems import truncate
 from ipchain.scenario.changes import Change, changed, subject_among, whole_fault, with_dependants
 from ipchain.scenario.checking.questions import checked_guarantees
 from ipchain.scenario.completing.questions import questions_of
@@ -27,7 +27,7 @@ from ipchain.scenario.sections.steps import Load, Step, with_ids
 from ipchain.scenario.sections.top_level import SWITCHED_OFF
 from ipchain.scenario.settings import Path, without_settings, written_settings
 from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNode
-from ipchain.suggestions import did_you_mean, listed
+from ipchain.suggestions import did_you_mean, format_short_list
 
 _LISTS: Final = ("steps", "faults", "load")
 _SERVES_A_QUESTION: Final = frozenset({"always", "violates", "confidential"})
@@ -158,9 +158,9 @@ def check_switches(
     every = [one.written or one for one in stories]
     known, written = [*dict.fromkeys(name for one in every for name in row_ids(one)), *settings], every[0]
     for leaf in (one for one in top.items(SWITCHED_OFF.key) if isinstance(one, Leaf)):
-        name = shortened(leaf.text)
+        name = truncate(leaf.text)
         if leaf.text not in known:
-            said, here = f"there is no step, fault or setting '{name}'", f"Known here: {listed(known)}."
+            said, here = f"there is no step, fault or setting '{name}'", f"Known here: {format_short_list(known)}."
             report.add("E404", leaf.spot, said, did_you_mean(leaf.text, known) or "take it away", here)
         elif subject := subject_taken_by(leaf.text, written):
             said = f"the question is about '{subject}', which does not happen without '{name}'"

@@ -16,7 +16,7 @@ from msgspec import Struct
 from ipchain.interop.packets import Send
 from ipchain.names import SECOND, Micros, OfficeId
 from ipchain.office.state import Request
-from ipchain.plugins.mistakes import called, misbehaved
+from ipchain.plugins.mistakes import call_plugin, make_plugin_error
 from ipchain.random_streams import RandomStream
 from ipchain.rights.actions import VERB_OF, Action
 from ipchain.rights.legal_profile import Term
@@ -176,23 +176,27 @@ def _pause_us(mean_us: Micros, stream: RandomStream) -> Micros:
 
 def _arrivals(name: str, model: LoadModel, load: LoadContext) -> Iterator[Arrival]:
     """The model's arrivals before the end of the load. Raises PluginError."""
-    given = called(name, model, load)
+    given = call_plugin(name, model, load)
     if not isinstance(given, Iterable):
-        raise misbehaved(name, "a load yields times or arrivals", model)
+        raise make_plugin_error(name, "a load yields times or arrivals", model)
     rest, source = iter(given), given if hasattr(given, "gi_frame") else model
     # The limits on size rest on the stated rate.
     last_us, left = load.from_us, _SPARE_REQUESTS + int(10 * load.rate * (load.until_us - load.from_us) / SECOND)
-    while (one := called(name, next, rest, _OVER)) is not _OVER:
+    while (one := call_plugin(name, next, rest, _OVER)) is not _OVER:
         at_us, action = (one.at_us, one.action) if isinstance(one, Arrival) else (one, None)
         if not isinstance(at_us, (int, Integral)) or (action is not None and type(action) not in VERB_OF):
-            raise misbehaved(name, f"{one!r} is neither whole microseconds nor an Arrival with an action", source)
+            raise make_plugin_error(
+                name, f"{one!r} is neither whole microseconds nor an Arrival with an action", source
+            )
         if int(at_us) < last_us:
-            raise misbehaved(name, f"arrivals come in order from `from_us` on, and {at_us} is before {last_us}", source)
+            raise make_plugin_error(
+                name, f"arrivals come in order from `from_us` on, and {at_us} is before {last_us}", source
+            )
         last_us, left = int(at_us), left - 1
         if last_us >= load.until_us:
             return
         if left < 0:
-            raise misbehaved(name, "it gives more than ten times the requests that 'rate' says", source)
+            raise make_plugin_error(name, "it gives more than ten times the requests that 'rate' says", source)
         yield Arrival(last_us, action)
 
 

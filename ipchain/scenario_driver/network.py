@@ -15,7 +15,7 @@ from numbers import Integral
 from typing import Final, NamedTuple
 
 from ipchain.names import Micros, OfficeId
-from ipchain.plugins.mistakes import called, misbehaved
+from ipchain.plugins.mistakes import call_plugin, make_plugin_error
 from ipchain.plugins.plugin import Plugin
 from ipchain.random_streams import RandomStream
 from ipchain.scenario.sections.network import Shape
@@ -340,9 +340,11 @@ class Network:
         """The delay that the plugin gives this message; None if it is lost. Raises PluginError."""
         assert self._delay_model is not None
         name, model = self._delay_model
-        delay_us = called(name, model, message, self._stream)
+        delay_us = call_plugin(name, model, message, self._stream)
         if delay_us is not None and not (isinstance(delay_us, Integral) and 0 <= int(delay_us) < 1 << 48):
-            raise misbehaved(name, f"a delay is whole microseconds from 0, or None for a loss; not {delay_us!r}", model)
+            raise make_plugin_error(
+                name, f"a delay is whole microseconds from 0, or None for a loss; not {delay_us!r}", model
+            )
         return None if delay_us is None else int(delay_us)
 
     def garbles(self, sender: OfficeId, receiver: OfficeId) -> bool:

@@ -15,7 +15,7 @@ from msgspec import Struct
 from ipchain.governance.motions import Ballot, Motion, Upgrade
 from ipchain.governance.tally import CHOICES
 from ipchain.names import Micros, OfficeId
-from ipchain.plugins.mistakes import called, misbehaved
+from ipchain.plugins.mistakes import call_plugin, make_plugin_error
 from ipchain.random_streams import RandomStream
 from ipchain.scenario.sections.voters import DRAWN, PREFIX, Voting
 from ipchain.scenario_driver.distributions import UNIT, exponential_at
@@ -143,11 +143,11 @@ class Voters:
             random=RandomStream(seed, f"voter:{opened.motion}:{office}"),
         )
         model = self._models[voter.model]
-        given = called(voter.model, model, context)
+        given = call_plugin(voter.model, model, context)
         vote = Vote(given) if isinstance(given, str) else given
         if vote is None or (
             isinstance(vote, Vote) and vote.choice in CHOICES and type(vote.delay_us) is int and vote.delay_us >= 0
         ):
             return vote
         what = f"it gave {given!r:.60}; give 'yes', 'no', 'abstain', None, or a Vote with a delay in whole microseconds"
-        raise misbehaved(voter.model, what, model)
+        raise make_plugin_error(voter.model, what, model)

@@ -98,7 +98,7 @@ def rate_figure(rate: float) -> str:
     return f"{rate:,.0f}" if rate >= 100 else f"{rate:.3g}"
 
 
-def counted(count: int, singular: str, plural: str = "") -> str:
+def format_count(count: int, singular: str, plural: str = "") -> str:
     """`1 run`, `3 runs`, for messages that exist only in English. A template says `{count} {count:run|runs}`."""
     return f"{count} {singular if count == 1 else plural or singular + 's'}"
 

@@ -1,4 +1,4 @@
-"""The building blocks of an answer, from the catalogue's sections `answer` and `law`.
+"""The building blocks of an answer, from the catalogue's sections `answer` and `legal_clause`.
 
 A clause begins in lower case and has no full stop; `as_sentence` gives it both.
 """
@@ -13,11 +13,11 @@ from ipchain.sentences.localized import LocalizedText, in_every_language
 from ipchain.sentences.reasons import OF_REQUESTS, OF_VOTES, of_step
 from ipchain.sentences.sentence import Section, Sentence, translate
 
-say: Final = Section("answer")
-ask: Final = Section("ask")
+answer_clause: Final = Section("answer")
+question_clause: Final = Section("ask")
 """Questions, and the words for the values of their answers."""
 
-law: Final = Section("law")
+legal_clause: Final = Section("law")
 """The clauses that make a legal claim. `tests/report/legal_model.py` must have a check for each."""
 
 _OF_THEIR_OWN_DAY: Final = ("priority-", "law-priority", "asked-", "deposit-")
@@ -48,27 +48,31 @@ _COMMON_WORDS: Final = frozenset(
 )
 
 
-def plain(text: str | LocalizedText) -> Sentence:
+def make_literal_clause(text: str | LocalizedText) -> Sentence:
     """A text as a clause, on one line."""
-    return say("plain", text=" ".join(text.split()) if isinstance(text, str) else text)
+    return answer_clause("plain", text=" ".join(text.split()) if isinstance(text, str) else text)
 
 
-def listed(items: Iterable[Sentence]) -> Sentence:
+def join_with_and(items: Iterable[Sentence]) -> Sentence:
     """`a, b and c`."""
     every = tuple(items)
     if len(every) > MOST_LISTED:
-        return say("list-and-more", items=every[: MOST_LISTED - 2], count=len(every) - MOST_LISTED + 2)
-    return say("list", items=every)
+        return answer_clause("list-and-more", items=every[: MOST_LISTED - 2], count=len(every) - MOST_LISTED + 2)
+    return answer_clause("list", items=every)
 
 
-def joined(clauses: Iterable[Sentence | None]) -> Sentence:
+def join_clauses(clauses: Iterable[Sentence | None]) -> Sentence:
     """`a; b; c`, without those that are None."""
-    return say("clauses", clauses=tuple(filter(None, clauses)))
+    return answer_clause("clauses", clauses=tuple(filter(None, clauses)))
 
 
 def dated(clause: Sentence, on: date, key: str = "as-of") -> Sentence:
     """The clause with the day of which it speaks, if it makes a legal claim."""
-    return say(key, clause=clause, day=day(on), iso=on.isoformat()) if makes_legal_claim(clause) else clause
+    return (
+        answer_clause(key, clause=clause, day=format_date(on), iso=on.isoformat())
+        if makes_legal_claim(clause)
+        else clause
+    )
 
 
 def makes_legal_claim(fact: object) -> bool:
@@ -77,14 +81,14 @@ def makes_legal_claim(fact: object) -> bool:
         return any(map(makes_legal_claim, fact))
     if not isinstance(fact, Sentence):
         return False
-    if fact.section == law.name:
+    if fact.section == legal_clause.name:
         return not fact.key.startswith(_OF_THEIR_OWN_DAY)
     return any(map(makes_legal_claim, fact.facts.values()))
 
 
 def as_sentence(clause: Sentence, key: str = "sentence") -> LocalizedText:
     """The clause with a capital and a full stop, or as a `question`. A name such as `eBay` keeps its spelling."""
-    said = say(key, clause=clause)
+    said = answer_clause(key, clause=clause)
 
     def write(language: Language) -> str:
         text = said.text(language)
@@ -100,21 +104,21 @@ def as_clause(said: str | LocalizedText) -> Sentence:
         text = translate(said, language).rstrip(".\N{IDEOGRAPHIC FULL STOP}")
         return text[:1].lower() + text[1:] if text.partition(" ")[0].rstrip(",") in _COMMON_WORDS else text
 
-    return plain(in_every_language(write))
+    return make_literal_clause(in_every_language(write))
 
 
 def reason(code: str, verb: str = "") -> Sentence:
     """Why something was refused; the code itself where it has no sentence."""
     said = of_step(code, verb) or OF_VOTES.get(code) or OF_REQUESTS.get(code)
-    return plain(code) if said is None else as_clause(said)
+    return make_literal_clause(code) if said is None else as_clause(said)
 
 
-def day(on: date) -> Sentence:
+def format_date(on: date) -> Sentence:
     """`12 July 2026`."""
     return Section("language")("date", day=on.day, month=on.month, year=on.year)
 
 
-def rounded(time_us: Micros, *, up: bool = False) -> Micros:
+def round_duration(time_us: Micros, *, up: bool = False) -> Micros:
     """Two digits below 10 s, whole seconds above. A bound is rounded `up`, so that it stays true."""
     unit = min(SECOND, int(10 ** max(0, len(str(time_us)) - 2)))
     return (time_us + (unit - 1 if up else unit // 2)) // unit * unit

@@ -3,7 +3,7 @@
 from ipchain.names import MINUTE, SECOND, Micros
 
 
-def clock(moment: Micros) -> str:
+def format_run_time(moment: Micros) -> str:
     """A moment of a run as minutes and seconds, or hours, minutes and seconds: `8:12`, `1:00:05`."""
     seconds = moment // SECOND
     minutes, seconds = divmod(seconds, 60)

@@ -60,14 +60,14 @@ _HIGH_BYTES: Final = re.compile(rb"[\x7f-\xff][\x7f-\xff]*")
 _MARKDOWN: Final = {code: f"\\{chr(code)}" for code in b"\\`*_{}[]<>#|~!&"}
 
 
-def visible_text(text: str) -> str:
+def escape_controls(text: str) -> str:
     """The text on one line, with every control character and direction mark written as an escape."""
     return text.translate(_SHOWN)
 
 
 def markdown(text: str) -> str:
     """The text on one line, so that Markdown shows it as it is: no link, no table cell, no tag."""
-    return visible_text(text).translate(_MARKDOWN)
+    return escape_controls(text).translate(_MARKDOWN)
 
 
 def json_visible(document: bytes) -> bytes:

@@ -22,13 +22,13 @@ _MOST_PER_FILE: Final = 3
 def properties(answer: "Answer | None") -> list[tuple[str, object]]:
     """The properties of a test that carry this answer."""
     from ipchain.report.markdown import first_lines  # noqa: PLC0415 - see above
-    from ipchain.sentences.visible_text import visible_text  # noqa: PLC0415 - see above
+    from ipchain.sentences.visible_text import escape_controls  # noqa: PLC0415 - see above
 
     if answer is None:
         return []
     texts = {"answer": answer.text(), "law": answer.law.en, "expected": answer.expected.en}
-    lines = "\n".join(visible_text(line) for _, line in first_lines(answer))
-    told = [(name, visible_text(text)) for name, text in texts.items()]
+    lines = "\n".join(escape_controls(line) for _, line in first_lines(answer))
+    told = [(name, escape_controls(text)) for name, text in texts.items()]
     return [*told, ("first_lines", lines), ("register", answer.register)]
 
 

@@ -28,13 +28,13 @@ from ipchain.report.comparison.questions import short_reply
 from ipchain.report.markdown import ENDED, VERDICTS, how_many_hold
 from ipchain.report.provenance import reproduce_run
 from ipchain.report.summary import Judged, Summary, VerdictWord, made_from, summarise
-from ipchain.scenario.describing.writer import resolved
+from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.files import SUFFIX, CodeAccess
 from ipchain.scenario.loader import cell_of, load, text_of
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.comparison import Cell
-from ipchain.sentences.moments import clock
-from ipchain.sentences.visible_text import visible_text
+from ipchain.sentences.moments import format_run_time
+from ipchain.sentences.visible_text import escape_controls
 from ipchain.testing.answers import properties
 from ipchain.testing.lock import difference
 from ipchain.testing.unmet import Unmet, WishUnmet
@@ -70,20 +70,22 @@ def smallest_case(folder: Path, scenario: str, checks: Sequence[str]) -> str:
 
 def failure_together(name: str, word: VerdictWord, unmet: Sequence[Check], again: str) -> str:
     """Why a comparison failed as a whole: in how many runs each of these checks held."""
-    said = [visible_text(f"{name}, all runs together: {_WORDS[word]}")]
+    said = [escape_controls(f"{name}, all runs together: {_WORDS[word]}")]
     for check in unmet[:_MOST_TOGETHER]:
         held, tested = (sum(figures) for figures in zip(*((len(c.held), c.tested) for c in check.cells), strict=True))
-        said.append(visible_text(f"  {_WORDS[check.word]}  {check.id}: held in {held} of {tested} runs that tested it"))
+        said.append(
+            escape_controls(f"  {_WORDS[check.word]}  {check.id}: held in {held} of {tested} runs that tested it")
+        )
     if len(unmet) > _MOST_TOGETHER:
         said.append(f"  ... and {len(unmet) - _MOST_TOGETHER} more")
-    return "\n".join([*said, visible_text(f"Reproduce: {again}")])
+    return "\n".join([*said, escape_controls(f"Reproduce: {again}")])
 
 
 def wishes(summary: Summary) -> Iterator[str]:
     """A sentence for everything that should hold and does not, or was not tested."""
     for check in summary.checks:
         if check.severity == "should" and check.needs_attention:
-            yield visible_text(f"{_WORDS[check.verdict]} (should)  {check.id}: {check.observed}")
+            yield escape_controls(f"{_WORDS[check.verdict]} (should)  {check.id}: {check.observed}")
 
 
 _WORDS: Final = {word: said.lower() for word, said in VERDICTS.items()}
@@ -96,9 +98,11 @@ def _failure(
     cell = f", {'+'.join(origin.cell.values())}" if origin.cell else ""
     if summary.answer is not None:
         # pytest's short summary shows only this line.
-        yield visible_text(summary.answer.text())
+        yield escape_controls(summary.answer.text())
     ended = f". {ENDED[summary.ended]}" if summary.ended in ENDED else ""
-    yield visible_text(f"{origin.scenario}{cell}, seed {origin.seed}: {_WORDS[word]}, {how_many_hold(summary)}{ended}")
+    yield escape_controls(
+        f"{origin.scenario}{cell}, seed {origin.seed}: {_WORDS[word]}, {how_many_hold(summary)}{ended}"
+    )
     wrong = [check for check in summary.checks if check.needs_attention]
     # Failed `must` checks come first, `should` checks last.
     wrong.sort(key=lambda check: (check.severity == "should", check.verdict != "does-not-hold"))
@@ -107,19 +111,19 @@ def _failure(
     if len(wrong) > _MOST_CHECKS:
         yield f"  ... and {len(wrong) - _MOST_CHECKS} more"
     known = f"; smallest case: {smallest}" if smallest else ""
-    yield visible_text(f"ipchain {origin.ipchain}, {origin.transport}, trace {summary.trace_sha256}{known}")
-    yield visible_text(f"Reproduce: {again}")
+    yield escape_controls(f"ipchain {origin.ipchain}, {origin.transport}, trace {summary.trace_sha256}{known}")
+    yield escape_controls(f"Reproduce: {again}")
 
 
 def _check(check: Judged, path: str, lines: Sequence[str]) -> Iterator[str]:
     wish = " (should)" if check.severity == "should" else ""
-    yield visible_text(f"  {_WORDS[check.verdict]}{wish}  {check.id}")
-    yield visible_text(f"    required: {check.required}")
-    yield visible_text(f"    observed: {check.observed}")
+    yield escape_controls(f"  {_WORDS[check.verdict]}{wish}  {check.id}")
+    yield escape_controls(f"    required: {check.required}")
+    yield escape_controls(f"    observed: {check.observed}")
     if check.first_bad_us is not None:
-        yield f"    first at {clock(check.first_bad_us)}"
+        yield f"    first at {format_run_time(check.first_bad_us)}"
     if 0 < check.line <= len(lines):
-        yield visible_text(f"    {path}:{check.line} > {lines[check.line - 1].strip()}")
+        yield escape_controls(f"    {path}:{check.line} > {lines[check.line - 1].strip()}")
 
 
 _PYTEST_MARKS: Final = frozenset(
@@ -215,7 +219,7 @@ class RunItem(_ScenarioItem):
         result = runner.run(self.scenario, seed=self.seed, strict=self.config.getoption("ipchain_strict"))
         if result.interrupted:
             raise KeyboardInterrupt
-        summary = summarise(result, made_from(result, resolved(result.scenario).encode()), None)
+        summary = summarise(result, made_from(result, dump_resolved_yaml(result.scenario).encode()), None)
         # An incomplete run does not pass.
         word = "not-tested" if summary.verdict == "holds" and not result.complete else summary.verdict
         self.user_properties += [
@@ -263,7 +267,7 @@ class TogetherItem(_ScenarioItem):
         if made.ended == "interrupted":
             raise KeyboardInterrupt
         if (answer := comparison_summary(made, figures=()).answer) is not None:
-            self.user_properties += [("answer", visible_text(answer.text())), ("register", answer.register)]
+            self.user_properties += [("answer", escape_controls(answer.text())), ("register", answer.register)]
         asked = [check for check in made.checks if not check.runs.is_all]
         unmet = [check for check in asked if check.needed and check.word != "holds"]
         if unmet:

@@ -15,9 +15,9 @@ from ipchain.scenario.reading.binding import (
     ByForm,
     Choice,
     Group,
-    Items,
     Key,
-    Keyed,
+    ListOf,
+    MappingOf,
     OneOf,
     Pair,
     Scalar,
@@ -113,11 +113,11 @@ def _shape(shape: Shape) -> Json:
             return {"is": "scalar", "kind": shape.kind, "example": example}
         case OneOf():
             return {"is": "word", "words": [word for word in shape.words if word not in shape.unavailable]}
-        case Items():
+        case ListOf():
             return {"is": "list", "of": _shape(shape.of), "least": shape.least}
         case Pair():
             return {"is": "list", "of": _shape(shape.of), "least": 2}
-        case Keyed():
+        case MappingOf():
             return {"is": "keyed", "key": _shape(shape.key), "of": _shape(shape.value)}
         case ByForm():
             return {"is": "either", "forms": [_shape(one) for one in (shape.single, shape.group, shape.items) if one]}

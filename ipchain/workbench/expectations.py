@@ -19,7 +19,7 @@ from ipchain.scenario.loader import cells_of, written_tree
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.expectations import Expectation
 from ipchain.scenario.settings import data_of
-from ipchain.sentences.clauses import joined, plain, say
+from ipchain.sentences.clauses import answer_clause, join_clauses, make_literal_clause
 from ipchain.sentences.localized import LocalizedText, in_every_language, with_translations
 from ipchain.sentences.sentence import Section, translate
 
@@ -42,7 +42,7 @@ class Expectations(Struct, frozen=True):
     """While they rest, they have no lines."""
 
     state: Literal["hold", "fail", "rest", "none"] = "none"
-    said: LocalizedText = plain("").stored()
+    said: LocalizedText = make_literal_clause("").stored()
     lines: tuple[Line, ...] = ()
 
 
@@ -77,7 +77,7 @@ def _told(
     lines = [Line(next(places), _required(one, names), word, observed) for one, word, observed in judged]
     holding = sum(one.verdict == "holds" for one in lines)
     counts = (
-        say("count-expectations", count=holding, total=len(lines)) if lines else None,
+        answer_clause("count-expectations", count=holding, total=len(lines)) if lines else None,
         _say("set-aside", count=len(set_aside)) if set_aside else None,
     )
     if not any(counts):
@@ -85,7 +85,7 @@ def _told(
     every = sorted(
         (*lines, *(Line(place, why, "set-aside") for place, why in set_aside.items())), key=attrgetter("index")
     )
-    return Expectations("hold" if holding == len(lines) else "fail", heading(joined(counts)), tuple(every))
+    return Expectations("hold" if holding == len(lines) else "fail", heading(join_clauses(counts)), tuple(every))
 
 
 def _expects(story: Scenario) -> bool:

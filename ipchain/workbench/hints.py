@@ -26,7 +26,7 @@ from ipchain.scenario.completing.setting_names import settings_of
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.switches import row_ids, subject_taken_by
 from ipchain.sentences.catalogue import Language
-from ipchain.sentences.clauses import as_clause, as_sentence, plain
+from ipchain.sentences.clauses import as_clause, as_sentence, make_literal_clause
 from ipchain.sentences.localized import LocalizedText, in_every_language
 from ipchain.sentences.sentence import Section, Sentence
 
@@ -134,12 +134,16 @@ class Hints:
     def _name(self, row: Row) -> Sentence:
         written = self._story.written or self._story
         if row.switch in self._story.switched_off:
-            return _say("with", what=plain(row.name))
+            return _say("with", what=make_literal_clause(row.name))
         if row.kind != "setting":
             return change_name(Change(row.switch, "without", (row.switch,)), written, RunNames(written))
         default = next(one.setting.default for one in settings_of(self._story) if one.setting.name == row.switch)
         key = f"set-{row.switch.removesuffix('.model').replace('.', '-')}-{default}"
-        return _say(key) if key in _say and row.switch != "dated_by" else _say("without", what=plain(row.name))
+        return (
+            _say(key)
+            if key in _say and row.switch != "dated_by"
+            else _say("without", what=make_literal_clause(row.name))
+        )
 
     def _hint(self, row: Row, finding: Finding, clause: Sentence, short: LocalizedText | None, value: str) -> Hint:
         said, name = as_sentence(clause), heading(self._name(row))

@@ -11,7 +11,7 @@ from typing import Final, NamedTuple
 from ipchain.api.scenario import Scenario, load_text
 from ipchain.problems import IGNORED, OPTION, Position, Problem, ScenarioError
 from ipchain.scenario import model
-from ipchain.scenario.files import SUFFIX, Found, in_memory, is_needs
+from ipchain.scenario.files import SUFFIX, ScenarioSource, in_memory, is_needs
 from ipchain.scenario.loader import with_fitting_questions
 from ipchain.scenario.needs.model import Needs
 from ipchain.scenario.needs.reading import load_needs
@@ -57,7 +57,7 @@ def load_edited(name: str, text: str, files: Files, switches: Sequence[str] | No
     return Loaded(load_text(text, found.path, files, overrides=overrides), tuple(remarks), aside)
 
 
-def _loaded(found: Found, lists: "_Lists") -> tuple[model.Scenario, list[Problem]]:
+def _loaded(found: ScenarioSource, lists: "_Lists") -> tuple[model.Scenario, list[Problem]]:
     while True:
         try:
             return with_fitting_questions(found, lists.overrides())
@@ -73,7 +73,7 @@ def _loaded(found: Found, lists: "_Lists") -> tuple[model.Scenario, list[Problem
             raise
 
 
-def _remark(key: str, problem: Problem, found: Found) -> LocalizedText:
+def _remark(key: str, problem: Problem, found: ScenarioSource) -> LocalizedText:
     why = slot_error(problem, found.path).message
     return in_every_language(lambda language: _say(key, why=why.in_language(language)).text(language))
 
@@ -81,7 +81,7 @@ def _remark(key: str, problem: Problem, found: Found) -> LocalizedText:
 class _Lists:
     """The expectations and switches of a file, less those that are left out. Overrides write them anew."""
 
-    def __init__(self, found: Found, switches: Sequence[str] | None) -> None:
+    def __init__(self, found: ScenarioSource, switches: Sequence[str] | None) -> None:
         tree = repaired_tree(found.raw, found.path, allow_large=False).tree
         nodes = {key: tree.get(key) if isinstance(tree, MapNode) else None for key in (_EXPECT, _SWITCHES)}
         self._items = {key: node.items if isinstance(node, ListNode) else () for key, node in nodes.items()}

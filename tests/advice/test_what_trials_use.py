@@ -4,7 +4,7 @@ import pytest
 
 import ipchain
 from ipchain.cli.app import main
-from ipchain.scenario.describing.writer import resolved
+from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import cells_of, parse
 
 TRIALS = """\
@@ -34,7 +34,7 @@ def codes(text):
 @pytest.mark.slow
 def test_a_trial_sets_several_keys_and_its_resolved_text_gives_the_same_runs():
     first = ipchain.compare(ipchain.load_text(TRIALS, "x"), jobs=1)
-    again = ipchain.compare(ipchain.load_text(resolved(first.scenario.value), "x"), jobs=1)
+    again = ipchain.compare(ipchain.load_text(dump_resolved_yaml(first.scenario.value), "x"), jobs=1)
 
     assert [(row["trial"], row["seed"]) for row in first.runs] == [("one", 1), ("one", 2), ("one", 3), ("two", 1)]
     assert [row["trace_sha256"] for row in first.runs] == [row["trace_sha256"] for row in again.runs]
@@ -67,7 +67,7 @@ def test_a_mistake_in_a_trial_is_reported(old, new, code):
 def test_a_comparison_of_offices_can_be_read_from_its_resolved_text():
     text = "ipchain: 1\ntitle: x\noffices: 3\nvariants: {offices: {a: 3, b: 4}}\ncompare: {axes: {offices: [a, b]}}"
 
-    assert codes(resolved(parse(text, "x")[0])) == []
+    assert codes(dump_resolved_yaml(parse(text, "x")[0])) == []
 
 
 @pytest.mark.parametrize(

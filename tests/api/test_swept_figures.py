@@ -9,7 +9,7 @@ from ipchain.errors import UsageError
 from ipchain.report.comparison.build_summary import comparison_summary
 from ipchain.report.comparison.data import gather_comparison
 from ipchain.report.comparison.page import sheet_of
-from ipchain.scenario.describing.writer import resolved
+from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
 
 KNEE = """\
@@ -70,7 +70,7 @@ def test_python_plots_one_figure_against_another():
 def test_plots_are_written_out_with_the_scenario():
     one_axis = KNEE.replace("offices: [few, many], ", "").replace("  offices: {few: 3, many: 4}\n", "")
     scenario, _ = parse(one_axis, "knee.ipchain.yaml")
-    assert parse(resolved(scenario), "knee.ipchain.yaml")[0].compare == scenario.compare
+    assert parse(dump_resolved_yaml(scenario), "knee.ipchain.yaml")[0].compare == scenario.compare
 
 
 @pytest.mark.parametrize(

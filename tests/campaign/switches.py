@@ -13,7 +13,7 @@ from collections import Counter
 
 from ipchain import load_text
 from ipchain.problems import ScenarioError
-from ipchain.scenario.describing.writer import resolved
+from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.files import find, shipped_scenarios
 from ipchain.scenario.loader import load
 from ipchain.workbench.calls import Workbench
@@ -62,7 +62,7 @@ def _wrong(hint, before, name, text, files, *, pages):
 def _on_the_command_line(name, text, files):
     try:
         story = load_text(text, name, files).value
-        again = load_text(resolved(story), name, files).value
+        again = load_text(dump_resolved_yaml(story), name, files).value
     except ScenarioError as error:
         return f"the command line refuses it: {error}"
     if story != load_edited(name, text, files).asked.value:

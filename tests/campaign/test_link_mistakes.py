@@ -7,7 +7,7 @@ from move_table import row
 
 from ipchain.experiment.comparisons.workers import WorkerPool
 from ipchain.experiment.runner import run
-from ipchain.scenario.describing.writer import resolved
+from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import load, parse
 from ipchain.search.fuzz.campaign import find_violations, play, schedule_of
 from ipchain.search.shrinking.shrink import shrink
@@ -62,7 +62,7 @@ def test_drawn_schedules_on_several_ledgers_hold():
 def test_a_drawn_schedule_written_to_a_file_gives_the_same_trace():
     schedule = schedule_of("ledgers", 3)
 
-    assert play(parse(resolved(schedule), schedule.name)[0]).digest == play(schedule).digest
+    assert play(parse(dump_resolved_yaml(schedule), schedule.name)[0]).digest == play(schedule).digest
 
 
 @pytest.mark.slow

@@ -19,9 +19,9 @@ from ipchain.answers.compose import draft_of
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.runner import run
 from ipchain.problems import ScenarioError
-from ipchain.scenario.describing.writer import resolved
+from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import examine, load, load_text, parse, question_of, text_of
-from ipchain.sentences.clauses import day, law, say
+from ipchain.sentences.clauses import answer_clause, format_date, legal_clause
 
 WITHOUT_HUB = {"use-cases/office-joins", "governance/who-may-join"}
 """New members need a model that has members."""
@@ -131,7 +131,7 @@ def test_every_changed_fact_of_a_first_line_is_noticed(name):
 
 
 def test_a_clause_without_a_rule_is_not_judged():
-    assert judge(Run(played("time-stamp")), (say("kept-place"),)).unjudged == ["kept-place"]
+    assert judge(Run(played("time-stamp")), (answer_clause("kept-place"),)).unjudged == ["kept-place"]
 
 
 def test_a_split_names_the_act_that_is_lacking_and_who_judged_an_entry_otherwise():
@@ -167,7 +167,7 @@ def test_a_story_that_no_hub_can_play_says_so():
 
 @pytest.mark.slow
 def test_the_central_office_must_take_part_and_survives_the_resolved_file():
-    text = resolved(load("asia-cut-off"))
+    text = dump_resolved_yaml(load("asia-cut-off"))
     assert parse(text.replace("central=JP", "central=US"), "other.ipchain.yaml")[0] is None
     assert "central=JP" in parse(text, "again.ipchain.yaml")[0].ask[0].but_for
 
@@ -178,7 +178,7 @@ def test_a_planted_wrong_day_of_a_retroactive_end_is_found(monkeypatch):
 
     def wrong(facts, issue, right=queries._earlier_end):
         said = right(facts, issue)
-        return law(said.key, **{**said.facts, "day": day(facts.day)})
+        return legal_clause(said.key, **{**said.facts, "day": format_date(facts.day)})
 
     monkeypatch.setattr(queries, "_earlier_end", wrong)
     assert any("asked-retroactive" in one for one in judged(result)[0])

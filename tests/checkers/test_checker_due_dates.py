@@ -5,7 +5,7 @@ from datetime import date, timedelta
 import pytest
 from msgspec.structs import replace
 
-from ipchain.checkers.second_reading.legal_days import later
+from ipchain.checkers.second_reading.legal_days import add_term
 from ipchain.checkers.verdict import Finding
 from ipchain.experiment.runner import run
 from ipchain.rights import register
@@ -73,7 +73,7 @@ def test_a_register_that_is_one_day_off_is_caught(act, after, law, monkeypatch):
     ],
 )
 def test_a_day_that_the_month_lacks_becomes_its_last(start, term, end):
-    assert later(start.toordinal(), term) == end.toordinal()
+    assert add_term(start.toordinal(), term) == end.toordinal()
 
 
 @pytest.mark.parametrize(("opposed", "later_days"), [(3652, 0), (1461, 2557)])

@@ -7,7 +7,7 @@ from wording import wording
 
 import ipchain.checkers
 from ipchain.checkers.judge import GUARANTEES
-from ipchain.checkers.verdict import say
+from ipchain.checkers.verdict import observation_sentence
 from ipchain.scenario.completing.requirements import promise_of
 from ipchain.sentences.amounts import figure, number, readable, share
 from ipchain.sentences.catalogue import section
@@ -41,16 +41,16 @@ def test_shares_and_numbers_are_cut_off_and_never_rounded_up():
 
 
 def test_owners_and_lists_are_worded():
-    told = say("one-owner.shares", at=1, right="mark", office="EM", owners=(("aurora", 1, 2),))
+    told = observation_sentence("one-owner.shares", at=1, right="mark", office="EM", owners=(("aurora", 1, 2),))
     assert told == wording("observed.one-owner.shares", at="1 us", right="mark", office="EM", owners="aurora 1/2")
-    assert say("quorum.not-one", at=1, office="EM", height=2, counted=(), needed=3).startswith(
+    assert observation_sentence("quorum.not-one", at=1, office="EM", height=2, counted=(), needed=3).startswith(
         "At 1 us, EM took nobody"
     )
 
 
 def test_one_check_is_one_check():
-    assert say("held", checks=1) == wording("observed.held", checks="1 check")
-    assert say("held", checks=2) == wording("observed.held", checks="2 checks")
+    assert observation_sentence("held", checks=1) == wording("observed.held", checks="1 check")
+    assert observation_sentence("held", checks=2) == wording("observed.held", checks="2 checks")
 
 
 def test_every_guarantee_has_its_sentence():

@@ -7,7 +7,7 @@ import pytest
 from commands import ipchain
 
 import ipchain as api
-from ipchain.scenario.describing.writer import resolved
+from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.files import shipped_scenarios
 from ipchain.scenario.loader import load
 
@@ -39,7 +39,7 @@ def find_notes(result):
 
 def test_a_missing_home_stays_missing_in_the_resolved_scenario(tmp_path):
     copy = tmp_path / "copy.ipchain.yaml"
-    copy.write_text(resolved(load(write_sale(tmp_path))), encoding="utf-8")
+    copy.write_text(dump_resolved_yaml(load(write_sale(tmp_path))), encoding="utf-8")
     assert [party.home for party in load(copy).parties] == ["EM", None]
 
 

@@ -14,7 +14,7 @@ from ipchain.api.errors import DoesNotHold
 from ipchain.consensus.catalogue import MODELS
 from ipchain.diagram import recording, rows
 from ipchain.diagram.fields import Writer
-from ipchain.diagram.model import LOST, READS, SENDS, say
+from ipchain.diagram.model import LOST, READS, SENDS, diagram_sentence
 from ipchain.errors import UsageError
 from ipchain.experiment import explanation as explaining
 from ipchain.experiment.explanation import explanation, explanation_of_error
@@ -203,7 +203,7 @@ def test_a_forged_justification_names_those_who_never_signed(tmp_path):
 
     assert forged
     assert all(row.text.en.startswith("QP NewBlock") and "seals=[" in row.text.en for row in forged)
-    assert say("conflict-after", kind="NewBlock", sender="QP").stored() in [
+    assert diagram_sentence("conflict-after", kind="NewBlock", sender="QP").stored() in [
         row.remarks[0] for row in diagram.rows if row.tone == "violation"
     ]
 
@@ -226,7 +226,7 @@ def test_a_plugin_may_count_from_0_and_its_text_stays_text(tmp_path):
 
 def test_a_run_that_does_not_repeat_gets_no_rows(tmp_path):
     diagram = explanation(run(with_code(tmp_path, OWN.replace("MODEL", "Moody"))))
-    assert (diagram.rows, diagram.notes) == ((), (say("why-differs").stored(),))
+    assert (diagram.rows, diagram.notes) == ((), (diagram_sentence("why-differs").stored(),))
 
 
 def test_an_error_in_a_protocol_shows_the_message_that_raised_it(tmp_path):
@@ -272,12 +272,12 @@ def test_a_split_by_a_refounding_is_not_blamed_on_messages():
 
 def test_a_live_run_says_why_it_has_no_diagram():
     diagram = explanation(played(CUT_OFF.replace("MODEL", "raft"), transport="memory", speed="max"))
-    assert (diagram.rows, diagram.notes) == ((), (say("why-live").stored(),))
+    assert (diagram.rows, diagram.notes) == ((), (diagram_sentence("why-live").stored(),))
 
 
 def test_the_second_play_stops_with_the_budget(monkeypatch, split):
     monkeypatch.setattr(explaining, "_LEAST_US", 0)
-    assert explanation(replace(split, left_us=0)).notes == (say("why-budget").stored(),)
+    assert explanation(replace(split, left_us=0)).notes == (diagram_sentence("why-budget").stored(),)
 
 
 def test_a_long_run_keeps_only_what_came_last(monkeypatch, split):
@@ -286,7 +286,7 @@ def test_a_long_run_keeps_only_what_came_last(monkeypatch, split):
     short = explanation(split, "one-register")
 
     assert texts(short, "lie") == texts(whole, "lie")
-    assert say("long-run").stored() in short.notes
+    assert diagram_sentence("long-run").stored() in short.notes
 
 
 def test_a_long_standstill_still_knows_its_height(monkeypatch):
@@ -320,7 +320,7 @@ def test_of_several_ledgers_the_one_that_split_has_the_diagram(tmp_path):
     assert texts(diagram, "lie")
     pages = [(folder / place / "report.html").read_text() for place in (".", "ledgers/east", "ledgers/west")]
     assert ['id="diagram"' in page for page in pages] == [True, True, False]
-    assert ipchain.explain(result.parts["east"]).notes == (say("why-part").stored(),)
+    assert ipchain.explain(result.parts["east"]).notes == (diagram_sentence("why-part").stored(),)
 
 
 @pytest.mark.slow

@@ -12,7 +12,7 @@ from ipchain.experiment.runner import run
 from ipchain.metrics.identities import Identities, pairs_of
 from ipchain.report.registry_summary import fits_measured, registry_measured
 from ipchain.scenario.describing.explain import describe_votes
-from ipchain.scenario.describing.writer import resolved
+from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import load, parse
 
 WEST = "west: {offices: [EM, MT, EE], governance: {model: weighted, quota: 1/2, weights: {EM: 3, MT: 1, EE: 1}}}"
@@ -93,7 +93,7 @@ def test_a_mistake_is_named_with_its_place(code, pieces):
 )
 def test_follows_is_written_as_it_was_read(follows):
     scenario = scenario_of(link(follows))
-    again, _ = parse(resolved(scenario), "again")
+    again, _ = parse(dump_resolved_yaml(scenario), "again")
     assert again.links[0].follows == scenario.links[0].follows != ()
 
 

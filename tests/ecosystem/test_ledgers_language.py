@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 from two_ledgers import BASE, EXTENDED, FILED, LICENSED, SHOWN, scenario_of, steps, text_of
 
-from ipchain.scenario.describing.writer import resolved
+from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import load, parse
 from ipchain.scenario.parts import ledgers_of
 
@@ -131,7 +131,7 @@ def test_the_resolved_file_is_the_same_scenario():
         "faults: [{after: show, for: 2 s, relay: {link: link-1, what: slow, delay: 3 s}},"
         " {chaos: {count: 2, between: [1 s, 9 s]}, ledger: east}]",
     )
-    again, problems = parse(resolved(scenario), scenario.name)
+    again, problems = parse(dump_resolved_yaml(scenario), scenario.name)
 
     def without_lines(entries):
         return [replace(entry, line=0) for entry in entries]

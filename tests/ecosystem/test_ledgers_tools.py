@@ -14,7 +14,7 @@ from ipchain.api.errors import NoSuchName
 from ipchain.api.export import table
 from ipchain.experiment.comparisons.workers import WorkerPool
 from ipchain.experiment.runner import run
-from ipchain.scenario.describing.writer import resolved
+from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import cells_of, examine, parse
 from ipchain.search.fuzz.campaign import play, variant_of
 from ipchain.search.shrinking.shrink import shrink
@@ -56,7 +56,7 @@ def test_the_resolved_file_of_a_comparison_has_the_same_cells(variants):
     written = ", ".join(f"{key}: {value}" for key, value in variants.items())
     axes = ", ".join(f"{key}: [a{', b' * ('b:' in value)}]" for key, value in variants.items())
     scenario = scenario_of(SHARED, f"variants: {{{written}}}", f"compare: {{axes: {{{axes}}}, seeds: 1-2}}")
-    again, problems = parse(resolved(scenario), scenario.name)
+    again, problems = parse(dump_resolved_yaml(scenario), scenario.name)
 
     assert again is not None, [one.text() for one in problems]
     assert [cell.ledgers for cell in cells_of(again)] == [cell.ledgers for cell in cells_of(scenario)]
@@ -167,7 +167,7 @@ def test_a_load_at_offices_of_both_ledgers_extends_and_moves_rights():
     load = LOAD.format("share: equal, mix: {register: 2, assign: 1, extend: 1, move: 1}, to: [EM, JP]")
     result = ipchain.run(scenario_of("steps: []", load.replace("1/s", "6/s")))
     requests = [row for row in table(result, "packets") if row["kind"] in {"extension", "title"}]
-    again, _ = parse(resolved(result.scenario.value), result.scenario.name)
+    again, _ = parse(dump_resolved_yaml(result.scenario.value), result.scenario.name)
 
     assert result.ok
     assert {(row["sender"], row["kind"]) for row in requests} == set(product(("west", "east"), ("extension", "title")))
@@ -202,7 +202,7 @@ def test_fuzz_adds_faults_to_every_ledger_and_link_of_a_scenario(varied, tmp_pat
     for one in schedules:
         played = play(one)
         assert (played.breaches, "one-title" in played.tested) == ((), True)
-        assert play(parse(resolved(one), one.name)[0]).digest == played.digest
+        assert play(parse(dump_resolved_yaml(one), one.name)[0]).digest == played.digest
 
 
 # ---- what the fuzzer found ----------------------------------------------------------------------

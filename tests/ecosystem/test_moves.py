@@ -15,7 +15,7 @@ from ipchain.metrics.packets import Journeys
 from ipchain.names import SECOND
 from ipchain.report.data.title_places import title_places
 from ipchain.report.summary import TERRITORIAL
-from ipchain.scenario.describing.writer import resolved
+from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import load, parse
 from ipchain.trace import FaultBegan, MembersBelieved, PacketSent, PacketTaken, ProofRefused, TitleShown
 
@@ -343,7 +343,7 @@ def test_the_resolved_file_of_a_move_gives_the_same_trace():
     theft = "{at: 1 s, key: {office: MT, event: stolen}}"
     pieces = (link("notaries", ", heard_within: 1 min"), steps(FILED, MOVED, *released))
     scenario = scenario_of(*pieces, faults(halt("east", "sent"), theft, lying()))
-    again, _ = parse(resolved(scenario), scenario.name)
+    again, _ = parse(dump_resolved_yaml(scenario), scenario.name)
 
     assert ipchain.run(again).digest == ipchain.run(scenario).digest
 

@@ -25,7 +25,7 @@ import ipchain
 from ipchain.api.export import table
 from ipchain.experiment.runner import run
 from ipchain.names import SECOND
-from ipchain.scenario.describing.writer import resolved
+from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import examine, load, parse
 from ipchain.trace import EntryExecuted, MembersBelieved, PacketTaken
 
@@ -130,7 +130,7 @@ def test_the_receiver_lowers_the_number_of_signatures_by_motion():
 
     assert warnings(*pieces) == []
     assert (result.ok, seen(result, PacketTaken)[0][2].signers) == (True, ("EM", "MT"))
-    assert run(parse(resolved(result.scenario), result.scenario.name)[0]).digest == result.digest
+    assert run(parse(dump_resolved_yaml(result.scenario), result.scenario.name)[0]).digest == result.digest
 
 
 def test_more_signatures_make_a_lie_worthless():

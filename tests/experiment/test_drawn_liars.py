@@ -4,7 +4,7 @@ import pytest
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.random_streams import RandomStream
-from ipchain.scenario.completing.guarantees import byzantine_offices, promises
+from ipchain.scenario.completing.guarantees import byzantine_offices, is_within_fault_bound
 from ipchain.search.fuzz.campaign import play
 from ipchain.search.fuzz.schedule import drawn, sometimes_with_liars, with_liars
 from ipchain.search.fuzz.votes import least_members
@@ -20,7 +20,7 @@ def lying(model, seed):
 @pytest.mark.parametrize("model", BEAR_LIARS)
 def test_some_lie_and_never_too_many(model):
     schedules = [lying(model, seed) for seed in range(100)]
-    assert all(byzantine_offices(one) and promises(one) for one in schedules)
+    assert all(byzantine_offices(one) and is_within_fault_bound(one) for one in schedules)
     assert all(MODELS[model].tolerated(least_members(one)) >= 1 for one in schedules), "whoever is expelled"
     ways = {way for one in schedules for fault in one.faults for way in getattr(fault.what, "behaviours", ())}
     assert len(ways) >= 24

@@ -6,7 +6,7 @@ import pytest
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.names import SECOND
-from ipchain.scenario.describing.writer import resolved
+from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import load
 from ipchain.scenario.sections.expectations import Eventually
 from ipchain.search.fuzz.campaign import play, schedule_of
@@ -64,7 +64,7 @@ def test_a_schedule_written_as_a_file_leaves_the_same_trace(model, tmp_path):
     for seed in range(5):
         schedule = drawn(model, seed)
         file = tmp_path / f"{schedule.name}.ipchain.yaml"
-        file.write_text(resolved(schedule), encoding="utf-8")
+        file.write_text(dump_resolved_yaml(schedule), encoding="utf-8")
         assert play(load(file)).digest == play(schedule).digest
 
 

@@ -15,7 +15,7 @@ from ipchain.metrics.coexisting_marks import coexisting_marks
 from ipchain.metrics.licence_conflicts import licence_conflicts
 from ipchain.rights import importing
 from ipchain.rights.acts import ACTS
-from ipchain.scenario.describing.writer import resolved, self_contained
+from ipchain.scenario.describing.writer import dump_resolved_yaml, self_contained
 from ipchain.scenario.loader import examine, load, parse
 from ipchain.trace import EntryExecuted, Requested
 
@@ -165,7 +165,7 @@ def test_a_step_may_name_a_right_by_its_registration_number(written):
 def test_the_resolved_file_loads_to_the_same_holdings_and_offices_get_it_without_files(written, tmp_path):
     hints = 'columns: {words: Mark}, ignore: Designations, statuses: {"a: b": expired}, dates: day-first, owner: "A, B"'
     scenario = load(written(f"holdings: {{GB: {{files: [marks.csv], {hints}, per_entry: 2}}}}\n{DEALINGS}"))
-    (tmp_path / "again.ipchain.yaml").write_text(resolved(scenario))
+    (tmp_path / "again.ipchain.yaml").write_text(dump_resolved_yaml(scenario))
     assert load(tmp_path / "again.ipchain.yaml").holdings == scenario.holdings
     alone, _ = parse(self_contained(scenario), "alone")
     assert [replace(step, line=0) for step in alone.steps] == [replace(step, line=0) for step in scenario.steps]

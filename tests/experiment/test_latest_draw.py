@@ -9,7 +9,7 @@ from ipchain.cli import fuzz as command
 from ipchain.cli.app import main
 from ipchain.rights.clauses import EDITION_2026, NEWEST_EDITION
 from ipchain.scenario.data.law_editions import profiles_under
-from ipchain.scenario.describing.writer import resolved
+from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
 from ipchain.search.fuzz.campaign import Breach, play_for, schedule_of
 from ipchain.search.fuzz.schedule import drawn_history
@@ -44,7 +44,7 @@ def test_a_find_and_the_record_name_their_draw(options, draw, tmp_path, monkeypa
 @pytest.mark.parametrize(("model", "seed"), [("authority", 1), ("hub", 37)], ids=["stated homes", "a term of decades"])
 def test_a_schedule_has_the_same_steps_as_its_file(model, seed):
     schedule = schedule_of(model, seed)
-    written, problems = parse(resolved(schedule), schedule.name)
+    written, problems = parse(dump_resolved_yaml(schedule), schedule.name)
 
     assert written is not None, problems
     assert [step.act for step in written.steps] == [step.act for step in schedule.steps]

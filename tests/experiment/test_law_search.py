@@ -14,7 +14,7 @@ from ipchain.experiment.runner import run
 from ipchain.rights import dealing
 from ipchain.rights.right import plain
 from ipchain.rights.royalties import balance
-from ipchain.scenario.describing.writer import resolved
+from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import load, parse
 from ipchain.search.fuzz import campaign
 from ipchain.search.fuzz.campaign import play
@@ -50,7 +50,7 @@ def rulings(events):
 @pytest.mark.parametrize("seed", range(3))
 def test_the_file_of_a_story_gets_the_same_rulings_with_consensus(seed):
     story = drawn_story(seed)
-    written, problems = parse(resolved(story), story.name)
+    written, problems = parse(dump_resolved_yaml(story), story.name)
     assert written is not None, problems
 
     assert rulings(events_of(story)) == rulings(event for _, event in run(written, measured=False).trace)

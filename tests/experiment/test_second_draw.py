@@ -12,7 +12,7 @@ from ipchain.cli.app import main
 from ipchain.errors import ComputerError
 from ipchain.names import SECOND
 from ipchain.office.mempool import Mempool
-from ipchain.scenario.describing.writer import resolved
+from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
 from ipchain.scenario.sections.steps import OUTCOMES
 from ipchain.search.fuzz.campaign import play, schedule_of, variant_of
@@ -31,7 +31,7 @@ def test_the_third_draw_changes_only_the_schedules_with_a_story():
     assert not any(office.legal.since_2027 for second, _ in pairs for office in second.offices)
     assert {one.law for one in told} == {"2027-01"}
     for one in told[:4]:
-        written, problems = parse(resolved(one), one.name)
+        written, problems = parse(dump_resolved_yaml(one), one.name)
         assert written is not None, problems
         assert play(written).digest == play(one).digest
 
@@ -68,7 +68,7 @@ def test_a_variant_is_a_valid_scenario_whose_storm_ends_in_time(model, seed):
     assert (variant.seed, variant.steps, variant.consensus) == (parent.seed, parent.steps, parent.consensus)
     assert variant.faults != parent.faults
     assert all(one.from_us + one.for_us < healed_us for one in variant.faults if one not in parent.faults)
-    assert parse(resolved(variant), variant.name)[0] is not None
+    assert parse(dump_resolved_yaml(variant), variant.name)[0] is not None
 
 
 def test_a_variant_of_a_scenario_keeps_the_faults_of_its_file():

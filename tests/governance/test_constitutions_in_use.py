@@ -22,7 +22,7 @@ from ipchain.governance.game import blocking_game, game_of, rival_groups
 from ipchain.governance.motions import ChangeRules, Motion, decode_act, encode_act
 from ipchain.governance.power import fewest_to_decide, power_of
 from ipchain.scenario.describing.vote_forecast import forecast_votes, power_facts
-from ipchain.scenario.describing.writer import resolved
+from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import load, parse
 from ipchain.trace import MotionDecided
 
@@ -122,7 +122,7 @@ def test_an_amendment_keeps_the_quorum_unless_it_names_another(tmp_path, becomes
     assert result.ask("decision", "later").value == outcome
     assert result.ok
     again = tmp_path / "again.ipchain.yaml"
-    again.write_text(resolved(load(path)))
+    again.write_text(dump_resolved_yaml(load(path)))
     assert load(again).governance == load(path).governance
     assert [step.act for step in load(again).steps] == [step.act for step in load(path).steps]
     motion = Motion("change", load(path).steps[0].act.content)

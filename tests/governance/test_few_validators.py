@@ -20,9 +20,9 @@ from ipchain.interop.certificate import ISSUER_UNKNOWN, NOT_PROVEN, VOUCHER_WRON
 from ipchain.interop.certificate_file import read_certificate
 from ipchain.interop.consortium_keys import SIGNER_CHANGED, fault_of, keys_text
 from ipchain.node.keys import consortium_of
-from ipchain.scenario.completing.guarantees import byzantine_offices, promises
+from ipchain.scenario.completing.guarantees import byzantine_offices, is_within_fault_bound
 from ipchain.scenario.data.offices import ALL_INVENTED_CODES
-from ipchain.scenario.describing.writer import resolved
+from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
 from ipchain.search.fuzz.campaign import play, schedule_of
 from ipchain.trace import BlockCommitted, CertificateChecked, MembersListed, PacketTaken, Sent, StepDecided
@@ -145,7 +145,7 @@ def test_the_hub_is_the_first_validator_unless_another_is_named():
 @pytest.mark.parametrize("model", ["raft", "pbft"])
 def test_the_written_scenario_has_the_same_members(model, members):
     scenario = story(model, filing("one", 1, "EM"), members)
-    again = loaded(resolved(scenario))
+    again = loaded(dump_resolved_yaml(scenario))
 
     assert (again.governance, again.consensus) == (scenario.governance, scenario.consensus)
 
@@ -203,8 +203,8 @@ def test_liars_without_a_seat_do_not_count_against_the_validators():
         faults = (f"{{at: 0 s, for: 5 s, byzantine: {{office: {one}, behaviour: equivocate}}}}" for one in liars)
         return among("pbft", 4, 7, f"duration: 6 s\nfaults: [{', '.join(faults)}]")
 
-    assert promises(with_liars("QN", "QQ", "QR"))
-    assert not promises(with_liars("QN", "QO"))
+    assert is_within_fault_bound(with_liars("QN", "QQ", "QR"))
+    assert not is_within_fault_bound(with_liars("QN", "QO"))
 
 
 # ---- certificate files --------------------------------------------------------------------------
@@ -214,7 +214,7 @@ def test_liars_without_a_seat_do_not_count_against_the_validators():
 @pytest.mark.parametrize("model", SIX)
 def test_a_member_without_a_seat_writes_a_certificate_that_verifies(model, tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
-    (tmp_path / "few.ipchain.yaml").write_text(resolved(story(model, CERTIFIED, seconds=5)))
+    (tmp_path / "few.ipchain.yaml").write_text(dump_resolved_yaml(story(model, CERTIFIED, seconds=5)))
 
     assert main(["certify", "few.ipchain.yaml", "--right", "mark"]) == 0
     (keys,) = tmp_path.rglob("*.keys.json")
@@ -292,7 +292,7 @@ def test_a_link_is_signed_by_the_validators_or_the_notaries_whoever_else_leaves(
 @pytest.mark.slow
 def test_the_reports_count_votes_among_all_and_failures_among_the_validators(tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
-    (tmp_path / "few.ipchain.yaml").write_text(resolved(story("pbft", CERTIFIED, seconds=5)))
+    (tmp_path / "few.ipchain.yaml").write_text(dump_resolved_yaml(story("pbft", CERTIFIED, seconds=5)))
 
     for verb in ("explain", "run"):
         assert main([verb, "few.ipchain.yaml"]) == 0
@@ -328,7 +328,7 @@ def test_only_the_fifth_draw_has_members_that_do_not_order_and_they_raise_no_ala
 
     assert not old.governance.constitution.non_validators
     assert new.governance.constitution.other_members
-    assert loaded(resolved(new)).governance == new.governance
+    assert loaded(dump_resolved_yaml(new)).governance == new.governance
     assert play(new).broken == ()
 
 

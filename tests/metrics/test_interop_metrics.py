@@ -15,7 +15,7 @@ from ipchain.experiment.runner import run
 from ipchain.metrics import interop_metrics, interoperability
 from ipchain.report.data.run import collect_run_data
 from ipchain.report.figure_columns import new_ones_last
-from ipchain.scenario.describing.writer import resolved
+from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
 from ipchain.scenario.sections.expectations import Limit
 
@@ -206,7 +206,7 @@ def test_a_modifier_that_cannot_apply_is_refused(expectation, message):
 
 def test_a_negative_bound_survives_the_resolved_file():
     scenario = read(IDLE + "expect: [{limit: {metric: status_agreement, stat: mean, between: [-1, -0.25]}}]")
-    again, problems = parse(resolved(scenario), "resolved.ipchain.yaml")
+    again, problems = parse(dump_resolved_yaml(scenario), "resolved.ipchain.yaml")
     assert again is not None, problems
     assert again.expect[0].check == Limit("status_agreement", "mean", low=Fraction(-1), high=Fraction(-1, 4))
 

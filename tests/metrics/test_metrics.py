@@ -8,7 +8,7 @@ from hypothesis import strategies as st
 
 import ipchain
 from ipchain.metrics.entries import Entries, longest_lag_us
-from ipchain.metrics.metric import Cut, Sample, chosen, length, of_samples, overlap, statistic
+from ipchain.metrics.metric import Sample, SampleFilter, chosen, length, of_samples, overlap, statistic
 from ipchain.metrics.table import gauge as gauge_named
 from ipchain.names import SECOND
 from ipchain.trace import (
@@ -128,14 +128,14 @@ class TestSamples:
     SAMPLES = (Sample(5, 8, 3, "register", "EM"), Sample(9, 15, 6, "assign", "AU"))
 
     def test_a_sample_belongs_where_it_began_and_whole_ones_where_they_lie(self):
-        assert chosen(self.SAMPLES, Cut([(0, 10)], 99)) == [3, 6]
-        assert chosen(self.SAMPLES, Cut([(0, 10)], 99, whole=True)) == [3]
-        assert chosen(self.SAMPLES, Cut([(0, 5)], 99)) == []
-        assert chosen(self.SAMPLES, Cut([(5, 6)], 99)) == [3]
+        assert chosen(self.SAMPLES, SampleFilter([(0, 10)], 99)) == [3, 6]
+        assert chosen(self.SAMPLES, SampleFilter([(0, 10)], 99, whole=True)) == [3]
+        assert chosen(self.SAMPLES, SampleFilter([(0, 5)], 99)) == []
+        assert chosen(self.SAMPLES, SampleFilter([(5, 6)], 99)) == [3]
 
     def test_verb_and_office_narrow(self):
-        assert chosen(self.SAMPLES, Cut([(0, 10)], 99, verb="assign")) == [6]
-        assert chosen(self.SAMPLES, Cut([(0, 10)], 99, office="EM")) == [3]
+        assert chosen(self.SAMPLES, SampleFilter([(0, 10)], 99, verb="assign")) == [6]
+        assert chosen(self.SAMPLES, SampleFilter([(0, 10)], 99, office="EM")) == [3]
 
     def test_lengths(self):
         assert length([(0, 5), (7, 8)]) == 6

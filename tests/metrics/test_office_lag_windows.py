@@ -6,7 +6,7 @@ from random import Random
 import pytest
 
 from ipchain.metrics.entries import Entries, office_lag
-from ipchain.metrics.metric import Cut
+from ipchain.metrics.metric import SampleFilter
 
 END = 60
 
@@ -25,5 +25,5 @@ def test_the_lag_inside_windows_is_that_of_their_moments(seed):
         for now in range(first, last)
     ]
 
-    assert office_lag(entries, "mean", Cut(windows, END))[0] == Fraction(sum(lags), len(lags))
-    assert office_lag(entries, "max", Cut(windows, END))[0] == max(lags)
+    assert office_lag(entries, "mean", SampleFilter(windows, END))[0] == Fraction(sum(lags), len(lags))
+    assert office_lag(entries, "max", SampleFilter(windows, END))[0] == max(lags)

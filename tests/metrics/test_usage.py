@@ -17,9 +17,9 @@ from ipchain.report.data.run import collect_run_data
 from ipchain.report.document.blocks import Table
 from ipchain.report.office_tables import offices_table
 from ipchain.report.page import costs
-from ipchain.report.page.words import Words
-from ipchain.report.page.writer import Writer
-from ipchain.scenario.describing.writer import resolved
+from ipchain.report.page.words import Localizer
+from ipchain.report.page.writer import SectionLocalizer
+from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.files import ScenarioText
 from ipchain.scenario.loader import load_text
 from ipchain.scenario.sections.metric_words import PAID
@@ -130,7 +130,7 @@ def test_a_corrected_unit_keeps_its_year():
 
 def test_yearly_rates_and_amounts_are_written_as_they_are_read():
     scenario = loaded(FOUR + LOAD.replace("1 / s", "160000 / year") + limits("below: 1.5 TB / year"))
-    again = loaded(resolved(scenario))
+    again = loaded(dump_resolved_yaml(scenario))
     assert again.load[0].rate == Fraction(160_000 * SECOND, YEAR)
     assert again.load[0].size_bytes == 2_000
     assert again.expect[0].check == scenario.expect[0].check
@@ -212,13 +212,13 @@ load: [{register: {kind: trade-mark}, rate: 1 / s, at_offices: [QR], size: 2 KB,
 def test_the_page_and_the_table_of_offices_show_what_each_pays(busy):
     table = offices_table(RunFacts(busy))
     data = collect_run_data(busy)
-    shown = next(block for block in costs.blocks(data, Writer("en", "costs")) if isinstance(block, Table))
+    shown = next(block for block in costs.blocks(data, SectionLocalizer("en", "costs")) if isinstance(block, Table))
 
     for name in PAID:
         place = [column.name for column in table.columns].index(name)
         assert {row[0]: row[place] for row in table.rows} == measured(busy)[name].detail
     assert [len(row) for row in shown.rows] == [4] * 4
-    assert Words("en").size(measured(busy)["traffic_per_year"].detail["QM"].numerator) == shown.rows[0][2][0]
+    assert Localizer("en").size(measured(busy)["traffic_per_year"].detail["QM"].numerator) == shown.rows[0][2][0]
 
 
 @pytest.mark.slow

@@ -9,7 +9,7 @@ from ipchain.ledger import merkle
 from ipchain.ledger.digest_set import DigestSet
 from ipchain.ledger.key_registry import KEY_REPLACED, KEY_REVOKED, KeyRegistry
 from ipchain.rights.lifecycle import PHASE, Event, Phase
-from ipchain.rights.parts import Part
+from ipchain.rights.parts import RegisterPart
 from ipchain.rights.register import UsedNumbers
 from ipchain.rights.title import Title
 
@@ -51,7 +51,7 @@ MUTANTS = (
     Mutant("m93", "entries count under a key that was revoked", "textbook", ("keys-end-in-time",),
            around(KeyRegistry, "fault", _ended_keys_count), ("raft", "pbft"), judge="thieves"),
     Mutant("m95", "a right that has ended can still be sold", "textbook", REGISTER,
-           around(Part, "allows", _lapsed_rights_are_sold), judge="entries"),
+           around(RegisterPart, "allows", _lapsed_rights_are_sold), judge="entries"),
     Mutant("m96", "the hash of an entry is made like that of two others", "RFC 6962, section 2.1", PROOFS,
            put(merkle, "_LEAF", merkle._NODE), judge="forgeries"),
     # The list has packets and clients between ledgers, which are not here. In their place: what certificates are for.

@@ -4,7 +4,7 @@ import pytest
 from fresh_mutants import BY_ID
 from history_mutants import MOST_SEEDS, MUTANTS, first_finding
 
-from ipchain.scenario.describing.writer import resolved
+from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import load
 from ipchain.search.fuzz.campaign import play, schedule_of
 from ipchain.search.fuzz.schedule import drawn, drawn_history, sometimes_with_history
@@ -76,7 +76,7 @@ def test_a_history_written_as_a_file_leaves_the_same_trace(tmp_path):
     assert len(by_start) >= 5
     for schedule in by_start.values():
         file = tmp_path / f"{schedule.name}.ipchain.yaml"
-        file.write_text(resolved(schedule), encoding="utf-8")
+        file.write_text(dump_resolved_yaml(schedule), encoding="utf-8")
         assert play(load(file)).digest == play(schedule).digest
 
 

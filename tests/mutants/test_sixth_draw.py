@@ -5,7 +5,7 @@ from mutant import edited
 
 from ipchain.consensus.hotstuff.recovery import recover
 from ipchain.rights import challenges
-from ipchain.scenario.describing.writer import resolved
+from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
 from ipchain.search.fuzz.campaign import play, play_for, schedule_of
 from ipchain.search.fuzz.law import events_of
@@ -56,7 +56,7 @@ def test_parties_without_title_try_every_dealing():
 @pytest.mark.parametrize("model", ["raft", "pbft", "hotstuff", "tendermint", "authority"])
 def test_changes_of_leader_hold_and_repeat_from_their_file(model):
     schedule = next(filter(None, (sometimes_with_leader_changes(model, seed) for seed in range(100))))
-    written, problems = parse(resolved(schedule), schedule.name)
+    written, problems = parse(dump_resolved_yaml(schedule), schedule.name)
 
     assert written is not None, problems
     assert (play(written).digest, ()) == ((played := play(schedule)).digest, played.broken)

@@ -17,7 +17,7 @@ from test_erasure import having
 from ipchain.cli.app import main
 from ipchain.cli.exit_codes import Exit
 from ipchain.encoding import encode
-from ipchain.identity.confidential import Held, Opening
+from ipchain.identity.confidential import DepositContents, Opening
 from ipchain.node import deposit_checks
 from ipchain.node.deposit_checks import DepositChecks
 from ipchain.node.node import Node
@@ -218,7 +218,7 @@ def restored(folder, deposits, ledger_bytes=0):
     with closing(sqlite3.connect(folder / "copy.db")) as backup, backup:
         backup.execute("PRAGMA secure_delete=OFF")
         for number in range(2 * deposits):
-            key, held = ("EM", f"d{number}"), Held(Opening("canary " * (1 + number * 37 % 280), bytes(32)))
+            key, held = ("EM", f"d{number}"), DepositContents(Opening("canary " * (1 + number * 37 % 280), bytes(32)))
             backup.execute("INSERT INTO facts VALUES (?, ?)", (vault._name_of(key), encode((key, held))))
         for number in range(deposits, 2 * deposits):
             backup.execute("DELETE FROM facts WHERE name = ?", (vault._name_of(("EM", f"d{number}")),))

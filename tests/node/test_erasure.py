@@ -13,7 +13,7 @@ from storage_cases import IDENTITY, LIMITS
 
 from ipchain.cli.app import main
 from ipchain.cli.exit_codes import Exit
-from ipchain.identity.confidential import Held, Opening
+from ipchain.identity.confidential import DepositContents, Opening
 from ipchain.names import MINUTE
 from ipchain.node.clock import RunClock
 from ipchain.node.node import Node
@@ -126,7 +126,7 @@ async def test_an_erased_text_is_in_no_file_of_any_office_also_after_a_restore(t
         network.processes["EM"].terminate()
         assert await asyncio.to_thread(network.processes["EM"].wait, PATIENCE_S) == 0
         # A crash between storing a text and signing its entry leaves such a file.
-        FolderVault(FolderOnDisk(network.data("EM")))["EM", "never-signed"] = Held(Opening(TEXT, bytes(32)))
+        FolderVault(FolderOnDisk(network.data("EM")))["EM", "never-signed"] = DepositContents(Opening(TEXT, bytes(32)))
         start("EM")
         async with network.client("EM") as caller:
             await caller.hand_in(datetime.now(UTC).date(), "afterwards", mark(1))
@@ -178,7 +178,7 @@ async def test_an_idle_office_erases_by_its_own_clock_once_a_peer_has_confirmed_
 def backed_up(tmp_path):
     """The file of a backup that carries a text."""
     create_store(tmp_path / "data", IDENTITY, limits=LIMITS)
-    FolderVault(FolderOnDisk(tmp_path / "data"))["EM", "recipe"] = Held(Opening(TEXT, bytes(32)))
+    FolderVault(FolderOnDisk(tmp_path / "data"))["EM", "recipe"] = DepositContents(Opening(TEXT, bytes(32)))
     store = open_store(tmp_path / "data", IDENTITY, limits=LIMITS).store
     store.append([StoredRecord("safety", b"a record that rots")])
     store.backup(tmp_path / "copy.db")
@@ -216,7 +216,7 @@ def test_a_full_disk_at_the_first_start_of_a_restored_store_leaves_no_text_as_ev
 def test_a_file_is_overwritten_before_it_is_removed_and_a_damaged_one_is_erased_too(tmp_path):
     (tmp_path / "data").mkdir()
     vault = FolderVault(FolderOnDisk(tmp_path / "data"))
-    vault["EM", "recipe"] = Held(Opening(TEXT, bytes(32)))
+    vault["EM", "recipe"] = DepositContents(Opening(TEXT, bytes(32)))
     (file,) = (tmp_path / "data").iterdir()
     (tmp_path / "same-blocks").hardlink_to(file)
     with file.open("r+b") as damaged:

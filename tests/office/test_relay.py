@@ -9,7 +9,7 @@ from ipchain.node.wire.frame import MOST_PAYLOAD_BYTES
 from ipchain.office.config import RETRANSMIT_AFTER_US as PERIOD_US
 from ipchain.office.messages import Relay
 from ipchain.office.relay import RELAY_AT_MOST, RELAY_TIMER, WINDOW_TIMER
-from ipchain.scenario.describing.writer import resolved
+from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
 
 WINDOW_US = 50_000
@@ -142,4 +142,4 @@ def test_the_window_of_a_scenario_is_kept_in_its_resolved_form(written, window_u
     text = f"ipchain: 1\ntitle: T\nduration: 1 s\noffices: [EM, JP, US]\nconsensus: {{model: hub{written}}}\n"
     scenario, _ = parse(text, "t")
     assert scenario.consensus.relay_window_us == window_us
-    assert parse(resolved(scenario), "t")[0].consensus == scenario.consensus
+    assert parse(dump_resolved_yaml(scenario), "t")[0].consensus == scenario.consensus

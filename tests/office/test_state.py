@@ -4,7 +4,7 @@ import pytest
 from office_harness import DAY, OFFICES, PROFILES, A, B, C, batch, filing
 
 from ipchain.governance.constitution import Constitution
-from ipchain.governance.council import Decided, Enacted
+from ipchain.governance.council import Enacted, MotionClosed
 from ipchain.governance.electorate import Rule
 from ipchain.governance.motions import Ballot, Close, Motion, ReadmitOffice, SuspendOffice, Upgrade
 from ipchain.identity.keys import IdealSignatures
@@ -152,7 +152,7 @@ def test_the_root_moves_when_a_vote_ends_by_time_alone(ledger):
     before = ledger.state.root
     _, (decided,) = ledger.block(at=60 * SECOND)
 
-    assert isinstance(decided, Decided)
+    assert isinstance(decided, MotionClosed)
     assert ledger.state.root != before
 
 

@@ -1,7 +1,8 @@
 """The schedules that `ipchain fuzz --draw N` promises. `make.py` stores their texts."""
 
 from ipchain.experiment.fuzz.campaign import schedule_of
-from ipchain.scenario.describing.writer import resolved
+
+from ipchain.scenario.describing.writer import dump_resolved_yaml
 
 DRAWS = range(1, 7)
 MODELS = ("raft", "pbft", "hotstuff", "tendermint", "authority", "hub")
@@ -22,4 +23,7 @@ def list_schedules(draw):
 def generate(draw, target, seed, byzantine):
     """Return the text of a schedule, and the register files that it imports."""
     schedule = schedule_of(target, seed, liars=byzantine, draw=draw)
-    return {"text": resolved(schedule), "files": {name: content.decode() for name, content in schedule.beside}}
+    return {
+        "text": dump_resolved_yaml(schedule),
+        "files": {name: content.decode() for name, content in schedule.beside},
+    }

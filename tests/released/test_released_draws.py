@@ -8,7 +8,7 @@ import pytest
 from draws import DRAWS, generate, list_schedules
 from releases import RELEASED
 
-from ipchain.scenario.describing.writer import resolved
+from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.files import ScenarioText
 from ipchain.scenario.loader import load_text
 
@@ -22,7 +22,7 @@ def normalise(schedule):
     """Load the text and write it again without remarks, so that a new key or layout of the writer is no difference."""
     files = tuple((name, content.encode()) for name, content in schedule["files"].items())
     scenario = load_text(ScenarioText("schedule", "schedule", schedule["text"].encode(), files))
-    return re.sub(r" +# .*", "", resolved(scenario)).splitlines(), files
+    return re.sub(r" +# .*", "", dump_resolved_yaml(scenario)).splitlines(), files
 
 
 @pytest.mark.parametrize("every", [13, pytest.param(1, marks=pytest.mark.slow)], ids=["sample", "all"])

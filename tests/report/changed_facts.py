@@ -6,7 +6,7 @@ from first_line_model import printed, tag_of, unit_of
 from legal_model import day_of
 
 from ipchain.sentences.catalogue import ENGLISH, template
-from ipchain.sentences.clauses import day, plain, reason, say
+from ipchain.sentences.clauses import answer_clause, format_date, make_literal_clause, reason
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.sentence import Section, Sentence
 
@@ -22,16 +22,16 @@ def changed(run, fact, is_time=False):
         step = unit_of(fact) if is_time else 1
         yield from (fact + step, fact - step)
     elif isinstance(fact, LocalizedText):
-        yield plain(f"not {fact.en}").stored()
+        yield make_literal_clause(f"not {fact.en}").stored()
     elif not isinstance(fact, Sentence):
         others = (*run.steps, *(step.deal for step in run.steps.values() if step.deal), *_STATES)
         yield from [one for one in dict.fromkeys(others) if one != fact and (one in _STATES) == (fact in _STATES)]
     elif fact.key == "date":
-        yield from (day(day_of(fact) + timedelta(days=days)) for days in (1, -1))
+        yield from (format_date(day_of(fact) + timedelta(days=days)) for days in (1, -1))
     elif (
         fact.key == "plain" and isinstance(fact.facts["text"], LocalizedText) and not tag_of(fact) and fact[0].isdigit()
     ):
-        yield plain(f"1{fact}")
+        yield make_literal_clause(f"1{fact}")
     elif fact.key == "plain" and tag_of(fact) != "step":
         yield from (one for one in _names(run, tag_of(fact)) if one.facts.get(tag_of(fact), one) != _code(fact))
     else:
@@ -55,4 +55,4 @@ def _names(run, tag):
         "party": {one.id: one.name for one in run.scenario.parties},
         "right": {step.right: f'"{step.right}"' for step in run.steps.values() if step.verb == "register"},
     }
-    return (say("plain", text=text, **{tag: code}) for code, text in names[tag].items())
+    return (answer_clause("plain", text=text, **{tag: code}) for code, text in names[tag].items())

@@ -15,7 +15,7 @@ from ipchain.report.data.latency import gather_latency
 from ipchain.report.data.leaders import gather_leaders
 from ipchain.report.data.messages import gather_messages
 from ipchain.report.data.throughput import gather_throughput
-from ipchain.report.page.words import Words
+from ipchain.report.page.words import Localizer
 from ipchain.scenario.loader import load, parse
 
 SPLIT = """\
@@ -100,4 +100,4 @@ def charts(played, words):
 
 @cache
 def charts_of(name, language="en"):
-    return charts(result(name), Words(language))
+    return charts(result(name), Localizer(language))

@@ -26,7 +26,7 @@ from ipchain.scenario.completing.questions import questions_of
 from ipchain.scenario.loader import question_of
 from ipchain.scenario.sections.questions import question_data
 from ipchain.sentences import clauses, sentence
-from ipchain.sentences.clauses import ask, dated
+from ipchain.sentences.clauses import dated, question_clause
 
 
 def clauses_of(run):
@@ -202,7 +202,9 @@ def _changed_by_splitting(one, two, seen):
 
 
 def _yes_by_the_title(run, question):
-    return structs.replace(reply_to(run, question), answer=ask("no" if "not" in run.scenario.title else "yes"))
+    return structs.replace(
+        reply_to(run, question), answer=question_clause("no" if "not" in run.scenario.title else "yes")
+    )
 
 
 def _reading(kind, changed):
@@ -216,7 +218,9 @@ def _answering(kind, wrong, right):
 
     def changed(read, run, question):
         reply = read(run, question)
-        return structs.replace(reply, value=wrong[0], answer=ask(wrong[1])) if reply.value == right else reply
+        return (
+            structs.replace(reply, value=wrong[0], answer=question_clause(wrong[1])) if reply.value == right else reply
+        )
 
     return _reading(kind, changed)
 
@@ -273,7 +277,7 @@ longer, rivals are overlooked, a refused mark is safe, an end is not told from n
 
 WRONG_WORDS = {
     "as-of-ignored": lambda: patch.object(RunFacts, "as_of", lambda run, _: run),
-    "day-misprinted": lambda: patch.object(on_rights, "day", lambda on: clauses.day(on.replace(day=1))),
+    "day-misprinted": lambda: patch.object(on_rights, "format_date", lambda on: clauses.format_date(on.replace(day=1))),
     "no-for-yes-in-chinese": lambda: patch.object(sentence, "find", _in_chinese),
 }
 """Mistakes between the question and the reader, and between the value and the print."""

@@ -30,7 +30,7 @@ from ipchain.report.github import annotations
 from ipchain.report.junit import Suite, junit
 from ipchain.report.markdown import first_lines, sheet, sheets
 from ipchain.report.page.verdict import answered
-from ipchain.report.page.writer import Writer
+from ipchain.report.page.writer import SectionLocalizer
 from ipchain.report.result_folder import ResultFolder
 from ipchain.report.run_files import file_run
 from ipchain.report.summary import made_from, summarise
@@ -39,7 +39,7 @@ from ipchain.scenario.completing.questions import questions_of
 from ipchain.scenario.loader import load, parse
 from ipchain.search.fuzz.schedule import drawn
 from ipchain.sentences.catalogue import section
-from ipchain.sentences.clauses import plain, rounded
+from ipchain.sentences.clauses import make_literal_clause, round_duration
 from ipchain.sentences.sentence import PLACEHOLDER
 from ipchain.sentences.visible_text import as_json
 from ipchain.testing.answers import properties
@@ -244,8 +244,8 @@ def test_a_live_run_has_an_answer():
 
 @pytest.mark.parametrize("time_us", [0, 7, 1_049, 99_999, 1_117_000, 9_951_000, 59_400_000, 122_178_000])
 def test_a_bound_is_never_rounded_down(time_us):
-    assert time_us <= rounded(time_us, up=True) <= time_us * 1.1
-    assert abs(rounded(time_us) - time_us) <= time_us / 20
+    assert time_us <= round_duration(time_us, up=True) <= time_us * 1.1
+    assert abs(round_duration(time_us) - time_us) <= time_us / 20
 
 
 # ---- a register that failed ----------------------------------------------------------------------
@@ -359,15 +359,18 @@ def test_grounds_after_the_second_unfold_on_the_page_and_in_markdown():
 
 def test_a_remark_that_stands_among_the_first_grounds_is_not_repeated():
     answer = without_causes(played(FILED + SELLS))
-    dated, other = plain(f"As of today, {answer.law.en}").stored(), plain("Something else.").stored()
+    dated, other = (
+        make_literal_clause(f"As of today, {answer.law.en}").stored(),
+        make_literal_clause("Something else.").stored(),
+    )
 
     assert layout_of(msgspec.structs.replace(answer, remarks=(dated, other))).remarks == (other,)
 
 
 def test_an_answer_of_an_earlier_release_keeps_its_sentences_and_its_law():
     summary = shown(played(FILED + SELLS)).summary
-    old = msgspec.structs.replace(summary.answer, questions=(), sentences=(plain("All agree.").stored(),))
-    top = answered(old, None, "title", "story", Writer("en", "verdict"), ())
+    old = msgspec.structs.replace(summary.answer, questions=(), sentences=(make_literal_clause("All agree.").stored(),))
+    top = answered(old, None, "title", "story", SectionLocalizer("en", "verdict"), ())
 
     assert (top.answer, top.asked, top.beside[0]) == (("All agree.",), [], ("In law", old.law.en))
     assert list(first_lines(old)) == [(True, "All agree."), (False, f"Law: {old.law.en}")]
@@ -425,7 +428,9 @@ def test_the_oracle_catches_a_planted_falsehood(name, true, false):
     assert [one for one in falsehoods(result, wrong) if "figures" not in one]
 
 
-@pytest.mark.parametrize("change", [{"register": "whole"}, {"expected": plain("As expected").stored()}, {"steps": ()}])
+@pytest.mark.parametrize(
+    "change", [{"register": "whole"}, {"expected": make_literal_clause("As expected").stored()}, {"steps": ()}]
+)
 def test_the_oracle_catches_a_hidden_failure(change):
     result = played(EXPECTED_SPLIT)
     found = falsehoods(result, msgspec.structs.replace(answer_of(RunFacts(result)), **change))

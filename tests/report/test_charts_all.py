@@ -15,7 +15,7 @@ from ipchain.report.charts.svg import DESKTOP, PHONE
 from ipchain.report.data.lag import gather_lag
 from ipchain.report.data.messages import gather_messages
 from ipchain.report.data.series import Band
-from ipchain.report.page.words import Words
+from ipchain.report.page.words import Localizer
 
 RUNS = ("split", "crash", "empty", "many")
 EVERY = [(name, language, place) for name in RUNS for language in ("en", "zh") for place in range(9)]
@@ -55,7 +55,7 @@ def test_a_chart_has_a_title_a_finding_and_a_table_as_wide_as_its_head(name, lan
 
 @pytest.mark.parametrize("name", RUNS)
 def test_equal_runs_give_equal_bytes(name):
-    assert charts(result(name), Words("en")) == charts_of(name, "en")
+    assert charts(result(name), Localizer("en")) == charts_of(name, "en")
 
 
 @pytest.mark.parametrize("name", RUNS)
@@ -83,7 +83,7 @@ def test_names_with_markup_and_escapes_are_text_in_every_chart():
         bands=nasty.bands,
         offices=tuple(msgspec.structs.replace(one, office=OfficeId(HOSTILE)) for one in lag.offices),
     )
-    words = Words("en")
+    words = Localizer("en")
     for figure in (space_time(nasty, words), lag_in_entries(lag, words)):
         tags = {one.tag.split("}")[1] for one in parsed(figure).iter()}
         assert tags <= {"svg", "title", "desc", "g", "path", "rect", "text"}

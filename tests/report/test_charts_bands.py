@@ -18,7 +18,7 @@ from ipchain.report.data.lag import gather_lag
 from ipchain.report.data.latency import gather_latency
 from ipchain.report.data.messages import ARRIVED, gather_messages
 from ipchain.report.data.series import Band
-from ipchain.report.page.words import Words
+from ipchain.report.page.words import Localizer
 
 OVER_TIME = (0, 1, 4, 5, 6)
 """Charts whose axis is the whole run, by their place in `charts`."""
@@ -51,9 +51,9 @@ def test_the_check_finds_a_band_that_is_shifted_by_a_second():
     lag = gather_lag(RunFacts(result("split")))
     (band,) = lag.bands
     shifted = Band(band.fault, band.kind, band.since_us + 1_000_000, band.until_us + 1_000_000)
-    assert is_where_the_fault_was(lag_in_entries(lag, Words("en")), result("split"))
+    assert is_where_the_fault_was(lag_in_entries(lag, Localizer("en")), result("split"))
     planted = msgspec.structs.replace(lag, bands=(shifted,))
-    assert not is_where_the_fault_was(lag_in_entries(planted, Words("en")), result("split"))
+    assert not is_where_the_fault_was(lag_in_entries(planted, Localizer("en")), result("split"))
 
 
 def test_every_request_is_a_point_of_the_drawing():
@@ -80,7 +80,7 @@ def test_the_curve_of_all_requests_rises_from_none_to_all_at_the_right_times():
 def test_every_message_of_the_window_is_an_arrow_and_every_lost_one_has_a_cross():
     for name in ("split", "crash"):
         run = gather_messages(RunFacts(result(name)))
-        figure = space_time(run, Words("en"))
+        figure = space_time(run, Localizer("en"))
         sent = sent_inside(run)
         shafts = [one for series in range(8) for one in elements(figure, "path", f"thin s{series}")]
         assert sum(one.get("d").count("M") for one in shafts) == len(sent)
@@ -102,8 +102,8 @@ def test_the_finding_about_lag_names_the_office_the_fault_and_the_time_to_catch_
     after = worst.level_again_us - lag.bands[0].until_us
     assert worst.office == "AU"
     assert after > 0
-    later = Words("en").length(after)
-    assert lag_in_entries(lag, Words("en")).finding == (
+    later = Localizer("en").length(after)
+    assert lag_in_entries(lag, Localizer("en")).finding == (
         wording("charts.lag_caught_up", office="AU", behind=f"{worst.most} entries", fault="cut", after=later)
     )
 
@@ -122,7 +122,7 @@ def test_a_fault_is_not_blamed_for_a_lag_that_was_as_great_without_it():
 
 
 def test_the_table_of_lag_has_the_figures_of_its_offices():
-    lag, words = gather_lag(RunFacts(result("split"))), Words("en")
+    lag, words = gather_lag(RunFacts(result("split"))), Localizer("en")
     for one, row in zip(lag.offices, charts_of("split")[0].table.rows, strict=True):
         assert row[0] == one.office
         assert row[1] == words.number(one.most)
@@ -153,7 +153,7 @@ def test_a_fault_with_a_long_name_is_shortened_and_a_dozen_of_them_still_do_not_
         Band(f"a-very-long-name-of-a-fault-number-{place}", "crash", place * 3_000_000, place * 3_000_000 + 2_000_000)
         for place in range(12)
     )
-    figure = lag_in_entries(msgspec.structs.replace(lag, bands=bands), Words("en"))
+    figure = lag_in_entries(msgspec.structs.replace(lag, bands=bands), Localizer("en"))
     assert touching(figure, PHONE) == []
     assert outside(figure) == []
     assert len(elements(figure, "rect", "band")) == 12

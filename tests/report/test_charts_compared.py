@@ -12,7 +12,7 @@ from ipchain.report.charts.scale import rounded
 from ipchain.report.charts.scatter import Dimension, Point, Range, scatter
 from ipchain.report.charts.share_bar import Portion, share_bar
 from ipchain.report.charts.svg import DESKTOP, PHONE, width_of
-from ipchain.report.page.words import Words
+from ipchain.report.page.words import Localizer
 
 COMMUNITY = tuple(
     OfficePower(office, Fraction(votes, 17), Fraction(swings, 21), Fraction(shapley, 60))
@@ -59,7 +59,7 @@ def every(words):
 @pytest.mark.parametrize("language", ["en", "zh"])
 @pytest.mark.parametrize("place", range(5))
 def test_nothing_leaves_the_drawing_and_no_text_covers_another(language, place, letters):
-    figure = every(Words(language))[place]
+    figure = every(Localizer(language))[place]
     assert outside(figure) == []
     assert touching(figure, letters) == []
     assert {len(row) for row in figure.table.rows} == {len(figure.table.head)}
@@ -67,7 +67,7 @@ def test_nothing_leaves_the_drawing_and_no_text_covers_another(language, place, 
 
 
 def test_bars_are_as_long_as_the_shares():
-    figure = power_bars("p", "Power", COMMUNITY, Words("en"))
+    figure = power_bars("p", "Power", COMMUNITY, Localizer("en"))
     bars = [float(one.get("width")) for one in elements(figure, "rect", "fill s0")[:6]]
     assert [round(bar / bars[0] * 5, 2) for bar in bars] == [5, 5, 5, 3, 3, pytest.approx(0, abs=0.01)]
     assert pattern("charts.power_less", office="LU", share="5.9\xa0%").match(figure.finding)
@@ -77,7 +77,7 @@ def test_bars_are_as_long_as_the_shares():
 @pytest.mark.parametrize("names", [("EM", "RU", "AU"), ("EUIPO", "Rospatent", "IP Australia"), ("EM", "RU", "W" * 60)])
 def test_names_of_offices_stand_beside_their_bars_or_above_them(names):
     third = Fraction(1, 3)
-    figure = power_bars("p", "Power", [OfficePower(name, third, third, third) for name in names], Words("en"))
+    figure = power_bars("p", "Power", [OfficePower(name, third, third, third) for name in names], Localizer("en"))
     bars = [one for one in elements(figure, "rect") if float(one.get("height")) == 10]
     assert len(bars) == 9
     for number, said in enumerate(elements(figure, "text", "name")):
@@ -90,12 +90,15 @@ def test_names_of_offices_stand_beside_their_bars_or_above_them(names):
 
 def test_power_equal_to_votes_is_said():
     even = [OfficePower(office, *(Fraction(1, 3),) * 3) for office in ("EM", "RU", "AU")]
-    assert power_bars("p", "Power", even, Words("en")).finding == wording("charts.power_as_votes")
+    assert power_bars("p", "Power", even, Localizer("en")).finding == wording("charts.power_as_votes")
 
 
 def test_shares_fill_the_bar_and_half_is_counted():
     figure = share_bar(
-        "s", "Shares", [Portion("a", 1, ""), Portion("b", 2, ""), Portion("c", 2, ""), Portion("d", 0, "")], Words("en")
+        "s",
+        "Shares",
+        [Portion("a", 1, ""), Portion("b", 2, ""), Portion("c", 2, ""), Portion("d", 0, "")],
+        Localizer("en"),
     )
     wide = [float(one.get("width")) for one in elements(figure, "rect")][:3]
     assert wide == [256, 256, 128]
@@ -122,7 +125,7 @@ def test_shares_fill_the_bar_and_half_is_counted():
     ],
 )
 def test_an_amount_is_rounded_for_reading_and_nearly_all_is_never_all(value, unit, said):
-    assert rounded(Words("en"), value, unit, 2).replace("\xa0", " ") == said
+    assert rounded(Localizer("en"), value, unit, 2).replace("\xa0", " ") == said
 
 
 @pytest.mark.parametrize(
@@ -135,11 +138,11 @@ def test_an_amount_is_rounded_for_reading_and_nearly_all_is_never_all(value, uni
 )
 def test_nobody_has_the_greatest_share_where_all_are_equal(amounts, said):
     parts = [Portion(name, amount, "") for name, amount in zip("abc", amounts, strict=False)]
-    assert share_bar("s", "Shares", parts, Words("en")).finding == said
+    assert share_bar("s", "Shares", parts, Localizer("en")).finding == said
 
 
 def test_points_and_intervals_of_a_plot_stand_at_their_amounts():
-    figure = scatter("f", "Plot", RATE, WAIT, LINES, "load", Words("en"))
+    figure = scatter("f", "Plot", RATE, WAIT, LINES, "load", Localizer("en"))
     (x10, y1), (x40, y4) = places(elements(figure, "path", "line s0")[0].get("d"))
     across, up = (places(one.get("d")) for one in elements(figure, "path", "interval s0")[:2])
     assert [10 + 30 * (x - x10) / (x40 - x10) for x, _ in across] == pytest.approx([5, 20], abs=0.02)

@@ -22,7 +22,7 @@ from ipchain.report.comparison.build_summary import comparison_summary
 from ipchain.report.comparison.data import ComparisonShown, gather_comparison
 from ipchain.report.comparison.page import comparison_page, sheet_of
 from ipchain.report.comparison.questions import short_reply
-from ipchain.report.document.blocks import Bar, Grid, GridRow, Result
+from ipchain.report.document.blocks import Bar, Grid, GridCell, GridRow
 from ipchain.report.page.frame import Top
 from ipchain.report.page.sheet import Sheet, sheet_figures, sheet_page
 from ipchain.scenario.loader import load
@@ -50,9 +50,9 @@ def files(tmp_path_factory):
 
 
 def wide_sheet():
-    results = ([Result(str(n * 37 % 50), n % 3 > 0, bar=Bar(n * 37 % 50, limit=30))] * 12 for n in range(50))
+    results = ([GridCell(str(n * 37 % 50), n % 3 > 0, bar=Bar(n * 37 % 50, limit=30))] * 12 for n in range(50))
     rows = [GridRow(f"candidate {n} · {'Long' * 16}", own) for n, own in enumerate(results)]
-    rows.insert(3, GridRow("nothing", [Result("does not apply")] * 12))
+    rows.insert(3, GridRow("nothing", [GridCell("does not apply")] * 12))
     grid = Grid("wide", "Wide", [f"Heading{n} {'x' * 64}" for n in range(12)], rows)
     return Sheet(top=Top("Tab", "Question?", ["Answer."]), tables=[grid])
 

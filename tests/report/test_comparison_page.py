@@ -16,9 +16,9 @@ from ipchain.report.comparison.data import ComparisonShown, gather_comparison
 from ipchain.report.comparison.folder import RECORDS, SHOWN
 from ipchain.report.comparison.page import comparison_page, sheet_of
 from ipchain.report.comparison.summary import OverloadTold
-from ipchain.report.document.blocks import Result, Table
+from ipchain.report.document.blocks import GridCell, Table
 from ipchain.report.page.sheet import sheet_figures
-from ipchain.report.page.words import Words
+from ipchain.report.page.words import Localizer
 from ipchain.report.result_folder import DamagedRun, ResultFolder
 from ipchain.report.rewrite import write_page_again
 from ipchain.sentences.sentence import packed, translate, unpacked
@@ -72,9 +72,11 @@ def grid_of(data):
 def test_a_check_that_failed_has_a_column_that_leads_to_a_run():
     grid = grid_of(shown())
     assert list(grid) == ["qqraft · near", "qqraft · far", "qqpbft · near", "qqpbft · far"]
-    failed = Result(Words("en").say("comparison.failed-in", count=4, total=4), False, "qqraft+near/seed-02/report.html")
+    failed = GridCell(
+        Localizer("en").say("comparison.failed-in", count=4, total=4), False, "qqraft+near/seed-02/report.html"
+    )
     assert grid["qqraft · near"]["qqraftonly"] == failed
-    assert grid["qqpbft · near"]["qqraftonly"] == Result(wording("comparison.not-here"))
+    assert grid["qqpbft · near"]["qqraftonly"] == GridCell(wording("comparison.not-here"))
     assert wording("compared.met", count=0, total=4) in text_of(html())
 
 
@@ -106,7 +108,7 @@ def test_a_metric_that_the_page_does_not_know_is_shown():
 @pytest.mark.slow
 def test_where_all_holds_it_says_how_sure_that_is():
     text = text_of(html(text=HOLDING))
-    assert Words("en").say("comparison.checks-lead", runs=4, share="52.7 %") in text, "0 of 4"
+    assert Localizer("en").say("comparison.checks-lead", runs=4, share="52.7 %") in text, "0 of 4"
     assert wording("comparison.title-seeds") not in text
 
 
@@ -169,7 +171,7 @@ def test_an_unfinished_comparison_has_no_tick_and_no_cross():
     )
     partly = msgspec.structs.replace(summary, checks=waiting, left_over=36, ended="interrupted", verdict="not-tested")
     rows = grid_of(gather_comparison(found, partly, "x")).values()
-    assert {row[wording("comparison.head-checks")] for row in rows} == {Result(wording("comparison.word-untested"))}
+    assert {row[wording("comparison.head-checks")] for row in rows} == {GridCell(wording("comparison.word-untested"))}
 
 
 @pytest.mark.slow

@@ -25,8 +25,8 @@ from ipchain.report.comparison.questions import short_reply
 from ipchain.report.comparison.summary import AxisTold, QuestionTold, ReplyInCell
 from ipchain.report.comparison.variants import Variants
 from ipchain.report.comparison.wording import amount, amount_range, change
-from ipchain.report.page.words import Words
-from ipchain.scenario.describing.writer import resolved
+from ipchain.report.page.words import Localizer
+from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.files import find, shipped_scenarios
 from ipchain.scenario.loader import load, parse
 from ipchain.sentences.localized import LocalizedText
@@ -234,7 +234,7 @@ def planted(value, unit="", **axes):
 
 def test_the_name_of_any_set_of_cells_selects_exactly_these():
     summary = grid(x="abc", y="de")
-    cells, variants = [cell.name for cell in summary.cells], Variants(summary, Words("en"))
+    cells, variants = [cell.name for cell in summary.cells], Variants(summary, Localizer("en"))
     for some in (some for count in range(1, 7) for some in combinations(cells, count)):
         parts = [set(re.findall(r"\b[a-e]\b", part)) for part in re.split(r", (?:or )?(?=with)", variants.where(some))]
         named = {x + y for one in parts for x in one & {*"abc"} or "abc" for y in one & {*"de"} or "de"}
@@ -294,7 +294,7 @@ def test_a_figure_has_the_unit_that_people_use(value, unit, text):
 
 
 def test_the_ends_of_a_range_share_a_unit_unless_they_lie_far_apart():
-    ranges = (amount_range(low, 72 * HOUR, "us", Words("en")).split() for low in (36 * HOUR, SECOND, 72 * HOUR))
+    ranges = (amount_range(low, 72 * HOUR, "us", Localizer("en")).split() for low in (36 * HOUR, SECOND, 72 * HOUR))
     assert [*map(" ".join, ranges)] == ["1.5 to 3 days", "1 s to 3 days", "3 days"]
 
 
@@ -318,10 +318,10 @@ def test_a_wrong_label_is_an_error_at_its_line(right, wrong, code):
 @pytest.mark.slow
 def test_labels_survive_the_resolved_file_which_has_no_such_key_without_them():
     scenario = comparison(VOTE, None).scenario
-    again, _ = parse(resolved(scenario), "x.ipchain.yaml")
+    again, _ = parse(dump_resolved_yaml(scenario), "x.ipchain.yaml")
 
     assert again.compare.axes == scenario.compare.axes
-    assert "labels" not in resolved(comparison(LIED_TO).scenario)
+    assert "labels" not in dump_resolved_yaml(comparison(LIED_TO).scenario)
 
 
 @pytest.mark.slow

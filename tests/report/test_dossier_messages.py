@@ -28,7 +28,7 @@ from ipchain.report.data.messages import (
 )
 from ipchain.report.data.run import collect_run_data
 from ipchain.report.page.render import page
-from ipchain.report.page.words import Words
+from ipchain.report.page.words import Localizer
 from ipchain.scenario.loader import parse
 from ipchain.trace import NEVER, BlockCommitted, Lost, Sent, VoteCast
 
@@ -139,7 +139,7 @@ def test_a_failure_before_the_first_fault_begins_the_window():
     bad = replace(played.verdicts[0], finding=Finding.DOES_NOT_HOLD, first_bad_at=7_000_000)
     run = gather_messages(RunFacts(replace(played, verdicts=(bad, *played.verdicts[1:]))))
     assert (run.start_us, run.start_check, run.start_fault) == (7_000_000, bad.id, "")
-    assert bad.id in space_time(run, Words("en")).note
+    assert bad.id in space_time(run, Localizer("en")).note
 
 
 def test_a_run_without_its_messages_says_so_and_shows_what_offices_did():
@@ -147,7 +147,7 @@ def test_a_run_without_its_messages_says_so_and_shows_what_offices_did():
     assert not run.recorded
     assert not run.messages.at_us
     assert run.marks.at_us
-    figure = space_time(run, Words("en"))
+    figure = space_time(run, Localizer("en"))
     assert "did not record" in figure.finding
     assert "block" in "".join(row[2] for row in figure.table.rows)
 
@@ -169,7 +169,7 @@ def test_a_long_run_keeps_25000_events_from_the_first_fault_on_and_its_page_is_s
 
 def test_the_data_in_the_page_are_the_events():
     run = gather_messages(RunFacts(result("crash")))
-    data = msgspec.json.decode(space_time_data(run, Words("en")).encode())
+    data = msgspec.json.decode(space_time_data(run, Localizer("en")).encode())
     offices, at, found = len(data["offices"]), 0, []
     flat = data["messages"]
     for place in range(0, len(flat), 3):

@@ -19,7 +19,7 @@ from ipchain.report.terminal import ShownRun, one_run
 from ipchain.scenario.completing.questions import questions_of
 from ipchain.scenario.loader import load
 from ipchain.scenario.sections.questions import Question
-from ipchain.sentences.clauses import plain
+from ipchain.sentences.clauses import make_literal_clause
 
 ANSWERS = {
     "cable-cut": "On the record Borealis Trading; in law Borealis Trading at EUIPO and IP Australia, Aurora Foods at",
@@ -121,8 +121,8 @@ def answer():
 
 def printed(answer, *, grounds, causes, verbose=0):
     """With so many grounds and causes of 40 words each."""
-    because = tuple(plain(f"ground-{number}" + " word" * 39).stored() for number in range(grounds))
-    said = (plain(f"cause-{number}" + " word" * 39).stored() for number in range(causes))
+    because = tuple(make_literal_clause(f"ground-{number}" + " word" * 39).stored() for number in range(grounds))
+    said = (make_literal_clause(f"cause-{number}" + " word" * 39).stored() for number in range(causes))
     but_for = tuple(Cause(change="it", finding="decides", value="no", said=one) for one in said)
     questions = (replace(answer.questions[0], because=because, but_for=but_for),)
     made = replace(summary(), answer=replace(answer, questions=questions))

@@ -1,4 +1,4 @@
-"""`Words` formats sentences, times and numbers, and the glossary has the words of its page."""
+"""`Localizer` formats sentences, times and numbers, and the glossary has the words of its page."""
 
 import re
 from datetime import date
@@ -9,13 +9,13 @@ from markupsafe import Markup
 
 from ipchain.errors import InvariantViolation, UsageError
 from ipchain.report.page.glossary import terms_in
-from ipchain.report.page.words import Words, quoted
+from ipchain.report.page.words import Localizer, quoted
 from ipchain.sentences.catalogue import language_of, section
 from ipchain.sentences.glossary import glossary
 
 
 def test_a_missing_key_a_missing_fact_and_a_needless_fact_are_bugs_of_ours():
-    words = Words("en")
+    words = Localizer("en")
     for attempt in (
         lambda: words.say("page.nowhere"),
         lambda: words.say("page.length", time="1:00"),
@@ -27,16 +27,16 @@ def test_a_missing_key_a_missing_fact_and_a_needless_fact_are_bugs_of_ours():
 
 def test_a_fact_that_looks_like_a_place_to_fill_in_stays_as_it_is():
     assert (
-        Words("en").say("page.tab", verdict="{title}", title="{verdict} {{ 7 * 7 }}")
+        Localizer("en").say("page.tab", verdict="{title}", title="{verdict} {{ 7 * 7 }}")
         == "{title}: {verdict} {{ 7 * 7 }}"
     )
 
 
 def test_a_fact_that_is_markup_of_ours_makes_the_sentence_markup_and_everything_else_text():
-    said = Words("en").say("page.tab", verdict=quoted("<b> & \u202eco"), title="<i>x</i>")
+    said = Localizer("en").say("page.tab", verdict=quoted("<b> & \u202eco"), title="<i>x</i>")
     assert isinstance(said, Markup)
     assert said == '<cite lang="en">&lt;b&gt; &amp; \\u202eco</cite>: &lt;i&gt;x&lt;/i&gt;'
-    assert not isinstance(Words("en").say("page.tab", verdict="<b>", title="x"), Markup)
+    assert not isinstance(Localizer("en").say("page.tab", verdict="<b>", title="x"), Markup)
 
 
 @pytest.mark.parametrize("wrong", ["", "EN", "fr", "zh-Hans", "en "])
@@ -57,11 +57,11 @@ def test_an_unknown_language_is_refused_with_the_known_ones(wrong):
     ],
 )
 def test_lengths_of_time_are_as_exact_as_they_are_useful(length_us, english, chinese):
-    assert (Words("en").length(length_us), Words("zh").length(length_us)) == (english, chinese)
+    assert (Localizer("en").length(length_us), Localizer("zh").length(length_us)) == (english, chinese)
 
 
 def test_numbers_shares_dates_and_lists_are_written_as_the_language_writes_them():
-    english, chinese = Words("en"), Words("zh")
+    english, chinese = Localizer("en"), Localizer("zh")
     assert (english.number(12345), english.number(Fraction(1, 3)), english.number(2.5e6)) == (
         "12,345",
         "0.3333",

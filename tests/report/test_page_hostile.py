@@ -14,7 +14,7 @@ from page_reader import Reading, opened_browser, scenario_of
 from ipchain.experiment.runner import run
 from ipchain.report.data.run import RunData, collect_run_data
 from ipchain.report.page.render import page
-from ipchain.sentences.visible_text import visible_text
+from ipchain.sentences.visible_text import escape_controls
 
 SCENARIO = """\
 ipchain: 1
@@ -242,7 +242,7 @@ def look_at(browser, tmp_path, written, language, turns):
             assert found == expected, (attacks[0], dict(found.items() ^ expected.items()))
             assert reading.page.evaluate("window.hit") is None, attacks[0]
             assert reading.heard == [], attacks[0]
-            assert reading.page.locator("h1").text_content() == visible_text(" ".join(attacks[0].split()))
+            assert reading.page.locator("h1").text_content() == escape_controls(" ".join(attacks[0].split()))
 
 
 @pytest.mark.slow
@@ -262,4 +262,4 @@ def test_an_attack_that_got_through_would_be_counted(browser, tmp_path, written)
 def test_no_invisible_character_is_left_on_the_page(written):
     for attack in ATTACKS[-8:]:
         text = page(attacked(written, attack), "zh", "researcher").decode().replace("\n", "")
-        assert visible_text(text) == text, attack
+        assert escape_controls(text) == text, attack

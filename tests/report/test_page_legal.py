@@ -17,7 +17,7 @@ from ipchain.report.data.run import RunData, collect_run_data
 from ipchain.report.data.story import reason_said
 from ipchain.report.page import legal
 from ipchain.report.page.render import page
-from ipchain.report.page.words import Words
+from ipchain.report.page.words import Localizer
 from ipchain.rights.legal_effect import Dealing, Route, effect_of
 from ipchain.rights.legal_profile import Kind
 from ipchain.scenario.data.offices import known_codes, load_profile
@@ -115,7 +115,7 @@ class TestTheOtherTables:
     def test_conflicts_of_licences_are_counted(self):
         found = TableRead(told("licence-conflict", "en"), "legal-conflicts")
         assert found.before == (
-            Words("en").sentences(
+            Localizer("en").sentences(
                 wording("legal.conflicts-noticed", noticed=5, of=5), wording("legal.false-rejections", of=2, false=0)
             )
         )

@@ -24,7 +24,7 @@ from ipchain.report.data.scorecard import Stream, Word
 from ipchain.report.data.story import reason_said
 from ipchain.report.page import governance, legal, measured, scenes, story
 from ipchain.report.page.render import page
-from ipchain.report.page.words import Words
+from ipchain.report.page.words import Localizer
 from ipchain.report.summary import CheckWord, VerdictWord
 from ipchain.report.timeline.conditions import CONDITIONS
 from ipchain.rights import clauses
@@ -200,8 +200,8 @@ def test_every_key_that_the_code_spells_is_in_the_catalogue():
 
 @pytest.mark.slow
 def test_every_key_is_asked_for_by_a_test_page_or_a_closed_list_or_the_code(monkeypatch):
-    asked, say = set(), Words.say
-    monkeypatch.setattr(Words, "say", lambda words, key, **facts: asked.add(key) or say(words, key, **facts))
+    asked, say = set(), Localizer.say
+    monkeypatch.setattr(Localizer, "say", lambda words, key, **facts: asked.add(key) or say(words, key, **facts))
     for name in ("holding", "failing"):
         page(dossier(name), "en", "researcher")
     of_verbs = {form.format(verb) for form in OF_VERBS for verb in (*ACTS, *OUTCOMES)}

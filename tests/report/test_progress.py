@@ -6,7 +6,7 @@ from wording import wording
 from ipchain.experiment.runner import Progress
 from ipchain.names import MINUTE, SECOND
 from ipchain.report import progress
-from ipchain.sentences.moments import clock, figure, wall
+from ipchain.sentences.moments import figure, format_run_time, wall
 
 
 def at(now_us):
@@ -89,7 +89,7 @@ def test_a_bar_is_gone_afterwards():
     ("moment", "words"), [(0, "0:00"), (492 * SECOND, "8:12"), (3605 * SECOND, "1:00:05"), (999_999, "0:00")]
 )
 def test_moments_are_minutes_and_seconds(moment, words):
-    assert clock(moment) == words
+    assert format_run_time(moment) == words
 
 
 @pytest.mark.parametrize(

@@ -9,7 +9,7 @@ from markupsafe import Markup
 
 from ipchain.errors import InvariantViolation
 from ipchain.report.document import blocks
-from ipchain.report.document.blocks import Bullets, Details, Heading, Lines, Own, Paragraph, Span, Strong, Table
+from ipchain.report.document.blocks import AuthorText, Bullets, Details, Heading, Lines, Paragraph, Span, Strong, Table
 from ipchain.report.document.html import Html
 from ipchain.report.document.markdown import as_markdown
 from ipchain.report.document.terminal import Terminal
@@ -24,7 +24,14 @@ def everywhere(text):
 
 
 def in_markdown(text):
-    inner = [Own(text), Strong(text), Heading(text), Lines([text]), Bullets([text]), Details(text, [Paragraph(text)])]
+    inner = [
+        AuthorText(text),
+        Strong(text),
+        Heading(text),
+        Lines([text]),
+        Bullets([text]),
+        Details(text, [Paragraph(text)]),
+    ]
     return [*everywhere(text), *inner]
 
 

@@ -1,30 +1,30 @@
 import msgspec
 import pytest
 
-from ipchain.sentences.visible_text import json_visible, markdown, visible_text
+from ipchain.sentences.visible_text import escape_controls, json_visible, markdown
 
 
 def test_escape_sequences_are_shown_and_not_obeyed():
-    assert visible_text("\x1b[31mHOLDS\x1b[0m\x07") == r"\x1b[31mHOLDS\x1b[0m\x07"
+    assert escape_controls("\x1b[31mHOLDS\x1b[0m\x07") == r"\x1b[31mHOLDS\x1b[0m\x07"
 
 
 def test_no_control_character_survives():
     every = "".join(map(chr, [*range(0x20), *range(0x7F, 0xA0), 0x200B, 0x2028, 0x2029, 0xFEFF, 0xD800, 0xDFFF]))
-    assert visible_text(every).isprintable()
+    assert escape_controls(every).isprintable()
 
 
 @pytest.mark.parametrize("code", [0x061C, 0x200E, 0x200F, *range(0x202A, 0x202F), *range(0x2066, 0x206A)])
 def test_direction_marks_are_shown(code):
-    assert visible_text(f"a{chr(code)}b") == f"a\\u{code:04x}b"
+    assert escape_controls(f"a{chr(code)}b") == f"a\\u{code:04x}b"
 
 
 def test_line_breaks_cannot_forge_a_second_line():
-    assert visible_text("title\r\n  HOLDS  everything") == r"title\r\n  HOLDS  everything"
+    assert escape_controls("title\r\n  HOLDS  everything") == r"title\r\n  HOLDS  everything"
 
 
 def test_letters_of_every_script_stay():
     text = "注册 регистр تسجيل ñ é किताब می‌خواهم"
-    assert visible_text(text) == text
+    assert escape_controls(text) == text
 
 
 def test_markdown_shows_signs_instead_of_obeying_them():
@@ -57,7 +57,7 @@ def test_json_keeps_its_meaning_and_loses_its_controls():
     ],
 )
 def test_letters_that_show_nothing_are_shown_as_escapes_also_in_json(hidden):
-    shown = visible_text(f"a{hidden}b")
+    shown = escape_controls(f"a{hidden}b")
     assert hidden not in shown
     assert shown.startswith("a\\")
     document = msgspec.json.encode({"name": f"a{hidden}b"})
@@ -67,4 +67,6 @@ def test_letters_that_show_nothing_are_shown_as_escapes_also_in_json(hidden):
 
 
 def test_joiners_that_scripts_need_stay():
-    assert visible_text("\u0646\u200c\u0627 \u0915\u094d\u200d\u0937") == "\u0646\u200c\u0627 \u0915\u094d\u200d\u0937"
+    assert (
+        escape_controls("\u0646\u200c\u0627 \u0915\u094d\u200d\u0937") == "\u0646\u200c\u0627 \u0915\u094d\u200d\u0937"
+    )

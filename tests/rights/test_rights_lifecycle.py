@@ -25,7 +25,7 @@ from ipchain.rights.actions import (
 )
 from ipchain.rights.law import TABLES
 from ipchain.rights.legal_profile import Confidence, Fact, Kind, OppositionMode, Term
-from ipchain.rights.lifecycle import BY_DATE, CATEGORIES, PHASE, Event, LifeCycle, Phase, Role, Row, State
+from ipchain.rights.lifecycle import BY_DATE, CATEGORIES, PHASE, Event, LifeCycle, Phase, Role, State, TransitionRow
 
 CASES = tuple(product((Kind.TRADE_MARK, Kind.PATENT, Kind.DESIGN), OppositionMode))
 OPENING = {Event.FILE, Event.PUBLISH, Event.GRANT, Event.EXAMINE}
@@ -290,9 +290,9 @@ def test_every_kind_of_right_has_a_table_for_every_mode():
     assert all(set(tables) == set(OppositionMode) for tables in TABLES.values())
 
 
-FILE = Row(State.NONE, Event.FILE, State.FILED, Role.APPLICANT, "A", "a test")
-GRANT = Row(State.FILED, Event.GRANT, State.REGISTERED, Role.OFFICE, "F", "a test")
-GIVE_UP = Row(State.REGISTERED, Event.SURRENDER, State.SURRENDERED, Role.OWNER, "H", "a test")
+FILE = TransitionRow(State.NONE, Event.FILE, State.FILED, Role.APPLICANT, "A", "a test")
+GRANT = TransitionRow(State.FILED, Event.GRANT, State.REGISTERED, Role.OFFICE, "F", "a test")
+GIVE_UP = TransitionRow(State.REGISTERED, Event.SURRENDER, State.SURRENDERED, Role.OWNER, "H", "a test")
 
 
 def test_a_sound_table_passes_its_own_check():
@@ -303,19 +303,19 @@ def test_a_sound_table_passes_its_own_check():
 
 
 def test_an_ambiguous_row_is_found():
-    other = Row(State.REGISTERED, Event.SURRENDER, State.EXPIRED, Role.OWNER, "H", "a test")
+    other = TransitionRow(State.REGISTERED, Event.SURRENDER, State.EXPIRED, Role.OWNER, "H", "a test")
     with pytest.raises(InvariantViolation, match="no-ambiguous-row"):
         LifeCycle("planted", (Event.FILE,), (FILE, GRANT, GIVE_UP, other))
 
 
 def test_a_state_out_of_reach_is_found():
-    stray = Row(State.OPPOSED, Event.DECIDE_FOR, State.REGISTERED, Role.OFFICE, "F", "a test")
+    stray = TransitionRow(State.OPPOSED, Event.DECIDE_FOR, State.REGISTERED, Role.OFFICE, "F", "a test")
     with pytest.raises(InvariantViolation, match="every-state-reachable"):
         LifeCycle("planted", (Event.FILE,), (FILE, GRANT, stray))
 
 
 def test_a_way_back_from_an_end_is_found():
-    revived = Row(State.SURRENDERED, Event.RENEW, State.REGISTERED, Role.OWNER, "U", "a test")
+    revived = TransitionRow(State.SURRENDERED, Event.RENEW, State.REGISTERED, Role.OWNER, "U", "a test")
     with pytest.raises(InvariantViolation, match="only-corrections-after-the-end"):
         LifeCycle("planted", (Event.FILE,), (FILE, GRANT, GIVE_UP, revived))
 
@@ -327,7 +327,9 @@ def test_an_opening_that_is_not_in_the_table_is_found():
 
 def test_a_letter_that_is_no_category_is_found():
     with pytest.raises(InvariantViolation, match="category-known"):
-        LifeCycle("planted", (Event.FILE,), (Row(State.NONE, Event.FILE, State.FILED, Role.OFFICE, "?", "a test"),))
+        LifeCycle(
+            "planted", (Event.FILE,), (TransitionRow(State.NONE, Event.FILE, State.FILED, Role.OFFICE, "?", "a test"),)
+        )
 
 
 @pytest.mark.parametrize("event", sorted(SINCE_2027 - {Event.DISMISS}, key=str))

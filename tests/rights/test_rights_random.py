@@ -107,7 +107,7 @@ class TestPlantedFaultsAreSeen:
         assert isinstance(caught_within(), AssertionError)
 
     def test_acts_without_a_row(self, monkeypatch):
-        monkeypatch.setattr(parts.Part, "allows", lambda *_: True)
+        monkeypatch.setattr(parts.RegisterPart, "allows", lambda *_: True)
         assert caught_within() is not None
 
     @pytest.mark.slow

@@ -8,7 +8,7 @@ import pytest
 from ipchain.rights.law import office_law
 from ipchain.rights.legal_profile import Kind, Term
 from ipchain.rights.lifecycle import Event, State
-from ipchain.rights.parts import Part, existing_part, moved, new_office_record, protected_state
+from ipchain.rights.parts import RegisterPart, existing_part, moved, new_office_record, protected_state
 from ipchain.scenario.data.law_editions import InvalidLaw, profiles_under
 
 DAY = date.fromisoformat
@@ -24,7 +24,7 @@ def corrected(edition, path, value):
 
 def last_day_of_import(code, kind, filed, registered, today, law="2027-02"):
     rules = office_law(profile(code, law)).kinds[Kind(kind)]
-    part = Part(code, rules.cycle, protected_state(rules.cycle), "1", DAY(filed))
+    part = RegisterPart(code, rules.cycle, protected_state(rules.cycle), "1", DAY(filed))
     part = existing_part(part, rules, DAY(today), published_on=None, registered_on=DAY(registered), expires_on=None)
     return str(part.stated(part.expires_on))
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from ipchain.scenario.describing.writer import resolved
+from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import cells_of, examine, load, parse
 
 FILE = """\
@@ -37,7 +37,7 @@ def parsed(title="Is anything lost?", answers="kept"):
 def test_the_resolved_file_has_the_mark_as_it_was_released(title, answers, meaning):
     scenario, _ = parsed(title, answers)
     assert marks(scenario) == {"kept": meaning}
-    assert marks(parse(resolved(scenario), "again")[0]) == {"kept": meaning}
+    assert marks(parse(dump_resolved_yaml(scenario), "again")[0]) == {"kept": meaning}
 
 
 def test_an_unknown_check_is_an_error_with_a_suggestion():
@@ -65,6 +65,6 @@ def test_a_script_can_still_move_the_central_database_of_a_shipped_file():
 @pytest.mark.slow
 def test_in_a_comparison_only_the_cells_with_the_check_have_the_mark():
     compared = load("two-stories", overrides=("answers=bft-stays-correct",))
-    for scenario in (compared, parse(resolved(compared), "again")[0]):
+    for scenario in (compared, parse(dump_resolved_yaml(compared), "again")[0]):
         marked = {dict(cell.cell)["consensus"] for cell in cells_of(scenario) if marks(cell)}
         assert marked == {"pbft", "hotstuff"}

@@ -9,7 +9,7 @@ from small_scenario import BASE, whole
 
 from ipchain.problems import ScenarioError
 from ipchain.scenario.describing.explain import explain_scenario
-from ipchain.scenario.describing.writer import resolved
+from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.files import ScenarioText
 from ipchain.scenario.loader import cell_of, cells_of, examine, load, load_text, parse, text_of
 from ipchain.scenario.sections.comparison import Cell
@@ -250,7 +250,7 @@ WRITTEN = {
 @pytest.mark.parametrize("piece", WRITTEN.values(), ids=WRITTEN)
 def test_a_comparison_written_out_is_the_same_comparison(piece):
     scenario = valid_scenario(piece)
-    again, problems = parse(resolved(scenario), "x")
+    again, problems = parse(dump_resolved_yaml(scenario), "x")
     assert [one.text() for one in problems if one.severity == "error"] == []
     assert again.compare == scenario.compare
     for one, other in zip(cells_of(scenario), cells_of(again), strict=True):
@@ -264,7 +264,7 @@ def test_a_comparison_written_out_is_the_same_comparison(piece):
 def test_a_cell_written_out_is_a_scenario_by_itself_and_says_where_its_values_came_from():
     scenario = valid_scenario(VARIANTS + AXES + EXPECT)
     cell = cells_of(scenario)[1]
-    text = resolved(cell)
+    text = dump_resolved_yaml(cell)
     lines = {line.split(":")[0].strip(): line for line in text.splitlines()}
     source = scenario.source.decode().splitlines()
     assert source[int(lines["heartbeat"].rsplit(" ", 1)[1]) - 1].strip().startswith("raft: {model: raft, heartbeat")

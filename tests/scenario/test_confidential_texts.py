@@ -5,7 +5,7 @@ from small_scenario import whole
 from wording import wording
 
 from ipchain.identity.confidential import BUCKET_BYTES, MOST_TEXT_BYTES, buckets_of, stand_in
-from ipchain.scenario.describing.writer import kept_beside, kept_source, resolved, without_secrets
+from ipchain.scenario.describing.writer import dump_resolved_yaml, kept_beside, kept_source, without_secrets
 from ipchain.scenario.loader import parse
 from ipchain.scenario.sections.law_expectations import ReadBy
 from ipchain.scenario.sections.steps import Confidential, Disclose
@@ -28,13 +28,13 @@ def test_a_text_is_read_and_never_written_again():
     assert SECRET not in repr(scenario.steps)
     assert scenario.steps[0].say.endswith(wording("caption.readers", step="", offices="EUIPO and Rospatent"))
 
-    for kept in (resolved(scenario).encode(), kept_source(scenario), without_secrets(scenario).source):
+    for kept in (dump_resolved_yaml(scenario).encode(), kept_source(scenario), without_secrets(scenario).source):
         assert SECRET.encode() not in kept
         assert b"confidential: {to: [EM, RU], withheld: 1}" in kept
-    again, problems = parse(resolved(scenario), "x")
+    again, problems = parse(dump_resolved_yaml(scenario), "x")
     assert problems == ()
     assert again.steps[0].confidential == Confidential(("EM", "RU"), stand_in(1))
-    assert "withheld: 1" in resolved(again)
+    assert "withheld: 1" in dump_resolved_yaml(again)
 
 
 def test_a_scenario_without_secrets_is_kept_as_it_was_written():
@@ -121,7 +121,7 @@ def test_showing_a_text_and_checking_its_readers_are_read_and_said_and_written_a
     (one,) = scenario.expect
     assert one.check == ReadBy("filing", ("EM", "RU"))
     assert one.required == wording("required.read-by", offices="EUIPO and Rospatent", step="filing") + "."
-    again, problems = parse(resolved(scenario), "x")
+    again, problems = parse(dump_resolved_yaml(scenario), "x")
     assert problems == ()
     assert [step.act for step in again.steps] == [step.act for step in scenario.steps]
     assert [one.check for one in again.expect] == [one.check for one in scenario.expect]

@@ -13,7 +13,7 @@ from ipchain.cli.filing import action_of
 from ipchain.errors import UsageError
 from ipchain.problems import render
 from ipchain.rights.calendar import add_term
-from ipchain.scenario.describing.writer import resolved
+from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
 from ipchain.scenario.reading.repair import rewritten
 
@@ -27,7 +27,7 @@ def fixed(text):
 
 
 def without_remarks(scenario):
-    return [line.partition(" #")[0].rstrip() for line in resolved(scenario).splitlines()]
+    return [line.partition(" #")[0].rstrip() for line in dump_resolved_yaml(scenario).splitlines()]
 
 
 @pytest.mark.sampled(8)

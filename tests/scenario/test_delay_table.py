@@ -8,7 +8,7 @@ from ipchain.live.processes.run_layout import RunLayout
 from ipchain.problems import ScenarioError
 from ipchain.register_files.delimited import read_table
 from ipchain.scenario.data.delay_table import read_delays
-from ipchain.scenario.describing.writer import resolved
+from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import load
 from ipchain.scenario.sections.network import delays_between
 
@@ -25,7 +25,7 @@ def test_a_scenario_uses_and_names_the_table_that_it_is_given(name):
         140_000,
         57_500,
     )
-    assert f"delays: {name}" in resolved(scenario)
+    assert f"delays: {name}" in dump_resolved_yaml(scenario)
 
 
 @pytest.mark.parametrize(

@@ -10,7 +10,7 @@ import ipchain
 from ipchain.cli.check import check
 from ipchain.experiment.plan import Selection, cells_where, plan
 from ipchain.problems import render
-from ipchain.scenario.describing.writer import resolved
+from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import load, parse
 from ipchain.scenario.reading.repair import rewritten
 from ipchain.suggestions import nearest
@@ -59,7 +59,7 @@ def paste_corrections(text):
 def meaning_of(text, *overrides):
     scenario, problems = parse(text, "x", overrides=overrides)
     assert scenario is not None, render(problems)
-    return [line.partition(" #")[0].rstrip() for line in resolved(scenario).splitlines() if line[:1] != "#"]
+    return [line.partition(" #")[0].rstrip() for line in dump_resolved_yaml(scenario).splitlines() if line[:1] != "#"]
 
 
 @pytest.mark.parametrize("file", sorted(path.name for path in GUESSES.iterdir()))

@@ -13,8 +13,8 @@ from ipchain.consensus.tendermint.settings import TendermintSettings
 from ipchain.scenario.describing.lexicon import lexicon
 from ipchain.scenario.describing.reference import format_reference
 from ipchain.scenario.loader import parse
-from ipchain.scenario.reading.binding import ByForm, Choice, Group, Items, Key, Keyed
-from ipchain.scenario.reading.figures import share_text, span_text
+from ipchain.scenario.reading.binding import ByForm, Choice, Group, Key, ListOf, MappingOf
+from ipchain.scenario.reading.figures import format_duration, share_text
 from ipchain.scenario.sections.consensus import CONSENSUS
 from ipchain.scenario.sections.top_level import TOP
 from ipchain.suggestions import SYNONYMS
@@ -43,34 +43,34 @@ def test_the_examples_of_the_guide_have_no_problem():
 def test_the_defaults_in_the_table_are_those_of_the_models():
     raft, pbft = RaftSettings(), PbftSettings()
     told = {field.key: field.default for field in CONSENSUS.fields}
-    assert told["block_interval"] == span_text(raft.block_interval_us) == span_text(pbft.block_interval_us)
+    assert told["block_interval"] == format_duration(raft.block_interval_us) == format_duration(pbft.block_interval_us)
     assert told["block_size"] == str(raft.block_size) == str(pbft.block_size)
-    assert told["heartbeat"] == span_text(raft.heartbeat_us)
-    assert told["election_timeout"] == f"[{', '.join(map(span_text, raft.election_timeout_us))}]"
+    assert told["heartbeat"] == format_duration(raft.heartbeat_us)
+    assert told["election_timeout"] == f"[{', '.join(map(format_duration, raft.election_timeout_us))}]"
     assert (told["pre_vote"], told["check_quorum"]) == ("yes", "yes")
     assert raft.pre_vote
     assert raft.check_quorum
-    assert told["view_change_timeout"] == span_text(pbft.view_change_timeout_us)
-    assert told["view_change_timeout_cap"] == span_text(pbft.view_change_timeout_cap_us)
+    assert told["view_change_timeout"] == format_duration(pbft.view_change_timeout_us)
+    assert told["view_change_timeout_cap"] == format_duration(pbft.view_change_timeout_cap_us)
     assert told["checkpoint_interval"] == str(pbft.checkpoint_interval)
-    assert told["status_interval"] == span_text(pbft.status_interval_us)
-    assert told["request_age_limit"] == span_text(pbft.request_age_limit_us)
+    assert told["status_interval"] == format_duration(pbft.status_interval_us)
+    assert told["request_age_limit"] == format_duration(pbft.request_age_limit_us)
     assert pbft.rotate_after is None
     hotstuff = HotStuffSettings()
-    assert told["pacemaker_timeout"] == span_text(hotstuff.pacemaker_timeout_us)
+    assert told["pacemaker_timeout"] == format_duration(hotstuff.pacemaker_timeout_us)
     assert told["variant"] == hotstuff.variant
     assert told["leader_window"] == str(hotstuff.leader_window)
-    assert told["status_interval"] == span_text(hotstuff.status_interval_us)
+    assert told["status_interval"] == format_duration(hotstuff.status_interval_us)
     tendermint = TendermintSettings()
-    assert told["propose_timeout"] == span_text(tendermint.propose_timeout_us)
-    assert told["vote_timeout"] == span_text(tendermint.vote_timeout_us)
-    assert told["timeout_step"] == span_text(tendermint.timeout_step_us)
+    assert told["propose_timeout"] == format_duration(tendermint.propose_timeout_us)
+    assert told["vote_timeout"] == format_duration(tendermint.vote_timeout_us)
+    assert told["timeout_step"] == format_duration(tendermint.timeout_step_us)
     assert told["voting_power"] == tendermint.voting_power
-    assert told["status_interval"] == span_text(tendermint.status_interval_us)
+    assert told["status_interval"] == format_duration(tendermint.status_interval_us)
     authority = AuthoritySettings()
     assert told["spacing"] == share_text(authority.spacing)
-    assert told["turn_timeout"] == span_text(authority.turn_timeout_us)
-    assert told["status_interval"] == span_text(authority.status_interval_us)
+    assert told["turn_timeout"] == format_duration(authority.turn_timeout_us)
+    assert told["status_interval"] == format_duration(authority.status_interval_us)
 
 
 def fields_below(shape):
@@ -79,10 +79,10 @@ def fields_below(shape):
             below = shape.fields
         case Choice():
             below = (*shape.common, *shape.words)
-        case Items():
+        case ListOf():
             yield from fields_below(shape.of)
             return
-        case Keyed():
+        case MappingOf():
             yield from fields_below(shape.value)
             return
         case ByForm():

@@ -17,7 +17,7 @@ from ipchain.governance.motions import (
     Upgrade,
 )
 from ipchain.names import MINUTE, SECOND
-from ipchain.scenario.describing.writer import resolved
+from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
 from ipchain.scenario.sections.expectations import Decision, Power
 from ipchain.scenario.sections.steps import Propose, Vote
@@ -382,7 +382,7 @@ def test_a_constitution_written_out_is_the_same_constitution(stated):
     own = stated == "weighted-by-office"
     offices = "offices: {EM: {weight: 3}, RU: {}, AU: {}}\n" if own else ""
     first = valid_scenario(f"{offices}governance: {'weighted' if own else stated}")
-    text = resolved(first)
+    text = dump_resolved_yaml(first)
     read, problems = parse(text, "resolved")
     assert [one.code for one in problems] == (["W650"] if "1/7" in stated else [])
     assert read.governance == first.governance
@@ -400,7 +400,7 @@ def test_motions_and_ballots_written_out_are_the_same():
     ]
     listed = "\n".join(f"  - {step}" for step in steps)
     first = valid_scenario(f"governance: {{model: weighted, weights: {{EM: 1, AU: 1}}}}\nsteps:\n{listed}")
-    read, _ = parse(resolved(first), "resolved")
+    read, _ = parse(dump_resolved_yaml(first), "resolved")
     assert [step.act for step in read.steps] == [step.act for step in first.steps]
 
 

@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 from small_scenario import whole
 
-from ipchain.scenario.describing.writer import resolved
+from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
 from ipchain.scenario.sections.law_expectations import DealEnds, LegalEffect, Settles
 
@@ -66,7 +66,7 @@ def test_each_check_is_read_and_said_and_written_again(check, sentence):
     assert problems == ()
     (one,) = scenario.expect
     assert one.required == sentence
-    again, problems = parse(resolved(scenario), "x")
+    again, problems = parse(dump_resolved_yaml(scenario), "x")
     assert problems == ()
     assert (again.expect[0].check, again.steps) == (one.check, tuple_with_lines(again, scenario))
 

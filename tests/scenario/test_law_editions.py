@@ -12,7 +12,7 @@ from ipchain.rights.legal_profile import Kind, Term
 from ipchain.scenario.data import law_editions, offices
 from ipchain.scenario.data.law_editions import EDITIONS, installed_law, profiles_under, with_non_members
 from ipchain.scenario.data.offices import known_codes, load_profile
-from ipchain.scenario.describing.writer import resolved
+from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.files import ScenarioText, shipped
 from ipchain.scenario.loader import cells_of, load_stored, parse, under_older_law
 
@@ -71,7 +71,7 @@ def test_a_stored_scenario_keeps_its_law_when_an_office_file_changes(tmp_path, m
             cached.cache_clear()
 
     def reloaded(scenario):
-        written = resolved(scenario).encode()
+        written = dump_resolved_yaml(scenario).encode()
         sources = ((written, None), (HEAD.encode(), written))
         return [load_stored(ScenarioText("s", "s", source), beside).offices for source, beside in sources]
 
@@ -196,7 +196,7 @@ expect: [{{ranks_from: {{right: old, day: 2025-12-30}}}}]
 
 def test_the_new_words_are_written_out_and_an_older_edition_names_each():
     scenario = parse(NEW_WORDS, "s")[0]
-    again = parse(resolved(scenario), "s")[0]
+    again = parse(dump_resolved_yaml(scenario), "s")[0]
     assert again.offices == scenario.offices
     assert [(one.act, one.received_on) for one in again.steps] == [(one.act, one.received_on) for one in scenario.steps]
     errors = [one.message for one in parse(f"{NEW_WORDS}law: 2026-12", "s")[1] if one.code == "E209"]

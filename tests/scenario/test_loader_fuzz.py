@@ -12,7 +12,7 @@ from ipchain.problems import ScenarioError, has_errors
 from ipchain.scenario.describing.error_pages import error_pages
 from ipchain.scenario.describing.explain import explain_scenario
 from ipchain.scenario.describing.lexicon import lexicon
-from ipchain.scenario.describing.writer import resolved
+from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.files import shipped_scenarios
 from ipchain.scenario.loader import parse
 from ipchain.scenario.yaml.tree import tree_and_problems
@@ -75,7 +75,7 @@ def judge(text):
         assert problem.github()
     if scenario is not None:
         assert explain_scenario(scenario)
-        assert parse(resolved(scenario), "again")[0] is not None
+        assert parse(dump_resolved_yaml(scenario), "again")[0] is not None
     else:
         assert str(ScenarioError(problems))
     return scenario

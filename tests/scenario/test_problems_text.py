@@ -11,7 +11,7 @@ from ipchain.problems import (
     has_errors,
     in_order,
     render,
-    shortened,
+    truncate,
 )
 
 SOURCE = Source.of("dir/a.ipchain.yaml", "one: 1\ntwo: 2\nthree: 3\nfour: 4\n")
@@ -55,7 +55,7 @@ def test_wide_characters_move_the_marker_as_they_move_the_text():
 def test_a_terminal_never_obeys_a_file():
     source = Source.of("a", "x: \x1b[31mred\n")
     assert "\x1b" not in Problem("E108", Position(source, 1, 4), "wrong").text()
-    assert "\x1b" not in shortened("\x1b[2J")
+    assert "\x1b" not in truncate("\x1b[2J")
 
 
 def test_a_long_line_is_cut_around_the_marker():

@@ -5,7 +5,7 @@ import sys
 import pytest
 from small_scenario import whole
 
-from ipchain.scenario.describing.writer import resolved
+from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.files import ScenarioText
 from ipchain.scenario.loader import load_text, parse
 from ipchain.scenario.yaml.guard import SCENARIO
@@ -40,7 +40,7 @@ def large(text):
 @pytest.mark.slow
 def test_2000_steps_and_2000_faults_are_read_also_with_every_default_written_out():
     scenario, _ = parse(story(2_000, 2_000), "x")
-    again, _ = parse(resolved(scenario), "x")
+    again, _ = parse(dump_resolved_yaml(scenario), "x")
     assert len(again.steps) == len(again.faults) == len(again.expect) == 2_000
 
 

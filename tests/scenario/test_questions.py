@@ -12,7 +12,7 @@ from ipchain.cli.init import init
 from ipchain.problems import ScenarioError
 from ipchain.scenario import loader
 from ipchain.scenario.completing.questions import questions_of
-from ipchain.scenario.describing.writer import resolved, self_contained
+from ipchain.scenario.describing.writer import dump_resolved_yaml, self_contained
 from ipchain.scenario.files import CodeAccess
 from ipchain.scenario.loader import cells_of, examine, load, parse, question_of
 from ipchain.scenario.sections.questions import SLOTS, Question, QuestionKind, question_data
@@ -94,7 +94,7 @@ def test_a_question_is_the_same_in_the_file_in_the_resolved_file_and_as_data(ask
     scenario = asking(ask)
 
     assert scenario.ask == (question,)
-    assert parse(resolved(scenario), "again")[0].ask == (question,)
+    assert parse(dump_resolved_yaml(scenario), "again")[0].ask == (question,)
     assert question_of(question_data(question), scenario) == question
 
 
@@ -180,7 +180,7 @@ def test_a_guarantee_must_be_built_in_or_expected():
 def test_a_question_changes_neither_the_trace_nor_what_real_offices_get():
     plain, asked = parse(STORY, "story.ipchain.yaml")[0], asking("{ranks_from: nova, but_for: cut}")
 
-    assert "ask" not in resolved(plain)
+    assert "ask" not in dump_resolved_yaml(plain)
     assert self_contained(asked) == self_contained(plain)
     assert asked.older_editions == plain.older_editions
     assert replace(asked, ask=(), source=plain.source) == plain
@@ -239,7 +239,7 @@ compare:
 def test_each_cell_of_a_comparison_has_what_it_can_answer():
     compared = asking("{owner: nova, but_for: storm}", more=COMPARED)
 
-    for scenario in (compared, parse(resolved(compared), "again")[0]):
+    for scenario in (compared, parse(dump_resolved_yaml(compared), "again")[0]):
         assert scenario.ask[0].but_for == ("storm",)
         assert [cell.ask[0].but_for for cell in cells_of(scenario)] == [(), ("storm",)]
     assert parsed("{owner: nova, but_for: cut}", more=COMPARED)[0] is None

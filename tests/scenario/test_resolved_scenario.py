@@ -8,7 +8,7 @@ from small_scenario import EVERYTHING, whole
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.identity.confidential import buckets_of, stand_in
-from ipchain.scenario.describing.writer import resolved
+from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.files import shipped_scenarios
 from ipchain.scenario.loader import load, load_text, parse, text_of
 
@@ -31,7 +31,7 @@ def _withheld(step):
 
 
 def again(scenario):
-    text = resolved(scenario)
+    text = dump_resolved_yaml(scenario)
     if scenario.holdings:
         return load_text(replace(text_of(scenario), source=text.encode(), overrides=())), text
     read, problems = parse(text, "resolved")
@@ -61,7 +61,7 @@ def test_everything_the_format_can_say_survives_being_written_out():
 def test_what_was_written_out_writes_itself_out_again():
     scenario, _ = parse(EVERYTHING, "x")
     read, text = again(scenario)
-    second = resolved(read)
+    second = dump_resolved_yaml(read)
     assert [line.split("#")[0].rstrip() for line in second.splitlines()[2:]] == [
         line.split("#")[0].rstrip() for line in text.splitlines()[2:]
     ]
@@ -69,7 +69,7 @@ def test_what_was_written_out_writes_itself_out_again():
 
 def test_every_value_says_where_it_came_from():
     scenario = load("cable-cut", seed=7, overrides=("network.loss=1 %",))
-    lines = {line.split(":")[0].strip(): line for line in resolved(scenario).splitlines()}
+    lines = {line.split(":")[0].strip(): line for line in dump_resolved_yaml(scenario).splitlines()}
     assert lines["seed"].endswith("# given for this run")
     assert lines["duration"].endswith("# line 11")
     assert lines["heartbeat"].endswith("# default")
@@ -82,7 +82,7 @@ def test_every_value_says_where_it_came_from():
 def test_values_of_an_extended_file_are_not_called_defaults(tmp_path):
     (tmp_path / "base.ipchain.yaml").write_text(whole("seed: 5"))
     (tmp_path / "it.ipchain.yaml").write_text("extends: base.ipchain.yaml\n")
-    text = resolved(load(Path(tmp_path / "it.ipchain.yaml")))
+    text = dump_resolved_yaml(load(Path(tmp_path / "it.ipchain.yaml")))
     assert "default, or the file it extends" in text
 
 

@@ -4,7 +4,7 @@ import pytest
 
 import ipchain
 from ipchain.checkers.verdict import Finding
-from ipchain.scenario.describing.writer import resolved
+from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
 from ipchain.trace import StepDecided
 
@@ -46,7 +46,9 @@ def test_a_jump_arrives_on_its_day_however_the_steps_are_timed(steps, model, tmp
     text = story(*steps, more=f"consensus: {model}\n")
     scenario, problems = parse(text, "x")
     assert problems == ()
-    assert [step.act for step in parse(resolved(scenario), "x")[0].steps] == [step.act for step in scenario.steps]
+    assert [step.act for step in parse(dump_resolved_yaml(scenario), "x")[0].steps] == [
+        step.act for step in scenario.steps
+    ]
     play(text, tmp_path, m="2027-03-01")
 
 
@@ -80,7 +82,7 @@ def last_day(tmp_path, written: str, *steps: str):
     path.write_text(f"{text}expect:\n  - {{id: day, at_end: {{right: m, last_day: {written}}}}}\n")
     scenario, problems = parse(path.read_text(), "x")
     assert problems == ()
-    assert parse(resolved(scenario), "x")[0].expect[0].check == scenario.expect[0].check
+    assert parse(dump_resolved_yaml(scenario), "x")[0].expect[0].check == scenario.expect[0].check
     return next(one for one in ipchain.run(path).verdicts if one.id == "day")
 
 

@@ -9,7 +9,7 @@ from ipchain.api.result import reading_of
 from ipchain.report.page.alone import picture_alone
 from ipchain.scenario.completing.questions import questions_of
 from ipchain.scenario.completing.setting_names import settings_of
-from ipchain.scenario.describing.writer import resolved
+from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import cells_of, parse
 
 STORY = """\
@@ -47,7 +47,7 @@ def errors(*off, **others):
 
 
 def test_no_switch_leaves_no_mark():
-    assert resolved(loaded()) == resolved(parse(STORY, "small")[0])
+    assert dump_resolved_yaml(loaded()) == dump_resolved_yaml(parse(STORY, "small")[0])
 
 
 def test_a_step_takes_those_that_need_it_along_and_hands_its_time_to_the_next():
@@ -94,7 +94,7 @@ def test_a_refounding_goes_off_with_the_emergency_clause():
     story = loaded("governance.emergency", text=text, more="governance: {emergency: {signers: [EM, FR], after: 9 s}}\n")
 
     assert "anew" not in [one.id for one in story.steps]
-    assert parse(resolved(story), "again")[0].steps[-1].id == story.steps[-1].id
+    assert parse(dump_resolved_yaml(story), "again")[0].steps[-1].id == story.steps[-1].id
 
 
 def test_only_settings_that_differ_from_their_default_are_told():
@@ -121,7 +121,7 @@ def test_a_cut_through_several_ledgers_goes_off_as_a_whole():
     story = loaded("cut", text=text)
 
     assert (len(loaded(text=text).faults), story.faults) == (2, ())
-    assert parse(resolved(story), "again")[0].faults == ()
+    assert parse(dump_resolved_yaml(story), "again")[0].faults == ()
 
 
 def test_every_cell_of_a_comparison_has_the_switch():
@@ -134,7 +134,7 @@ def test_every_cell_of_a_comparison_has_the_switch():
 @pytest.mark.parametrize("off", ["sale", "filing", "other"])
 def test_the_resolved_form_plays_the_same_run_and_no_expectation_fails(off):
     story = loaded(off)
-    first, again = (ipchain.run(one) for one in (story, ipchain.load_text(resolved(story), "small")))
+    first, again = (ipchain.run(one) for one in (story, ipchain.load_text(dump_resolved_yaml(story), "small")))
 
     assert (first.ok, first.trace_hash) == (True, again.trace_hash)
     assert first.answer.questions[0].value == again.answer.questions[0].value

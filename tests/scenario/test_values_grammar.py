@@ -38,8 +38,8 @@ from ipchain.scenario.yaml import values
         (values.size, "2 KB", 2_000),
         (values.size, "1 MiB", 1 << 20),
         (values.speed, "10 Mbit/s", 10_000_000),
-        (values.yes_no, "no", False),
-        (values.whole, "0", 0),
+        (values.parse_bool, "no", False),
+        (values.parse_whole_number, "0", 0),
         (values.calendar_date, "2028-02-29", date(2028, 2, 29)),
         (values.name, "cable-cut", "cable-cut"),
         (values.free_text, "  \u201cquoted\u201d \u2013 text ", "\u201cquoted\u201d \u2013 text"),
@@ -106,11 +106,11 @@ def test_a_value_is_read_exactly(read, text, value):
         (values.size, "2 kb", "E312", "write '2 KB'"),
         (values.size, "2", "E303", "write it like '2 KB' or '1 MiB'"),
         (values.speed, "0 Mbit/s", "E302", "write '10 Mbit/s'"),
-        (values.yes_no, "off", "E307", "write 'yes' or 'no'"),
-        (values.whole, "4.2", "E301", "write digits only, such as 42"),
-        (values.whole, "1e3", "E301", "write digits only, such as 42"),
-        (values.whole, "042", "E301", "write 42"),
-        (values.whole, "9" * 19, "E302", "write at most 18 digits"),
+        (values.parse_bool, "off", "E307", "write 'yes' or 'no'"),
+        (values.parse_whole_number, "4.2", "E301", "write digits only, such as 42"),
+        (values.parse_whole_number, "1e3", "E301", "write digits only, such as 42"),
+        (values.parse_whole_number, "042", "E301", "write 42"),
+        (values.parse_whole_number, "9" * 19, "E302", "write at most 18 digits"),
         (values.calendar_date, "31.12.2026", "E304", "write year-month-day, such as 2026-01-31"),
         (values.calendar_date, "2026-02-30", "E304", "write year-month-day"),
         (values.name, "cable cut!", "E308", "write 'cable-cut'"),
@@ -151,7 +151,7 @@ def test_every_length_of_time_that_can_be_written_can_be_drawn():
 
 @given(st.integers(0, values.LONGEST))
 def test_a_length_of_time_written_out_reads_as_itself(us):
-    assert values.duration(figures.span_text(us)) == us
+    assert values.duration(figures.format_duration(us)) == us
 
 
 @pytest.mark.slow

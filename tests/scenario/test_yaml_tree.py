@@ -5,7 +5,7 @@ import json
 import pytest
 
 from ipchain.problems import ScenarioError
-from ipchain.scenario.describing.writer import resolved
+from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import cells_of, load
 from ipchain.scenario.yaml.guard import guarded_events
 from ipchain.scenario.yaml.tree import ListNode, MapNode, ScalarNode, read_tree, tree_and_problems
@@ -144,7 +144,7 @@ def test_a_text_is_parsed_once_however_many_cells_are_made_of_it(monkeypatch):
     scenario = load("raft-and-pbft", overrides=("title=Counted",))
     parsed.clear()
     cells = cells_of(scenario)
-    texts = {resolved(cell) for cell in cells} | {resolved(scenario)}
+    texts = {dump_resolved_yaml(cell) for cell in cells} | {dump_resolved_yaml(scenario)}
 
     assert len(texts) == len(cells) + 1
     # An override is a small text of its own; the file is none of these.

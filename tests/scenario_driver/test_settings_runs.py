@@ -21,8 +21,8 @@ from ipchain.office.office import Office
 from ipchain.office.state import State
 from ipchain.problems import ScenarioError
 from ipchain.report.data.governance import gather_governance
-from ipchain.scenario.completing.guarantees import promises
-from ipchain.scenario.describing.writer import resolved
+from ipchain.scenario.completing.guarantees import is_within_fault_bound
+from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import load, parse
 from ipchain.scenario_driver import endorsing
 from ipchain.scenario_driver.office_setup import signers_and_verifier
@@ -426,7 +426,7 @@ def test_a_liar_among_the_new_members_counts_against_their_number():
     facts = RunFacts(run(with_liar("GB, QM, QN"), measured=False))
 
     assert (facts.outcome("mark"), facts.left_out, broken(facts)) == ("final", {"JP", "KR", "US"}, set())
-    assert (promises(facts.scenario), promises(with_liar("GB, QM"))) == (True, False)
+    assert (is_within_fault_bound(facts.scenario), is_within_fault_bound(with_liar("GB, QM"))) == (True, False)
 
 
 def test_rules_that_the_new_members_cannot_meet_give_way_to_the_default():
@@ -445,7 +445,7 @@ def test_rules_that_the_new_members_cannot_meet_give_way_to_the_default():
 def test_a_drawn_schedule_is_written_as_a_file_that_plays_alike(drawn):
     for seed in range(3):
         schedule = drawn("hub", seed)
-        again, problems = parse(resolved(schedule), schedule.name)
+        again, problems = parse(dump_resolved_yaml(schedule), schedule.name)
         assert again is not None, problems
         assert run(again, measured=False).digest == run(schedule, measured=False).digest
 

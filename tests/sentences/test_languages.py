@@ -12,7 +12,7 @@ import pytest
 
 import ipchain
 from ipchain.adversary.catalogue import DECEITS
-from ipchain.checkers.verdict import say
+from ipchain.checkers.verdict import observation_sentence
 from ipchain.consensus.catalogue import MODELS
 from ipchain.errors import InvariantViolation
 from ipchain.experiment.runner import run
@@ -89,7 +89,7 @@ def test_the_terminal_section_has_exactly_the_keys_that_the_code_uses():
 
 def test_a_key_that_english_lacks_is_a_bug():
     with pytest.raises(InvariantViolation, match=r"sentences\.key-known"):
-        say("no-such-key")
+        observation_sentence("no-such-key")
 
 
 def test_every_closed_list_has_its_chinese():
@@ -122,8 +122,8 @@ def test_every_language_names_the_bound_that_the_author_gave_for_agreement():
 
 def test_both_languages_show_the_same_digits():
     for us in (0, 7, 1_500, 250_000, 999_999, 1_000_000, 1_506_000, 59_999_999, 60_000_000, 82_540_000, 3_660_000_000):
-        digits = re.findall(r"[\d.]+", say("allowed", within=us))
-        assert re.findall(r"[\d.]+", translate(say("allowed", within=us), "zh")) == digits
+        digits = re.findall(r"[\d.]+", observation_sentence("allowed", within=us))
+        assert re.findall(r"[\d.]+", translate(observation_sentence("allowed", within=us), "zh")) == digits
 
 
 @pytest.mark.sampled(16)

@@ -7,7 +7,7 @@ from markupsafe import Markup
 from wording import wording
 
 from ipchain.errors import InvariantViolation
-from ipchain.sentences.amounts import counted
+from ipchain.sentences.amounts import format_count
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.reasons import OF_REGISTERS, OF_VOTES
 from ipchain.sentences.sentence import Count, Section
@@ -39,7 +39,11 @@ def test_plurals_and_thousands():
         "1234 checks",
         "1,234 checks",
     ]
-    assert [counted(1, "run"), counted(0, "run"), counted(2, "entry", "entries")] == ["1 run", "0 runs", "2 entries"]
+    assert [format_count(1, "run"), format_count(0, "run"), format_count(2, "entry", "entries")] == [
+        "1 run",
+        "0 runs",
+        "2 entries",
+    ]
 
 
 def test_a_missing_fact_is_a_bug():

@@ -18,7 +18,7 @@ from ipchain.problems import ScenarioError
 from ipchain.report.costs import cost_remarks
 from ipchain.report.data.run import collect_run_data
 from ipchain.report.page.render import page
-from ipchain.scenario.describing.writer import resolved
+from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.files import CodeAccess
 from ipchain.scenario.loader import cells_of, load, parse
 from ipchain.scenario.sections.costs import MESSAGE_KINDS, ClientLine, Costs
@@ -210,7 +210,7 @@ def test_a_file_of_costs_yields_to_the_scenario_and_travels_in_an_archive(tmp_pa
     (file := Path("here.yaml")).write_text("sign: 1 ms\nverify: 2 ms\nmessages: {Held: {send: 3 us, receive: 4 us}}\n")
     Path("a.ipchain.yaml").write_text(TEXT + "costs: {file: here.yaml, sign: 5 us, messages: {Held: {send: 6 us}}}\n")
     stated = scenario("costs={sign: 5 us, verify: 2 ms, messages: {Held: {send: 6 us, receive: 4 us}}}").costs
-    assert load("a.ipchain.yaml").costs == parse(resolved(load("a.ipchain.yaml")), "a")[0].costs == stated
+    assert load("a.ipchain.yaml").costs == parse(dump_resolved_yaml(load("a.ipchain.yaml")), "a")[0].costs == stated
 
     main(["run", "a.ipchain.yaml"])
     assert "Assumed costs: {sign: 5 us, verify: 2 ms, Held:" in capsys.readouterr().out
@@ -230,7 +230,9 @@ def test_the_example_of_the_manual_gives_every_model_the_same_load_and_the_lone_
     (text,) = re.findall(r"```yaml\n(ipchain: 1\n.*?)```", (DOCS / "costs.md").read_text(encoding="utf-8"), re.DOTALL)
     example = ipchain.load(text).value
     cells = cells_of(example)
-    assert [one.offices for one in cells_of(parse(resolved(example), "again")[0])] == [one.offices for one in cells]
+    assert [one.offices for one in cells_of(parse(dump_resolved_yaml(example), "again")[0])] == [
+        one.offices for one in cells
+    ]
     lone, raft, pbft = results = [run(cell) for cell in cells]
 
     assert len(lone.scenario.offices) == 1

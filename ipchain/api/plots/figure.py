@@ -7,7 +7,7 @@ from typing import Any, Final
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 
-from ipchain.sentences.visible_text import visible_text
+from ipchain.sentences.visible_text import escape_controls
 
 _COLOURS: Final = ("#0072b2", "#d55e00", "#009e73", "#cc79a7", "#e69f00", "#56b4e9", "#000000")
 """Okabe and Ito's colours, which people with colour blindness can tell apart."""
@@ -69,4 +69,4 @@ def scale(name: str, unit: str, values: Iterable[float]) -> tuple[float, str]:
 
 def literal(text: str) -> str:
     """Text that Matplotlib does not take for a formula."""
-    return visible_text(text).replace("$", r"\$")
+    return escape_controls(text).replace("$", r"\$")

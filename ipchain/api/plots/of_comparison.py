@@ -12,7 +12,7 @@ from ipchain.api.plots.figure import Plot, finish, literal, panels, scale, style
 from ipchain.api.table import Table
 from ipchain.errors import UsageError
 from ipchain.experiment.comparisons.swept import Settings
-from ipchain.sentences.amounts import counted
+from ipchain.sentences.amounts import format_count
 
 Row = Mapping[str, Any]
 Numbers = Mapping[str, Mapping[str, float]]
@@ -152,7 +152,7 @@ def _curve(
 
 def _note(rows: Sequence[Row], runs: Table, kind: str) -> str:
     least, most = min(row["n"] for row in rows), max(row["n"] for row in rows)
-    seeds = counted(most, "seed") if least == most else f"{least} to {most} seeds"
+    seeds = format_count(most, "seed") if least == most else f"{least} to {most} seeds"
     if kind != "lines":
         failed = runs["verdict"].count("does-not-hold")
         return f"{seeds} in each cell{f'; {failed} runs do not hold' if failed else ''}."

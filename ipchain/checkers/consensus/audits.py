@@ -2,7 +2,7 @@
 
 from typing import Final
 
-from ipchain.checkers.verdict import CheckCount, say
+from ipchain.checkers.verdict import CheckCount, observation_sentence
 from ipchain.names import Micros, OfficeId
 from ipchain.trace import BlockCommitted, Event, OfficeHalted
 from ipchain.trace.events import AuditBegan, RuleBroken
@@ -17,7 +17,7 @@ class MessagesKeepRules:
 
     def __init__(self) -> None:
         self.tally = CheckCount()
-        self.tally.untested = say("audit.none")
+        self.tally.untested = observation_sentence("audit.none")
         self._audited: set[OfficeId] = set()
 
     def observe(self, now: Micros, event: Event) -> None:

@@ -7,7 +7,7 @@ from msgspec import Meta, Struct
 from msgspec.structs import asdict, replace
 
 from ipchain.checkers.timeline import ACTIONS, Quarantine
-from ipchain.checkers.verdict import Record, say
+from ipchain.checkers.verdict import TimedEvent, observation_sentence
 from ipchain.consensus.catalogue import MODELS
 from ipchain.identity.purposes import KeyRole
 from ipchain.names import OfficeId
@@ -34,7 +34,7 @@ class LostVote(Struct, frozen=True):
     lacks: Annotated[Literal["records", "key-and-store", "store"], Meta(description="what it needs to vote again")]
 
 
-def lost_votes(records: Iterable[Record]) -> tuple[LostVote, ...]:
+def lost_votes(records: Iterable[TimedEvent]) -> tuple[LostVote, ...]:
     """The lost votes of a run, by office and time. A store that repaired itself is left out."""
     quarantine = Quarantine()
     current: dict[OfficeId, LostVote] = {}
@@ -71,8 +71,10 @@ def _waits(trace: Trace) -> Iterator[Sentence]:
         elif wait:
             ended.append((now - since, now, wait))
     ended.sort(key=lambda one: one[0])
-    said = {wait.office: say("no-vote.waited", until=until, **asdict(wait)) for _, until, wait in ended}
-    said |= {office: say("no-vote.waits", **asdict(wait)) for office, (_, wait) in waiting.items()}
+    said = {
+        wait.office: observation_sentence("no-vote.waited", until=until, **asdict(wait)) for _, until, wait in ended
+    }
+    said |= {office: observation_sentence("no-vote.waits", **asdict(wait)) for office, (_, wait) in waiting.items()}
     return (said[office] for office in sorted(said))
 
 
@@ -81,10 +83,14 @@ def lost_vote_notices(scenario: Scenario, trace: Trace, lost: tuple[LostVote, ..
     yield from _waits(trace)
     for one in lost:
         if one.until_us is None:
-            remedy = say(_REMEDIES[one.lacks])
-            yield say("no-vote.since", office=one.office, since=one.since_us, found=one.found, remedy=remedy)
+            remedy = observation_sentence(_REMEDIES[one.lacks])
+            yield observation_sentence(
+                "no-vote.since", office=one.office, since=one.since_us, found=one.found, remedy=remedy
+            )
         else:
-            yield say("no-vote.until", office=one.office, since=one.since_us, until=one.until_us, found=one.found)
+            yield observation_sentence(
+                "no-vote.until", office=one.office, since=one.since_us, until=one.until_us, found=one.found
+            )
     silent = {one.office for one in lost if one.until_us is None}
     if not silent:
         return
@@ -92,8 +98,8 @@ def lost_vote_notices(scenario: Scenario, trace: Trace, lost: tuple[LostVote, ..
     model, members = MODELS[consensus.model], consensus.members
     if model.rests_on_one(len(members)):
         if any(type(event) is LeaderChosen and event.office in silent for _, event in trace.compact):
-            yield say("no-vote.hub")
+            yield observation_sentence("no-vote.hub")
     elif not any(type(event) is DecisionEnacted for _, event in trace.compact):  # a decision may change the members
         left = [one for one in scenario.offices if one.code in members and one.code not in silent]
         if sum(map(consensus.power_of, left)) < model.quorum(sum(scenario.powers)):
-            yield say("no-vote.no-quorum", left=len(left), members=len(members))
+            yield observation_sentence("no-vote.no-quorum", left=len(left), members=len(members))

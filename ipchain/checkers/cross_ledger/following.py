@@ -7,7 +7,15 @@ The guarantee counts the ballots from the sender's own events and applies the te
 from fractions import Fraction
 from typing import Final, cast
 
-from ipchain.checkers.verdict import CheckCount, CheckResult, Finding, Verdict, say, untested, verdict_on
+from ipchain.checkers.verdict import (
+    CheckCount,
+    CheckResult,
+    Finding,
+    Verdict,
+    observation_sentence,
+    untested,
+    verdict_on,
+)
 from ipchain.governance.constitution import KINDS, DecisionKind
 from ipchain.governance.errors import GameTooLarge
 from ipchain.governance.fit import fit_of
@@ -39,7 +47,7 @@ class FollowsByItsTest:
 
     def __init__(self, scenario: Scenario) -> None:
         self.tally = CheckCount()
-        self.tally.untested = say("follows.none")
+        self.tally.untested = observation_sentence("follows.none")
         self._scenario = scenario
         self._constitutions = Constitutions(scenario)
         self._opened: dict[str, tuple[str, MotionOpened, int]] = {}
@@ -148,7 +156,7 @@ class FitsChecker:
 
     def _result(self, end: Micros) -> CheckResult:
         if self._ended != "completed":
-            return untested(say("run.cut-short", why=self._ended or "interrupted", end=end))
+            return untested(observation_sentence("run.cut-short", why=self._ended or "interrupted", end=end))
         check, of = self._check, self._constitutions.of
         kinds = (check.decision,) if check.decision else tuple(self._tests or KINDS)
         try:
@@ -157,12 +165,12 @@ class FitsChecker:
                 for kind in kinds
             }
         except GameTooLarge:
-            return untested(say("power.too-large"))
+            return untested(observation_sentence("power.too-large"))
         wrong = [kind for kind in kinds if not check.allows(fits[kind].share)]
         kind = min(wrong or kinds, key=lambda one: fits[one].share)
         fit = fits[kind]
         facts = {"fit": fit_text(fit.share), "needed": fit.needed, "members": fit.members, "fewest": fit.fewest}
-        observed = say("fits.found", kind=kind, **facts)
+        observed = observation_sentence("fits.found", kind=kind, **facts)
         return CheckResult(
             Finding.DOES_NOT_HOLD if wrong else Finding.HOLDS, observed, len(kinds), end if wrong else None
         )

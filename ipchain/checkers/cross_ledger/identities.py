@@ -9,7 +9,7 @@ from typing import Final
 
 from ipchain.checkers.entries import TAKES_EFFECT
 from ipchain.checkers.expectations.limit import LimitChecker
-from ipchain.checkers.verdict import CheckCount, Finding, Verdict, say
+from ipchain.checkers.verdict import CheckCount, Finding, Verdict, observation_sentence
 from ipchain.identity.purposes import KeyRole
 from ipchain.ledger.transaction import KeyedTransaction, transaction_of
 from ipchain.metrics.identities import Identities
@@ -30,7 +30,7 @@ class RevokedEverywhere:
 
     def __init__(self, scenario: Scenario) -> None:
         self.tally = CheckCount()
-        self.tally.untested = say("revoked.none")
+        self.tally.untested = observation_sentence("revoked.none")
         self._registry = scenario.registry
         self._links = {link.id: link for link in scenario.links}
         self._seats = {ledger.name: ledger.offices for ledger in scenario.ledgers}
@@ -97,7 +97,11 @@ class RevokedEverywhere:
 
 def _still_counts(fold: Identities) -> str:
     one = next((one for one in fold.revocations.values() if one.counts_on), None)
-    return "" if one is None else say("revoked.on-the-way", owner=one.office, at=one.at, ledgers=one.counts_on)
+    return (
+        ""
+        if one is None
+        else observation_sentence("revoked.on-the-way", owner=one.office, at=one.at, ledgers=one.counts_on)
+    )
 
 
 class RegistryLimit:
@@ -130,7 +134,7 @@ class OneIdentifier:
 
     def __init__(self, scenario: Scenario) -> None:
         self.tally = CheckCount()
-        self.tally.untested = say("identifier.none")
+        self.tally.untested = observation_sentence("identifier.none")
         self._registry = scenario.registry
         self._links = {link.id: link for link in scenario.links}
         self._steps = {step.id: step for step in scenario.steps}
@@ -180,7 +184,9 @@ class OneIdentifier:
                 copy = self._named[ledger].get(record)
                 if copy is None or copy[2].holder != seen.holder:
                     self._break(end, "identifier.behind", event, ledger, record)
-        self.tally.missed = say("identifier.on-the-way", ledgers=tuple(sorted(waiting))) if waiting else ""
+        self.tally.missed = (
+            observation_sentence("identifier.on-the-way", ledgers=tuple(sorted(waiting))) if waiting else ""
+        )
 
     def _break(self, now: Micros, key: str, event: OnLedger, ledger: str, record: str) -> None:
         self.tally.break_(now, key, (event.seen.office,), ((now, event),), ledger=ledger, record=record, at=now)

@@ -10,7 +10,7 @@ from ipchain.checkers.cross_ledger.following import FollowsByItsTest
 from ipchain.checkers.cross_ledger.identities import OneIdentifier, RevokedEverywhere
 from ipchain.checkers.cross_ledger.one_title import OneTitle
 from ipchain.checkers.cross_ledger.same_record import SameRecord
-from ipchain.checkers.verdict import CheckCount, Guarantee, Record, say
+from ipchain.checkers.verdict import CheckCount, Guarantee, TimedEvent, observation_sentence
 from ipchain.governance.link_changes import change_in
 from ipchain.interop.packets import NEVER_EXPIRES, OF_THE_BORDER
 from ipchain.names import MINUTE, Micros, OfficeId
@@ -63,7 +63,7 @@ class _OverLedgers:
         """True for a title that moves by a hash lock: without proofs, and home by the clock."""
         return seen.kind == "title" and self._links[seen.link].proof == "hash-lock"
 
-    def _break(self, now: Micros, key: str, event: OnLedger, *earlier: Record, **facts: object) -> None:
+    def _break(self, now: Micros, key: str, event: OnLedger, *earlier: TimedEvent, **facts: object) -> None:
         evidence = (*earlier, (now, event))
         self.tally.break_(now, key, (event.seen.office,), evidence, ledger=event.ledger, at=now, **facts)
 
@@ -150,7 +150,9 @@ class NothingLostBetween(_OverLedgers):
         """Packets without an answer at the end break it only if they have waited long enough."""
         self._check_open(end)
         if self._open:
-            self.tally.held = self.tally.untested = say("nothing-lost-between.on-the-way", count=len(self._open))
+            self.tally.held = self.tally.untested = observation_sentence(
+                "nothing-lost-between.on-the-way", count=len(self._open)
+            )
 
     def _is_quiet(self, link: str) -> bool:
         faults = [self._faults[name] for name in self._in_force]
@@ -186,7 +188,7 @@ class TakenOnce(_OverLedgers):
 
     def __init__(self, scenario: Scenario) -> None:
         super().__init__(scenario)
-        self._first: dict[tuple[type[Event], str], Record] = {}
+        self._first: dict[tuple[type[Event], str], TimedEvent] = {}
 
     def observe(self, now: Micros, event: Event) -> None:
         """One event at a border."""
@@ -274,7 +276,7 @@ class MembersVouch(_OverLedgers):
         self._named_at: dict[tuple[str, str, int], Micros] = {}
         """By link, sender and epoch: the ledger time of the handover to it."""
         self._reopened_at: dict[tuple[str, str], Micros] = {}
-        self._forged: dict[tuple[str, str], Record] = {}
+        self._forged: dict[tuple[str, str], TimedEvent] = {}
         self._asked: dict[tuple[str, str], int] = {}
         """By link and receiver: the number of signatures that its motion has set."""
         self._in_review: set[str] = set()

@@ -8,7 +8,7 @@ from typing import Final
 from msgspec import Struct
 
 from ipchain.checkers.entries import TAKES_EFFECT
-from ipchain.checkers.verdict import CheckCount, Record
+from ipchain.checkers.verdict import CheckCount, TimedEvent
 from ipchain.names import Height, Micros
 from ipchain.scenario.model import Scenario
 from ipchain.trace import EntryExecuted, Event, ItemsKept, OnLedger, PacketSent, PacketSettled, PacketTaken, TitleShown
@@ -21,7 +21,7 @@ class _Title(Struct):
 
     filed_on: str
     holder: str
-    since: Record
+    since: TimedEvent
     packet: str = ""
     awaited: dict[str, str] = {}
     """By ledger: the packet with which the title last left it, until that is settled or the title is back."""

@@ -10,7 +10,7 @@ Two titles are the matter of `one-title`, so the owners of such a right are not 
 
 from typing import Final
 
-from ipchain.checkers.verdict import CheckCount, Guarantee, say
+from ipchain.checkers.verdict import CheckCount, Guarantee, observation_sentence
 from ipchain.metrics.news import Spread
 from ipchain.names import Height, Micros
 from ipchain.rights.record_items import shared_as
@@ -78,7 +78,7 @@ class SameRecord:
                 continue  # two ledgers may have filed different rights under one name
             self.tally.checks += 1
             if differing := self._differing(right, link, shown):
-                what = tuple(say(f"same-record.{word}") for word in differing)
+                what = tuple(observation_sentence(f"same-record.{word}") for word in differing)
                 facts = {"right": right, "first": link.between[0], "second": link.between[1], "what": what}
                 evidence = tuple((end, one) for one in shown)
                 self.tally.break_(end, "same-record.differ", tuple(one.office for one in shown), evidence, **facts)

@@ -11,9 +11,9 @@ from ipchain.checkers.expectations.law_expectations import ConfidentialChecker
 from ipchain.checkers.expectations.limit import LimitChecker
 from ipchain.checkers.expectations.outcome import OutcomeChecker
 from ipchain.checkers.guarantees import GuaranteeChecker, when_of
-from ipchain.checkers.verdict import Checker, Finding, Verdict, say
+from ipchain.checkers.verdict import Checker, Finding, Verdict, observation_sentence
 from ipchain.metrics.packets import gauge_of
-from ipchain.scenario.completing.guarantees import links_promise, promises
+from ipchain.scenario.completing.guarantees import is_within_fault_bound, links_promise
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import is_judged_on, ledgers_of, link_guarantees
 from ipchain.scenario.sections.expectations import Always, Expectation, Limit
@@ -28,7 +28,7 @@ def checkers_over_ledgers(scenario: Scenario) -> tuple[Checker, ...]:
     written = [one for one in scenario.expect if not any(is_judged_on(one, name) for name in names)]
     named = {one.check.guarantee for one in written if isinstance(one.check, Always) and when_of(one).is_always}
     # A link is as good as the ledgers at its ends, and as its signers.
-    is_promised = all(map(promises, ledgers_of(scenario))) and links_promise(scenario)
+    is_promised = all(map(is_within_fault_bound, ledgers_of(scenario))) and links_promise(scenario)
     severity: Literal["must", "should"] = "must" if is_promised else "should"
     built_in = [OVER_LEDGERS[name] for name in link_guarantees(scenario) if scenario.built_in and name not in named]
     return (
@@ -74,8 +74,8 @@ def _worst(verdicts: Sequence[tuple[str, Verdict]]) -> Verdict:
         return worst
     if worst.finding is Finding.HOLDS and len(verdicts) > 1:
         checks = sum(one.checks for _, one in verdicts)
-        return replace(worst, checks=checks, observed=say("held", checks=checks))
-    return replace(worst, observed=say("on-ledger", ledger=ledger, what=worst.observed))
+        return replace(worst, checks=checks, observed=observation_sentence("held", checks=checks))
+    return replace(worst, observed=observation_sentence("on-ledger", ledger=ledger, what=worst.observed))
 
 
 def _rank(verdict: Verdict) -> tuple[bool, bool, bool, bool, bool]:

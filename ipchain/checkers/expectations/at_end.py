@@ -10,7 +10,15 @@ from collections.abc import Iterator
 from typing import Final
 
 from ipchain.checkers.timeline import Timeline
-from ipchain.checkers.verdict import CheckResult, Finding, Record, Verdict, say, untested, verdict_on
+from ipchain.checkers.verdict import (
+    CheckResult,
+    Finding,
+    TimedEvent,
+    Verdict,
+    observation_sentence,
+    untested,
+    verdict_on,
+)
 from ipchain.names import Micros, OfficeId
 from ipchain.scenario.completing.display_names import Names
 from ipchain.scenario.sections.expectations import AtEnd, Expectation
@@ -73,7 +81,7 @@ class AtEndChecker:
         if shown is None or not self._timeline.completed:
             return self._cut_short(end)
         state = "up" if shown[1].up else "stopped"
-        observed = say("observed:at_end.state", office=office, state=state)
+        observed = observation_sentence("observed:at_end.state", office=office, state=state)
         if state == wanted:
             return CheckResult(Finding.HOLDS, observed, offices=(office,), evidence=(shown,))
         return CheckResult(Finding.DOES_NOT_HOLD, observed, 1, end, (office,), (shown,))
@@ -84,9 +92,9 @@ class AtEndChecker:
             return self._cut_short(end)
         stopped = tuple(office for office in check.at_offices if self._is_stopped(office))
         if len(stopped) == len(check.at_offices):
-            return untested(say("observed:at_end.stopped", offices=stopped))
+            return untested(observation_sentence("observed:at_end.stopped", offices=stopped))
         wrong: list[OfficeId] = []
-        evidence: list[Record] = []
+        evidence: list[TimedEvent] = []
         said: list[str] = []
         unknown: set[OfficeId] = set()
         for office in check.at_offices:
@@ -102,34 +110,40 @@ class AtEndChecker:
                 differences += tuple(self._other_last_day(shown[1], unknown))
             if differences:
                 wrong.append(office)
-                said.append(say("observed:at_end.office", office=office, what=differences))
+                said.append(observation_sentence("observed:at_end.office", office=office, what=differences))
                 if shown is not None:
                     evidence.append(shown)
         checks = len(check.at_offices) - len(stopped)
         if wrong:
-            observed = say("observed:at_end.offices", offices=tuple(said))
+            observed = observation_sentence("observed:at_end.offices", offices=tuple(said))
             return CheckResult(Finding.DOES_NOT_HOLD, observed, checks, end, tuple(wrong), tuple(evidence[:3]))
         if stopped:
-            return untested(say("observed:at_end.stopped", offices=stopped))
+            return untested(observation_sentence("observed:at_end.stopped", offices=stopped))
         if unknown:
-            return untested(say("at_end.unknown", offices=tuple(sorted(unknown))))
-        return CheckResult(Finding.HOLDS, say("observed:at_end.right", checks=checks), checks)
+            return untested(observation_sentence("at_end.unknown", offices=tuple(sorted(unknown))))
+        return CheckResult(Finding.HOLDS, observation_sentence("observed:at_end.right", checks=checks), checks)
 
     def _differences(self, office: OfficeId, shown: RegisterShown | None) -> tuple[str, ...]:
         """Where this office's copy differs from the expectation."""
         check = self._check
         if shown is None:
-            return (say("at_end.no-entry", right=check.right),)
+            return (observation_sentence("at_end.no-entry", right=check.right),)
         found: list[str] = []
         if check.owner is not None and shown.owners != ((check.owner, 1, 1),):
-            found.append(say("at_end.owner", owners=tuple(self._owner(*one) for one in shown.owners)))
+            found.append(observation_sentence("at_end.owner", owners=tuple(self._owner(*one) for one in shown.owners)))
         if check.licensees is not None and sorted(shown.licensees) != sorted(check.licensees):
-            found.append(say("at_end.licensees", licensees=tuple(map(self._names.party, shown.licensees))))
+            found.append(
+                observation_sentence("at_end.licensees", licensees=tuple(map(self._names.party, shown.licensees)))
+            )
         if check.status is not None:
             states = dict(shown.statuses)
             looked_at = {office: states[office]} if office in states else states
             if not looked_at or set(looked_at.values()) != {check.status}:
-                found.append(say("at_end.status", states=tuple(f"{at} {state}" for at, state in looked_at.items())))
+                found.append(
+                    observation_sentence(
+                        "at_end.status", states=tuple(f"{at} {state}" for at, state in looked_at.items())
+                    )
+                )
         return tuple(found)
 
     def _other_items(self, shown: ItemsShown, unknown: set[OfficeId]) -> Iterator[str]:
@@ -142,16 +156,16 @@ class AtEndChecker:
             unknown.update((register for register, owners in in_law if not owners) if in_law else registers)
             for register, owners in in_law:
                 if owners and owners != ((check.owner_in_law, 1, 1),):
-                    yield say(
+                    yield observation_sentence(
                         "at_end.owner-in-law", register=register, owners=tuple(self._owner(*one) for one in owners)
                     )
         for register in sorted(registers) if check.classes is not None else ():
             if set(classes[register]) != set(check.classes or ()):
                 kept = classes[register]
                 yield (
-                    say("at_end.classes", register=register, classes=kept)
+                    observation_sentence("at_end.classes", register=register, classes=kept)
                     if kept
-                    else say("at_end.no-class", register=register)
+                    else observation_sentence("at_end.no-class", register=register)
                 )
         if check.pledgees is not None:
             pledges = [
@@ -166,27 +180,27 @@ class AtEndChecker:
             if unranked and len(holders) > 1 and set(holders) == set(check.pledgees):
                 unknown.update(unranked)
             elif holders != check.pledgees:
-                yield say("at_end.pledgees", parties=tuple(map(self._names.party, holders)))
+                yield observation_sentence("at_end.pledgees", parties=tuple(map(self._names.party, holders)))
         if check.lost_from is not None:
             days = {
                 at: day for at, *_, result, _, day in shown.challenges if at in registers and result.endswith("upheld")
             }
             unknown.update(at for at, day in days.items() if not day)
             if not days:
-                yield say("at_end.none-upheld")
+                yield observation_sentence("at_end.none-upheld")
             elif set(days.values()) - {"", check.lost_from.isoformat()}:
-                yield say("at_end.lost-from", days=tuple(filter(None, days.values())))
+                yield observation_sentence("at_end.lost-from", days=tuple(filter(None, days.values())))
 
     def _other_last_day(self, shown: RegisterShown, unknown: set[OfficeId]) -> Iterator[str]:
         """How the last day in an office's own register differs. An older law shows none."""
         registers, day = dict(shown.statuses), self._last_days.get(shown.office)
         if registers.keys().isdisjoint(self._check.at_offices):
-            yield say("at_end.no-entry", right=shown.right)
+            yield observation_sentence("at_end.no-entry", right=shown.right)
         elif shown.office in registers and day != str(self._check.last_day):
             if day in {None, "unknown"}:
                 unknown.add(shown.office)
             else:
-                yield say("at_end.last-day", day=day)
+                yield observation_sentence("at_end.last-day", day=day)
 
     def _owner(self, party: str, part: int, whole: int) -> str:
         """The owner's name as `required` has it, with the share if it is less than the whole."""
@@ -198,4 +212,4 @@ class AtEndChecker:
         return shown is None or not shown[1].up
 
     def _cut_short(self, end: Micros) -> CheckResult:
-        return untested(say("run.cut-short", why=self._timeline.ended_why or "interrupted", end=end))
+        return untested(observation_sentence("run.cut-short", why=self._timeline.ended_why or "interrupted", end=end))

@@ -9,7 +9,15 @@ from typing import Final
 
 from ipchain.checkers.guarantees import when_of
 from ipchain.checkers.timeline import Timeline
-from ipchain.checkers.verdict import CheckResult, Finding, Record, Verdict, say, untested, verdict_on
+from ipchain.checkers.verdict import (
+    CheckResult,
+    Finding,
+    TimedEvent,
+    Verdict,
+    observation_sentence,
+    untested,
+    verdict_on,
+)
 from ipchain.names import Micros
 from ipchain.scenario.sections.expectations import Decision, Expectation
 from ipchain.trace import Event, MotionDecided, MotionOpened, StepDecided
@@ -32,8 +40,8 @@ class DecisionChecker:
         self._check = expectation.check
         self._when = when_of(expectation)
         self._timeline = Timeline()
-        self._decided: Record | None = None
-        self._refused: Record | None = None
+        self._decided: TimedEvent | None = None
+        self._refused: TimedEvent | None = None
         self._in_time_frame = True
         self._open_for_us = open_for_us
         self._closes_at: Micros | None = None
@@ -63,11 +71,11 @@ class DecisionChecker:
         missing = timeline.missing(self._when)
         due = timeline.began(proposal)
         if missing or due is None:
-            return untested(say("never-happened", name=missing or proposal))
+            return untested(observation_sentence("never-happened", name=missing or proposal))
         if self._refused is not None:
             at, refused = self._refused
             assert isinstance(refused, StepDecided)
-            observed = say("observed:decision.refused", reason=refused.reason, at=at)
+            observed = observation_sentence("observed:decision.refused", reason=refused.reason, at=at)
             return CheckResult(Finding.DOES_NOT_HOLD, observed, first_bad_at=at, evidence=(self._refused,))
         anchor = timeline.anchor(self._when)
         since = due if anchor is None else anchor
@@ -77,12 +85,12 @@ class DecisionChecker:
             return self._undecided(end, bound, due + self._open_for_us if self._closes_at is None else self._closes_at)
         at, event = self._decided
         assert isinstance(event, MotionDecided)
-        observed = say(
+        observed = observation_sentence(
             "observed:decision" if self._in_time_frame else "observed:decision.elsewhere",
             word=event.outcome,
-            ended=say(f"observed:decision.by.{event.ended}"),
+            ended=observation_sentence(f"observed:decision.by.{event.ended}"),
             took=max(at - since, 0),
-            allowed="" if within is None else say("allowed", within=within),
+            allowed="" if within is None else observation_sentence("allowed", within=within),
         )
         late = bound is not None and at > bound
         as_asked = event.outcome == self._check.outcome
@@ -93,10 +101,14 @@ class DecisionChecker:
 
     def _undecided(self, end: Micros, bound: Micros | None, closes_at: Micros) -> CheckResult:
         if bound is None and not self._timeline.completed:
-            return untested(say("run.cut-short", why=self._timeline.ended_why or "interrupted", end=end))
+            return untested(
+                observation_sentence("run.cut-short", why=self._timeline.ended_why or "interrupted", end=end)
+            )
         if bound is not None and end < bound:
-            return untested(say("too-early", end=end))
+            return untested(observation_sentence("too-early", end=end))
         if bound is None and end <= closes_at:
-            return untested(say("observed:decision.open", end=end, closes_at=closes_at))
+            return untested(observation_sentence("observed:decision.open", end=end, closes_at=closes_at))
         at = end if bound is None else bound
-        return CheckResult(Finding.DOES_NOT_HOLD, say("observed:decision.none", at=at), first_bad_at=at)
+        return CheckResult(
+            Finding.DOES_NOT_HOLD, observation_sentence("observed:decision.none", at=at), first_bad_at=at
+        )

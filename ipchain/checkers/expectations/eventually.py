@@ -28,9 +28,9 @@ from ipchain.checkers.verdict import (
     Finding,
     FirstBreak,
     Handlers,
-    Record,
+    TimedEvent,
     Verdict,
-    say,
+    observation_sentence,
     untested,
     verdict_on,
 )
@@ -79,10 +79,10 @@ class Ledgers(BulkFold):
 
     def __init__(self) -> None:
         self.heights = Heights()
-        self._records: list[Record] = []
+        self._records: list[TimedEvent] = []
         self._forks: dict[frozenset[OfficeId], FirstBreak | None] = {}
 
-    def read(self, records: Sequence[Record]) -> None:
+    def read(self, records: Sequence[TimedEvent]) -> None:
         """Offices committed or started."""
         self._records += records
         self._forks.clear()
@@ -123,8 +123,8 @@ class EventuallyChecker:
         self._heights = self._ledgers.heights
         self._leadership = folds.of(Leadership) if what == "leader" else Leadership()
         self._holds_proof: dict[OfficeId, Micros] = {}
-        self._entry: Record | None = None
-        self._refused: Record | None = None
+        self._entry: TimedEvent | None = None
+        self._refused: TimedEvent | None = None
         wanted: dict[str, Handlers] = {
             "entry": {EntryExecuted: self._on_entry},
             "evidence": {EvidenceHeld: self._on_evidence},
@@ -158,16 +158,16 @@ class EventuallyChecker:
         missing = self._timeline.missing(self._when)
         since = None if missing else self._since()
         if since is None:
-            return untested(say("never-happened", name=missing or self._check.entry))
+            return untested(observation_sentence("never-happened", name=missing or self._check.entry))
         if fork := self._ledgers.fork(self._check.offices):
             return CheckResult(Finding.DOES_NOT_HOLD, fork.observed, 1, fork.at, fork.offices, fork.evidence)
         if self._check.what == "entry" and self._entry is None and self._refused is not None:
             at, refused = self._refused
             assert isinstance(refused, EntryExecuted)
-            observed = say("observed:eventually.refused", reason=refused.reason, at=at)
+            observed = observation_sentence("observed:eventually.refused", reason=refused.reason, at=at)
             return CheckResult(Finding.DOES_NOT_HOLD, observed, 1, at, (refused.office,), (self._refused,))
         if self._check.what == "same_ledger" and not self._heights.greatest_at(end):
-            return untested(say("never-committed"))
+            return untested(observation_sentence("never-committed"))
         reached, offices = self._reached(since, end)
         within = self._expectation.within_us
         bound = None if within is None else since + within
@@ -175,15 +175,19 @@ class EventuallyChecker:
             holds = CheckResult(Finding.HOLDS, self._seen(reached, since), len(self._check.offices))
             return self._fell_behind(since, reached, end) or holds
         if bound is not None and end < bound:
-            return untested(say("too-early", end=end))
+            return untested(observation_sentence("too-early", end=end))
         if bound is None and not self._timeline.completed:
-            return untested(say("run.cut-short", why=self._timeline.ended_why or "interrupted", end=end))
+            return untested(
+                observation_sentence("run.cut-short", why=self._timeline.ended_why or "interrupted", end=end)
+            )
         if reached is not None:
             observed = self._seen(reached, since)
         elif self._check.what == "leader":
-            observed = say("observed:eventually.nobody-leads", end=end)
+            observed = observation_sentence("observed:eventually.nobody-leads", end=end)
         else:
-            observed = say("observed:eventually.never", offices=offices, what=self._check.what, end=end)
+            observed = observation_sentence(
+                "observed:eventually.never", offices=offices, what=self._check.what, end=end
+            )
         bad_at = end if bound is None else bound
         return CheckResult(Finding.DOES_NOT_HOLD, observed, len(self._check.offices), bad_at, offices)
 
@@ -233,7 +237,9 @@ class EventuallyChecker:
         behind = tuple(sorted(office for office in offices if heights.of_office(office, until) < height))
         if not behind:
             return None
-        observed = say("observed:eventually.did-not-last", took=reached - since, offices=behind, height=height)
+        observed = observation_sentence(
+            "observed:eventually.did-not-last", took=reached - since, offices=behind, height=height
+        )
         return CheckResult(Finding.DOES_NOT_HOLD, observed, len(offices), until, behind)
 
     def _all_hold(self, height: int, since: Micros, until: Micros) -> Reached:
@@ -271,9 +277,9 @@ class EventuallyChecker:
 
     def _seen(self, reached: Micros, since: Micros) -> Sentence:
         within = self._expectation.within_us
-        return say(
+        return observation_sentence(
             f"observed:eventually.{self._check.what}",
             took=reached - since,
             at=reached,
-            allowed="" if within is None else say("allowed", within=within),
+            allowed="" if within is None else observation_sentence("allowed", within=within),
         )

@@ -14,7 +14,15 @@ from typing import Final
 from msgspec.structs import replace
 
 from ipchain.checkers.timeline import Ending, Timeline
-from ipchain.checkers.verdict import CheckResult, Finding, Record, Verdict, say, untested, verdict_on
+from ipchain.checkers.verdict import (
+    CheckResult,
+    Finding,
+    TimedEvent,
+    Verdict,
+    observation_sentence,
+    untested,
+    verdict_on,
+)
 from ipchain.metrics.deals import Deals, DealSeen
 from ipchain.metrics.flaws import Flaws
 from ipchain.metrics.legal_effect import LegalEffects, ShownEffect
@@ -55,7 +63,7 @@ class ConfidentialChecker:
         self._is_deposit = False
         self._had = set(self._check.readers)
         """The offices that are expected to read it, or were given a deposit. If one is stopped, nothing is known."""
-        self._tried: dict[OfficeId, tuple[str, Record]] = {}
+        self._tried: dict[OfficeId, tuple[str, TimedEvent]] = {}
 
     def observe(self, now: Micros, event: Event) -> None:
         """Record each attempt to read."""
@@ -80,29 +88,31 @@ class ConfidentialChecker:
         wrong = dict(self._wrong())
         if wrong:
             evidence = tuple(self._tried[office][1] for office in wrong if office in self._tried)[:3]
-            sentence = say("observed:confidential.otherwise", what=tuple(wrong.values()))
+            sentence = observation_sentence("observed:confidential.otherwise", what=tuple(wrong.values()))
             return CheckResult(Finding.DOES_NOT_HOLD, sentence, len(self._tried), end, tuple(wrong), evidence)
         if stopped := tuple(sorted(self._had.intersection(self._ending.stopped))):
-            return untested(say("observed:at_end.stopped", offices=stopped))
+            return untested(observation_sentence("observed:at_end.stopped", offices=stopped))
         others = tuple(office for office in self._tried if office not in self._check.readers)
         if not others and self._is_deposit:
-            return CheckResult(Finding.HOLDS, say("observed:confidential.all"), len(self._tried))
+            return CheckResult(Finding.HOLDS, observation_sentence("observed:confidential.all"), len(self._tried))
         if not others:
-            return untested(say("confidential.nobody-else", step=self._check.step))
+            return untested(observation_sentence("confidential.nobody-else", step=self._check.step))
         return CheckResult(
-            Finding.HOLDS, say("observed:confidential", readers=self._check.readers, others=others), len(self._tried)
+            Finding.HOLDS,
+            observation_sentence("observed:confidential", readers=self._check.readers, others=others),
+            len(self._tried),
         )
 
     def _wrong(self) -> Iterator[tuple[OfficeId, Sentence]]:
         for office, (came_of_it, _) in self._tried.items():
             if came_of_it == "read" and office not in self._check.readers:
-                yield office, say("confidential.reads", office=office)
+                yield office, observation_sentence("confidential.reads", office=office)
         for office in self._check.readers:
             tried = self._tried.get(office)
             if tried is None and office not in self._ending.stopped:
-                yield office, say("confidential.has-nothing", office=office)
+                yield office, observation_sentence("confidential.has-nothing", office=office)
             elif tried is not None and tried[0] != "read":
-                yield office, say(f"confidential.{tried[0]}", office=office)
+                yield office, observation_sentence(f"confidential.{tried[0]}", office=office)
 
 
 class DealChecker:
@@ -133,12 +143,16 @@ class DealChecker:
     def _result(self, end: Micros) -> CheckResult:
         seen = self._deals.seen(self._check.deal)
         if seen is None:
-            return untested(say("never-happened", name=self._check.deal))
+            return untested(observation_sentence("never-happened", name=self._check.deal))
         if seen.ending == "open":
             if not self._timeline.completed:
-                return untested(say("run.cut-short", why=self._timeline.ended_why or "interrupted", end=end))
+                return untested(
+                    observation_sentence("run.cut-short", why=self._timeline.ended_why or "interrupted", end=end)
+                )
             waiting = tuple(step for step, outcome, _ in seen.steps if not outcome)
-            return CheckResult(Finding.DOES_NOT_HOLD, say("observed:deal.open", steps=waiting), len(seen.steps), end)
+            return CheckResult(
+                Finding.DOES_NOT_HOLD, observation_sentence("observed:deal.open", steps=waiting), len(seen.steps), end
+            )
         holds = seen.ending == self._check.ending
         return CheckResult(
             Finding.HOLDS if holds else Finding.DOES_NOT_HOLD,
@@ -152,13 +166,13 @@ class DealChecker:
     def _describe(seen: DealSeen) -> str:
         done = tuple(step for step, outcome, _ in seen.steps if outcome == "final")
         refused = tuple(
-            say("deal.because", step=step, reason=reason)
+            observation_sentence("deal.because", step=step, reason=reason)
             for step, outcome, reason in seen.steps
             if outcome == "refused"
         )
         parts = (("final", done), ("refused", refused))
-        what = tuple(say(f"deal.{key}", steps=steps) for key, steps in parts if steps)
-        return say("observed:deal", ending=seen.ending, what=what)
+        what = tuple(observation_sentence(f"deal.{key}", steps=steps) for key, steps in parts if steps)
+        return observation_sentence("observed:deal", ending=seen.ending, what=what)
 
 
 class LegalEffectChecker:
@@ -178,7 +192,7 @@ class LegalEffectChecker:
         self._check = expectation.check
         self._effects = LegalEffects()
         self._ending = Ending()
-        self._records: dict[OfficeId, Record] = {}
+        self._records: dict[OfficeId, TimedEvent] = {}
 
     def observe(self, now: Micros, event: Event) -> None:
         """Record the reported effects and the stopped offices."""
@@ -201,25 +215,31 @@ class LegalEffectChecker:
             return unsaid
         said = {one.shown.office: one for one in self._effects.of(self._check.step)}
         if not said:
-            return untested(say("legal_effect.nobody-spoke", step=self._check.step))
+            return untested(observation_sentence("legal_effect.nobody-spoke", step=self._check.step))
         stopped = tuple(self._ending.stopped)
         wrong = dict(self._wrong(said))
         coverage = self._coverage()
         if wrong or coverage is not None:
             told = (*wrong.values(), *((coverage,) if coverage is not None else ()))
             evidence = tuple(self._records[office] for office in wrong if office in self._records)[:3]
-            sentence = say("observed:legal_effect.otherwise", what=told)
+            sentence = observation_sentence("observed:legal_effect.otherwise", what=told)
             return CheckResult(Finding.DOES_NOT_HOLD, sentence, len(said), end, tuple(wrong), evidence)
         if stopped and (self._check.coverage is not None or set(stopped) & set(self._named())):
-            return untested(say("observed:at_end.stopped", offices=stopped))
+            return untested(observation_sentence("observed:at_end.stopped", offices=stopped))
         found = self._effects.coverage(self._check.step)
         assert found is not None, self._check
         parts = (("has", found.has), ("has-not", found.has_not), ("unknown", found.unknown))
         gaps = tuple(
-            say("legal_effect.gap", office=office, days=said[office].gap_days) for office, _ in self._check.gap_days
+            observation_sentence("legal_effect.gap", office=office, days=said[office].gap_days)
+            for office, _ in self._check.gap_days
         )
-        what = (*(say(f"legal_effect.{key}", offices=offices) for key, offices in parts if offices), *gaps)
-        return CheckResult(Finding.HOLDS, say("observed:legal_effect", of=found.addressed, what=what), len(said))
+        what = (
+            *(observation_sentence(f"legal_effect.{key}", offices=offices) for key, offices in parts if offices),
+            *gaps,
+        )
+        return CheckResult(
+            Finding.HOLDS, observation_sentence("observed:legal_effect", of=found.addressed, what=what), len(said)
+        )
 
     def _named(self) -> tuple[OfficeId, ...]:
         check = self._check
@@ -236,30 +256,36 @@ class LegalEffectChecker:
         for office, word in wanted.items():
             one = said.get(office)
             if one is None and office not in self._ending.stopped:
-                yield office, say("legal_effect.not-addressed", office=office)
+                yield office, observation_sentence("legal_effect.not-addressed", office=office)
             elif one is not None and one.shown.has_effect != word:
                 yield (
                     office,
-                    say("legal_effect.answer", office=office, answer=one.shown.has_effect, why=one.shown.reason),
+                    observation_sentence(
+                        "legal_effect.answer", office=office, answer=one.shown.has_effect, why=one.shown.reason
+                    ),
                 )
         for office, days in check.gap_days:
             one = said.get(office)
             if one is not None and one.gap_days is None:
                 yield (
                     office,
-                    say("legal_effect.answer", office=office, answer=one.shown.has_effect, why=one.shown.reason),
+                    observation_sentence(
+                        "legal_effect.answer", office=office, answer=one.shown.has_effect, why=one.shown.reason
+                    ),
                 )
             elif one is not None and one.gap_days != days:
-                yield office, say("legal_effect.gap", office=office, days=one.gap_days)
+                yield office, observation_sentence("legal_effect.gap", office=office, days=one.gap_days)
             elif one is None and office not in self._ending.stopped:
-                yield office, say("legal_effect.not-addressed", office=office)
+                yield office, observation_sentence("legal_effect.not-addressed", office=office)
 
     def _coverage(self) -> Sentence | None:
         """The actual coverage, if it differs from the expected one and no office is stopped."""
         wanted, found = self._check.coverage, self._effects.coverage(self._check.step)
         if wanted is None or found is None or self._ending.stopped or found.share == wanted:
             return None
-        return say("legal_effect.coverage", share=share_text(found.share), has=len(found.has), of=found.addressed)
+        return observation_sentence(
+            "legal_effect.coverage", share=share_text(found.share), has=len(found.has), of=found.addressed
+        )
 
 
 class RankChecker:
@@ -297,13 +323,13 @@ class RankChecker:
             return unsaid
         office = self._office or next(iter(self._shown), None)  # an imported right has no filing
         if office in self._ending.stopped:
-            return untested(say("observed:at_end.stopped", offices=(office,)))
+            return untested(observation_sentence("observed:at_end.stopped", offices=(office,)))
         if office is None or office not in self._shown:
-            return CheckResult(Finding.DOES_NOT_HOLD, say("observed:ranks_from.nowhere"), 1, end)
+            return CheckResult(Finding.DOES_NOT_HOLD, observation_sentence("observed:ranks_from.nowhere"), 1, end)
         record = self._shown[office]
         shown = record[1]
-        lost = say("because", reason=shown.lost) if shown.lost else ""
-        sentence = say(
+        lost = observation_sentence("because", reason=shown.lost) if shown.lost else ""
+        sentence = observation_sentence(
             "observed:ranks_from.lost" if lost else "observed:ranks_from", office=office, day=shown.day, why=lost
         )
         if shown.day == self._check.day.isoformat():
@@ -345,15 +371,15 @@ class OwedChecker:
         if unsaid := self._ending.cut_short(end):
             return unsaid
         if stopped := tuple(office for office in self._ending.stopped if office in self._registers):
-            return untested(say("observed:at_end.stopped", offices=stopped))
+            return untested(observation_sentence("observed:at_end.stopped", offices=stopped))
         wanted, sums = self._check.exactly, {self._check.exactly.currency: 0}
         for _, shown in self._shown:
             amount = dict(shown.owed)[self._check.to]
             if amount is None:
-                return untested(say("owed.unknown", office=shown.office))
+                return untested(observation_sentence("owed.unknown", office=shown.office))
             sums[shown.currency] = sums.get(shown.currency, 0) + amount
         found = {currency: amount for currency, amount in sums.items() if amount or currency == wanted.currency}
-        sentence = say(
+        sentence = observation_sentence(
             "observed:owed", amounts=tuple(in_currency(amount, currency) for currency, amount in found.items())
         )
         evidence = tuple(self._shown[:3])
@@ -374,7 +400,7 @@ class SettlesChecker:
         self._expectation = expectation
         self._check = expectation.check
         self._ending = Ending()
-        self._lives: dict[OfficeId, Record] = {}
+        self._lives: dict[OfficeId, TimedEvent] = {}
 
     def observe(self, now: Micros, event: Event) -> None:
         """Record the right's history at each office."""
@@ -395,12 +421,12 @@ class SettlesChecker:
         wrong = dict(self._wrong())
         if wrong:
             evidence = tuple(self._lives[office] for office in wrong if office in self._lives)[:3]
-            sentence = say("observed:settles.otherwise", what=tuple(wrong.values()))
+            sentence = observation_sentence("observed:settles.otherwise", what=tuple(wrong.values()))
             return CheckResult(Finding.DOES_NOT_HOLD, sentence, len(asked), end, tuple(wrong), evidence)
         stopped = tuple(office for office in asked if office in self._ending.stopped)
         if stopped:
-            return untested(say("observed:at_end.stopped", offices=stopped))
-        return CheckResult(Finding.HOLDS, say("observed:settles", checks=len(asked)), len(asked))
+            return untested(observation_sentence("observed:at_end.stopped", offices=stopped))
+        return CheckResult(Finding.HOLDS, observation_sentence("observed:settles", checks=len(asked)), len(asked))
 
     def _wrong(self) -> Iterator[tuple[OfficeId, Sentence]]:
         wanted: dict[OfficeId, int | None] = {**dict(self._check.days), **dict.fromkeys(self._check.open_at)}
@@ -409,15 +435,15 @@ class SettlesChecker:
                 continue
             record = self._lives.get(office)
             if record is None:
-                yield office, say("settles.no-part", office=office)
+                yield office, observation_sentence("settles.no-part", office=office)
                 continue
             life = record[1]
             assert isinstance(life, LifeShown)
             took = _days(life)
             if took is None and days is not None:
-                yield office, say("settles.open", office=office)
+                yield office, observation_sentence("settles.open", office=office)
             elif took is not None and took != days:
-                yield office, say("settles.after", office=office, days=took)
+                yield office, observation_sentence("settles.after", office=office, days=took)
 
 
 def of_unknown_law(check: RanksFrom | Settles, scenario: Scenario) -> tuple[OfficeId, ...]:
@@ -443,7 +469,7 @@ class UnknownLawChecker:
 
     def verdict(self, end: Micros) -> Verdict:
         """Not tested."""
-        return verdict_on(self._expectation, untested(say("law-unknown", offices=self._offices)))
+        return verdict_on(self._expectation, untested(observation_sentence("law-unknown", offices=self._offices)))
 
 
 def _days(life: LifeShown) -> int | None:

@@ -10,7 +10,7 @@ from functools import partial
 
 from ipchain.checkers.guarantees import when_of
 from ipchain.checkers.timeline import Timeline, When, Window
-from ipchain.checkers.verdict import CheckResult, Finding, Handlers, Verdict, say, untested, verdict_on
+from ipchain.checkers.verdict import CheckResult, Finding, Handlers, Verdict, observation_sentence, untested, verdict_on
 from ipchain.metrics.metric import MetricFold
 from ipchain.names import Micros, OfficeId
 from ipchain.scenario.sections.expectations import Expectation, Limit
@@ -54,25 +54,29 @@ class LimitChecker:
         check, timeline = self._check, self._timeline
         missing = timeline.missing(self._when)
         if missing:
-            return untested(say("never-happened", name=missing))
+            return untested(observation_sentence("never-happened", name=missing))
         if not timeline.completed:
-            return untested(say("run.cut-short", why=timeline.ended_why or "interrupted", end=end))
+            return untested(observation_sentence("run.cut-short", why=timeline.ended_why or "interrupted", end=end))
         windows = timeline.windows(self._when, end)
         if not windows:
-            return untested(say("limit.no-window"))
+            return untested(observation_sentence("limit.no-window"))
         value, samples = self._figure(windows, end)
         if value is None and samples:
-            return untested(say("limit.too-few", samples=samples, stat=check.stat))
+            return untested(observation_sentence("limit.too-few", samples=samples, stat=check.stat))
         if value is None:
-            return untested(say(f"limit.{ANY_METRIC[check.metric].without_sample}"))
+            return untested(observation_sentence(f"limit.{ANY_METRIC[check.metric].without_sample}"))
         low, high = check.low, check.high
         if check.of_before:
             before = self._before(end)
             if before is None:
-                return untested(say("limit.no-before", name=self._when.during or self._when.after or ""))
+                return untested(
+                    observation_sentence("limit.no-before", name=self._when.during or self._when.after or "")
+                )
             low = None if low is None else low * before
             high = None if high is None else high * before
-        observed = say("observed:limit", value=self._worded(value), bound=self._bound(low, high), samples=samples)
+        observed = observation_sentence(
+            "observed:limit", value=self._worded(value), bound=self._bound(low, high), samples=samples
+        )
         fits = partial(
             is_within, low=low, high=high, low_included=check.low_included, high_included=check.high_included
         )
@@ -105,13 +109,15 @@ class LimitChecker:
     def _bound(self, low: Fraction | None, high: Fraction | None) -> str:
         check = self._check
         if low is not None and high is not None:
-            return say(
+            return observation_sentence(
                 f"bound:{'exactly' if low == high else 'between'}", low=self._worded(low), high=self._worded(high)
             )
         if low is not None:
-            return say("bound:at_least" if check.low_included else "bound:above", low=self._worded(low))
+            return observation_sentence(
+                "bound:at_least" if check.low_included else "bound:above", low=self._worded(low)
+            )
         assert high is not None, check
-        return say("bound:at_most" if check.high_included else "bound:below", high=self._worded(high))
+        return observation_sentence("bound:at_most" if check.high_included else "bound:below", high=self._worded(high))
 
     def _worded(self, value: Fraction) -> Amount:
         return Amount(value, ANY_METRIC[self._check.metric].unit)

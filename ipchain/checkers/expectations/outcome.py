@@ -4,7 +4,15 @@ from typing import Final
 
 from ipchain.checkers.guarantees import when_of
 from ipchain.checkers.timeline import Timeline
-from ipchain.checkers.verdict import CheckResult, Finding, Record, Verdict, say, untested, verdict_on
+from ipchain.checkers.verdict import (
+    CheckResult,
+    Finding,
+    TimedEvent,
+    Verdict,
+    observation_sentence,
+    untested,
+    verdict_on,
+)
 from ipchain.names import Micros
 from ipchain.scenario.sections.expectations import Expectation, Outcome
 from ipchain.trace import Event, Requested, StepDecided
@@ -23,7 +31,7 @@ class OutcomeChecker:
         self._check = expectation.check
         self._when = when_of(expectation)
         self._timeline = Timeline()
-        self._decided: Record | None = None
+        self._decided: TimedEvent | None = None
         self._in_time_frame = True
 
     def observe(self, now: Micros, event: Event) -> None:
@@ -48,7 +56,7 @@ class OutcomeChecker:
         missing = timeline.missing(self._when)
         due = timeline.began(check.step)
         if missing or due is None:
-            return untested(say("never-happened", name=missing or check.step))
+            return untested(observation_sentence("never-happened", name=missing or check.step))
         anchor = timeline.anchor(self._when)
         since = due if anchor is None else anchor
         within = self._expectation.within_us
@@ -59,17 +67,19 @@ class OutcomeChecker:
         assert isinstance(event, StepDecided)
         facts = {
             "word": event.outcome,
-            "reason": say("because", reason=event.reason) if event.reason else "",
+            "reason": observation_sentence("because", reason=event.reason) if event.reason else "",
             "took": max(at - since, 0),
-            "allowed": "" if within is None else say("allowed", within=within),
+            "allowed": "" if within is None else observation_sentence("allowed", within=within),
         }
         as_asked = event.outcome == check.outcome and check.because in {"", event.reason}
         late = bound is not None and at > bound
         if as_asked and not late and self._in_time_frame:
-            return CheckResult(Finding.HOLDS, say("observed:outcome", **facts), evidence=(self._decided,))
+            return CheckResult(
+                Finding.HOLDS, observation_sentence("observed:outcome", **facts), evidence=(self._decided,)
+            )
         return CheckResult(
             Finding.DOES_NOT_HOLD,
-            say("observed:outcome" if self._in_time_frame else "observed:outcome.elsewhere", **facts),
+            observation_sentence("observed:outcome" if self._in_time_frame else "observed:outcome.elsewhere", **facts),
             first_bad_at=bound if as_asked and late else at,
             evidence=(self._decided,),
         )
@@ -77,8 +87,14 @@ class OutcomeChecker:
     def _undecided(self, end: Micros, bound: Micros | None) -> CheckResult:
         if bound is None:
             if not self._timeline.completed:
-                return untested(say("run.cut-short", why=self._timeline.ended_why or "interrupted", end=end))
-            return CheckResult(Finding.DOES_NOT_HOLD, say("observed:outcome.undecided", at=end), first_bad_at=end)
+                return untested(
+                    observation_sentence("run.cut-short", why=self._timeline.ended_why or "interrupted", end=end)
+                )
+            return CheckResult(
+                Finding.DOES_NOT_HOLD, observation_sentence("observed:outcome.undecided", at=end), first_bad_at=end
+            )
         if end < bound:
-            return untested(say("too-early", end=end))
-        return CheckResult(Finding.DOES_NOT_HOLD, say("observed:outcome.undecided", at=bound), first_bad_at=bound)
+            return untested(observation_sentence("too-early", end=end))
+        return CheckResult(
+            Finding.DOES_NOT_HOLD, observation_sentence("observed:outcome.undecided", at=bound), first_bad_at=bound
+        )

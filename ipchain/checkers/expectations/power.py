@@ -9,7 +9,15 @@ Not here: the indices (`ipchain.governance.power`), and whether a motion was ado
 from collections.abc import Iterator, Mapping
 from typing import Final
 
-from ipchain.checkers.verdict import CheckResult, Finding, Record, Verdict, say, untested, verdict_on
+from ipchain.checkers.verdict import (
+    CheckResult,
+    Finding,
+    TimedEvent,
+    Verdict,
+    observation_sentence,
+    untested,
+    verdict_on,
+)
 from ipchain.consensus.catalogue import MODELS
 from ipchain.governance.amendment import amended, refounded
 from ipchain.governance.constitution import DecisionKind
@@ -40,7 +48,7 @@ class PowerChecker:
             step.id: step.act.content for step in scenario.whole.steps if isinstance(step.act, Propose)
         }
         self._model = MODELS[scenario.consensus.model]
-        self._enacted: dict[str, Record] = {}
+        self._enacted: dict[str, TimedEvent] = {}
         self._ended = ""
 
     def observe(self, now: Micros, event: Event) -> None:
@@ -61,14 +69,14 @@ class PowerChecker:
 
     def _result(self, end: Micros) -> CheckResult:
         if self._ended != "completed":
-            return untested(say("run.cut-short", why=self._ended or "interrupted", end=end))
+            return untested(observation_sentence("run.cut-short", why=self._ended or "interrupted", end=end))
         try:
             found = (*(self._judged(kinds, kind) for kinds, kind in self._rules()), *self._liars())
         except GameTooLarge:
-            return untested(say("power.too-large"))
+            return untested(observation_sentence("power.too-large"))
         evidence = tuple(self._enacted.values())[-3:]
         wrong = tuple(told for told, is_met in found if not is_met)
-        observed = say("observed:power", facts=wrong or tuple(told for told, _ in found))
+        observed = observation_sentence("observed:power", facts=wrong or tuple(told for told, _ in found))
         finding = Finding.DOES_NOT_HOLD if wrong else Finding.HOLDS
         return CheckResult(finding, observed, len(found), end if wrong else None, (), evidence)
 
@@ -86,19 +94,19 @@ class PowerChecker:
         check, facts = self._check, power_facts(self._constitution, kind)
         told, is_met = _describe(facts), _meets(facts, check)
         if check.min_share is not None:
-            told = say("power.least", facts=told, share=Amount(facts.least_share, "share"))
+            told = observation_sentence("power.least", facts=told, share=Amount(facts.least_share, "share"))
         if check.min_behind is not None:
             behind = share_behind(self._constitution, kind, dict(check.filings))
-            told = say("power.behind", facts=told, share=Amount(behind, "share"))
+            told = observation_sentence("power.behind", facts=told, share=Amount(behind, "share"))
             is_met &= behind >= check.min_behind
-        return say("power.for", kinds=kinds, facts=told) if kinds else told, is_met
+        return observation_sentence("power.for", kinds=kinds, facts=told) if kinds else told, is_met
 
     def _liars(self) -> Iterator[tuple[str, bool]]:
         if self._check.min_liars is not None:
             members = len(self._constitution.validators)
             liars = self._model.liars(members)
             yield (
-                say("power.liars", model=self._model.name, members=members, liars=liars),
+                observation_sentence("power.liars", model=self._model.name, members=members, liars=liars),
                 liars >= self._check.min_liars,
             )
 
@@ -115,7 +123,7 @@ def _meets(facts: PowerFacts, check: Power) -> bool:
 
 
 def _describe(facts: PowerFacts) -> str:
-    return say(
+    return observation_sentence(
         "power.facts",
         who=facts.veto_players,
         block=facts.fewest_to_block,

@@ -18,7 +18,7 @@ from msgspec import Struct
 from msgspec.structs import astuple
 
 from ipchain.checkers.entries import POSITION_SHIFT, TAKES_EFFECT
-from ipchain.checkers.verdict import CheckCount, Handlers, say
+from ipchain.checkers.verdict import CheckCount, Handlers, observation_sentence
 from ipchain.encoding import decode
 from ipchain.errors import EncodingError
 from ipchain.governance.amendment import amended, refounded
@@ -174,7 +174,13 @@ class Recount:
             fault = self._ballot_error(act, event.signer, at)
             if fault is None:
                 self._cast(act, event, at)
-            return fault if taken else say("ballot.refused", reason=event.reason) if fault is None else None
+            return (
+                fault
+                if taken
+                else observation_sentence("ballot.refused", reason=event.reason)
+                if fault is None
+                else None
+            )
         if act is not None and taken:
             self._end(act.motion, event.height, at)
         return None
@@ -191,8 +197,8 @@ class Recount:
 
     def _motion_error(self, motion: Motion, proposer: OfficeId) -> Sentence | None:
         if proposer not in self._constitution.members:
-            return say("ballot.no-member")
-        return say("ballot.name-used") if motion.name in self._motions else None
+            return observation_sentence("ballot.no-member")
+        return observation_sentence("ballot.name-used") if motion.name in self._motions else None
 
     def _open(self, motion: Motion, event: EntryExecuted, at: Micros) -> None:
         electorate = electorate_of(self._constitution, motion.kind, at)
@@ -220,16 +226,16 @@ class Recount:
     def _ballot_error(self, ballot: Ballot, voter: OfficeId, at: Micros) -> Sentence | None:
         motion = self._motions.get(ballot.motion)
         if motion is None:
-            return say("ballot.no-motion")
+            return observation_sentence("ballot.no-motion")
         if voter not in self._constitution.members:
-            return say("ballot.no-member")
+            return observation_sentence("ballot.no-member")
         if voter not in motion.electorate.entitled:
-            return say("ballot.no-vote")
+            return observation_sentence("ballot.no-vote")
         if ballot.choice not in {"yes", "no", "abstain"}:
-            return say("ballot.no-choice")
+            return observation_sentence("ballot.no-choice")
         if at >= motion.closes_at:
-            return say("ballot.late", closes_at=motion.closes_at, cast_at=at)
-        return say("ballot.second") if voter in motion.cast else None
+            return observation_sentence("ballot.late", closes_at=motion.closes_at, cast_at=at)
+        return observation_sentence("ballot.second") if voter in motion.cast else None
 
     def _cast(self, ballot: Ballot, event: EntryExecuted, at: Micros) -> None:
         motion = self._motions[ballot.motion]
@@ -366,9 +372,9 @@ class DecisionsFollowFromBallots:
             self._has_shown_all(end, office, height)
         if self._unseen is not None:
             self.tally.checks = 0
-            self.tally.untested = say("decisions.unseen", height=self._unseen)
+            self.tally.untested = observation_sentence("decisions.unseen", height=self._unseen)
         else:
-            self.tally.untested = say("decisions.none")
+            self.tally.untested = observation_sentence("decisions.none")
 
     def _on_block(self, now: Micros, event: BlockCommitted) -> None:
         office, height = event.office, event.height
@@ -460,7 +466,7 @@ class DecisionsFollowFromBallots:
                 at=now,
                 office=office,
                 height=block,
-                what=say(f"decisions:{fact[0]}"),
+                what=observation_sentence(f"decisions:{fact[0]}"),
                 motion=fact[2],
             )
 
@@ -496,5 +502,5 @@ def _difference(
             return "decisions.other-result", {"motion": event.motion, "said": event.outcome, "counted": wanted[3]}
         if isinstance(event, DecisionEnacted) and wanted[1] != event.height:
             return "decisions.other-height", {"motion": event.motion, "height": event.height, "stated": wanted[1]}
-    what = say(f"decisions:{type(event).__name__}")
+    what = observation_sentence(f"decisions:{type(event).__name__}")
     return "decisions.unfounded", {"motion": event.motion, "height": block, "what": what}

@@ -10,7 +10,7 @@ from typing import Final, Literal
 from msgspec.structs import replace
 
 from ipchain.checkers.governance.held_blocks import HeldBlocks
-from ipchain.checkers.verdict import CheckCount, Guarantee, Record
+from ipchain.checkers.verdict import CheckCount, Guarantee, TimedEvent
 from ipchain.consensus.renumbered import renumbered
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.scenario.model import Scenario
@@ -73,7 +73,7 @@ class _Entries:
             yield OfficeStopped(office, 0)
 
 
-def events_of_ledger(records: Sequence[Record], step: str) -> list[Record]:
+def events_of_ledger(records: Sequence[TimedEvent], step: str) -> list[TimedEvent]:
     """The records of the ledger that this step refounded, those of the blocks that it kept included."""
     began = {event.step: event for _, event in records if isinstance(event, Refounded)}
     path = [began[step]]
@@ -118,7 +118,7 @@ class OnEachLedger:
         self._scenario = scenario
         self._make = make
         self._subject = subject
-        self._records: list[Record] = []
+        self._records: list[TimedEvent] = []
         self._paths: dict[str, tuple[Refounded, ...]] = {"": ()}
         self._ledgers: dict[str, tuple[_Entries | _Protocol, Guarantee]] = {"": (_Entries(()), first)}
 

@@ -8,7 +8,7 @@ from collections.abc import Iterable, Iterator
 from typing import Final, NamedTuple
 
 from ipchain.checkers.entries import TAKES_EFFECT
-from ipchain.checkers.verdict import CheckCount, Record
+from ipchain.checkers.verdict import CheckCount, TimedEvent
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.trace import BlockCommitted, EntryExecuted, Event, LedgerShown, OfficeStarted, OfficeStopped, Refounded
 
@@ -28,7 +28,7 @@ class HeldBlocks:
         BlockCommitted, EntryExecuted, LedgerShown, OfficeStarted, OfficeStopped, Refounded,
     )  # fmt: skip
 
-    def __init__(self, records: Iterable[Record] = ()) -> None:
+    def __init__(self, records: Iterable[TimedEvent] = ()) -> None:
         self.blocks: dict[str, BlockCommitted] = {}
         """Every block by its hash, each after the one before it."""
         self.heads: dict[OfficeId, str] = {}

@@ -13,7 +13,7 @@ from typing import Final
 from ipchain.checkers.consensus.safety import QUORUM
 from ipchain.checkers.consensus.voters import voters_of
 from ipchain.checkers.governance.settings import signers_of
-from ipchain.checkers.verdict import CheckCount, say
+from ipchain.checkers.verdict import CheckCount, observation_sentence
 from ipchain.consensus.catalogue import MODELS
 from ipchain.encoding import decode
 from ipchain.identity.keys import Verifier
@@ -90,7 +90,7 @@ class RefoundedByClause:
 
     def close(self, end: Micros) -> None:
         """Say what was missing, in case nothing was checked."""
-        self.tally.untested = say("refounded.none")
+        self.tally.untested = observation_sentence("refounded.none")
 
     def _is_quorum(self) -> bool:
         consensus, power = self._scenario.consensus, self._voters.power_of

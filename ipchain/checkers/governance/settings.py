@@ -11,7 +11,7 @@ from collections.abc import Collection, Mapping
 from typing import Final
 
 from ipchain.checkers.entries import POSITION_SHIFT
-from ipchain.checkers.verdict import CheckCount, say
+from ipchain.checkers.verdict import CheckCount, observation_sentence
 from ipchain.encoding import decode
 from ipchain.errors import EncodingError
 from ipchain.governance.settings import SettingsChange, settings_in
@@ -206,7 +206,7 @@ class EndorsedAsRequired:
 
     def close(self, end: Micros) -> None:
         """Say what was missing, in case nothing was checked."""
-        self.tally.untested = say("endorsed.no-act")
+        self.tally.untested = observation_sentence("endorsed.no-act")
 
     def _executed(self, now: Micros, event: EntryExecuted) -> None:
         position = event.height << POSITION_SHIFT | event.index

@@ -13,7 +13,7 @@ from typing import Final
 
 from msgspec import Struct
 
-from ipchain.checkers.verdict import CheckCount, say
+from ipchain.checkers.verdict import CheckCount, observation_sentence
 from ipchain.errors import EncodingError
 from ipchain.identity.key_changes import VERBS, KeyRotation, decode_key_act
 from ipchain.identity.purposes import KeyRole
@@ -62,7 +62,7 @@ class KeysEndInTime:
 
     def __init__(self) -> None:
         self.tally = CheckCount()
-        self.tally.untested = say("keys.none-ended")
+        self.tally.untested = observation_sentence("keys.none-ended")
         self._copies: defaultdict[OfficeId, _Copy] = defaultdict(_Copy)
 
     def observe(self, now: Micros, event: Event) -> None:

@@ -13,7 +13,7 @@ from typing import Final
 from ipchain.checkers.entries import POSITION_SHIFT, TAKES_EFFECT
 from ipchain.checkers.first_shown import FirstShown
 from ipchain.checkers.timeline import Quarantine
-from ipchain.checkers.verdict import CheckCount, Handlers, Record
+from ipchain.checkers.verdict import CheckCount, Handlers, TimedEvent
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.trace import (
     LOST_UNHEARD,
@@ -260,7 +260,7 @@ class NothingLost:
             )
 
     def _entry_violation(self, now: Micros, event: EntryExecuted, key: str) -> None:
-        evidence: Record = (now, event)
+        evidence: TimedEvent = (now, event)
         self.tally.break_(
             now,
             key,

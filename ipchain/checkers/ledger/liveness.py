@@ -22,7 +22,7 @@ from fractions import Fraction
 from typing import Final
 
 from ipchain.checkers.timeline import Heights, Quarantine
-from ipchain.checkers.verdict import CheckCount, Handlers, Record, say
+from ipchain.checkers.verdict import CheckCount, Handlers, TimedEvent, observation_sentence
 from ipchain.ledger.key_registry import KEY_FAULTS
 from ipchain.names import MINUTE, SECOND, Height, Micros, OfficeId
 from ipchain.scenario.sections.steps import ENTERS_NOTHING
@@ -99,8 +99,8 @@ class RegistersAgreeAfterFaults:
         """The first two that differ at one height."""
         self._quarantine = Quarantine()
         self._stopped: dict[OfficeId, Micros] = {}
-        self._halted: dict[OfficeId, Record] = {}
-        self._asked: dict[Question, Record] = {}
+        self._halted: dict[OfficeId, TimedEvent] = {}
+        self._asked: dict[Question, TimedEvent] = {}
         self._done: defaultdict[OfficeId, dict[str, Micros]] = defaultdict(dict)
         self._on_ledger: defaultdict[OfficeId, dict[str, Height]] = defaultdict(dict)
         """Like `_done`, by the office that received the request, then by its reference."""
@@ -173,10 +173,10 @@ class RegistersAgreeAfterFaults:
         tally = self.tally
         since = end - self._bound_us if self._quiet_since is None else self._quiet_since
         if self._faults:
-            tally.untested = say("agree.fault-in-force", faults=tuple(self._faults))
+            tally.untested = observation_sentence("agree.fault-in-force", faults=tuple(self._faults))
             return
         if since < 0 or since + self._bound_us > end:
-            tally.untested = say("agree.too-short", since=max(since, 0), end=end, bound=self._bound_us)
+            tally.untested = observation_sentence("agree.too-short", since=max(since, 0), end=end, bound=self._bound_us)
             return
         height = self._heights.greatest_at(since)
         judged, late = 0, []
@@ -187,10 +187,10 @@ class RegistersAgreeAfterFaults:
         running = [office for office in self._heights.offices if self._is_serving(office)]
         tally.checks = len(running) * (height > 0) + judged
         if not tally.checks:
-            tally.untested = say("agree.nothing-asked")
+            tally.untested = observation_sentence("agree.nothing-asked")
             return
         key = "agree.without-fault" if self._quiet_since is None else "agree.held"
-        tally.held = say(key, checks=tally.checks, bound=self._bound_us)
+        tally.held = observation_sentence(key, checks=tally.checks, bound=self._bound_us)
         bound = since + self._bound_us
         if self._apart is not None:
             first, other = self._apart

@@ -13,7 +13,7 @@ from msgspec import Struct
 
 from ipchain.checkers.entries import TAKES_EFFECT, imported_by
 from ipchain.checkers.ledger.linearizability import InOrder, Operation, OutOfOrder, linearize
-from ipchain.checkers.verdict import CheckCount, Record, say
+from ipchain.checkers.verdict import CheckCount, TimedEvent, observation_sentence
 from ipchain.names import Micros
 from ipchain.rights.actions import IMPORT
 from ipchain.trace import EntryExecuted, Event, Requested, RightRead
@@ -31,7 +31,7 @@ _SHOWS: Final[dict[str, Callable[[str], bool]]] = {
 class _Write(Struct):
     """One entry on the ledger. `answered` None: its own office has not executed it."""
 
-    shown: Record
+    shown: TimedEvent
     asked: Micros
     answered: Micros | None = None
     imports: frozenset[str] = frozenset()
@@ -40,7 +40,7 @@ class _Write(Struct):
 class _Reply(Struct, frozen=True):
     """A reply to a client: a request took effect, was refused for this reason, or this entry is the newest."""
 
-    record: Record
+    record: TimedEvent
     takes_effect: str = ""
     refused: str = ""
     read: str | None = None
@@ -79,7 +79,7 @@ class OneOrder:
     def close(self, end: Micros) -> None:
         """Look for an order, right by right."""
         self.tally.checks = 0
-        self.tally.untested = say("one-order.nobody-asked")
+        self.tally.untested = observation_sentence("one-order.nobody-asked")
         for right, reads in self._reads.items():
             named = {read.did.read for read in reads}
             writes = [
@@ -93,7 +93,7 @@ class OneOrder:
                 self._breaks(right, history, found)
             elif not isinstance(found, InOrder):
                 self.tally.checks = 0
-                self.tally.untested = say("one-order.too-much", right=right, states=found.states)
+                self.tally.untested = observation_sentence("one-order.too-much", right=right, states=found.states)
                 return
             self.tally.checks += len(reads)
 
@@ -123,7 +123,7 @@ class OneOrder:
         )
 
 
-def _right_of(shown: Record) -> str:
+def _right_of(shown: TimedEvent) -> str:
     _, event = shown
     assert isinstance(event, EntryExecuted)
     return event.right
@@ -134,7 +134,7 @@ def _operation(write: _Write) -> Operation[_Reply]:
     return Operation(write.asked, write.answered, told, changes=not told.refused)
 
 
-def _reply(shown: Record) -> _Reply:
+def _reply(shown: TimedEvent) -> _Reply:
     _, event = shown
     assert isinstance(event, EntryExecuted)
     if event.outcome in TAKES_EFFECT:

@@ -10,7 +10,7 @@ from typing import Final
 
 from ipchain.checkers.entries import asked_for
 from ipchain.checkers.second_reading.arrivals import packet_in
-from ipchain.checkers.verdict import CheckCount, say
+from ipchain.checkers.verdict import CheckCount, observation_sentence
 from ipchain.errors import EncodingError
 from ipchain.identity.keys import Verifier
 from ipchain.identity.purposes import KeyRole
@@ -204,7 +204,9 @@ class CertificatesVerify:
 
     def close(self, end: Micros) -> None:
         """Report the guarantee as not tested if no certificate was checked."""
-        self.tally.untested = say("certificates.none-checked" if self._issued else "certificates.none-issued")
+        self.tally.untested = observation_sentence(
+            "certificates.none-checked" if self._issued else "certificates.none-issued"
+        )
 
     def _issues(self, now: Micros, event: CertificateIssued) -> None:
         self._issued[event.step], self._issued_on[event.step] = (now, event), self._ledgers.get(event.office)

@@ -7,7 +7,7 @@ compares the ledger with the clock of the run. It leaves out offices that lie or
 from datetime import date
 from typing import Final
 
-from ipchain.checkers.verdict import CheckCount, say
+from ipchain.checkers.verdict import CheckCount, observation_sentence
 from ipchain.ledger.transaction import transaction_of
 from ipchain.names import SECOND, Micros, OfficeId
 from ipchain.rights.calendar import latest_day
@@ -24,7 +24,7 @@ def skip_notices(skipped_us: Micros | None, end_us: Micros) -> tuple[Sentence, .
     if skipped_us is None:
         return ()
     share = f"{skipped_us * 10_000 // max(1, end_us) / 100:g}"
-    return (say("quiet.skipped", share=share) if skipped_us else say("quiet.none"),)
+    return (observation_sentence("quiet.skipped", share=share) if skipped_us else observation_sentence("quiet.none"),)
 
 
 class TrueDates:
@@ -35,7 +35,7 @@ class TrueDates:
 
     def __init__(self, scenario: Scenario) -> None:
         self.tally = CheckCount()
-        self.tally.untested = say("true-dates.no-entry")
+        self.tally.untested = observation_sentence("true-dates.no-entry")
         self._start = latest_start(scenario)
         self._faults = {fault.id for fault in scenario.faults if isinstance(fault.what, Skew | Byzantine)}
         self._left_out: set[OfficeId] = set()

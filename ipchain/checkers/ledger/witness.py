@@ -5,7 +5,7 @@ Not here: the looks (`ipchain.metrics.witness`).
 
 from typing import Final
 
-from ipchain.checkers.verdict import CheckCount, say
+from ipchain.checkers.verdict import CheckCount, observation_sentence
 from ipchain.metrics.witness import History
 from ipchain.names import Micros
 from ipchain.scenario.sections.witness import WITNESS_AGREES, Witness
@@ -20,7 +20,7 @@ class WitnessAgrees:
 
     def __init__(self, witness: Witness | None) -> None:
         self.tally = CheckCount()
-        self.tally.untested = say("witness.no-look" if witness else "witness.none")
+        self.tally.untested = observation_sentence("witness.no-look" if witness else "witness.none")
         self._history = History(witness)
         self._judged = 0, 0
 

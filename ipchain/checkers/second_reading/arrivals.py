@@ -3,7 +3,7 @@
 from msgspec import Struct
 
 from ipchain.checkers.second_reading import licences, periods
-from ipchain.checkers.second_reading.record import Abroad, Case
+from ipchain.checkers.second_reading.record import Abroad, EntryContext
 from ipchain.checkers.second_reading.shares import Owners
 from ipchain.encoding import decode
 from ipchain.errors import EncodingError
@@ -48,7 +48,7 @@ class Arrivals:
             return None
 
 
-def note(case: Case, arrival: Arrival) -> None:
+def note(case: EntryContext, arrival: Arrival) -> None:
     """Note what a packet or reply brings."""
     record, event, packet = case.record, case.event, packet_in(case.event.body)
     if packet and packet.dossier and (packet.kind == "title" or not isinstance(packet, SharingPacket)):
@@ -70,7 +70,7 @@ def note(case: Case, arrival: Arrival) -> None:
         licences.recognised(record.licences, packet.dossier.licence, packet.to_office, case.day)
 
 
-def _note_item(case: Case, item: RecordItem, arrival: Arrival) -> None:
+def _note_item(case: EntryContext, item: RecordItem, arrival: Arrival) -> None:
     record, family, content = case.book.record(arrival.right), case.family, item.content
     abroad = record.abroad = record.abroad or Abroad()
     family.has_duties |= item.sort == "duties"

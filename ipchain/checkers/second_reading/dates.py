@@ -8,7 +8,7 @@ Not here: how entries move them (`periods`), and when an entry misses one (`due_
 from msgspec import Struct
 
 from ipchain.checkers.second_reading.duties import Due, Fee
-from ipchain.checkers.second_reading.legal_days import NEVER, after_period, after_term, later
+from ipchain.checkers.second_reading.legal_days import NEVER, add_term, after_period, after_term
 from ipchain.checkers.second_reading.office_facts import OfficeFacts, Periods
 from ipchain.names import OfficeId
 from ipchain.rights.legal_profile import Term
@@ -96,12 +96,12 @@ class Dates(Struct):
         paid = self.paid = Term(
             self.paid.years + term.years, self.paid.months + term.months, self.paid.days + term.days
         )
-        whole = self._after(self.began, paid) if self.law.counts_last_day else later(self.expires, term)
+        whole = self._after(self.began, paid) if self.law.counts_last_day else add_term(self.expires, term)
         self.expires, self.terms = min(whole, self.longest), self.terms + 1
 
     def is_due(self, day: int) -> bool:
         """True once the window for renewal has opened."""
-        return later(day, self.law.renewal_opens or self.law.term) >= self.renewal_day
+        return add_term(day, self.law.renewal_opens or self.law.term) >= self.renewal_day
 
     def takes_renewal(self, day: int) -> bool:
         """True if the term can be renewed on this day."""
@@ -109,7 +109,7 @@ class Dates(Struct):
 
     def _after(self, day: int, term: Term | None) -> int:
         law = self.law
-        return after_term(day, term, ends=law.ends) if law.counts_last_day else later(day, term)
+        return after_term(day, term, ends=law.ends) if law.counts_last_day else add_term(day, term)
 
     def fell(self, day: int) -> int:
         """The day on which it ends with its international registration, as far as is known on this day."""

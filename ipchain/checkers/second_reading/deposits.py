@@ -9,8 +9,8 @@ from typing import Final
 from msgspec import Struct
 
 from ipchain.checkers.entries import TAKES_EFFECT, fingerprint_in
-from ipchain.checkers.second_reading.legal_days import NEVER, after_period, later
-from ipchain.checkers.second_reading.office_facts import closing_of, stated
+from ipchain.checkers.second_reading.legal_days import NEVER, add_term, after_period
+from ipchain.checkers.second_reading.office_facts import closing_of, get_fact_value
 from ipchain.checkers.second_reading.record import LIVE, Book
 from ipchain.checkers.second_reading.shown import iso
 from ipchain.identity.confidential import Fingerprint
@@ -73,9 +73,9 @@ class DepositRules:
 
     def _against_new(self, act: acts.Action, one: Fingerprint, event: EntryExecuted) -> Iterator[tuple[str, bool]]:
         today, law = self._book.today, self._book.profiles[event.signer]
-        longest = stated(law.fact("registers.design.deferment"))
+        longest = get_fact_value(law.fact("registers.design.deferment"))
         if isinstance(act, acts.Register) and act.kind == "design" and one.terms.release and longest:
-            yield "deferment-too-long", later(today, Term(*one.terms.release)) > later(today, longest)
+            yield "deferment-too-long", add_term(today, Term(*one.terms.release)) > add_term(today, longest)
         if isinstance(act, acts.Deposit) and act.right:
             record = self._book.known(act.right)
             yield "no-part-here", not event.status_before
@@ -114,7 +114,7 @@ class DepositRules:
             register = event.changed[0] if event.changed else event.signer
             kept.release = after_period(today, Term(*terms.release), closing_of(self._book.profiles[register]))
         if terms.erase_after:
-            kept.erased = min(NEVER, later(today, Term(*terms.erase_after)) + 1)
+            kept.erased = min(NEVER, add_term(today, Term(*terms.erase_after)) + 1)
         return kept
 
     def _change(self, act: acts.HandOut | acts.Publish | acts.Erase, event: EntryExecuted) -> None:

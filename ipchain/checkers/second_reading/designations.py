@@ -7,8 +7,18 @@ from typing import Final
 from msgspec.structs import replace
 
 from ipchain.checkers.second_reading import periods, priority, proceedings
-from ipchain.checkers.second_reading.office_facts import stated
-from ipchain.checkers.second_reading.record import PENDING, STAGES, WIPO, Asked, Book, Case, Part, Record, awaited_at
+from ipchain.checkers.second_reading.office_facts import get_fact_value
+from ipchain.checkers.second_reading.record import (
+    PENDING,
+    STAGES,
+    WIPO,
+    Asked,
+    Book,
+    EntryContext,
+    Part,
+    RightState,
+    awaited_at,
+)
 from ipchain.names import OfficeId
 from ipchain.rights import actions as acts
 from ipchain.rights import clauses
@@ -16,32 +26,32 @@ from ipchain.rights import clauses
 _USUAL_ROUTE: Final = {"trade-mark": "madrid", "patent": "pct", "design": "hague"}
 
 
-def route_of(act: acts.Extend, case: Case) -> str:
+def route_of(act: acts.Extend, case: EntryContext) -> str:
     """The route that an extension names, or the usual one of its kind."""
     return act.route or _USUAL_ROUTE.get(case.event.kind, "")
 
 
-def route_to(office: OfficeId, act: acts.Extend, case: Case) -> str:
+def route_to(office: OfficeId, act: acts.Extend, case: EntryContext) -> str:
     """The route by which an extension reaches an office; empty for a direct one."""
     route, law = route_of(act, case), case.book.laws[office]
     is_outside = not law.profile.is_known or (route != "pct" and law.value(f"{route}.member") is False)
     return "" if not law.profile.has(clauses.ROUTES) or route == "direct" or is_outside else route
 
 
-def shuts_out(route: str, homes: Iterable[tuple[str, str]], parties: Container[str], case: Case) -> bool:
+def shuts_out(route: str, homes: Iterable[tuple[str, str]], parties: Container[str], case: EntryContext) -> bool:
     """True if one of these parties has no link to a member (Madrid Protocol Art. 2(1); Hague Geneva Act Art. 3)."""
-    outside = stated(case.law.fact(f"{route}.non_members")) or ()
+    outside = get_fact_value(case.law.fact(f"{route}.non_members")) or ()
     return any(party in parties and home in outside for party, home in homes)
 
 
-def as_meant(act: acts.Extend, case: Case) -> acts.Extend:
+def as_meant(act: acts.Extend, case: EntryContext) -> acts.Extend:
     """An extension that names no route is direct if its office's law is unknown, or the treaty is closed to it."""
     is_closed = shuts_out(route_of(act, case), act.homes, case.record.parties, case) and WIPO not in act.to
     is_direct = not act.route and (is_closed or not case.book.laws[case.event.signer].profile.is_known)
     return replace(act, route="direct") if is_direct else act
 
 
-def designate(act: acts.Extend, case: Case) -> None:
+def designate(act: acts.Extend, case: EntryContext) -> None:
     """Follow an accepted extension."""
     book, record = case.book, case.record
     if book.has(clauses.ROUTES) and act.route != "direct" and case.event.kind in {"trade-mark", "design"}:
@@ -64,7 +74,7 @@ def designate(act: acts.Extend, case: Case) -> None:
                 periods.registration(case, case.office, route)
 
 
-def accept_tacitly(record: Record, book: Book) -> None:
+def accept_tacitly(record: RightState, book: Book) -> None:
     """Protect the right wherever the time to refuse it is over (Madrid Protocol Art. 4(1)(a), 5(5))."""
     for office, asked in record.asked.items():
         over = asked.refusal_over
@@ -76,7 +86,7 @@ def accept_tacitly(record: Record, book: Book) -> None:
                 periods.date_lapse(book, record, office)
 
 
-def answer(act: acts.Answer, case: Case) -> Asked | None:
+def answer(act: acts.Answer, case: EntryContext) -> Asked | None:
     """Follow an accepted answer. Returns the designation for which it opens a part; nothing passes to that."""
     record, office, after = case.record, case.office, case.event.status_after
     is_silent, asked = record.is_protected_by_silence(office), record.asked.pop(office, None)
@@ -98,7 +108,7 @@ def answer(act: acts.Answer, case: Case) -> Asked | None:
     return asked
 
 
-def _inherit(record: Record, office: OfficeId, book: Book) -> None:
+def _inherit(record: RightState, office: OfficeId, book: Book) -> None:
     """The office divides the part that it has of the parent."""
     parent = book.known(record.parent)
     if parent is None or office not in parent.parts:

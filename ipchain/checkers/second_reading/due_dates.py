@@ -13,8 +13,8 @@ from ipchain.checkers.second_reading import licences
 from ipchain.checkers.second_reading.designations import route_of
 from ipchain.checkers.second_reading.duties import as_renewal
 from ipchain.checkers.second_reading.legal_days import NEVER, after_period, priority_over
-from ipchain.checkers.second_reading.office_facts import stated
-from ipchain.checkers.second_reading.record import ENDED, LIVE, OPPOSED, OVER, PENDING, STAGES, UNSEEN, Case
+from ipchain.checkers.second_reading.office_facts import get_fact_value
+from ipchain.checkers.second_reading.record import ENDED, LIVE, OPPOSED, OVER, PENDING, STAGES, UNSEEN, EntryContext
 from ipchain.checkers.second_reading.refusals import has_rule
 from ipchain.checkers.second_reading.tracker import UNKNOWN_ACT, Reader, Tracker
 from ipchain.names import Micros, OfficeId
@@ -54,7 +54,7 @@ class DueDates(Reader):
     ) -> None:
         super().__init__(Tracker(profiles, start, abroad, courts), BlockCommitted, DecisionEnacted)
 
-    def before(self, now: Micros, case: Case) -> None:
+    def before(self, now: Micros, case: EntryContext) -> None:
         """Judge the state that an entry finds, and whether it is in time."""
         event, record, act = case.event, case.record, case.act
         if act is None or not case.is_read or not (record.owners or isinstance(act, acts.Register)):
@@ -77,22 +77,22 @@ class DueDates(Reader):
             elif event.reason == rule.reason and rule.is_kept and not rule.may_refuse:
                 self._violation(now, case, "due-dates.refused", reason=rule.reason)
 
-    def after(self, now: Micros, case: Case) -> None:
+    def after(self, now: Micros, case: EntryContext) -> None:
         """Judge the state that an accepted entry leaves."""
         if case.is_read and case.is_taken:
             self._check_stage(now, case, case.event.status_after)
 
-    def _check_stage(self, now: Micros, case: Case, state: str) -> None:
+    def _check_stage(self, now: Micros, case: EntryContext, state: str) -> None:
         if not _fits_periods(state, case):
             self._violation(now, case, "due-dates.state", state=state)
 
-    def _violation(self, now: Micros, case: Case, key: str, **facts: str) -> None:
+    def _violation(self, now: Micros, case: EntryContext, key: str, **facts: str) -> None:
         event = case.event
         facts |= {"day": date.fromordinal(case.day).isoformat(), "register": case.office, "right": event.right}
         self.tally.break_(now, key, (event.office,), ((now, event),), verb=event.verb, **facts)
 
 
-def _fits_periods(state: str, case: Case) -> bool:
+def _fits_periods(state: str, case: EntryContext) -> bool:
     if (dates := case.dates) is None:
         return True
     if state and dates.lapses <= case.day:
@@ -108,7 +108,7 @@ def _fits_periods(state: str, case: Case) -> bool:
     return dates.stage_on(case.day) == ("fallen" if dates.follows and state in ENDED else STAGES.get(state))
 
 
-def _rules(act: acts.Action, case: Case) -> Iterator[Rule]:
+def _rules(act: acts.Action, case: EntryContext) -> Iterator[Rule]:
     """The periods that apply to an entry."""
     if case.is_receipt_recent is not None:
         yield Rule("receipt-too-old", case.is_receipt_recent)
@@ -136,7 +136,7 @@ def _rules(act: acts.Action, case: Case) -> Iterator[Rule]:
             pass
 
 
-def _filing(act: acts.Register, case: Case) -> Iterator[Rule]:
+def _filing(act: acts.Register, case: EntryContext) -> Iterator[Rule]:
     """Paris Convention Art. 4C; Madrid Protocol Art. 9quinquies."""
     closing = case.book.laws[case.office].closing
     if first := case.book.dated(act.priority_of):
@@ -147,7 +147,7 @@ def _filing(act: acts.Register, case: Case) -> Iterator[Rule]:
         yield Rule("route-closed", is_open, may_refuse=fallen.basis.may_lack_classes)
 
 
-def _extension(act: acts.Extend, case: Case) -> Iterator[Rule]:
+def _extension(act: acts.Extend, case: EntryContext) -> Iterator[Rule]:
     """A national phase must be open somewhere, and an international registration must live."""
     if case.law.has(clauses.NATIONAL_PHASE) and route_of(act, case) == "pct":
         offices = (office for office in act.to if office in case.book.laws)
@@ -157,7 +157,7 @@ def _extension(act: acts.Extend, case: Case) -> Iterator[Rule]:
         yield Rule("life-cycle", case.day < over, may_refuse=True)
 
 
-def _answer(act: acts.Answer, case: Case) -> Iterator[Rule]:
+def _answer(act: acts.Answer, case: EntryContext) -> Iterator[Rule]:
     """Madrid Protocol Art. 5(2); PCT Art. 22."""
     asked = case.record.asked.get(case.office)
     if asked is not None and not case.record.is_protected_by_silence(case.office):
@@ -166,13 +166,13 @@ def _answer(act: acts.Answer, case: Case) -> Iterator[Rule]:
             yield Rule("route-closed", asked.day < _national_phase_over(case, case.office))
 
 
-def _national_phase_over(case: Case, office: OfficeId) -> int:
+def _national_phase_over(case: EntryContext, office: OfficeId) -> int:
     law = case.book.laws[office]
     period = (law.value("pct.national_phase") or Term(months=30)) if law.profile.is_known else None
     return after_period(case.record.priority_day, period, law.closing)
 
 
-def _renewal(case: Case) -> Iterator[Rule]:
+def _renewal(case: EntryContext) -> Iterator[Rule]:
     dates, international = case.dates, case.record.international
     if international is not None and international.keeper == case.office:
         is_own_due = dates is not None and not dates.shares_term and dates.is_due(case.day)
@@ -183,21 +183,21 @@ def _renewal(case: Case) -> Iterator[Rule]:
         yield Rule("longest-term-reached", dates.expires < dates.longest)
 
 
-def _opposition(case: Case) -> Iterator[Rule]:
+def _opposition(case: EntryContext) -> Iterator[Rule]:
     if (dates := case.dates) is not None and dates.held not in {"filed", "examination"}:
         stands = dates.stage_on(case.day) == "protected" or (case.law.has(clauses.CHALLENGES) and case.state in OPPOSED)
         is_open = stands if dates.law.mode is OppositionMode.POST else case.state in PENDING
         yield Rule("window-closed", is_open and case.day < dates.window_ends)
 
 
-def _payment(act: acts.Pay, case: Case) -> Iterator[Rule]:
+def _payment(act: acts.Pay, case: EntryContext) -> Iterator[Rule]:
     if case.dates is not None and (fee := case.book.fee(case.record, case.office, act.duty)).is_known:
         due = fee.payable(case.part.life, case.day)
         yield Rule("nothing-owed", due is not None)
         yield Rule("too-early", due is None or due.opens <= case.day)
 
 
-def _licence(act: acts.License, case: Case) -> Iterator[Rule]:
+def _licence(act: acts.License, case: EntryContext) -> Iterator[Rule]:
     record, by_owner = case.record, act.licensor in case.record.parties
     granted = licences.granted(record.licences, act, case.office, case.day, by_owner=by_owner)
     if not by_owner:
@@ -208,7 +208,7 @@ def _licence(act: acts.License, case: Case) -> Iterator[Rule]:
     parts = [record.dates(office) for office in act.territory]
     ends = min((part.longest for part in parts if part is not None), default=NEVER)
     yield Rule("term-beyond-right", granted.until <= ends or granted.until == NEVER, may_refuse=None in parts)
-    if stated(case.law.fact("licence.exclusivity_blocks", record.kind)):
+    if get_fact_value(case.law.fact("licence.exclusivity_blocks", record.kind)):
         # An entry that was received earlier may meet a licence that begins after its own day.
         rivals = [
             held

@@ -14,7 +14,7 @@ from typing import Any, NamedTuple, TypeVar
 
 from msgspec import Struct
 
-from ipchain.checkers.second_reading.legal_days import NEVER, after_period, later
+from ipchain.checkers.second_reading.legal_days import NEVER, add_term, after_period
 from ipchain.checkers.second_reading.office_facts import OfficeFacts
 from ipchain.rights.actions import Action, Pay, Renew
 from ipchain.rights.legal_profile import Term
@@ -97,7 +97,7 @@ class Fee(Struct):
             days = listed[number - further].days + further * (every.days if every else 0)
             due = self.due(number, start, Term(months=months, days=days))
             is_over = owed_while == "pending" and due.day >= life.granted
-            if is_over or later(start, Term(months=months, days=days)) + 1 >= min(life.longest, NEVER - 1):
+            if is_over or add_term(start, Term(months=months, days=days)) + 1 >= min(life.longest, NEVER - 1):
                 return
             if owed_while != "protected" or due.day >= life.granted:
                 yield due
@@ -107,7 +107,7 @@ class Fee(Struct):
 
         def day(more: Term | None, times: int = 1, further: int = 0) -> int:
             months = max(_months(term) + times * _months(more) + further, 0)
-            found = later(start, Term(months=months, days=max(term.days + times * (more.days if more else 0), 0)))
+            found = add_term(start, Term(months=months, days=max(term.days + times * (more.days if more else 0), 0)))
             reached, falls_on = date.fromordinal(found), self.fact("falls_on")
             if falls_on == "month-end":
                 return found + monthrange(reached.year, reached.month)[1] - reached.day
@@ -120,7 +120,7 @@ class Fee(Struct):
         opens = day(ahead[min(number, len(ahead) - 1)], -1) if ahead else 0
         late = tuple(over(day(self.fact("plain_for"), further=months)) for months in range(max(rises, 1)))
         grace_end = day(self.fact("grace"))
-        return Due(number, day(None), opens, late, over(grace_end), later(start, term), grace_end)
+        return Due(number, day(None), opens, late, over(grace_end), add_term(start, term), grace_end)
 
     def price(self, due: Due, classes: int, today: int) -> tuple[int, bool]:
         """The least that has to be paid today, and whether the file states it exactly."""

@@ -11,19 +11,19 @@ from itertools import chain, repeat
 from msgspec.structs import replace
 
 from ipchain.checkers.second_reading import licences, payments, periods, priority, refusals
-from ipchain.checkers.second_reading.legal_days import NEVER, later
+from ipchain.checkers.second_reading.legal_days import NEVER, add_term
 from ipchain.checkers.second_reading.record import (
     LIVE,
     PENDING,
     WIPO,
     Asked,
     Attack,
-    Case,
     Claim,
     Deal,
+    EntryContext,
     Interest,
     Part,
-    Record,
+    RightState,
     awaited_at,
 )
 from ipchain.checkers.second_reading.shares import Owners, after_sale, same_owners
@@ -32,10 +32,10 @@ from ipchain.rights import actions as acts
 from ipchain.rights.legal_profile import Kind
 
 
-def filed(act: acts.Register, case: Case) -> Record:
+def filed(act: acts.Register, case: EntryContext) -> RightState:
     """The right that a filing asks for."""
     book, day, office, scope = case.book, case.day, case.event.signer, frozenset(act.nice_classes)
-    record = Record(act.right, ((act.owner, 1, 1),), kind=Kind(act.kind), origin=office, filed=day, scope=scope)
+    record = RightState(act.right, ((act.owner, 1, 1),), kind=Kind(act.kind), origin=office, filed=day, scope=scope)
     record.words, record.shown = act.words, case.record.shown
     record.parts[office] = Part("", day, awaits=awaited_at(office, act.awaits))
     basis = act.transforms or act.priority_of
@@ -52,7 +52,7 @@ def filed(act: acts.Register, case: Case) -> Record:
     return record
 
 
-def imported(holding: acts.Holding, more: acts.Particulars, case: Case) -> None:
+def imported(holding: acts.Holding, more: acts.Particulars, case: EntryContext) -> None:
     """Follow an existing right. A further office of its territory adds only its part."""
     book, event, office, since = case.book, case.event, case.event.signer, holding.filed_on or case.day
     record, scope = book.record(holding.right), frozenset(holding.nice_classes)
@@ -76,7 +76,7 @@ def imported(holding: acts.Holding, more: acts.Particulars, case: Case) -> None:
     record.entries.append((event.entry, office))
 
 
-def follow(act: acts.Action, case: Case) -> str:
+def follow(act: acts.Action, case: EntryContext) -> str:
     """Apply an accepted entry. Returns the key of a violation if its event shows another effect."""
     record, wrong = case.record, ""
     match act:
@@ -103,7 +103,7 @@ def follow(act: acts.Action, case: Case) -> str:
     return wrong
 
 
-def _note(act: acts.Action, case: Case) -> None:
+def _note(act: acts.Action, case: EntryContext) -> None:
     """Apply an entry that changes no part's life and no owner."""
     record, office, reference = case.record, case.office, case.event.reference
     goods = tuple(sorted(set(getattr(act, "part_of", ()))))
@@ -136,14 +136,14 @@ def _note(act: acts.Action, case: Case) -> None:
 # ---- examination --------------------------------------------------------------------------------
 
 
-def answered(act: acts.Answer, case: Case, asked: Asked, clashing: frozenset[int] | None) -> str:
+def answered(act: acts.Answer, case: EntryContext, asked: Asked, clashing: frozenset[int] | None) -> str:
     """Follow the answer that has opened a part. `clashing` are the classes of earlier marks before it."""
     if not act.accept:
         return "register-rules.goes-on" if case.event.status_after in LIVE else ""
     return "" if asked.inherits else _examined(case, clashing)
 
 
-def _examined(case: Case, clashing: frozenset[int] | None) -> str:
+def _examined(case: EntryContext, clashing: frozenset[int] | None) -> str:
     """A new part is without the classes of earlier marks."""
     if clashing is None:
         case.record.leave("like-mark", periods=False)
@@ -158,7 +158,7 @@ def _examined(case: Case, clashing: frozenset[int] | None) -> str:
 # ---- losses -------------------------------------------------------------------------------------
 
 
-def _lose(case: Case, goods: frozenset[int] | None, began: int) -> str:
+def _lose(case: EntryContext, goods: frozenset[int] | None, began: int) -> str:
     """The part loses these classes, and ends if that leaves none. None: the decision is in its favour."""
     after = case.event.status_after
     if goods == case.classes:
@@ -168,7 +168,7 @@ def _lose(case: Case, goods: frozenset[int] | None, began: int) -> str:
     return "" if after in LIVE or after in {"expired", "ceased"} else "register-rules.ended"
 
 
-def _decided(act: acts.Decide, case: Case) -> str:
+def _decided(act: acts.Decide, case: EntryContext) -> str:
     if case.decided is None:
         return _lose(case, (frozenset(act.part_of) or case.classes) if act.upheld else None, case.day)
     attacks = case.decided.attacks
@@ -195,7 +195,7 @@ def _decided(act: acts.Decide, case: Case) -> str:
     return _lose(case, first.surrendered & case.classes, case.day)
 
 
-def _counts_from(attack: Attack, case: Case) -> int | None:
+def _counts_from(attack: Attack, case: EntryContext) -> int | None:
     word = case.fact(f"challenges.{attack.ground}.counts_from")
     if attack.ground == "opposition" and case.state in PENDING:
         return case.part.filed
@@ -209,13 +209,13 @@ def _counts_from(attack: Attack, case: Case) -> int | None:
         for office, _, goods, day in case.record.uses
         if office == case.office and licences.overlap(goods, attack.lost)
     )
-    return later(max((refusals.use_due_from(case), *(day for day in uses if day < attack.day))), after) + 1
+    return add_term(max((refusals.use_due_from(case), *(day for day in uses if day < attack.day))), after) + 1
 
 
 # ---- new owners ---------------------------------------------------------------------------------
 
 
-def note_deal(act: acts.Assign | acts.Pledge, case: Case) -> None:
+def note_deal(act: acts.Assign | acts.Pledge, case: EntryContext) -> None:
     """Keep a sale or a pledge for its rank."""
     if isinstance(act, acts.Assign):
         parties = (act.assignor, act.assignee)
@@ -229,7 +229,7 @@ def note_deal(act: acts.Assign | acts.Pledge, case: Case) -> None:
     )
 
 
-def _sold(act: acts.Assign, case: Case) -> str:
+def _sold(act: acts.Assign, case: EntryContext) -> str:
     record, owners = case.record, after_sale(case.record.owners, act) or ()
     if not refusals.is_sold_by_offices(act, case):
         return _retitled(case, frozenset(act.part_of), owners, record.deals)
@@ -255,7 +255,7 @@ def _sold(act: acts.Assign, case: Case) -> str:
     return "" if same_owners(case.event.owners, record.owners) else "register-rules.not-divided"
 
 
-def _retitled(case: Case, goods: frozenset[int], owners: Owners, deals: list[Deal]) -> str:
+def _retitled(case: EntryContext, goods: frozenset[int], owners: Owners, deals: list[Deal]) -> str:
     """The right, or these goods of it, has new owners and keeps these deals. Every other register must record that."""
     record, others = case.record, case.live - {case.office}
     record.unrecorded |= dict.fromkeys(others, True)
@@ -271,7 +271,7 @@ def _retitled(case: Case, goods: frozenset[int], owners: Owners, deals: list[Dea
     return "" if same_owners(case.event.owners, record.owners) else "register-rules.not-divided"
 
 
-def _split_off(case: Case, goods: frozenset[int], owners: Owners, offices: Collection[OfficeId]) -> Record:
+def _split_off(case: EntryContext, goods: frozenset[int], owners: Owners, offices: Collection[OfficeId]) -> RightState:
     """A right of its own, with all that stands on these parts."""
     record, name = case.record, case.book.free_name(case.record.name)
     record.is_divided = True

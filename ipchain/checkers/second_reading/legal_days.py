@@ -16,7 +16,7 @@ NEVER: Final = date.max.toordinal() + 1
 """The end of a period that has none."""
 
 
-def later(day: int, term: Term | None) -> int:
+def add_term(day: int, term: Term | None) -> int:
     """The day a term later; a day that the month lacks becomes its last."""
     if term is None or day >= NEVER:
         return NEVER
@@ -30,7 +30,7 @@ def later(day: int, term: Term | None) -> int:
 
 def after_period(day: int, length: Term | None, closing: ClosingDays | None) -> int:
     """The end of a period for an act. `closing` is None under the older editions."""
-    last = later(day, length)
+    last = add_term(day, length)
     if closing is None or last >= NEVER - 1:
         return last
     while last < NEVER - 2 and ((last - 1) % 7 in closing.weekend or date.fromordinal(last) in closing.days):
@@ -50,7 +50,7 @@ def priority_over(first_filed: int, kind: str, closing: ClosingDays | None) -> i
 
 def after_term(day: int, length: Term | None, *, ends: str = "anniversary") -> int:
     """The end of a term of protection, since the edition 2027-01."""
-    last = later(day, length)
+    last = add_term(day, length)
     if length is None or last >= NEVER - 1:
         return last
     if ends == "year-end":

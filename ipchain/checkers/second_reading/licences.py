@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from ipchain.checkers.second_reading.legal_days import NEVER, later
+from ipchain.checkers.second_reading.legal_days import NEVER, add_term
 from ipchain.names import OfficeId, RightId
 from ipchain.rights.actions import License
 from ipchain.rights.crossing import LicenceTerms
@@ -34,7 +34,7 @@ def granted(licences: Sequence[Granted], act: License, office: OfficeId, day: in
     """The licence as it would stand on record; None for a sub-licence that no running licence covers."""
     term = Term(act.term_years, act.term_months, act.term_days)
     is_valid = min(act.term_years, act.term_months, act.term_days) >= 0 and term != Term()
-    asked = Granted(office, act, day, later(day, term) if is_valid else NEVER)
+    asked = Granted(office, act, day, add_term(day, term) if is_valid else NEVER)
     if by_owner:
         return asked
     for place, parent in enumerate(licences):

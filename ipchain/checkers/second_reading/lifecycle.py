@@ -16,7 +16,7 @@ from functools import lru_cache
 from typing import Final
 
 from ipchain.checkers.second_reading.duties import as_renewal
-from ipchain.checkers.second_reading.record import ENDED, FALLEN, LIVE, OPPOSED, OVER, RUN_OUT, WIPO, Case
+from ipchain.checkers.second_reading.record import ENDED, FALLEN, LIVE, OPPOSED, OVER, RUN_OUT, WIPO, EntryContext
 from ipchain.checkers.second_reading.tracker import Reader, Tracker
 from ipchain.interop.packets import VERBS as BORDER_VERBS
 from ipchain.names import Micros, OfficeId
@@ -128,7 +128,7 @@ class LifeCycleRespected(Reader):
         """Follow a change of law."""
         self._cycles.enact(event)
 
-    def before(self, now: Micros, case: Case) -> None:
+    def before(self, now: Micros, case: EntryContext) -> None:
         """Judge the states that an entry shows."""
         self.tally.checks += 1
         event = case.event
@@ -150,7 +150,7 @@ class LifeCycleRespected(Reader):
         if not is_same or earlier.status_before != event.status_before:
             self._violation(now, event, "life-cycle.differ", earlier.status_after, first)
 
-    def _imported(self, case: Case) -> str:
+    def _imported(self, case: EntryContext) -> str:
         """An existing right enters a register once, in a state of its table."""
         broken = ""
         for holding in case.act.holdings if isinstance(case.act, Import) and case.is_taken else ():
@@ -169,7 +169,7 @@ class LifeCycleRespected(Reader):
         self.tally.break_(now, key, (event.office,), (*earlier, (now, event)), at=now, **facts)
 
 
-def _why_broken(case: Case, cycle: LifeCycle | None) -> str:
+def _why_broken(case: EntryContext, cycle: LifeCycle | None) -> str:
     """The key of the violation; empty if the table allows the entry."""
     event, before, after = case.event, case.state, case.event.status_after
     verb = "answer" if case.opens_part else "renew" if isinstance(as_renewal(case.act), Renew) else event.verb
@@ -197,25 +197,25 @@ def _why_broken(case: Case, cycle: LifeCycle | None) -> str:
 # ---- the state that an entry finds --------------------------------------------------------------
 
 
-def _left(case: Case) -> str:
+def _left(case: EntryContext) -> str:
     return case.record.shown.get(case.office, "")
 
 
-def _is_designated(case: Case) -> bool:
+def _is_designated(case: EntryContext) -> bool:
     return case.office in case.family.designated
 
 
-def _fallen(case: Case) -> frozenset[str]:
+def _fallen(case: EntryContext) -> frozenset[str]:
     """How a designation ends with its basis. With a filing at WIPO that waits for its grant, it is also refused."""
     return ENDED if case.family.has_stated_days and WIPO in case.record.shown else FALLEN
 
 
-def _reached(case: Case, cycle: LifeCycle, state: str) -> tuple[str, ...]:
+def _reached(case: EntryContext, cycle: LifeCycle, state: str) -> tuple[str, ...]:
     """This state, and those that dates alone can lead this right to."""
     return by_the_calendar(cycle, state, may_lapse=case.family.has_duties)
 
 
-def _follows(case: Case, cycle: LifeCycle | None) -> bool:
+def _follows(case: EntryContext, cycle: LifeCycle | None) -> bool:
     """True if the entry found the previous state, or one that the calendar led to."""
     record, left = case.record, _left(case)
     if left == case.state or (not left and record.parent) or (not case.state and case.office in record.sold_at):
@@ -223,7 +223,7 @@ def _follows(case: Case, cycle: LifeCycle | None) -> bool:
     return cycle is not None and case.state in _reached(case, cycle, left)
 
 
-def _is_from_before(case: Case, cycle: LifeCycle) -> bool:
+def _is_from_before(case: EntryContext, cycle: LifeCycle) -> bool:
     """True if the entry counts from an earlier day, and dates alone lead from its state to the last one."""
     if not (case.is_backdated and case.book.has(clauses.RECEIPT)):
         return False
@@ -232,7 +232,7 @@ def _is_from_before(case: Case, cycle: LifeCycle) -> bool:
     return _left(case) in _reached(case, cycle, case.state)
 
 
-def _follows_basis(case: Case) -> bool:
+def _follows_basis(case: EntryContext) -> bool:
     """True if silence, a renewal or the end of its basis can have brought a designation into this state."""
     record, left, before = case.record, _left(case), case.state
     if not _is_designated(case):
@@ -252,7 +252,7 @@ def _follows_basis(case: Case) -> bool:
 # ---- the state that it leaves -------------------------------------------------------------------
 
 
-def _needs_no_row(case: Case, verb: str) -> bool:
+def _needs_no_row(case: EntryContext, verb: str) -> bool:
     """True for an accepted entry that does not concern the life of its register's part."""
     act, before, after = case.act, case.state, case.event.status_after
     if verb == "answer":
@@ -271,7 +271,7 @@ def _needs_no_row(case: Case, verb: str) -> bool:
     return (verb in BORDER_VERBS or verb in DEPOSIT_VERBS) and before == after
 
 
-def _happenings(case: Case, usual: tuple[Transition, ...]) -> tuple[Transition, ...]:
+def _happenings(case: EntryContext, usual: tuple[Transition, ...]) -> tuple[Transition, ...]:
     """The transitions that this entry may cause since the edition 2027-01, where its ground and scope matter."""
     act, decided = case.act, case.decided
     ground = act.ground if isinstance(act, Challenge) else decided.first.ground if decided else ""

@@ -64,7 +64,7 @@ class OfficeFacts(NamedTuple):
 
     def value(self, path: str) -> Any:
         """The value of a fact; None if it is unknown."""
-        return self.older[path] if path in self.older else stated(self.profile.fact(path))
+        return self.older[path] if path in self.older else get_fact_value(self.profile.fact(path))
 
     def __deepcopy__(self, _: object) -> "OfficeFacts":
         return self
@@ -82,17 +82,17 @@ def facts_of(profile: LegalProfile) -> OfficeFacts:
     kinds = {
         kind: Periods(
             mode=opposition.mode.value,
-            window=stated(opposition.window),
+            window=get_fact_value(opposition.window),
             term=protection.term.value,
-            term_from=stated(protection.term_from) or TermStart.FILING,
-            ends=stated(profile.fact("registers.KIND.protection.ends", kind)) or "anniversary",
+            term_from=get_fact_value(protection.term_from) or TermStart.FILING,
+            ends=get_fact_value(profile.fact("registers.KIND.protection.ends", kind)) or "anniversary",
             renewable=protection.renewable.value,
-            renewal_opens=stated(profile.fact("registers.KIND.protection.renewal_opens", kind)),
-            grace=stated(protection.grace),
-            most=stated(protection.most),
+            renewal_opens=get_fact_value(profile.fact("registers.KIND.protection.renewal_opens", kind)),
+            grace=get_fact_value(protection.grace),
+            most=get_fact_value(protection.most),
             closing=closing,
             is_examined=kind in {Kind.PATENT, Kind.UTILITY_MODEL},
-            at_least=stated(profile.fact("registers.KIND.protection.at_least", kind)),
+            at_least=get_fact_value(profile.fact("registers.KIND.protection.at_least", kind)),
         )
         for kind in profile.kinds
         if (opposition := profile.opposition.get(kind)) and (protection := profile.protection.get(kind))
@@ -102,9 +102,9 @@ def facts_of(profile: LegalProfile) -> OfficeFacts:
 
 def closing_of(profile: LegalProfile) -> ClosingDays:
     """The days on which an office is closed."""
-    return ClosingDays(stated(profile.fact("calendar.weekend")) or frozenset(), profile.closed)
+    return ClosingDays(get_fact_value(profile.fact("calendar.weekend")) or frozenset(), profile.closed)
 
 
-def stated(fact: Fact[Any] | None) -> Any:
+def get_fact_value(fact: Fact[Any] | None) -> Any:
     """The value of a fact; None if it is unknown."""
     return None if fact is None else fact.value

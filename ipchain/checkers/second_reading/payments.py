@@ -8,8 +8,8 @@ from collections.abc import Iterator
 from msgspec.structs import replace
 
 from ipchain.checkers.second_reading.duties import Due, Fee
-from ipchain.checkers.second_reading.legal_days import NEVER, later
-from ipchain.checkers.second_reading.record import LIVE, WIPO, Book, Case, Record, Royalty
+from ipchain.checkers.second_reading.legal_days import NEVER, add_term
+from ipchain.checkers.second_reading.record import LIVE, WIPO, Book, EntryContext, RightState, Royalty
 from ipchain.checkers.second_reading.shares import by_party
 from ipchain.names import OfficeId
 from ipchain.rights.actions import License, Pay
@@ -19,7 +19,7 @@ from ipchain.trace import DutyShown
 Reasons = Iterator[tuple[str, bool | None]]
 
 
-def reasons_against(act: Pay, case: Case) -> Reasons:
+def reasons_against(act: Pay, case: EntryContext) -> Reasons:
     """The reasons besides those of the part's state, and of a renewal."""
     yield "amount-impossible", not 0 <= act.amount <= 10**12 or (act.amount == 0) != (act.currency == "")
     if act.duty == "royalty":
@@ -46,7 +46,7 @@ def reasons_against(act: Pay, case: Case) -> Reasons:
         yield "amount-short", 0 < act.amount < fee.price(due, len(case.classes), case.day)[0]
 
 
-def _against_royalty(act: Pay, case: Case) -> Reasons:
+def _against_royalty(act: Pay, case: EntryContext) -> Reasons:
     held = _royalties(replace(act, currency=""), case)
     owed = [_owed(one, case.record, case.day) for one in _royalties(act, case)]
     if case.record.is_divided:
@@ -58,7 +58,7 @@ def _against_royalty(act: Pay, case: Case) -> Reasons:
     yield "nothing-owed", None if None in owed else is_settled
 
 
-def _royalties(act: Pay, case: Case) -> list[Royalty]:
+def _royalties(act: Pay, case: EntryContext) -> list[Royalty]:
     return [
         one
         for one in case.record.royalties
@@ -68,7 +68,7 @@ def _royalties(act: Pay, case: Case) -> list[Royalty]:
     ]
 
 
-def note_licence(act: License, case: Case) -> None:
+def note_licence(act: License, case: EntryContext) -> None:
     """Follow the royalty of the newest licence."""
     if (terms := act.royalty) is None:
         return
@@ -80,7 +80,7 @@ def note_licence(act: License, case: Case) -> None:
     case.record.royalties.append(Royalty(case.event.reference, len(case.record.licences) - 1, terms, owners))
 
 
-def note_payment(act: Pay, case: Case) -> None:
+def note_payment(act: Pay, case: EntryContext) -> None:
     """Follow an accepted payment. From the first fee on, a right may end before its term."""
     if act.duty != "royalty":
         if case.office in case.record.parts:
@@ -96,7 +96,7 @@ def note_payment(act: Pay, case: Case) -> None:
     paid.paid = (paid.paid or 0) + (act.amount or owed)
 
 
-def compared(shown: DutyShown, record: Record, book: Book, day: int) -> Iterator[tuple[object, object]]:
+def compared(shown: DutyShown, record: RightState, book: Book, day: int) -> Iterator[tuple[object, object]]:
     """What an office shows of a duty on the last day, and what the entries give."""
     if shown.duty == "royalty":
         one = next((one for one in record.royalties if one.reference == shown.reference), None)
@@ -127,24 +127,24 @@ def _of_fee(fee: Fee, due: Due | None, classes: int, day: int) -> tuple[str, int
     return "due" if day < due.late[0] else "overdue", price if is_exact else None
 
 
-def _owed(one: Royalty, record: Record, day: int) -> tuple[int, bool] | None:
+def _owed(one: Royalty, record: RightState, day: int) -> tuple[int, bool] | None:
     """What is due less what is paid, and whether the royalty has stopped. None if that is not known."""
     licence, terms = record.licences[one.place], one.terms
     ends = [_end(record, office, day) for office in licence.act.territory]
     if one.paid is None or record.is_divided or None in ends:
         return None
-    stops = min(later(max(filter(None, ends)), Term(*terms.beyond)), licence.until)
+    stops = min(add_term(max(filter(None, ends)), Term(*terms.beyond)), licence.until)
     begins, due, periods = licence.begins, 0, 0
     while begins < min(stops, day):
         periods += 1
-        over = later(licence.begins, Term(*(periods * length for length in terms.every)))
+        over = add_term(licence.begins, Term(*(periods * length for length in terms.every)))
         if min(over, stops) <= day:
             due += terms.amount * (min(over, stops) - begins) // (over - begins)
         begins = over
     return due - one.paid, stops <= day
 
 
-def _end(record: Record, office: OfficeId, day: int) -> int | None:
+def _end(record: RightState, office: OfficeId, day: int) -> int | None:
     """The first day without the right at an office, as it is known on this day; `NEVER` while it lives."""
     part, dates = record.parts.get(office), record.dates(office)
     if part is None or dates is None or office in record.asked or record.classes(office) != record.scope:

@@ -7,9 +7,20 @@ from msgspec.structs import replace
 from ipchain.checkers.entries import fingerprint_in
 from ipchain.checkers.second_reading.dates import Dates, Registration
 from ipchain.checkers.second_reading.duties import Fee, as_renewal
-from ipchain.checkers.second_reading.legal_days import NEVER, after_period, after_term, later
+from ipchain.checkers.second_reading.legal_days import NEVER, add_term, after_period, after_term
 from ipchain.checkers.second_reading.office_facts import OfficeFacts
-from ipchain.checkers.second_reading.record import ENDED, OVER, PENDING, STAGES, WIPO, Asked, Book, Case, Part, Record
+from ipchain.checkers.second_reading.record import (
+    ENDED,
+    OVER,
+    PENDING,
+    STAGES,
+    WIPO,
+    Asked,
+    Book,
+    EntryContext,
+    Part,
+    RightState,
+)
 from ipchain.names import OfficeId
 from ipchain.rights import actions as acts
 from ipchain.rights import clauses
@@ -22,7 +33,7 @@ _LONGEST_TO_REFUSE: Final = {"madrid": 18, "hague": 12}
 """In months. Madrid Protocol Art. 5(2); Hague Geneva Act Art. 12."""
 
 
-def follow(act: acts.Action, case: Case) -> None:
+def follow(act: acts.Action, case: EntryContext) -> None:
     """Apply an accepted entry, before its part has the new state."""
     record, event, dates = case.record, case.event, case.dates
     if dates is not None and event.status_after != case.state:
@@ -50,7 +61,7 @@ def follow(act: acts.Action, case: Case) -> None:
             pass
 
 
-def begin(book: Book, record: Record, office: OfficeId, asked: Asked, today: int) -> Dates:
+def begin(book: Book, record: RightState, office: OfficeId, asked: Asked, today: int) -> Dates:
     """Start the periods of a part that its office takes in today."""
     facts, part = book.laws[office], record.parts[office]
     law = facts.kinds[record.kind]
@@ -113,7 +124,7 @@ def _first_term(dates: Dates, facts: OfficeFacts, kind: Kind, today: int) -> Non
         dates.begin_term(registered if dates.stage == "published" else today, registered)
 
 
-def _advertise(dates: Dates, case: Case) -> None:
+def _advertise(dates: Dates, case: EntryContext) -> None:
     """Before the grant, an office with opposition after registration publishes only the application."""
     if dates.law.mode is OppositionMode.PRE:
         _publish(dates, case.part, case.day)
@@ -127,7 +138,7 @@ def _begin_term(dates: Dates | None, start: TermStart, day: int) -> None:
         dates.begin_term(day)
 
 
-def _move(dates: Dates, act: acts.Action, case: Case) -> None:
+def _move(dates: Dates, act: acts.Action, case: EntryContext) -> None:
     """Follow an entry that may change the state of a part."""
     after, decided = case.event.status_after, case.decided
     goes_on = isinstance(act, acts.Grant) or (isinstance(act, acts.Decide) and not act.upheld)
@@ -142,7 +153,7 @@ def _move(dates: Dates, act: acts.Action, case: Case) -> None:
         _stop(dates, case)
 
 
-def _go_on(dates: Dates, case: Case) -> None:
+def _go_on(dates: Dates, case: EntryContext) -> None:
     """It is granted, or no longer opposed. A window that is still open runs on, and a stated grant is waited for."""
     is_open = dates.law.counts_last_day and case.state == "opposed" and case.day < dates.window_ends < NEVER
     dates.contested = NEVER
@@ -155,7 +166,7 @@ def _go_on(dates: Dates, case: Case) -> None:
         _first_term(dates, case.book.laws[case.office], case.record.kind, case.day)
 
 
-def end_opposition(dates: Dates, case: Case) -> None:
+def end_opposition(dates: Dates, case: EntryContext) -> None:
     """An opposition that has lapsed with a part does not come back when that is restored."""
     dates.contested = NEVER
     if case.part.state not in PENDING:
@@ -164,7 +175,7 @@ def end_opposition(dates: Dates, case: Case) -> None:
         _await_registration(dates, case.part)
 
 
-def _stop(dates: Dates, case: Case) -> None:
+def _stop(dates: Dates, case: EntryContext) -> None:
     """It is opposed or has ended, so that dates no longer move it."""
     after, dates.stage, dates.held = case.event.status_after, "", ""
     if case.state in PENDING:
@@ -179,7 +190,7 @@ def _stop(dates: Dates, case: Case) -> None:
             dates.follows.renounced = dates.changed
 
 
-def _renew(case: Case) -> None:
+def _renew(case: EntryContext) -> None:
     """Its keeper renews the international term and its own part, each if it is due."""
     dates, international = case.dates, case.record.international
     if international is not None and international.keeper == case.office:
@@ -192,7 +203,7 @@ def _renew(case: Case) -> None:
         renew(dates, case)
 
 
-def renew(dates: Dates, case: Case) -> None:
+def renew(dates: Dates, case: EntryContext) -> None:
     """A renewal is for the term that a new right gets on the day when the renewal begins."""
     kind = case.record.kind
     dates.renew(case.book.laws[case.office].for_right(kind, dates.expires, dates.expires).kinds[kind].term)
@@ -210,14 +221,14 @@ def refusal_over(book: Book, office: OfficeId, kind: Kind, route: str, day: int)
     return after_period(day, Term(months=months), law.closing)
 
 
-def independent_from(route: str, case: Case) -> int:
+def independent_from(route: str, case: EntryContext) -> int:
     """The day from which an international registration that is made today no longer falls with its basis."""
     if route == "madrid":
         return after_term(case.day, Term(years=5))  # Madrid Protocol Art. 6(2)
     return 0 if case.law.has(clauses.NO_BASIC_DESIGN) else case.day
 
 
-def registration(case: Case, origin: OfficeId, route: str) -> Registration:
+def registration(case: EntryContext, origin: OfficeId, route: str) -> Registration:
     """The international registration, made today if there is none. Without WIPO, the first filing stands for it."""
     record, laws, today = case.record, case.book.laws, case.day
     if record.international is not None:
@@ -231,14 +242,14 @@ def registration(case: Case, origin: OfficeId, route: str) -> Registration:
     paid = basis.expires if basis.law.term == treaty and basis.expires < NEVER else None
     while keeper == origin and (
         (term.expires <= today and (paid is None or today < paid))
-        or (paid is not None and 2 * paid >= term.expires + later(term.expires, treaty) and term.expires < paid)
+        or (paid is not None and 2 * paid >= term.expires + add_term(term.expires, treaty) and term.expires < paid)
     ):
         term.renew(treaty)
     record.international = Registration(term, keeper, basis, origin == WIPO, independent_from(route, case))
     return record.international
 
 
-def rest_on_own_parts(record: Record) -> None:
+def rest_on_own_parts(record: RightState) -> None:
     """After a division each right has an international registration of its own (Madrid Protocol Art. 9)."""
     if (international := record.international) is not None:
         basis = record.basic_part
@@ -251,7 +262,7 @@ def rest_on_own_parts(record: Record) -> None:
 # ---- duties -------------------------------------------------------------------------------------
 
 
-def follow_fees(act: acts.Action, case: Case) -> None:
+def follow_fees(act: acts.Action, case: EntryContext) -> None:
     """Apply an accepted entry to the duties, after its part has the new state."""
     book, record = case.book, case.record
     if isinstance(act, acts.Register):
@@ -265,13 +276,13 @@ def follow_fees(act: acts.Action, case: Case) -> None:
     date_lapse(book, record, case.office)
 
 
-def _owes_for_deferment(case: Case) -> bool:
+def _owes_for_deferment(case: EntryContext) -> bool:
     fingerprint = fingerprint_in(case.event.body) if case.record.kind is Kind.DESIGN else None
     is_deferred = fingerprint is not None and fingerprint.terms.release is not None
     return is_deferred and bool(case.fact("duties.extension-fee.due"))
 
 
-def date_lapse(book: Book, record: Record, office: OfficeId) -> None:
+def date_lapse(book: Book, record: RightState, office: OfficeId) -> None:
     """A part that lives lapses with the first instalment that is missed, from the day that its office's law names."""
     dates = record.dates(office)
     if dates is None or (part := record.parts[office]).state in OVER:
@@ -284,6 +295,6 @@ def date_lapse(book: Book, record: Record, office: OfficeId) -> None:
         dates.lapses, dates.missed, dates.lapse_counts = due.over, due, last and last + 1
 
 
-def fees_at(book: Book, record: Record, office: OfficeId) -> list[Fee]:
+def fees_at(book: Book, record: RightState, office: OfficeId) -> list[Fee]:
     """The duties of a right in one register that an entry has named."""
     return [book.fee(record, office, name) for at, name in record.fees if at == office]

@@ -8,7 +8,7 @@ from typing import Final
 
 from ipchain.checkers.second_reading.legal_days import priority_over
 from ipchain.checkers.second_reading.licences import overlap
-from ipchain.checkers.second_reading.record import PENDING, WIPO, Asked, Case, Claim, Record, comparable
+from ipchain.checkers.second_reading.record import PENDING, WIPO, Asked, Claim, EntryContext, RightState, comparable
 from ipchain.rights import actions as acts
 from ipchain.rights import clauses
 from ipchain.rights.legal_profile import Kind
@@ -18,7 +18,7 @@ INVENTIONS: Final = (Kind.PATENT, Kind.UTILITY_MODEL)
 _NEVER_PROTECTED: Final = frozenset(("refused", "rejected", "withdrawn", "discontinued"))
 
 
-def reasons_against(act: acts.Register, first: Record, case: Case) -> Iterator[tuple[str, bool | None]]:
+def reasons_against(act: acts.Register, first: RightState, case: EntryContext) -> Iterator[tuple[str, bool | None]]:
     """Art. 4A, 4C(2) and 4E."""
     kind = Kind(act.kind)
     pair = (first.kind, kind)
@@ -33,12 +33,12 @@ def reasons_against(act: acts.Register, first: Record, case: Case) -> Iterator[t
     yield "priority-not-first", None if older is None else older >= (claimed or {0})
 
 
-def differ(words: str, earlier: Record) -> bool:
+def differ(words: str, earlier: RightState) -> bool:
     """True if both have words, and not the same."""
     return bool(words and earlier.words) and comparable(words) != comparable(earlier.words)
 
 
-def claim_of(act: acts.Register, first: Record, case: Case) -> Claim:
+def claim_of(act: acts.Register, first: RightState, case: EntryContext) -> Claim:
     """The claim of a filing. Its event says whether that failed."""
     classes, against = (
         _common(frozenset(act.nice_classes), first),
@@ -50,7 +50,7 @@ def claim_of(act: acts.Register, first: Record, case: Case) -> Claim:
     return Claim(first.filed, classes, case.event.reason, is_sound=is_sound, first=first.name)
 
 
-def take(case: Case) -> None:
+def take(case: EntryContext) -> None:
     """Follow a claim of priority, if it holds."""
     claim = case.record.claim
     if claim is not None and not claim.lost and (first := case.book.known(claim.first)):
@@ -59,7 +59,7 @@ def take(case: Case) -> None:
             case.record.leave("like-mark", periods=False)
 
 
-def of_designation(act: acts.Extend, asked: Asked, case: Case) -> Asked:
+def of_designation(act: acts.Extend, asked: Asked, case: EntryContext) -> Asked:
     """A national phase has the priority date; a designation only if it claims it in time from a first filing."""
     record, claim, first = case.record, case.record.claim, case.record.priority_day
     if asked.route == "pct":
@@ -76,16 +76,16 @@ def of_designation(act: acts.Extend, asked: Asked, case: Case) -> Asked:
     return asked if older >= (record.scope or {0}) else asked._replace(priority=first, unclaimed=older)
 
 
-def _has_claimed(record: Record) -> bool:
+def _has_claimed(record: RightState) -> bool:
     """A filing that names an earlier one of the same subject is no first filing."""
     return record.claim is not None and record.claim.lost in {"", "priority-too-late", "priority-not-first"}
 
 
-def _common(classes: frozenset[int], first: Record) -> frozenset[int]:
+def _common(classes: frozenset[int], first: RightState) -> frozenset[int]:
     return classes & (first.scope or classes)
 
 
-def filed_before(first: Record, classes: frozenset[int], case: Case) -> frozenset[int] | None:
+def filed_before(first: RightState, classes: frozenset[int], case: EntryContext) -> frozenset[int] | None:
     """Art. 4C(2): those of these classes that an owner had filed earlier. 0 stands for a right without classes."""
     found = set[int]()
     for other in case.book.namesakes(first) if case.law.has(clauses.FIRST_APPLICATION) else ():
@@ -100,7 +100,7 @@ def filed_before(first: Record, classes: frozenset[int], case: Case) -> frozense
     return frozenset(found)
 
 
-def _is_replaced(older: Record, first: Record) -> bool | None:
+def _is_replaced(older: RightState, first: RightState) -> bool | None:
     """Art. 4C(4): an application at the same office that had ended, and has left nothing behind."""
     if older.parts.keys() != {first.origin} or older.asked or older.gave_priority:
         return False

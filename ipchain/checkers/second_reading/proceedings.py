@@ -4,11 +4,11 @@ Not here: the classes that a decision takes (`effects`).
 """
 
 from ipchain.checkers.second_reading.licences import overlap, running
-from ipchain.checkers.second_reading.record import OPPOSED, PENDING, Attack, Case, Decided
+from ipchain.checkers.second_reading.record import OPPOSED, PENDING, Attack, DecisionSubject, EntryContext
 from ipchain.rights.actions import Challenge, Decide, Oppose, Surrender, Use
 
 
-def read(case: Case) -> None:
+def read(case: EntryContext) -> None:
     """Prepare the case of a challenge or a decision. A right that came from elsewhere may be opposed already."""
     if case.state in OPPOSED and all(one.ground != "opposition" for one in case.pending):
         case.record.attacks.append(Attack(case.office, "", "opposition", "", (), case.day))
@@ -16,10 +16,10 @@ def read(case: Case) -> None:
         is_used = attacks[0].ground == "non-use" and any(use[0] == case.office for use in case.record.uses)
         may_be_partial = bool(case.act.part_of) or is_used or all(one.goods for one in attacks)
         others = (one for one in case.pending if one not in attacks)
-        case.decided = Decided(attacks, may_be_partial, any(one.ground == "opposition" for one in others))
+        case.decided = DecisionSubject(attacks, may_be_partial, any(one.ground == "opposition" for one in others))
 
 
-def chosen(act: Decide, case: Case) -> list[Attack]:
+def chosen(act: Decide, case: EntryContext) -> list[Attack]:
     """The named challenge, else the oppositions, else whatever is pending.
 
     A decision that was received before the registration cannot concern a later attack on it.
@@ -30,19 +30,19 @@ def chosen(act: Decide, case: Case) -> list[Attack]:
     return [one for one in pending if one.ground == "opposition"] or pending
 
 
-def awaited(act: Surrender, case: Case) -> list[Attack]:
+def awaited(act: Surrender, case: EntryContext) -> list[Attack]:
     """The requests for revocation that a surrender may have to wait for (EUTMR Art. 57(2))."""
     return [one for one in case.pending if one.ground == "non-use" and overlap(one.goods, act.part_of)]
 
 
-def licensed_to(act: Use, case: Case) -> frozenset[int] | None:
+def licensed_to(act: Use, case: EntryContext) -> frozenset[int] | None:
     """The classes for which the user had a licence here on the day of the use; None without a licence."""
     held = [one.act for one in running(case.record.licences, act.day or case.day) if one.act.licensee == act.by]
     goods = [one.part_of or case.record.scope for one in held if case.office in one.territory]
     return frozenset[int]().union(*goods) if goods else None
 
 
-def follow(case: Case) -> None:
+def follow(case: EntryContext) -> None:
     """Apply an accepted entry."""
     record, act, reference = case.record, case.act, case.event.reference
     goods = tuple(sorted(set(getattr(act, "part_of", ()))))
@@ -63,7 +63,7 @@ def follow(case: Case) -> None:
             pass
 
 
-def lapse(case: Case) -> None:
+def lapse(case: EntryContext) -> None:
     """No challenge passes to a new part at the same office."""
     for one in case.record.attacks:
         if (one.office, one.result) == (case.office, "pending"):

@@ -18,7 +18,7 @@ from ipchain.checkers.second_reading.dates import Dates, Registration
 from ipchain.checkers.second_reading.duties import Fee, Life
 from ipchain.checkers.second_reading.legal_days import NEVER
 from ipchain.checkers.second_reading.licences import Granted, overlap, running
-from ipchain.checkers.second_reading.office_facts import OfficeFacts, closing_of, facts_of, stated
+from ipchain.checkers.second_reading.office_facts import OfficeFacts, closing_of, facts_of, get_fact_value
 from ipchain.checkers.second_reading.shares import Owners, by_party
 from ipchain.names import OfficeId
 from ipchain.rights.actions import Action, RoyaltyTerms
@@ -127,7 +127,7 @@ class Attack(Struct):
     """The classes of a surrender that waits for its decision."""
 
 
-class Decided(NamedTuple):
+class DecisionSubject(NamedTuple):
     """What a decision is about. `may_be_partial`: it may leave the right some classes although it is upheld."""
 
     attacks: list[Attack]
@@ -190,7 +190,7 @@ class Abroad(Struct):
     """The designations that have had no entry since their basic mark was published."""
 
 
-class Record(Struct):
+class RightState(Struct):
     """One right. `entries` are the accepted ones with their signers; `retitled` of them came before its owners did.
 
     A gap says why its periods or contents are not known; it is empty if they are.
@@ -329,7 +329,7 @@ class Book:
         self.ledger_day = 1
         self.today = 1
         """The day from which the present entry counts."""
-        self.records: dict[str, Record] = {}
+        self.records: dict[str, RightState] = {}
         self._plain: dict[str, tuple[Owners, OfficeId, str]] = {}
         """The rights with nothing but owners and a state at one office. A load has millions of them."""
         self.marks: dict[str, dict[str, None]] = {}
@@ -348,25 +348,27 @@ class Book:
         first = next(iter(self.profiles.values()), None)
         return (first is not None and first.has(clause)) or clause.is_in(self.adopted)
 
-    def record(self, name: str) -> Record:
+    def record(self, name: str) -> RightState:
         """The record of a right. Without owners, there is no such right."""
         if (record := self.records.get(name)) is None:
             plain = self._plain.pop(name, None)
-            record = self.records[name] = Record(name, plain[0], {plain[1]: plain[2]}) if plain else Record(name)
+            record = self.records[name] = (
+                RightState(name, plain[0], {plain[1]: plain[2]}) if plain else RightState(name)
+            )
         return record
 
-    def put_away(self, record: Record, office: OfficeId) -> None:
+    def put_away(self, record: RightState, office: OfficeId) -> None:
         """Keep a record in little memory, if it has nothing but owners and its state at this office."""
         state = record.shown.get(office, "")
-        if not record.has_parts and record == Record(record.name, record.owners, {office: state}):
+        if not record.has_parts and record == RightState(record.name, record.owners, {office: state}):
             self._plain[record.name] = (self.records.pop(record.name).owners, office, state)
 
-    def known(self, name: str) -> Record | None:
+    def known(self, name: str) -> RightState | None:
         """The record of a right whose contents are known."""
         record = self.records.get(name)
         return None if record is None or record.contents_gap else record
 
-    def dated(self, name: str) -> Record | None:
+    def dated(self, name: str) -> RightState | None:
         """The record of a right whose periods are known."""
         record = self.records.get(name)
         return None if record is None or record.periods_gap else record
@@ -375,14 +377,14 @@ class Book:
         """The first of `X/2`, `X/3`, ... that no right bears."""
         return next(name for number in count(2) if not self.record(name := f"{parent}/{number}").owners)
 
-    def fee(self, record: Record, office: OfficeId, name: str) -> Fee:
+    def fee(self, record: RightState, office: OfficeId, name: str) -> Fee:
         """A duty of a right in one register, followed or not."""
         dates, path = record.dates(office), f"registers.{record.kind.value}.duties.{name}"
         fee = record.fees.setdefault((office, name), Fee(self.laws[office], path))
         fee.law = (dates and dates.facts) or self.laws[office]
         return fee
 
-    def add(self, record: Record) -> None:
+    def add(self, record: RightState) -> None:
         """Keep a new record, or note its new words."""
         self.records[record.name] = record
         self.note_mark(record.name, record.words)
@@ -392,7 +394,7 @@ class Book:
         if key := comparable(words):
             self.marks.setdefault(key, {})[name] = None
 
-    def lives(self, record: Record, office: OfficeId, day: int) -> bool | None:
+    def lives(self, record: RightState, office: OfficeId, day: int) -> bool | None:
         """True if the right is pending or protected at this office on this day. None if that is not known."""
         part = record.parts.get(office)
         if part is None:
@@ -405,7 +407,7 @@ class Book:
             return dates.lives(day)
         return True if day <= part.lives_until and not part.route else None
 
-    def state_on(self, record: Record, office: OfficeId, day: int) -> str | None:
+    def state_on(self, record: RightState, office: OfficeId, day: int) -> str | None:
         """The state of a part on this day, where no entry shows it. None if that is not known."""
         part, dates, lives = record.parts.get(office), record.dates(office), self.lives(record, office, day)
         if part is None or lives is None:
@@ -420,7 +422,7 @@ class Book:
             return "surrendered" if follows.renounced < NEVER else basis.state if basis else "cancelled"
         return "expired" if dates.protected < dates.lapses else "discontinued"
 
-    def fallen(self, record: Record, office: OfficeId) -> dict[int, int] | None:
+    def fallen(self, record: RightState, office: OfficeId) -> dict[int, int] | None:
         """The classes that a designation has lost with its basic mark, each with the day. None if that is not known.
 
         The class 0 stands for a mark without classes.
@@ -437,7 +439,7 @@ class Book:
         lost = {number: days[number] for number in kept if record.parts[office].filed <= days[number] <= last}
         return {number: day for number, day in lost.items() if dates.lives(day - 1) and dates.stage_on(day) != "over"}
 
-    def namesakes(self, record: Record) -> Iterator[Record | None]:
+    def namesakes(self, record: RightState) -> Iterator[RightState | None]:
         """The other rights with the same words. None stands for one whose contents are not known."""
         words = comparable(record.words)
         if words and self.has_links:
@@ -447,7 +449,9 @@ class Book:
             if name != record.name and (other is None or comparable(other.words) == words):
                 yield other
 
-    def like_marks(self, record: Record, office: OfficeId) -> Iterator[tuple[Record, frozenset[int], bool] | None]:
+    def like_marks(
+        self, record: RightState, office: OfficeId
+    ) -> Iterator[tuple[RightState, frozenset[int], bool] | None]:
         """The other marks with these words that stand or are designated at an office, with their classes there.
 
         The last value is True for one that is only designated. None stands for a mark of which too little is known.
@@ -465,12 +469,12 @@ class Book:
                     yield None
 
 
-class Case(Struct):
+class EntryContext(Struct):
     """One entry on a right. `state` is that of its part before it, and `live` are the offices where the right lives."""
 
     book: Book
     event: EntryExecuted
-    record: Record
+    record: RightState
     office: OfficeId
     state: str
     day: int = 0
@@ -482,12 +486,12 @@ class Case(Struct):
     """True if it was received before the ledger's day."""
     is_receipt_recent: bool | None = None
     """None where no limit applies to its day of receipt."""
-    decided: Decided | None = None
+    decided: DecisionSubject | None = None
     titles: list[Owners] = []
     """The owners that a packet or reply names: in a later version of the title, or as the title that moves."""
     opens_part: bool = False
     """True for a packet that does what an office's answer does."""
-    variants: "list[Case]" = []
+    variants: "list[EntryContext]" = []
     """Where its contents are known: one case for each set of offices at which the right may live, the largest first."""
     wrong_effect: str = ""
     """The key of a violation, if the event shows another effect than its contents give."""
@@ -498,7 +502,7 @@ class Case(Struct):
         return self.event.outcome in TAKES_EFFECT
 
     @property
-    def family(self) -> Record:
+    def family(self) -> RightState:
         """The right that was filed, where this one is split off it."""
         name, is_split, _ = self.record.name.partition("/")
         return self.book.record(name) if is_split else self.record
@@ -551,7 +555,9 @@ class Case(Struct):
 
     def fact(self, path: str, office: OfficeId | None = None) -> Any:
         """A fact below the right's kind in an office's file; None if it is unknown."""
-        return stated(self.book.profiles[office or self.office].fact(f"registers.{self.record.kind.value}.{path}"))
+        return get_fact_value(
+            self.book.profiles[office or self.office].fact(f"registers.{self.record.kind.value}.{path}")
+        )
 
 
 def is_open_to(ground: str, state: str, part: Part | None) -> bool:
@@ -565,7 +571,7 @@ def awaited_at(office: OfficeId, awaits: Iterable[tuple[OfficeId, str]]) -> froz
     return frozenset(verb for at, verb in awaits if at == office)
 
 
-def standing(record: Record, live: frozenset[OfficeId]) -> list[Interest]:
+def standing(record: RightState, live: frozenset[OfficeId]) -> list[Interest]:
     """The interests in parts and classes that live. An insolvency concerns a right while the debtor owns some of it."""
     return [
         one

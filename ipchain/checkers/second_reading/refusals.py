@@ -11,9 +11,9 @@ from typing import Any, Final
 from ipchain.checkers.second_reading import payments, priority, restoration
 from ipchain.checkers.second_reading.designations import route_of, shuts_out
 from ipchain.checkers.second_reading.duties import as_renewal
-from ipchain.checkers.second_reading.legal_days import NEVER, after_period, later
+from ipchain.checkers.second_reading.legal_days import NEVER, add_term, after_period
 from ipchain.checkers.second_reading.licences import granted, overlap
-from ipchain.checkers.second_reading.office_facts import stated
+from ipchain.checkers.second_reading.office_facts import get_fact_value
 from ipchain.checkers.second_reading.periods import refusal_over
 from ipchain.checkers.second_reading.priority import INVENTIONS
 from ipchain.checkers.second_reading.proceedings import awaited, chosen, licensed_to
@@ -23,8 +23,8 @@ from ipchain.checkers.second_reading.record import (
     PENDING,
     WIPO,
     Attack,
-    Case,
-    Record,
+    EntryContext,
+    RightState,
     is_open_to,
 )
 from ipchain.names import OfficeId
@@ -65,7 +65,7 @@ _PARTIES: Final = {
 """The names that an act must state."""
 
 
-def reasons_against(act: acts.Action, case: Case) -> Reasons:
+def reasons_against(act: acts.Action, case: EntryContext) -> Reasons:
     """Every reason that applies to this entry, or may."""
     if isinstance(act, acts.Pay):
         yield from payments.reasons_against(act, case)
@@ -96,7 +96,7 @@ def reasons_against(act: acts.Action, case: Case) -> Reasons:
 # ---- filings and designations -------------------------------------------------------------------
 
 
-def _register(act: acts.Register, case: Case) -> Reasons:
+def _register(act: acts.Register, case: EntryContext) -> Reasons:
     book, filed = case.book, case.record
     yield "right-exists", book.known(act.right) is not None
     yield from _kind(case)
@@ -118,13 +118,13 @@ def _register(act: acts.Register, case: Case) -> Reasons:
     yield "earlier-mark", None if is_unsure else bool(clashing) and clashing == filed.scope
 
 
-def _kind(case: Case) -> Reasons:
+def _kind(case: EntryContext) -> Reasons:
     kind, law = case.record.kind, case.law
     yield "kind-not-kept", kind not in law.kinds or case.office in case.book.courts
     yield "law-not-stated", law.is_known and (kind not in law.opposition or kind not in law.protection)
 
 
-def _transformation(act: acts.Register, case: Case, earlier: Record) -> Reasons:
+def _transformation(act: acts.Register, case: EntryContext, earlier: RightState) -> Reasons:
     """Madrid Protocol Art. 9quinquies: the holder, the mark and the goods of a designation that fell with its basis."""
     yield "route-not-offered", {earlier.kind, case.record.kind} != {Kind.TRADE_MARK}
     yield "not-owner", act.owner not in earlier.parties
@@ -136,10 +136,10 @@ def _transformation(act: acts.Register, case: Case, earlier: Record) -> Reasons:
     yield "route-closed", case.day >= after_period(first, Term(months=3), case.closing)
 
 
-def clashes(case: Case) -> frozenset[int] | None:
+def clashes(case: EntryContext) -> frozenset[int] | None:
     """The classes in which this office finds an earlier mark of somebody else. None if that is not known."""
     record, office, found = case.record, case.office, set[int]()
-    for like in case.book.like_marks(record, office) if stated(case.law.earlier_marks) else ():
+    for like in case.book.like_marks(record, office) if get_fact_value(case.law.earlier_marks) else ():
         if like is None:
             return None
         other, classes, waits = like
@@ -154,7 +154,7 @@ def clashes(case: Case) -> frozenset[int] | None:
     return frozenset(found)
 
 
-def _extend(act: acts.Extend, case: Case) -> Reasons:
+def _extend(act: acts.Extend, case: EntryContext) -> Reasons:
     record = case.record
     yield "not-office-of-origin", case.office != record.origin and not (case.office == WIPO and record.treaty)
     yield "nothing-asked", not act.to
@@ -164,10 +164,10 @@ def _extend(act: acts.Extend, case: Case) -> Reasons:
     yield "route-not-offered", act.route not in {"", "direct"} and record.kind not in _KINDS_OF.get(act.route, ())
     yield "not-entitled", shuts_out(route_of(act, case), act.homes, record.parties, case)
     laws = (case.book.profiles[office] for office in act.to)
-    yield "route-not-offered", any(stated(law.fact(f"{act.route}.member")) is False for law in laws)
+    yield "route-not-offered", any(get_fact_value(law.fact(f"{act.route}.member")) is False for law in laws)
 
 
-def _answer(act: acts.Answer, case: Case) -> Reasons:
+def _answer(act: acts.Answer, case: EntryContext) -> Reasons:
     asked, part = case.record.asked.get(case.office), case.record.parts.get(case.office)
     if part is not None and part.protected_by_silence:
         yield "not-designated", None
@@ -177,11 +177,11 @@ def _answer(act: acts.Answer, case: Case) -> Reasons:
         yield from _kind(case)
         yield (
             "partial-not-allowed",
-            asked.inherits and not stated(case.law.fact("transfer.partial_goods", case.record.kind)),
+            asked.inherits and not get_fact_value(case.law.fact("transfer.partial_goods", case.record.kind)),
         )
 
 
-def _renew(_act: acts.Renew, case: Case) -> Reasons:
+def _renew(_act: acts.Renew, case: EntryContext) -> Reasons:
     rule, serves = case.law.protection.get(case.record.kind), bool(case.record.treaty)
     yield "life-cycle", None if serves else case.state in PENDING
     if case.state in OPPOSED:
@@ -189,15 +189,15 @@ def _renew(_act: acts.Renew, case: Case) -> Reasons:
     yield "not-renewable", rule is not None and not rule.renewable.value and (None if serves else True)
 
 
-def _death(act: acts.Death, case: Case) -> Reasons:
+def _death(act: acts.Death, case: EntryContext) -> Reasons:
     rule = case.law.protection.get(case.record.kind)
     yield "day-later", act.day > case.day
-    is_work = rule is not None and stated(rule.term_from) is TermStart.DEATH
+    is_work = rule is not None and get_fact_value(rule.term_from) is TermStart.DEATH
     if case.law.is_known:
         yield "no-term-to-start", not is_work or (None if case.dates is None else case.dates.began < NEVER)
 
 
-def _correct(act: acts.Correct, case: Case) -> Reasons:
+def _correct(act: acts.Correct, case: EntryContext) -> Reasons:
     entries = case.record.entries
     named = [one for one in entries if one[0] == act.entry or (not act.entry and one[1] == case.office)][-1:]
     yield "entry-unknown", not named
@@ -209,7 +209,7 @@ def _correct(act: acts.Correct, case: Case) -> Reasons:
 # ---- dealings -----------------------------------------------------------------------------------
 
 
-def _assign(act: acts.Assign, case: Case) -> Reasons:
+def _assign(act: acts.Assign, case: EntryContext) -> Reasons:
     record, goods = case.record, set(act.part_of)
     if not 0 < act.share_numerator <= act.share_denominator:
         yield "share-impossible", True
@@ -230,7 +230,7 @@ def _assign(act: acts.Assign, case: Case) -> Reasons:
         yield "goods-outside-right", any(goods - record.classes(office) for office in cut)
     else:
         cut = (case.office,) if goods and goods_at(case, case.live) - goods else ()
-    divides = (stated(case.book.profiles[office].fact("transfer.partial_goods", record.kind)) for office in cut)
+    divides = (get_fact_value(case.book.profiles[office].fact("transfer.partial_goods", record.kind)) for office in cut)
     yield "partial-not-allowed", not all(divides)
     if not act.ordered and case.office in offices:
         yield from _together(
@@ -238,37 +238,37 @@ def _assign(act: acts.Assign, case: Case) -> Reasons:
         )
 
 
-def goods_at(case: Case, offices: Collection[OfficeId]) -> frozenset[int]:
+def goods_at(case: EntryContext, offices: Collection[OfficeId]) -> frozenset[int]:
     """The classes that live at one of these offices, or still may where an office has not answered."""
     record = case.record
     return record.scope if record.asked else frozenset[int]().union(*map(record.classes, offices))
 
 
-def is_sold_by_offices(act: acts.Assign, case: Case) -> bool:
+def is_sold_by_offices(act: acts.Assign, case: EntryContext) -> bool:
     """True if the seller keeps the right at some office."""
     return bool(act.territory and (case.live - {WIPO, *act.territory} or case.record.asked))
 
 
-def _together(case: Case, goods: set[int], is_left: Callable[[Record], bool]) -> Reasons:
+def _together(case: EntryContext, goods: set[int], is_left: Callable[[RightState], bool]) -> Reasons:
     """China: Trademark Law Art. 42."""
     moved = case.classes.intersection(goods or case.classes)
     for like in case.book.like_marks(case.record, case.office) if case.fact("rank.move_together") else ():
         yield "must-move-together", like and bool(like[1] & moved) and is_left(like[0])
 
 
-def _record(_act: acts.Record, case: Case) -> Reasons:
+def _record(_act: acts.Record, case: EntryContext) -> Reasons:
     is_due = case.record.unrecorded.get(case.office, False)
     yield "frozen", bool(case.part.frozen_by)
     yield "nothing-to-record", None if is_due is None else not is_due
     yield from _together(case, set(), lambda other: other.parties != case.record.parties)
 
 
-def _license(act: acts.License, case: Case) -> Reasons:
+def _license(act: acts.License, case: EntryContext) -> Reasons:
     record, rules, goods = case.record, case.law.licence, set(act.part_of)
     sorts = {(one.value.kind, one.value.exclusive) for one in rules.unrecordable}
     yield (
         "licence-not-recordable",
-        not stated(case.law.fact("licence.recordable", record.kind)) or (record.kind, act.exclusive) in sorts,
+        not get_fact_value(case.law.fact("licence.recordable", record.kind)) or (record.kind, act.exclusive) in sorts,
     )
     yield "nothing-asked", not act.territory
     term = (act.term_years, act.term_months, act.term_days)
@@ -283,7 +283,9 @@ def _license(act: acts.License, case: Case) -> Reasons:
     yield "goods-outside-right", any(goods - one or (record.scope and not one) for one in (record.scope, *kept))
     yield (
         "partial-not-allowed",
-        bool(goods) and goods < record.scope and stated(case.law.fact("licence.partial_goods", record.kind)) is False,
+        bool(goods)
+        and goods < record.scope
+        and get_fact_value(case.law.fact("licence.partial_goods", record.kind)) is False,
     )
     yield "frozen", _is_frozen(act, case, {case.office, *offices})
     if act.licensor in record.parties:
@@ -291,19 +293,19 @@ def _license(act: acts.License, case: Case) -> Reasons:
         return
     held = [one for one in case.licences if one.act.licensee == act.licensor]
     yield "not-owner", not held
-    yield "sublicence-not-recordable", stated(case.law.fact("licence.sublicence", record.kind)) is False
+    yield "sublicence-not-recordable", get_fact_value(case.law.fact("licence.sublicence", record.kind)) is False
     yield "no-power-to-sublicense", not any(one.act.sublicence for one in held)
     yield "beyond-parent-licence", granted(record.licences, act, case.office, case.day, by_owner=False) is None
 
 
-def _pledge(act: acts.Pledge, case: Case) -> Reasons:
+def _pledge(act: acts.Pledge, case: EntryContext) -> Reasons:
     yield "not-owner", act.by not in case.record.parties
     yield "goods-outside-right", not case.classes.issuperset(act.part_of)
     yield from _disposal(act, case, "pledge", (act.by, act.to), (case.office,))
     yield _entered_before(case, "pledge", act.to, act.by, act.part_of)
 
 
-def _surrender(act: acts.Surrender, case: Case) -> Reasons:
+def _surrender(act: acts.Surrender, case: EntryContext) -> Reasons:
     owners = case.record.parties
     is_alone = bool(act.by) and not act.ordered and not owners <= {act.by, *act.consent}
     yield "consent-missing" if act.consent else "not-owner", is_alone
@@ -315,7 +317,7 @@ def _surrender(act: acts.Surrender, case: Case) -> Reasons:
     yield "challenge-pending", None if is_known else False
 
 
-def staying(act: acts.Surrender, case: Case) -> list[Attack]:
+def staying(act: acts.Surrender, case: EntryContext) -> list[Attack]:
     """The requests for revocation that a surrender must wait for (EUTMR Art. 57(2))."""
     return awaited(act, case) if case.fact("challenges.non-use.stays_surrender") else []
 
@@ -323,12 +325,14 @@ def staying(act: acts.Surrender, case: Case) -> list[Attack]:
 Disposal = acts.Assign | acts.License | acts.Pledge | acts.Surrender
 
 
-def _is_frozen(act: Disposal, case: Case, offices: Collection[OfficeId]) -> bool:
+def _is_frozen(act: Disposal, case: EntryContext, offices: Collection[OfficeId]) -> bool:
     """A court's order passes the freeze of its own register, and of no other."""
     return any(case.record.parts[office].frozen_by for office in offices if not (act.ordered and office == case.office))
 
 
-def _disposal(act: Disposal, case: Case, word: str, parties: tuple[str, ...], offices: Collection[OfficeId]) -> Reasons:
+def _disposal(
+    act: Disposal, case: EntryContext, word: str, parties: tuple[str, ...], offices: Collection[OfficeId]
+) -> Reasons:
     """The orders and consents of these registers. `parties` begin with the owner who acts; empty means all owners."""
     record, owners = case.record, case.record.parties
     yield "frozen", _is_frozen(act, case, offices)
@@ -359,43 +363,45 @@ def _disposal(act: Disposal, case: Case, word: str, parties: tuple[str, ...], of
         yield "consent-missing", any(case.fact(path, office) for path in needed)
 
 
-def _seize(act: acts.Seize, case: Case) -> Reasons:
+def _seize(act: acts.Seize, case: EntryContext) -> Reasons:
     yield "same-party", case.record.parties == {act.by}
     yield _entered_before(case, "seizure", act.by, "", ())
 
 
-def _insolvency(act: acts.Insolvency, case: Case) -> Reasons:
+def _insolvency(act: acts.Insolvency, case: EntryContext) -> Reasons:
     yield "not-owner", act.of not in case.record.parties
     yield _entered_before(case, "insolvency", act.administrator, act.of, ())
 
 
-def _entered_before(case: Case, sort: str, holder: str, debtor: str, goods: tuple[int, ...]) -> tuple[str, bool]:
+def _entered_before(
+    case: EntryContext, sort: str, holder: str, debtor: str, goods: tuple[int, ...]
+) -> tuple[str, bool]:
     terms = (sort, holder, debtor, tuple(sorted(set(goods))))
     return "already-entered", any(one.office == case.office and one[2:] == terms for one in case.record.interests)
 
 
-def _discharge(act: acts.Discharge, case: Case) -> Reasons:
+def _discharge(act: acts.Discharge, case: EntryContext) -> Reasons:
     yield "no-such-interest", all((one.office, one.holder) != (case.office, act.by) for one in case.record.interests)
 
 
-def _end_licence(act: acts.EndLicence, case: Case) -> Reasons:
+def _end_licence(act: acts.EndLicence, case: EntryContext) -> Reasons:
     yield "no-such-licence", all((one.office, one.act.licensee) != (case.office, act.licensee) for one in case.licences)
 
 
-def _hand_over(act: acts.HandOver, case: Case) -> Reasons:
+def _hand_over(act: acts.HandOver, case: EntryContext) -> Reasons:
     holder, _ = case.record.batches.get(act.goods, ("", ""))
     yield "not-holder" if holder else "not-owner", act.by not in {"", *([holder] if holder else case.record.parties)}
     yield "same-party", bool(holder) and act.to == holder
 
 
-def _freeze(act: acts.Freeze, case: Case) -> Reasons:
+def _freeze(act: acts.Freeze, case: EntryContext) -> Reasons:
     """The order of a court takes the place of the office's, and only the court gives or lifts it."""
     by, courts = case.part.frozen_by, case.book.courts
     yield "already-frozen", bool(by) and (not case.by_court or by in courts)
     yield "order-of-court", not case.by_court and courts.get(OfficeId(act.by)) == case.office
 
 
-def _unfreeze(_act: acts.Unfreeze, case: Case) -> Reasons:
+def _unfreeze(_act: acts.Unfreeze, case: EntryContext) -> Reasons:
     by = case.part.frozen_by
     yield "not-frozen", not by
     yield "order-of-court", case.book.courts.get(OfficeId(by)) == case.office and by != case.event.signer
@@ -404,7 +410,7 @@ def _unfreeze(_act: acts.Unfreeze, case: Case) -> Reasons:
 # ---- challenges and decisions -------------------------------------------------------------------
 
 
-def _challenge(act: acts.Challenge | acts.Oppose, case: Case) -> Reasons:
+def _challenge(act: acts.Challenge | acts.Oppose, case: EntryContext) -> Reasons:
     record, ground = case.record, getattr(act, "ground", "opposition")
     grounds = ("opposition", "invalidity", "title", *["non-use"] * (record.kind is Kind.TRADE_MARK))
     yield "ground-not-offered", ground not in grounds
@@ -433,21 +439,21 @@ def _challenge(act: acts.Challenge | acts.Oppose, case: Case) -> Reasons:
         yield "challenge-too-early" if ground == "non-use" else "challenge-too-late", None
     elif ground == "non-use":
         after = case.fact("challenges.non-use.after")
-        yield "challenge-too-early", after is not None and case.day <= later(use_due_from(case), after)
+        yield "challenge-too-early", after is not None and case.day <= add_term(use_due_from(case), after)
     elif isinstance(within := _limit(act, ground, case), Term):
         yield "challenge-too-late", case.day >= after_period(case.dates.protected, within, case.closing)
 
 
-def _limit(act: acts.Challenge | acts.Oppose, ground: str, case: Case) -> object:
+def _limit(act: acts.Challenge | acts.Oppose, ground: str, case: EntryContext) -> object:
     own = case.fact(f"challenges.{ground}.absolute_within") if getattr(act, "absolute", False) else None
     return own or case.fact(f"challenges.{ground}.within")
 
 
-def _window_ends_after(case: Case, day: int) -> bool | None:
+def _window_ends_after(case: EntryContext, day: int) -> bool | None:
     return None if case.dates is None else day < case.dates.window_ends < NEVER
 
 
-def use_due_from(case: Case) -> int:
+def use_due_from(case: EntryContext) -> int:
     """The day from which the first years of non-use count (Germany: MarkenG s. 26(5), 49(1))."""
     dates = case.dates
     assert dates is not None, case.record.name
@@ -458,7 +464,7 @@ def use_due_from(case: Case) -> int:
     return max(dates.protected, window, *(one.decided or case.day for one in opposed))
 
 
-def _use(act: acts.Use, case: Case) -> Reasons:
+def _use(act: acts.Use, case: EntryContext) -> Reasons:
     record = case.record
     is_too_soon = case.state == "filed" and case.law.is_known
     yield "life-cycle", record.kind in {*INVENTIONS, Kind.DESIGN, Kind.WORK, Kind.SECRET} or is_too_soon
@@ -471,19 +477,21 @@ def _use(act: acts.Use, case: Case) -> Reasons:
     )
 
 
-def attacked(attacks: Collection[Attack], case: Case) -> frozenset[int]:
+def attacked(attacks: Collection[Attack], case: EntryContext) -> frozenset[int]:
     """The classes of these challenges that still live."""
     return case.classes & {number for one in attacks for number in one.goods or case.classes}
 
 
-def used(attack: Attack, case: Case) -> list[tuple[int, ...]]:
+def used(attack: Attack, case: EntryContext) -> list[tuple[int, ...]]:
     """The goods of each use in this register within the period before a request for revocation."""
     after = case.fact("challenges.non-use.after")
     uses = case.record.uses if attack.ground == "non-use" else ()
-    return [goods for office, _, goods, day in uses if office == case.office and day < attack.day <= later(day, after)]
+    return [
+        goods for office, _, goods, day in uses if office == case.office and day < attack.day <= add_term(day, after)
+    ]
 
 
-def _decide(act: acts.Decide, case: Case) -> Reasons:
+def _decide(act: acts.Decide, case: EntryContext) -> Reasons:
     attacks = chosen(act, case)
     yield "life-cycle", case.state not in LIVE and not attacks
     if not attacks and not act.challenge:
@@ -503,11 +511,11 @@ def _decide(act: acts.Decide, case: Case) -> Reasons:
             is_partial = goods < case.classes and goods < goods_at(case, case.live)
             yield (
                 "partial-not-allowed",
-                is_partial and not stated(case.law.fact("transfer.partial_goods", case.record.kind)),
+                is_partial and not get_fact_value(case.law.fact("transfer.partial_goods", case.record.kind)),
             )
 
 
-def _grant(act: acts.Grant | acts.Decide, case: Case) -> Reasons:
+def _grant(act: acts.Grant | acts.Decide, case: EntryContext) -> Reasons:
     yield "nothing-to-decide", case.state not in PENDING
     yield "challenge-pending", isinstance(act, acts.Grant) and case.state in OPPOSED
     yield "window-open", case.state == "published" and _window_ends_after(case, case.day)
@@ -515,11 +523,11 @@ def _grant(act: acts.Grant | acts.Decide, case: Case) -> Reasons:
     yield "not-advertised", is_unpublished and case.fact("opposition.mode") is OppositionMode.PRE
 
 
-def _advertise(_act: acts.Advertise, case: Case) -> Reasons:
+def _advertise(_act: acts.Advertise, case: EntryContext) -> Reasons:
     yield "nothing-to-advertise", "advertise" not in case.part.awaits
 
 
-def _refuse(act: acts.Refuse | acts.Decide, case: Case) -> Reasons:
+def _refuse(act: acts.Refuse | acts.Decide, case: EntryContext) -> Reasons:
     """An application can be refused, and a designation for as long as its treaty says."""
     yield "goods-outside-right", not case.classes.issuperset(act.part_of)
     over = refusal_over(case.book, case.office, case.record.kind, case.part.route, case.part.filed)
@@ -530,7 +538,7 @@ def _refuse(act: acts.Refuse | acts.Decide, case: Case) -> Reasons:
         yield "refusal-too-late", case.day >= over
 
 
-_RULES: Final[Mapping[type, Callable[[Any, Case], Reasons]]] = {
+_RULES: Final[Mapping[type, Callable[[Any, EntryContext], Reasons]]] = {
     acts.Register: _register, acts.Extend: _extend, acts.Answer: _answer, acts.Renew: _renew, acts.Correct: _correct,
     acts.Assign: _assign, acts.Record: _record, acts.License: _license, acts.Pledge: _pledge,
     acts.Surrender: _surrender, acts.Seize: _seize, acts.Insolvency: _insolvency, acts.Discharge: _discharge,

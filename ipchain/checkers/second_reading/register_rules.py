@@ -10,10 +10,10 @@ from typing import Final
 
 from ipchain.checkers.second_reading import payments, shown
 from ipchain.checkers.second_reading.deposits import DepositRules, Wrong
-from ipchain.checkers.second_reading.record import UNSEEN, Case, Record
+from ipchain.checkers.second_reading.record import UNSEEN, EntryContext, RightState
 from ipchain.checkers.second_reading.refusals import CLAIMS, JUDGED, has_rule, reasons_against
 from ipchain.checkers.second_reading.tracker import UNKNOWN_ACT, Reader, Tracker, gap_of
-from ipchain.checkers.verdict import Handlers, say
+from ipchain.checkers.verdict import Handlers, observation_sentence
 from ipchain.names import SECOND, Height, Micros, OfficeId
 from ipchain.rights import clauses
 from ipchain.rights.actions import DEPOSIT_VERBS, Action, Import, Register
@@ -91,7 +91,7 @@ class RegisterRules(Reader):
                 **dict.fromkeys((ContentsTried, DepositShown, StepDecided), self._of_deposit),
             }
         if not all(profile.has(clauses.CHALLENGES) for profile in profiles.values()):
-            self.handlers, self.tally.untested = {}, say("register-rules.older-law")
+            self.handlers, self.tally.untested = {}, observation_sentence("register-rules.older-law")
         self.watches = tuple(self.handlers)
 
     def observe(self, now: Micros, event: Event) -> None:
@@ -108,7 +108,7 @@ class RegisterRules(Reader):
 
     # ---- entries ---------------------------------------------------------------------------------
 
-    def before(self, now: Micros, case: Case) -> None:
+    def before(self, now: Micros, case: EntryContext) -> None:
         """Judge whether an entry had to be refused."""
         event, record, act = case.event, case.record, case.act
         if act is None or not case.is_read or self._is_split or self.tracker.has_other_law(event.height):
@@ -136,12 +136,12 @@ class RegisterRules(Reader):
             case.variants = []
             record.leave("alarm", periods=False)
 
-    def after(self, now: Micros, case: Case) -> None:
+    def after(self, now: Micros, case: EntryContext) -> None:
         """Judge the effect that an entry shows."""
         if case.wrong_effect and not self._is_split:
             self._violation(now, case.event, case.wrong_effect, case.office)
 
-    def _judge_reasons(self, now: Micros, act: Action, cases: list[Case]) -> None:
+    def _judge_reasons(self, now: Micros, act: Action, cases: list[EntryContext]) -> None:
         event = cases[0].event
         found = [[one for one in reasons_against(act, case) if one[1] is not False] for case in cases]
         if cases[0].is_taken:
@@ -175,7 +175,7 @@ class RegisterRules(Reader):
     def _jumped(self, _now: Micros, event: CalendarJumped) -> None:
         self._calendar = date.fromisoformat(event.to).toordinal()
 
-    def _known_at(self, office: OfficeId, right: str) -> Record | None:
+    def _known_at(self, office: OfficeId, right: str) -> RightState | None:
         """The right, if it is followed and this office has all its entries."""
         height = self._heights.get(office, Height(0))
         is_known = height >= self._newest.get(right, 0) and self._can_judge(height)
@@ -261,7 +261,7 @@ class RegisterRules(Reader):
                 "register-rules.shown",
                 (event.office,),
                 ((now, event),),
-                subject=say(f"register-rules.{subject}"),
+                subject=observation_sentence(f"register-rules.{subject}"),
                 **facts,
             )
 

@@ -8,14 +8,14 @@ from collections.abc import Iterator
 from ipchain.checkers.second_reading import periods, priority
 from ipchain.checkers.second_reading.dates import Dates
 from ipchain.checkers.second_reading.duties import Due
-from ipchain.checkers.second_reading.legal_days import NEVER, after_period, after_term, later, priority_period
-from ipchain.checkers.second_reading.record import LIVE, PENDING, Case, Claim, is_open_to
+from ipchain.checkers.second_reading.legal_days import NEVER, add_term, after_period, after_term, priority_period
+from ipchain.checkers.second_reading.record import LIVE, PENDING, Claim, EntryContext, is_open_to
 from ipchain.rights.legal_profile import NO_LIMIT, NOT_OFFERED, Term
 
 Reasons = Iterator[tuple[str, bool | None]]
 
 
-def reasons_against(case: Case) -> Reasons:
+def reasons_against(case: EntryContext) -> Reasons:
     """A part that lives can only get its priority back."""
     if case.state in LIVE:
         yield from _against_priority(case)
@@ -35,7 +35,7 @@ def reasons_against(case: Case) -> Reasons:
             yield "restoration-too-late", case.day >= after_period(last, Term(), case.closing)
 
 
-def _missed(dates: Dates, case: Case) -> Due | None:
+def _missed(dates: Dates, case: EntryContext) -> Due | None:
     """The renewal or instalment for want of which the part has ended; None if it has ended for another cause."""
     if dates.ended < NEVER or case.part.is_revoked or dates.fell(case.day) <= case.day:
         return None
@@ -48,13 +48,13 @@ def _missed(dates: Dates, case: Case) -> Due | None:
             (),
             term.grace_ends,
             term.renewal_day,
-            later(term.renewal_day, term.law.grace),
+            add_term(term.renewal_day, term.law.grace),
         )
         return due if dates.law.renewable else None
     return dates.missed if dates.lapses <= case.day else None
 
 
-def _against_priority(case: Case) -> Reasons:
+def _against_priority(case: EntryContext) -> Reasons:
     """Both the filing and the request must come within their time after the priority period."""
     if (claim := _late_claim(case)) is None:
         yield "nothing-to-restore", True
@@ -63,18 +63,18 @@ def _against_priority(case: Case) -> Reasons:
     to_file = case.fact("restoration.priority")
     to_ask = case.fact("restoration.priority_request") or to_file
     yield "restoration-not-offered", to_file == NOT_OFFERED
-    period_ends = later(claim.day, priority_period(case.record.kind.value))
+    period_ends = add_term(claim.day, priority_period(case.record.kind.value))
     for day, window in ((case.record.filed, to_file), (case.day, to_ask)):
         if window not in {None, NO_LIMIT, NOT_OFFERED}:
             yield "restoration-too-late", day >= after_period(period_ends, window, case.closing)
 
 
-def _late_claim(case: Case) -> Claim | None:
+def _late_claim(case: EntryContext) -> Claim | None:
     claim = case.record.claim
     return claim if claim and claim.lost == "priority-too-late" and case.office == case.record.origin else None
 
 
-def follow(case: Case) -> None:
+def follow(case: EntryContext) -> None:
     """Apply an accepted restoration."""
     record, dates = case.record, case.dates
     if case.state not in LIVE:
@@ -90,7 +90,7 @@ def follow(case: Case) -> None:
         priority.take(case)
 
 
-def _as_if_paid(dates: Dates, case: Case) -> None:
+def _as_if_paid(dates: Dates, case: EntryContext) -> None:
     """What was missed counts as made, so the term goes on from the old expiry. An international term does not."""
     part = case.part
     if not dates.stage and not dates.held:

@@ -9,13 +9,13 @@ from itertools import pairwise
 
 from ipchain.checkers.second_reading.legal_days import NEVER, after_period
 from ipchain.checkers.second_reading.licences import overlap
-from ipchain.checkers.second_reading.office_facts import closing_of, stated
+from ipchain.checkers.second_reading.office_facts import closing_of, get_fact_value
 from ipchain.checkers.second_reading.record import (
     LIVE,
     WIPO,
     Book,
     Deal,
-    Record,
+    RightState,
     is_open_to,
     standing,
 )
@@ -27,7 +27,7 @@ from ipchain.trace import ItemsShown, RegisterShown
 Compared = Iterator[tuple[str, object, object]]
 
 
-def compared(register: RegisterShown, items: ItemsShown, record: Record, book: Book) -> Compared:
+def compared(register: RegisterShown, items: ItemsShown, record: RightState, book: Book) -> Compared:
     """Compare one office's view of a right with its entries."""
     live = frozenset(office for office, state in register.statuses if state in LIVE and office in record.parts)
     for office, classes in items.classes:
@@ -46,7 +46,7 @@ def compared(register: RegisterShown, items: ItemsShown, record: Record, book: B
             yield "owners-in-law", [one[0] for one in owners], [one[0] for one in due]
 
 
-def lives(register: RegisterShown, record: Record, book: Book, day: int) -> Compared:
+def lives(register: RegisterShown, record: RightState, book: Book, day: int) -> Compared:
     """A right whose periods are known lives exactly as long as they say."""
     for office, state in register.statuses:
         if record.dates(office) and office not in record.asked and (due := book.lives(record, office, day)) is not None:
@@ -57,7 +57,7 @@ def lives(register: RegisterShown, record: Record, book: Book, day: int) -> Comp
             )
 
 
-def last_day(record: Record, office: OfficeId, day: int) -> str | None:
+def last_day(record: RightState, office: OfficeId, day: int) -> str | None:
     """The last day of a national part that is protected, or that dates have ended; empty if the law does not say."""
     dates, part = record.dates(office), record.parts.get(office)
     if (
@@ -80,7 +80,7 @@ def last_day(record: Record, office: OfficeId, day: int) -> str | None:
     return None if end is None else iso(end - 1)
 
 
-def _lost_from(record: Record, office: OfficeId, number: int) -> int | None:
+def _lost_from(record: RightState, office: OfficeId, number: int) -> int | None:
     """The day from which a part is without a class; None if unknown. A division may leave it none but lost ones."""
     part = record.parts[office]
     for one in record.attacks:
@@ -89,7 +89,7 @@ def _lost_from(record: Record, office: OfficeId, number: int) -> int | None:
     return part.lost[number][1] if number in part.lost else None
 
 
-def _licensees(register: RegisterShown, record: Record, live: frozenset[OfficeId], day: int) -> Compared:
+def _licensees(register: RegisterShown, record: RightState, live: frozenset[OfficeId], day: int) -> Compared:
     """The run may have ended after the day of its last entry, so a licence with a term may be over."""
     if record.asked:
         return  # silence may have protected it since
@@ -105,7 +105,7 @@ def _licensees(register: RegisterShown, record: Record, live: frozenset[OfficeId
     yield "licensees", sorted(register.licensees), sorted(certain | possible.intersection(register.licensees))
 
 
-def _challenges(items: ItemsShown, record: Record, states: dict[OfficeId, str]) -> Compared:
+def _challenges(items: ItemsShown, record: RightState, states: dict[OfficeId, str]) -> Compared:
     shown = {row[:2]: row[6:] for row in items.challenges}
     for one in record.attacks:
         if one.reference and one.office in record.parts and one.office not in record.asked:
@@ -124,18 +124,18 @@ def iso(day: int) -> str:
 # ---- rival deals --------------------------------------------------------------------------------
 
 
-def _ranks(rows: list[tuple[OfficeId, str, str, str, int]], record: Record, law: LegalProfile) -> Compared:
+def _ranks(rows: list[tuple[OfficeId, str, str, str, int]], record: RightState, law: LegalProfile) -> Compared:
     """Of two pledges with a rank, the one that prevails comes first."""
     deals = {deal.reference: (place, deal) for place, deal in enumerate(record.deals)}
     ranked = [deals[row[1]] for row in rows if row[4] and row[1] in deals]
-    effect = stated(law.fact("registers.KIND.rank.pledge_effect", record.kind))
+    effect = get_fact_value(law.fact("registers.KIND.rank.pledge_effect", record.kind))
     for pair in pairwise(ranked) if len(rows) == 2 else ():
         first, second = (deal for _, deal in sorted(pair, key=lambda one: (one[1].day, one[0])))
         if winner := _prevails(first, second, effect, record.kind, law):
             yield "first-pledge", pair[0][1].reference, winner.reference
 
 
-def _owners_in_law(record: Record, law: LegalProfile) -> Owners | None:
+def _owners_in_law(record: RightState, law: LegalProfile) -> Owners | None:
     """The owners under one office's law, for the histories that this reading knows; None for the others.
 
     These are sales that nobody rivals, and a sale of the whole right that one other buyer rivals.
@@ -178,9 +178,9 @@ def _prevails(first: Deal, second: Deal, effect: Effect | None, kind: Kind, law:
         return None
     if effect is Effect.THIRD_PARTY:
         # EUTMR Art. 27(1); where knowledge does not count, the first entry wins.
-        counts = stated(law.fact("registers.KIND.rank.knowledge_counts", kind))
+        counts = get_fact_value(law.fact("registers.KIND.rank.knowledge_counts", kind))
         return None if counts is None else first if not counts else older if knew else newer
-    within = stated(law.fact("transfer.record_within", kind))
+    within = get_fact_value(law.fact("transfer.record_within", kind))
     if effect is not Effect.RACE_NOTICE or within is None:
         return None
     # 35 USC 261
@@ -190,7 +190,7 @@ def _prevails(first: Deal, second: Deal, effect: Effect | None, kind: Kind, law:
 # ---- certificates -------------------------------------------------------------------------------
 
 
-def why_outdated(record: Record, entry: str, issuer: OfficeId, book: Book, last_day: int) -> set[str] | None:
+def why_outdated(record: RightState, entry: str, issuer: OfficeId, book: Book, last_day: int) -> set[str] | None:
     """What an office may say of a genuine certificate until `last_day`: a reason, or nothing. None: anything."""
     place = next((place for place, one in enumerate(record.entries, 1) if one[0] == entry), None)
     if place is None or issuer not in record.parts:

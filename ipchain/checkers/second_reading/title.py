@@ -16,7 +16,7 @@ The first office to execute a ledger position defines its owners of record. From
 
 from typing import Final
 
-from ipchain.checkers.second_reading.record import Case
+from ipchain.checkers.second_reading.record import EntryContext
 from ipchain.checkers.second_reading.shares import Owners, after_sale, is_whole, same_owners
 from ipchain.checkers.second_reading.tracker import Reader, Tracker
 from ipchain.names import Micros
@@ -36,7 +36,7 @@ class OneOwner(Reader):
     def __init__(self) -> None:
         super().__init__(Tracker())
 
-    def before(self, now: Micros, case: Case) -> None:
+    def before(self, now: Micros, case: EntryContext) -> None:
         """Compare the owners that an entry shows with those before it."""
         self.tally.checks += 1
         event, before = case.event, case.record.owners
@@ -67,7 +67,7 @@ class OneOwner(Reader):
             )
 
 
-def _why_broken(case: Case, before: Owners, owners: Owners) -> str:
+def _why_broken(case: EntryContext, before: Owners, owners: Owners) -> str:
     """The key of the violation; empty if the title is valid."""
     event, act, stays = case.event, case.act, same_owners(owners, before)
     if not case.is_taken:

@@ -26,10 +26,10 @@ from ipchain.checkers.second_reading import (
     restoration,
 )
 from ipchain.checkers.second_reading.duties import as_renewal
-from ipchain.checkers.second_reading.legal_days import NEVER, later, stated_receipt
-from ipchain.checkers.second_reading.record import FALLEN, LIVE, UNSEEN, Book, Case
+from ipchain.checkers.second_reading.legal_days import NEVER, add_term, stated_receipt
+from ipchain.checkers.second_reading.record import FALLEN, LIVE, UNSEEN, Book, EntryContext
 from ipchain.checkers.second_reading.shares import after_sale, same_owners
-from ipchain.checkers.verdict import CheckCount, say
+from ipchain.checkers.verdict import CheckCount, observation_sentence
 from ipchain.errors import EncodingError
 from ipchain.interop.packets import VERBS as BORDER_VERBS
 from ipchain.ledger.key_registry import KEY_FAULTS
@@ -72,10 +72,10 @@ class Reader:
         """Handle one event."""
         self.tracker.observe(now, event)
 
-    def before(self, now: Micros, case: Case) -> None:
+    def before(self, now: Micros, case: EntryContext) -> None:
         """Judge an entry by the record that it found."""
 
-    def after(self, now: Micros, case: Case) -> None:
+    def after(self, now: Micros, case: EntryContext) -> None:
         """Judge an entry by the record that it left."""
 
     def compare(self, now: Micros, event: EntryExecuted, first: tuple[Micros, EntryExecuted]) -> None:
@@ -93,9 +93,14 @@ class Reader:
             return
         self.left[right], tally = gap, self.tally
         if not tally.missed or (tally.is_excused and gap == UNKNOWN_ACT):
-            self._first_missed, tally.is_excused = say("left", right=right, why=say(f"left.{gap}")), gap != UNKNOWN_ACT
+            self._first_missed, tally.is_excused = (
+                observation_sentence("left", right=right, why=observation_sentence(f"left.{gap}")),
+                gap != UNKNOWN_ACT,
+            )
         more = len(self.left) - 1
-        tally.missed = say("left.and-more", first=self._first_missed, count=more) if more else self._first_missed
+        tally.missed = (
+            observation_sentence("left.and-more", first=self._first_missed, count=more) if more else self._first_missed
+        )
 
 
 def share_tracker(readers: Iterable[Reader]) -> None:
@@ -163,7 +168,7 @@ class Tracker:
     def _executed(self, now: Micros, event: EntryExecuted) -> None:
         book, self._height = self.book, max(self._height, event.height)
         is_on_right = event.verb not in NON_RIGHT_VERBS
-        case = Case(book, event, book.record(event.right), event.register, event.status_before)
+        case = EntryContext(book, event, book.record(event.right), event.register, event.status_before)
         if is_on_right or event.verb == NEW_DAY:
             self._date(case)
         if is_on_right:
@@ -178,7 +183,7 @@ class Tracker:
 
     # ---- before the guarantees judge it ----------------------------------------------------------
 
-    def _date(self, case: Case) -> None:
+    def _date(self, case: EntryContext) -> None:
         """Decode the entry, and move the calendar to it if the register came to read its date."""
         book, event, case.day = self.book, case.event, self.book.today
         try:
@@ -197,18 +202,18 @@ class Tracker:
             self._date_by_receipt(case, law, min(signed, book.ledger_day), stated)
         book.today = case.day
 
-    def _date_by_receipt(self, case: Case, law: LegalProfile, signed: int, stated: int | None) -> None:
+    def _date_by_receipt(self, case: EntryContext, law: LegalProfile, signed: int, stated: int | None) -> None:
         """An entry counts from its day of receipt where the consortium allows it, unless that is too long ago."""
         received, limit = signed if stated is None else stated, law.dated_by.at_most
         by_order = law.dated_by.model == "order" or not law.has(clauses.RECEIPT)
         if by_order or isinstance(case.act, acts.Answer | acts.Import) or not 1 <= received <= signed:
             return
-        if received == case.day or later(received, limit or Term(days=14)) >= case.day:
+        if received == case.day or add_term(received, limit or Term(days=14)) >= case.day:
             case.day, case.is_receipt_recent = received, True
         else:
             case.is_receipt_recent = stated is None and limit is None
 
-    def _read(self, case: Case) -> None:
+    def _read(self, case: EntryContext) -> None:
         """Bring the right's record up to this entry."""
         book, event, record, act = self.book, case.event, case.record, case.act
         if self.has_other_law(event.height) and record.has_parts:
@@ -238,7 +243,7 @@ class Tracker:
         gap = UNSEEN if record is None else record.contents_gap
         return not gap or (gap == UNSEEN and name in self.named and "/" not in name)
 
-    def _filings(self, act: acts.Register, case: Case) -> Iterator[Case]:
+    def _filings(self, act: acts.Register, case: EntryContext) -> Iterator[EntryContext]:
         basis = act.transforms or act.priority_of
         if self.can_follow(act.right) and act.kind in _KINDS and (not basis or self.can_follow(basis)):
             if earlier := self.book.known(basis):
@@ -247,7 +252,7 @@ class Tracker:
 
     # ---- what it changes -------------------------------------------------------------------------
 
-    def _follow(self, case: Case) -> None:
+    def _follow(self, case: EntryContext) -> None:
         event, act = case.event, case.act
         if isinstance(act, acts.Import):
             self._import(act, case)
@@ -266,7 +271,7 @@ class Tracker:
         if case.state != event.status_after and event.status_after in FALLEN:
             record.fell_by_entry |= {case.office}
 
-    def _import(self, act: acts.Import, case: Case) -> None:
+    def _import(self, act: acts.Import, case: EntryContext) -> None:
         """A further office of a right's territory brings no title of its own."""
         book, particulars = self.book, {one.right: one for one in act.particulars}
         for holding in act.holdings if case.is_taken else ():
@@ -284,7 +289,7 @@ class Tracker:
             if record is not case.record:
                 book.put_away(record, case.office)
 
-    def _file(self, act: acts.Register, case: Case) -> None:
+    def _file(self, act: acts.Register, case: EntryContext) -> None:
         """Open the record of a filing, as deep as the guarantees need it."""
         book, gap, has_other_law = self.book, case.record.contents_gap, self.has_other_law(case.event.height)
         if case.variants or (self._needs_periods and act.kind in _KINDS and not has_other_law):
@@ -296,7 +301,7 @@ class Tracker:
         if not case.variants and act.right in self.named:
             case.record.leave("law-changed" if has_other_law else "basis", periods=has_other_law)
 
-    def _leave_if_unknown(self, case: Case) -> None:
+    def _leave_if_unknown(self, case: EntryContext) -> None:
         """Leave a right if it is not known what this accepted entry does to it."""
         record, act = case.record, case.act
         if not record.has_parts or (act is not None and case.event.verb in acts.DEPOSIT_VERBS and not case.variants):
@@ -308,7 +313,7 @@ class Tracker:
             record.leave(gap_of(act, case) or "life-unknown", periods=False)
 
 
-def gap_of(act: acts.Action, case: Case) -> str:
+def gap_of(act: acts.Action, case: EntryContext) -> str:
     """Why an entry has no variants. Empty if it can only be refused: its right, kind or office does not exist."""
     book = case.book
     if isinstance(act, acts.Register):
@@ -320,7 +325,7 @@ def gap_of(act: acts.Action, case: Case) -> str:
     return "life-unknown"
 
 
-def _variants(act: acts.Action, case: Case) -> Iterator[Case]:
+def _variants(act: acts.Action, case: EntryContext) -> Iterator[EntryContext]:
     """Nothing, if too little is known to judge the entry."""
     book, record, event, day = case.book, case.record, case.event, case.day
     office, state = event.signer, case.state
@@ -348,7 +353,7 @@ def _variants(act: acts.Action, case: Case) -> Iterator[Case]:
             yield replace(case, office=office, state=state, live=certain.union(further))
 
 
-def _apply(act: acts.Action, case: Case) -> None:
+def _apply(act: acts.Action, case: EntryContext) -> None:
     """Apply an accepted entry to all that is known of its right."""
     record, event, family = case.record, case.event, case.family
     family.has_duties |= act.duty != "royalty" if isinstance(act, acts.Pay) else bool(getattr(act, "duties", ()))
@@ -387,14 +392,14 @@ def _apply(act: acts.Action, case: Case) -> None:
         periods.follow_fees(act, case)
 
 
-def _answer(act: acts.Answer, case: Case) -> None:
+def _answer(act: acts.Answer, case: EntryContext) -> None:
     is_known = not case.record.contents_gap and case.office in case.record.asked
     clashing = refusals.clashes(case) if is_known else None
     if (asked := designations.answer(act, case)) and is_known:
         case.wrong_effect = effects.answered(act, case, asked, clashing)
 
 
-def _license(act: acts.License | acts.EndLicence, case: Case) -> None:
+def _license(act: acts.License | acts.EndLicence, case: EntryContext) -> None:
     record = case.record
     if isinstance(act, acts.EndLicence):
         licences.end(record.licences, act.licensee, case.office, case.day)
@@ -407,7 +412,7 @@ def _license(act: acts.License | acts.EndLicence, case: Case) -> None:
             payments.note_licence(act, case)
 
 
-def _change_contents(act: acts.Action, case: Case) -> None:
+def _change_contents(act: acts.Action, case: EntryContext) -> None:
     """Where it is not known whether the right lives, it is not known whether that office must record a sale."""
     record, unknown = case.record, case.variants[0].live - case.variants[-1].live
     was_unrecorded = dict(record.unrecorded)
@@ -415,7 +420,7 @@ def _change_contents(act: acts.Action, case: Case) -> None:
     record.unrecorded |= {one: was_unrecorded.get(one) for one in unknown & record.unrecorded.keys()}
 
 
-def _divide_by_event(act: acts.Action, case: Case) -> None:
+def _divide_by_event(act: acts.Action, case: EntryContext) -> None:
     """Without its contents, a right is divided if some of it has got new owners and its title stays."""
     record, decided, owners = case.record, case.decided, None
     if isinstance(act, acts.Assign) and (act.part_of or act.territory):

@@ -11,7 +11,7 @@ from ipchain.names import MINUTE, SECOND, YEAR
 from ipchain.scenario.files import EXCLUSIONS, SUFFIX
 from ipchain.scenario.needs.model import Candidate, Keys, Needs, Trial
 from ipchain.scenario.needs.rules import MAJORITY, governance_keys, spelled_out
-from ipchain.scenario.needs.table import NEEDS, Counted, Voted, say
+from ipchain.scenario.needs.table import NEEDS, Counted, Voted, advice_sentence
 from ipchain.scenario.needs.trials import (
     START_US,
     VOTE_US,
@@ -24,7 +24,7 @@ from ipchain.scenario.needs.trials import (
     metered_us,
     network_of,
 )
-from ipchain.scenario.reading.figures import share_text, span_text
+from ipchain.scenario.reading.figures import format_duration, share_text
 from ipchain.scenario.yaml.writing import yaml_text
 from ipchain.sentences.amounts import Amount
 from ipchain.sentences.catalogue import or_english
@@ -49,15 +49,15 @@ def name_of(row: str) -> Sentence:
         quota, percent = voting.quota, Amount(voting.quota, "share")
         part = "majority" if quota == MAJORITY else "all" if quota == 1 else "share"
         share = str(quota) if quota.denominator <= 12 or 100 % quota.denominator else percent
-        of = say(f"{'cast' if voting.is_of_cast else 'votes'}-{voting.votes}")
-        rule = say(f"quota-{part}", share=share, of=of)
-        return say(f"present-{voting.present.denominator}", rule=rule) if voting.present else rule
+        of = advice_sentence(f"{'cast' if voting.is_of_cast else 'votes'}-{voting.votes}")
+        rule = advice_sentence(f"quota-{part}", share=share, of=of)
+        return advice_sentence(f"present-{voting.present.denominator}", rule=rule) if voting.present else rule
     if row.endswith("-witness"):
-        return say("with-witness", name=name_of(row.removesuffix("-witness")))
+        return advice_sentence("with-witness", name=name_of(row.removesuffix("-witness")))
     model = row.removesuffix("-linked")
     if model in {row, "hub"}:
-        return say(f"name-{row}")
-    return say("name-linked", model=say(f"name-{model}"))
+        return advice_sentence(f"name-{row}")
+    return advice_sentence("name-linked", model=advice_sentence(f"name-{model}"))
 
 
 def of_trial(needs: Needs, candidate: Candidate, need: str, outcome: Outcome) -> str:
@@ -73,11 +73,11 @@ def of_budget(judge: Judge, candidate: Candidate, remedies: Remedies, need: str)
     year = judge.year(needs, candidate, remedies)[office][need]
     if year.idle > budget:
         trial, allowed, pace = idle(trial), budget, year.idle
-        why = say("why-idle")
+        why = advice_sentence("why-idle")
     else:
         scale = judge.scale(trial, office)
         allowed, pace = (year.idle + floor(part / scale) for part in (budget - year.idle, year.filings))
-        why = say("why-busy", need=NEEDS[need].said(budget), idle=Amount(Fraction(year.idle), "bytes"))
+        why = advice_sentence("why-busy", need=NEEDS[need].said(budget), idle=Amount(Fraction(year.idle), "bytes"))
     # A limit divides by the start of the run too, which the forecast leaves out. That must not turn a narrow miss.
     counted = 1 - Fraction(START_US, START_US + metered_us(needs, trial))
     allowed = allowed if pace * counted > allowed else floor(allowed * counted)
@@ -92,7 +92,7 @@ def of_constitution(needs: Needs, name: str, need: Counted | Voted) -> str:
     if isinstance(need, Voted):
         played_us = needs.count(need.name) * VOTE_US // needs.voters.open_for_us
         metric, _, stat = need.figure.partition(".")
-        at_most = share_text(wanted) if isinstance(wanted, Fraction) else span_text(played_us)
+        at_most = share_text(wanted) if isinstance(wanted, Fraction) else format_duration(played_us)
         check = {"id": need.name.replace("_", "-"), "limit": {"metric": metric, "stat": stat, "at_most": at_most}}
         keys = keys_of(needs, Trial(name, "", "votes")) | {"expect": [check]}
         return _file(needs, _title(needs, name, need.name), keys, needs.seed)
@@ -106,14 +106,14 @@ def of_constitution(needs: Needs, name: str, need: Counted | Voted) -> str:
 def of_failing_motion(needs: Needs, name: str, ballots: Ballots, share: Fraction) -> str:
     """One motion that most members want, and that the rule does not adopt."""
     keys = constitution_keys(needs, name)
-    keys["governance"]["open_for"] = span_text(VOTE_US)
+    keys["governance"]["open_for"] = format_duration(VOTE_US)
     steps: list[Keys] = [
         {"id": "motion", "propose": {"at_office": needs.largest(), "decision": "upgrade", "version": "next"}}
     ]
     steps += [{"vote": {"proposal": "motion", "ballots": dict(ballots)}}] * bool(ballots)
-    why = say("why-adopted", share=Amount(share, "share")).text(or_english(needs.language))
+    why = advice_sentence("why-adopted", share=Amount(share, "share")).text(or_english(needs.language))
     expect = [{"id": "adopted", "decision": {"proposal": "motion", "is": "adopted"}, "why": why}]
-    keys |= {"duration": span_text(2 * VOTE_US), "steps": steps, "expect": expect}
+    keys |= {"duration": format_duration(2 * VOTE_US), "steps": steps, "expect": expect}
     return _file(needs, _title(needs, name, "adopted"), keys, needs.seed)
 
 
@@ -128,7 +128,7 @@ def choice(needs: Needs, candidate: Candidate, remedies: Remedies, constitution:
     if not candidate.is_linked:  # the constitution is that of all members, and no one ledger has them all
         keys["governance"] = keys.get("governance", {}) | governance_keys(needs, constitution)
     if candidate.has_witness:
-        keys["witness"] = {"every": span_text(needs.count("rewrite_noticed"))}
+        keys["witness"] = {"every": format_duration(needs.count("rewrite_noticed"))}
     keys |= {"network": network_of(needs), **first_filing(needs.kinds[needs.largest()], needs.largest())}
     until_us = minutes * MINUTE - 15 * SECOND
     if load := [filings_of(needs, needs.kinds[one], [one], count, until_us) for one, count in filings.items()]:
@@ -137,7 +137,7 @@ def choice(needs: Needs, candidate: Candidate, remedies: Remedies, constitution:
 
 
 def _title(needs: Needs, row: str, need: str) -> Sentence:
-    return say("replay-title", name=name_of(row), need=NEEDS[need].said(needs.wanted[need]))
+    return advice_sentence("replay-title", name=name_of(row), need=NEEDS[need].said(needs.wanted[need]))
 
 
 def _file(needs: Needs, title: Sentence, keys: Keys, seed: int) -> str:

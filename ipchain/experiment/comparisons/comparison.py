@@ -38,7 +38,7 @@ from ipchain.scenario.describing.writer import every_expectation, without_secret
 from ipchain.scenario.loader import cells_of, text_of
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import refuse_signature_sizes
-from ipchain.scenario.sections.comparison import Choice, ComparisonPlan
+from ipchain.scenario.sections.comparison import CellCoordinates, ComparisonPlan
 from ipchain.version import code_sha256
 
 Ended = Literal["completed", "interrupted", "budget", "failed"]
@@ -128,7 +128,7 @@ class Comparison:
 def compare(
     scenario: Scenario,
     *,
-    cells: Sequence[Choice] | None = None,
+    cells: Sequence[CellCoordinates] | None = None,
     seeds: Sequence[int] | None = None,
     where: WorkerPool | None = None,
     signatures: Signatures = "ideal",
@@ -263,7 +263,7 @@ def _put_together(
 
 
 def _chosen(
-    scenario: Scenario, comparing: ComparisonPlan, cells: Sequence[Choice] | None, *, allow_large: bool
+    scenario: Scenario, comparing: ComparisonPlan, cells: Sequence[CellCoordinates] | None, *, allow_large: bool
 ) -> dict[str, Scenario]:
     every = cells_of(scenario, allow_large=allow_large)
     wanted = [cell.choice for cell in comparing.cells] if cells is None else list(cells)

@@ -30,15 +30,15 @@ from ipchain.metrics.usage import metered
 from ipchain.metrics.warm_up import NOTHING_TO_SETTLE, settling_of
 from ipchain.names import Micros
 from ipchain.scenario.completing.questions import questions_of
-from ipchain.scenario.describing.writer import resolved
+from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.files import ScenarioText
 from ipchain.scenario.loader import cell_of
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.sections.comparison import Cell, Choice, Compared
+from ipchain.scenario.sections.comparison import Cell, CellCoordinates, Compared
 from ipchain.scenario.sections.metric_words import ANY_METRIC, METRICS, PER_YEAR
 from ipchain.scenario.sections.questions import Question
 from ipchain.scenario_driver.gc_pause import collect_if_grown, gc_afterwards
-from ipchain.sentences.clauses import ask
+from ipchain.sentences.clauses import question_clause
 from ipchain.sentences.sentence import packed
 from ipchain.trace.journal import one_by_one
 from ipchain.version import code_sha256
@@ -54,7 +54,7 @@ class Task:
     """One planned run. `program` and `data` are digests that the worker must match. No `reader`: nothing is asked."""
 
     text: ScenarioText
-    choice: Choice
+    choice: CellCoordinates
     seed: int
     signatures: Signatures
     figures: tuple[Compared, ...]
@@ -146,7 +146,7 @@ def kept(result: Result, task: Task) -> FinishedRun:
     for question in questions_in(result.scenario):
         reply = task.reader(facts, question)
         if not record.is_whole or (was_late and question.kind == "metric"):
-            reply = msgspec.structs.replace(reply, value="unknown", answer=ask("unknown").stored())
+            reply = msgspec.structs.replace(reply, value="unknown", answer=question_clause("unknown").stored())
         replies.append(reply)
     return msgspec.structs.replace(record, replies=tuple(replies))
 
@@ -181,11 +181,11 @@ def _has_stalled(run: RunFacts) -> bool:
 
 def data_of(scenario: Scenario) -> str:
     """The digest of a cell's scenario, including defaults and office data."""
-    return hashlib.sha256(resolved(scenario).encode()).hexdigest()
+    return hashlib.sha256(dump_resolved_yaml(scenario).encode()).hexdigest()
 
 
 @lru_cache(maxsize=KNOWN_CELLS)
-def _cell(text: ScenarioText, choice: Choice) -> tuple[Scenario, str]:
+def _cell(text: ScenarioText, choice: CellCoordinates) -> tuple[Scenario, str]:
     """The scenario of a cell and the digest of its data; read once in each process."""
     scenario = cell_of(text, choice)
     return scenario, data_of(scenario)

@@ -43,7 +43,7 @@ from ipchain.metrics.replayed_registers import WATCHED
 from ipchain.metrics.requests import TAKES_EFFECT, Requests
 from ipchain.metrics.witness import History
 from ipchain.names import Height, Micros, OfficeId
-from ipchain.rights.earlier_marks import comparable
+from ipchain.rights.earlier_marks import normalise_mark
 from ipchain.rights.right import Right
 from ipchain.scenario.changes import steps_named_by
 from ipchain.scenario.checking.times import latest_start
@@ -571,8 +571,8 @@ class RunFacts:
 
     @cached_property
     def namesakes(self) -> Mapping[str, Sequence[Right]]:
-        """The rights by their `comparable` words."""
-        return _grouped(self.law.rights.values(), lambda right: comparable(right.words))
+        """The rights by their `normalise_mark` words."""
+        return _grouped(self.law.rights.values(), lambda right: normalise_mark(right.words))
 
     @cached_property
     def copy(self) -> RunLaw:

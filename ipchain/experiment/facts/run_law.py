@@ -13,7 +13,7 @@ from itertools import count, takewhile
 
 from msgspec import Struct
 
-from ipchain.checkers.verdict import Record
+from ipchain.checkers.verdict import TimedEvent
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.metrics.replayed_registers import replay
 from ipchain.names import Height, OfficeId, RightId
@@ -44,7 +44,7 @@ class RunLaw:
     If the entries cannot be judged again as the run judged them, `is_known` is False and there are no rights.
     """
 
-    def __init__(self, scenario: Scenario, records: Sequence[Record], day: date, flaws: Mapping[str, str]) -> None:
+    def __init__(self, scenario: Scenario, records: Sequence[TimedEvent], day: date, flaws: Mapping[str, str]) -> None:
         self.offices = tuple(office.code for office in scenario.offices)
         self._held = {name for one in scenario.whole.holdings for name in one.named}
         self._named = {step.right for step in scenario.whole.steps if step.right} | self._held

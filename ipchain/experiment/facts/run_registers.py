@@ -5,7 +5,7 @@ from collections.abc import Mapping, Sequence
 from datetime import date
 from typing import NamedTuple
 
-from ipchain.checkers.verdict import Record
+from ipchain.checkers.verdict import TimedEvent
 from ipchain.metrics.replayed_registers import replay
 from ipchain.rights.extracts import Extract
 from ipchain.scenario.checking.times import latest_start
@@ -25,7 +25,7 @@ class RunRegisters(NamedTuple):
     unknown: tuple[str, ...]
 
 
-def run_registers(scenario: Scenario, records: Sequence[Record], day: date) -> RunRegisters:
+def run_registers(scenario: Scenario, records: Sequence[TimedEvent], day: date) -> RunRegisters:
     """The registers of one ledger on a day, or on the ledger's own if that is later."""
     profiles = {office.code: office.legal for office in scenario.offices}
     run = replay(records, profiles, latest_start(scenario), scenario.courts, neighbours_of(scenario))

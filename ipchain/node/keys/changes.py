@@ -26,8 +26,8 @@ from ipchain.node.keys.key_text import did, format_one, public_key, text_of, tre
 from ipchain.problems import InvalidValue, Problem, ScenarioError
 from ipchain.scenario.data.offices import ALL_INVENTED_CODES, known_codes
 from ipchain.scenario.data.st3 import listed_offices
-from ipchain.scenario.yaml.forms import Form, form, listed, one_of
-from ipchain.scenario.yaml.values import whole
+from ipchain.scenario.yaml.forms import Form, form, make_choice_parser, one_of
+from ipchain.scenario.yaml.values import parse_whole_number
 
 CHANGE_KEYS: Final = ("did", "change", "role", "old", "new", "contested_after", "signed")
 
@@ -81,11 +81,11 @@ def read_change(path: Path) -> tuple[str, SignedChange]:
 def change_of(file: Form) -> tuple[str, SignedChange] | None:
     """The network and the change in a mapping. Returns None after reporting a problem."""
     who = file.value("did", did)
-    kind = file.value("change", listed(("rotate", "revoke")))
+    kind = file.value("change", make_choice_parser(("rotate", "revoke")))
     role = file.value("role", one_of(KeyRole))
     old = file.value("old", public_key)
     new = file.value("new", public_key, needed=kind == "rotate")
-    contested_after = file.value("contested_after", whole, needed=False)
+    contested_after = file.value("contested_after", parse_whole_number, needed=False)
     signers = (*_OWN, *known_codes(), *listed_offices(), *ALL_INVENTED_CODES)
     signed = file.part("signed", signers)
     if who is None or kind is None or role is None or old is None or signed is None:

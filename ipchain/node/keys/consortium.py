@@ -36,7 +36,7 @@ from ipchain.node.keys.cards import fingerprint
 from ipchain.node.keys.changes import CHANGE_KEYS, change_lines, change_of
 from ipchain.node.keys.key_text import ROLES, format_one, key_lines, public_keys, text_of, tree_in
 from ipchain.node.wire.members import Consortium, EpochMembers
-from ipchain.problems import InvalidValue, Problem, ScenarioError, shortened
+from ipchain.problems import InvalidValue, Problem, ScenarioError, truncate
 from ipchain.scenario.describing.writer import self_contained
 from ipchain.scenario.files import ScenarioText
 from ipchain.scenario.loader import load_stored, load_text
@@ -45,7 +45,7 @@ from ipchain.scenario.parts import refuse_for_real_offices
 from ipchain.scenario.yaml.forms import Form, form
 from ipchain.scenario.yaml.guard import MOST_BYTES
 from ipchain.scenario.yaml.tree import ListNode
-from ipchain.scenario.yaml.values import free_text, whole, yes_no
+from ipchain.scenario.yaml.values import free_text, parse_bool, parse_whole_number
 from ipchain.scenario.yaml.writing import quoted
 
 
@@ -134,7 +134,7 @@ def consortium_of(network: str, scenario: Scenario, members: Mapping[OfficeId, P
     if scenario.plugins:
         raise UsageError(f"'{scenario.name}' has plugins, and a consortium file carries no code; use --transport mqtt")
     if NETWORK_NAME.fullmatch(network) is None:
-        raise UsageError(f"'{shortened(network)}' is no name for a network; write small letters, digits and hyphens")
+        raise UsageError(f"'{truncate(network)}' is no name for a network; write small letters, digits and hyphens")
     offices = sorted(office.code for office in scenario.offices)
     if missing := [office for office in offices if office not in members]:
         raise UsageError(f"'{scenario.name}' has the office {missing[0]}, whose public keys are missing")
@@ -230,7 +230,7 @@ def consortium_text(consortium: ConsortiumFile) -> str:
 def _read(file: Form, path: str) -> ConsortiumFile | None:
     file.value(_FORMAT, format_one)
     network = file.value("network", _network)
-    epoch = file.value("epoch", whole)
+    epoch = file.value("epoch", parse_whole_number)
     name = file.value("name", free_text)
     text = file.value("scenario", str)
     if network is None or name is None or text is None:
@@ -265,7 +265,7 @@ def _renewals(file: Form, network: str, known: Mapping[OfficeId, PublicKeys]) ->
     last = -1
     for item in node.items:
         one = form(item, "a change of a key", ("after", _NEW_TURNS, *CHANGE_KEYS), file.problems)
-        after = one.value("after", whole) if one else None
+        after = one.value("after", parse_whole_number) if one else None
         read = change_of(one) if one else None
         if one is None or after is None or read is None:
             continue
@@ -274,7 +274,7 @@ def _renewals(file: Form, network: str, known: Mapping[OfficeId, PublicKeys]) ->
             said = REASONS[reason] if reason else "it is of another network, or out of order"
             file.problems.append(Problem("E206", item.spot, f"this change is not allowed: {said}"))
         last = after
-        yield Renewal(after, read[1], bool(one.value(_NEW_TURNS, yes_no, needed=False)))
+        yield Renewal(after, read[1], bool(one.value(_NEW_TURNS, parse_bool, needed=False)))
 
 
 def _member(members: Form, network: str, office: OfficeId, seen: dict[bytes, str]) -> PublicKeys | None:
@@ -291,5 +291,5 @@ def _network(text: str) -> str | InvalidValue:
     if NETWORK_NAME.fullmatch(text):
         return text
     return InvalidValue(
-        "E206", f"'{shortened(text)}' is no name for a network", "write small letters, digits and hyphens"
+        "E206", f"'{truncate(text)}' is no name for a network", "write small letters, digits and hyphens"
     )

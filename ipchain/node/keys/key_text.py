@@ -16,7 +16,7 @@ from ipchain.identity.did import parts_of
 from ipchain.identity.office_signer import PublicKeys
 from ipchain.identity.purposes import KeyRole
 from ipchain.names import OfficeId
-from ipchain.problems import InvalidValue, Problem, shortened
+from ipchain.problems import InvalidValue, Problem, truncate
 from ipchain.scenario.yaml.forms import Form
 from ipchain.scenario.yaml.guard import MOST_BYTES
 from ipchain.scenario.yaml.tree import Node, read_tree
@@ -56,18 +56,18 @@ def public_keys(form: Form, seen: dict[bytes, str]) -> PublicKeys | None:
 def did(text: str) -> tuple[str, OfficeId] | InvalidValue:
     """Network and office."""
     return parts_of(text) or InvalidValue(
-        "E206", f"'{shortened(text)}' names no office", "write 'did:ipchain:NETWORK:EM'"
+        "E206", f"'{truncate(text)}' names no office", "write 'did:ipchain:NETWORK:EM'"
     )
 
 
 def public_key(text: str) -> bytes | InvalidValue:
     """32 bytes that Ed25519 can check signatures with."""
     if _PUBLIC_KEY.fullmatch(text) is None:
-        said = f"'{shortened(text, 20)}' is not a public key"
+        said = f"'{truncate(text, 20)}' is not a public key"
         return InvalidValue("E206", said, "copy the 64 digits (0-9, a-f) from the office's card")
     key = bytes.fromhex(text)
     if not crypto_core_ed25519_is_valid_point(key):
-        return InvalidValue("E206", f"'{shortened(text, 20)}' is not a valid Ed25519 key", "copy it once more")
+        return InvalidValue("E206", f"'{truncate(text, 20)}' is not a valid Ed25519 key", "copy it once more")
     return key
 
 
@@ -91,5 +91,5 @@ def tree_in(raw: bytes, name: str) -> Node:
 def format_one(text: str) -> int | InvalidValue:
     """The first version of a format is the only one so far."""
     return (
-        1 if text == "1" else InvalidValue("E302", f"'{shortened(text)}' is no format this version reads", "write '1'")
+        1 if text == "1" else InvalidValue("E302", f"'{truncate(text)}' is no format this version reads", "write '1'")
     )

@@ -13,7 +13,7 @@ from typing import Final
 
 from ipchain.encoding import decode, digest, encode
 from ipchain.errors import EncodingError
-from ipchain.identity.confidential import DepositKey, Held
+from ipchain.identity.confidential import DepositContents, DepositKey
 from ipchain.node.storage import tables
 from ipchain.node.storage.database import Database
 from ipchain.node.storage.folder import NodeFolder
@@ -26,7 +26,7 @@ UNPACKING_BYTES: Final = 4 * tables.PAGE_BYTES
 """The room that `unpack` needs for a deposit: its file, and its pages in the write-ahead log."""
 
 
-class FolderVault(MutableMapping[DepositKey, Held]):
+class FolderVault(MutableMapping[DepositKey, DepositContents]):
     """A `Vault` whose changes are durable when they return. They raise OSError. An unreadable file has no value."""
 
     def __init__(self, folder: NodeFolder) -> None:
@@ -38,13 +38,13 @@ class FolderVault(MutableMapping[DepositKey, Held]):
     def __contains__(self, key: object) -> bool:
         return _name_of(key) in self._names
 
-    def __getitem__(self, key: DepositKey) -> Held:
+    def __getitem__(self, key: DepositKey) -> DepositContents:
         found = _read(self._folder, _name_of(key))
         if found is None:
             raise KeyError(key)
         return found[1]
 
-    def __setitem__(self, key: DepositKey, held: Held) -> None:
+    def __setitem__(self, key: DepositKey, held: DepositContents) -> None:
         try:
             self._folder.create(_MAKING, encode((key, held)))
             with suppress(OSError):  # a file that cannot be read is replaced all the same
@@ -89,7 +89,7 @@ class GuardedVault(FolderVault):
         super().__init__(folder)
         self._names.update(self._checksums)
 
-    def __setitem__(self, key: DepositKey, held: Held) -> None:
+    def __setitem__(self, key: DepositKey, held: DepositContents) -> None:
         super().__setitem__(key, held)
         self._forget(_name_of(key))
         self.is_unchanged(key, held)
@@ -106,7 +106,7 @@ class GuardedVault(FolderVault):
             return not isinstance(error, FileNotFoundError)
         return True
 
-    def is_unchanged(self, key: DepositKey, held: Held) -> bool:
+    def is_unchanged(self, key: DepositKey, held: DepositContents) -> bool:
         """True if these contents have the checksum. Those without one, from a backup or moved here, get it now."""
         name, checksum = _name_of(key), _checksum_of((key, held))
         if name not in self._checksums:
@@ -134,20 +134,20 @@ def pack(folder: NodeFolder, backup: Database) -> None:
     """
     checksums = _checksums_in(folder)
 
-    def packed(name: str, key: DepositKey, held: Held) -> bytes:
+    def packed(name: str, key: DepositKey, held: DepositContents) -> bytes:
         is_changed = name in checksums and checksums[name] != _checksum_of((key, held))
-        return encode((key, Held(held.opening) if is_changed else held))
+        return encode((key, DepositContents(held.opening) if is_changed else held))
 
     names = [name for name in folder.names() if name.startswith(PREFIX) and name != _MAKING]
     if names:
         tables.put_facts(backup, ((name, packed(name, *found)) for name in names if (found := _read(folder, name))))
 
 
-def packed_in(backup: Database) -> Iterator[tuple[DepositKey, Held]]:
+def packed_in(backup: Database) -> Iterator[tuple[DepositKey, DepositContents]]:
     """The readable contents that a backup carries."""
     for raw in tables.facts_under(backup, PREFIX):
         with suppress(EncodingError, MemoryError):
-            yield decode(raw, tuple[DepositKey, Held])
+            yield decode(raw, tuple[DepositKey, DepositContents])
 
 
 def unpack(database: Database, folder: NodeFolder) -> None:
@@ -176,9 +176,9 @@ def _name_of(key: object) -> str:
     return PREFIX + _checksum_of(key)
 
 
-def _read(folder: NodeFolder, name: str) -> tuple[DepositKey, Held] | None:
+def _read(folder: NodeFolder, name: str) -> tuple[DepositKey, DepositContents] | None:
     try:
-        found = decode(folder.read(name), tuple[DepositKey, Held])
+        found = decode(folder.read(name), tuple[DepositKey, DepositContents])
     except (OSError, EncodingError, MemoryError):  # a damaged array may claim any length
         return None
     return found if _name_of(found[0]) == name else None

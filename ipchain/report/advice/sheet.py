@@ -9,6 +9,7 @@ from ipchain.names import HOUR
 from ipchain.report.advice import wording
 from ipchain.report.document import blocks
 from ipchain.report.document.blocks import (
+    AuthorText,
     Bar,
     Block,
     Bullets,
@@ -19,7 +20,6 @@ from ipchain.report.document.blocks import (
     Heading,
     Lines,
     Link,
-    Own,
     Paragraph,
     Strong,
     Table,
@@ -29,9 +29,9 @@ from ipchain.report.document.terminal import BLANK, labelled
 from ipchain.report.folder import PAGE
 from ipchain.report.page.frame import PageSection, Top
 from ipchain.report.page.sheet import Sheet, sheet_figures, sheet_page
-from ipchain.report.page.words import Words
+from ipchain.report.page.words import Localizer
 from ipchain.scenario.needs.rules import OWN
-from ipchain.scenario.needs.table import NEEDS, Noticed, Voted, say
+from ipchain.scenario.needs.table import NEEDS, Noticed, Voted, advice_sentence
 from ipchain.scenario.needs.trials import MOTIONS
 from ipchain.sentences.catalogue import Language, or_english
 from ipchain.sentences.sentence import Count, Sentence, format_fact
@@ -59,12 +59,12 @@ def advice_files(advice: Advice, language: Language) -> Iterator[tuple[str, byte
 
 
 def _summary(sheet: Sheet, language: Language) -> Iterator[Block]:
-    yield Heading(Own(translated(sheet.top.question, language)), level=2)
+    yield Heading(AuthorText(translated(sheet.top.question, language)), level=2)
     yield Lines([*map(Strong, sheet.top.answer), *(text for _, text in sheet.top.lines)])
     for title, lines in sheet.notes:
         yield Heading(title)
         yield Bullets(lines)
-    yield Paragraph(say("simulated").text(language))
+    yield Paragraph(advice_sentence("simulated").text(language))
 
 
 class _Writer:
@@ -78,7 +78,7 @@ class _Writer:
         return Sheet(
             top=Top(
                 tab=answer,
-                question=advice.title or text(say("question")),
+                question=advice.title or text(advice_sentence("question")),
                 answer=[answer],
                 lines=[(text(label), text(fact)) for label, fact in wording.facts(advice)],
                 is_alarm=not advice.fits,
@@ -88,12 +88,12 @@ class _Writer:
                 self._grid("decisions", advice.decisions, self._decisions_note()),
             ],
             notes=[
-                (text(say("title-changes")), [text(one) for one in wording.changes(advice)]),
-                (text(say("title-unknown")), [text(one) for one in wording.unknown(advice)]),
+                (text(advice_sentence("title-changes")), [text(one) for one in wording.changes(advice)]),
+                (text(advice_sentence("title-unknown")), [text(one) for one in wording.unknown(advice)]),
             ],
             folds=[
-                PageSection("costs", text(say("title-costs")), list(self._costs()), is_open=True),
-                PageSection("exclusions", text(say("title-exclusions")), list(self._exclusions())),
+                PageSection("costs", text(advice_sentence("title-costs")), list(self._costs()), is_open=True),
+                PageSection("exclusions", text(advice_sentence("title-exclusions")), list(self._exclusions())),
             ],
             foot=text(wording.runs_made(advice)),
             sheet_head=advice.name,
@@ -101,20 +101,20 @@ class _Writer:
 
     def _text(self, *sentences: Sentence) -> str:
         """The sentences in a row, each with a capital first letter."""
-        return Words(self._language).sentences(*(format_fact(one, "capital", self._language) for one in sentences))
+        return Localizer(self._language).sentences(*(format_fact(one, "capital", self._language) for one in sentences))
 
     def _grid(self, name: str, question: Question, notes: Iterator[Sentence]) -> Grid:
         head = [self._text(wording.tried(self._advice, result.need)) for result in question.rows[0].results]
         rows = [self._row(row, is_chosen=row.name == question.choice) for row in question.rows]
-        return Grid(name, self._text(say(f"title-{name}")), head, rows, self._text(*notes))
+        return Grid(name, self._text(advice_sentence(f"title-{name}")), head, rows, self._text(*notes))
 
     def _row(self, row: Row, *, is_chosen: bool) -> GridRow:
-        remarks = (say("chosen"),) * is_chosen + (say("adjusted"),) * bool(row.remedies)
-        remark = say("list", items=remarks).text(self._language) if remarks else ""
+        remarks = (advice_sentence("chosen"),) * is_chosen + (advice_sentence("adjusted"),) * bool(row.remedies)
+        remark = advice_sentence("list", items=remarks).text(self._language) if remarks else ""
         results = [self._result(row, result) for result in row.results]
         return GridRow(self._text(name_of(row.name)), results, remark, is_chosen)
 
-    def _result(self, row: Row, result: Result) -> blocks.Result:
+    def _result(self, row: Row, result: Result) -> blocks.GridCell:
         bar = None
         if paid := row.year.get(self._advice.smallest, {}).get(result.need):
             bar = Bar(paid.filings, paid.idle, result.bound)
@@ -125,38 +125,42 @@ class _Writer:
         )
         text = wording.shown(result).text(self._language)
         link = path_of(row.name, result.need) if result.replay else ""
-        return blocks.Result(text, not result.reason if is_judged else None, link, bar)
+        return blocks.GridCell(text, not result.reason if is_judged else None, link, bar)
 
     def _register_note(self) -> Iterator[Sentence]:
         advice, rows = self._advice, self._advice.register.rows
         if any(NEEDS[result.need].unit != "bytes" for result in rows[0].results):
-            yield say("note-times")
+            yield advice_sentence("note-times")
         if isinstance(allowed_us := advice.needs.get("wait_in_trouble"), int):
-            yield say("note-allowed", allowed=allowed_us)
-        yield say("note-bars", smallest=advice.smallest)
+            yield advice_sentence("note-allowed", allowed=allowed_us)
+        yield advice_sentence("note-bars", smallest=advice.smallest)
         yield self._leader()
         if any(row.remedies for row in rows):
-            yield say("note-adjusted")
+            yield advice_sentence("note-adjusted")
         yield from wording.settings(advice)
         if names := wording.left_out(advice):
-            yield say("note-left-out", names=names)
+            yield advice_sentence("note-left-out", names=names)
 
     def _leader(self) -> Sentence:
         advice = self._advice
         if advice.is_searched and advice.smallest in (advice.validators or advice.filings):
-            return say("note-smallest-leads", smallest=advice.smallest, central=advice.central or advice.largest)
-        return say("note-largest-leads", largest=advice.largest, central=advice.central or advice.largest)
+            return advice_sentence(
+                "note-smallest-leads", smallest=advice.smallest, central=advice.central or advice.largest
+            )
+        return advice_sentence("note-largest-leads", largest=advice.largest, central=advice.central or advice.largest)
 
     def _decisions_note(self) -> Iterator[Sentence]:
-        yield say("note-exact")
+        yield advice_sentence("note-exact")
         if self._advice.is_searched:
-            yield say("note-adopted")
+            yield advice_sentence("note-adopted")
         if any(isinstance(need := NEEDS[name], Voted) and need.figure for name in self._advice.needs):
-            yield say("note-voted", count=MOTIONS)
+            yield advice_sentence("note-voted", count=MOTIONS)
         if (own := self._advice.decisions.rows[0]).name == OWN:
-            yield say("note-own-rule", keys=tuple(f"{key} {value}" for key, value in own.rule.items()))
+            yield advice_sentence("note-own-rule", keys=tuple(f"{key} {value}" for key, value in own.rule.items()))
         if (best := self._advice.decisions.chosen) and best.settings:
-            yield say("note-votes", votes=tuple(f"{office} {votes}" for office, votes in best.settings.items()))
+            yield advice_sentence(
+                "note-votes", votes=tuple(f"{office} {votes}" for office, votes in best.settings.items())
+            )
 
     def _costs(self) -> Iterator[Block]:
         advice, language = self._advice, self._language
@@ -169,19 +173,25 @@ class _Writer:
                 wording.rounded(storage.total, "bytes"),
                 wording.rounded(traffic.total, "bytes"),
                 wording.rounded(traffic.idle / (traffic.total or 1), "share"),
-                say("hours", count=wording.rounded(processor.total / HOUR, "count")),
+                advice_sentence("hours", count=wording.rounded(processor.total / HOUR, "count")),
             )
-            name = say("joins", office=office).text(language) if office in advice.offices("joining") else office
-            figures = (say("amount", value=one).text(language) for one in amounts)
+            name = (
+                advice_sentence("joins", office=office).text(language)
+                if office in advice.offices("joining")
+                else office
+            )
+            figures = (advice_sentence("amount", value=one).text(language) for one in amounts)
             rows[office] = [name, str(Count(advice.filings[office])), *figures]
         _, _, storage_text, traffic_text, *_ = rows[advice.smallest]
-        yield Finding(self._text(say("costs", office=advice.smallest, storage=storage_text, traffic=traffic_text)))
+        yield Finding(
+            self._text(advice_sentence("costs", office=advice.smallest, storage=storage_text, traffic=traffic_text))
+        )
         columns = ("office", "filings", "storage", "traffic", "idle", "processor")
-        head = [self._text(say(f"column-{one}")) for one in columns]
-        yield Table(head, list(self._merged(rows.values())), "costs", self._text(say("title-costs")))
-        yield Paragraph(self._text(say("note-costs"), self._leader()), "note")
+        head = [self._text(advice_sentence(f"column-{one}")) for one in columns]
+        yield Table(head, list(self._merged(rows.values())), "costs", self._text(advice_sentence("title-costs")))
+        yield Paragraph(self._text(advice_sentence("note-costs"), self._leader()), "note")
         if CHOICE in advice.replays:
-            yield Paragraph(Link(self._text(say("choice-file", file=CHOICE)), CHOICE), "note")
+            yield Paragraph(Link(self._text(advice_sentence("choice-file", file=CHOICE)), CHOICE), "note")
 
     def _merged(self, rows: Iterable[list[str]]) -> Iterator[list[str]]:
         """Many offices with the same figures share a row."""
@@ -189,7 +199,7 @@ class _Writer:
         for name, *figures in rows:
             alike.setdefault(tuple(figures), []).append(name)
         for same, names in alike.items():
-            merged = say("and-others", office=names[0], count=len(names) - 1).text(self._language)
+            merged = advice_sentence("and-others", office=names[0], count=len(names) - 1).text(self._language)
             yield from ([name, *same] for name in ([merged] if len(names) > _MOST_ALIKE else names))
 
     def _exclusions(self) -> Iterator[Block]:
@@ -206,34 +216,42 @@ class _Writer:
             if result.replay
         ]
         if rows:
-            yield Finding(text(say("exclusions", count=len(rows))))
-            head = [text(say(f"column-{one}")) for one in ("candidate", "need", "finding", "replay")]
-            yield Table(head, rows, "exclusions", text(say("title-exclusions")), ("", "", "one"))
+            yield Finding(text(advice_sentence("exclusions", count=len(rows))))
+            head = [text(advice_sentence(f"column-{one}")) for one in ("candidate", "need", "finding", "replay")]
+            yield Table(head, rows, "exclusions", text(advice_sentence("title-exclusions")), ("", "", "one"))
 
 
 def advice_lines(advice: Advice, language: Language) -> Iterator[Block]:
     """What the terminal shows below the first line."""
     for label, fact in wording.facts(advice):
-        yield Paragraph(f"  {say('labelled', label=label, text=fact).text(language)}")
+        yield Paragraph(f"  {advice_sentence('labelled', label=label, text=fact).text(language)}")
     yield from (Paragraph(f"  {one.text(language)}") for one in wording.settings(advice))
     for title, question in (("title-register", advice.register), ("title-decisions", advice.decisions)):
         yield BLANK
-        yield Paragraph(f"  {say(title).text(language)}", "strong")
+        yield Paragraph(f"  {advice_sentence(title).text(language)}", "strong")
         for row in question.rows:
             missed = tuple(
-                say("missed", need=wording.tried(advice, one.need), finding=wording.shown(one))
+                advice_sentence("missed", need=wording.tried(advice, one.need), finding=wording.shown(one))
                 for one in row.results
                 if one.reason
             )
             name = name_of(row.name)
-            line = say("labelled", label=name, text=say("clauses", items=missed)) if missed else say("row", name=name)
+            line = (
+                advice_sentence("labelled", label=name, text=advice_sentence("clauses", items=missed))
+                if missed
+                else advice_sentence("row", name=name)
+            )
             if adopted := next((one for one in row.results if one.need == "adopted" and row.fits), None):
-                line = say("adopts", row=line, share=wording.shown(adopted))
+                line = advice_sentence("adopts", row=line, share=wording.shown(adopted))
             word = "chosen" if row.name == question.choice else "fits" if row.fits else "out"
-            yield labelled(f"    {say(word).text(language):<8}", "good" if row.fits else "bad", line.text(language))
+            yield labelled(
+                f"    {advice_sentence(word).text(language):<8}", "good" if row.fits else "bad", line.text(language)
+            )
     for title, lines in (("title-changes", wording.changes(advice)), ("title-unknown", wording.unknown(advice))):
         yield BLANK
-        yield Paragraph(f"  {say(title).text(language)}", "strong")
+        yield Paragraph(f"  {advice_sentence(title).text(language)}", "strong")
         yield from (Paragraph(f"    {line.text(language)}") for line in lines)
     yield BLANK
-    yield Paragraph(f"  {wording.runs_made(advice).text(language)} {say('simulated').text(language)}", "faint")
+    yield Paragraph(
+        f"  {wording.runs_made(advice).text(language)} {advice_sentence('simulated').text(language)}", "faint"
+    )

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from typing import Final
 
 from ipchain.report.provenance import Provenance
-from ipchain.sentences.visible_text import visible_text
+from ipchain.sentences.visible_text import escape_controls
 
 _TEX: Final = str.maketrans(
     {
@@ -95,7 +95,7 @@ def readme(citation: Citation) -> str:
     lines = [
         "# Results of ipchain",
         "",
-        *(f"    {visible_text(line)}".rstrip() for line in facts),
+        *(f"    {escape_controls(line)}".rstrip() for line in facts),
         "",
         "Simulated, no legal effect.",
         "Each folder in `runs` has its scenario, inputs and results; open its `report.html`.",
@@ -121,8 +121,8 @@ def _is_institution(name: str) -> bool:
 
 
 def _tex(text: str) -> str:
-    return visible_text(" ".join(text.split())).translate(_TEX)
+    return escape_controls(" ".join(text.split())).translate(_TEX)
 
 
 def _yaml(text: str) -> str:
-    return json.dumps(visible_text(text), ensure_ascii=False)
+    return json.dumps(escape_controls(text), ensure_ascii=False)

@@ -13,7 +13,7 @@ from typing import Final
 import msgspec
 
 from ipchain.errors import UsageError
-from ipchain.problems import shortened
+from ipchain.problems import truncate
 from ipchain.report.archive.manifest import FORMAT, MANIFEST, MOST_BYTES, MOST_FILES, RUNS, Manifest, is_plain_path
 from ipchain.report.folder import PROVENANCE, on_this_computer
 from ipchain.report.result_folder import DamagedRun
@@ -35,7 +35,7 @@ def unpack(path: Path, into: Path, *, allow_large: bool = False) -> dict[str, Pa
             with zipfile.ZipFile(file) as archive:
                 return _Reader(archive, path).unpack(into, allow_large=allow_large)
         except _NO_ZIP as error:
-            raise DamagedRun(f"{path} is damaged or no ZIP file: {shortened(str(error))}; get it again") from None
+            raise DamagedRun(f"{path} is damaged or no ZIP file: {truncate(str(error))}; get it again") from None
 
 
 class _Reader:
@@ -72,16 +72,16 @@ class _Reader:
         try:
             schema = msgspec.json.decode(raw, type=_Schema).schema
             if schema != FORMAT:
-                raise UsageError(f"{self._path} has the format '{shortened(schema)}', not {FORMAT}; upgrade ipchain")
+                raise UsageError(f"{self._path} has the format '{truncate(schema)}', not {FORMAT}; upgrade ipchain")
             manifest = msgspec.json.decode(raw, type=Manifest)
         except (msgspec.MsgspecError, UnicodeDecodeError, RecursionError) as error:
             raise self._damaged(f"{MANIFEST} cannot be read: {error}") from None
         for name in manifest.files_sha256:
             if not is_plain_path(name):
-                raise self._damaged(f"'{shortened(name)}' is not the plain name of a file inside it")
+                raise self._damaged(f"'{truncate(name)}' is not the plain name of a file inside it")
         for name in manifest.runs:
             if f"{RUNS}/{name}/{PROVENANCE}" not in manifest.files_sha256:
-                raise self._damaged(f"it lacks the run '{shortened(name)}'")
+                raise self._damaged(f"it lacks the run '{truncate(name)}'")
         return manifest
 
     def _member(self, name: str) -> zipfile.ZipInfo:

@@ -25,7 +25,7 @@ from ipchain.report.charts.plot import (
 )
 from ipchain.report.charts.scale import Linear, Log, LogRange, log_range, span
 from ipchain.report.charts.svg import XY, element, group, line, steps, text, width_of
-from ipchain.report.page.words import Words
+from ipchain.report.page.words import Localizer
 
 SHARES: Final = ((0, "0"), (0.25, "25"), (0.5, "50"), (0.75, "75"), (1, "100"))
 
@@ -40,7 +40,7 @@ class Curve(Struct, frozen=True):
 
 
 def curves(
-    drawn: Sequence[Curve], marks: Sequence[tuple[str, Micros]], says: str, words: Words
+    drawn: Sequence[Curve], marks: Sequence[tuple[str, Micros]], says: str, words: Localizer
 ) -> tuple[tuple[int, float], Markup]:
     """The size and the content of a drawing of these curves, with named marks on the axis of times."""
     axis = axis_of(drawn)

@@ -7,7 +7,7 @@ from typing import Final
 from markupsafe import Markup
 
 from ipchain.report.charts.svg import DESKTOP, EMPTY, drawing, element, line, rect, text, width_of, wrapped
-from ipchain.report.document.blocks import Bar, Grid, Result
+from ipchain.report.document.blocks import Bar, Grid, GridCell
 
 SIGNS: Final = {True: "\N{CHECK MARK}\N{NO-BREAK SPACE}", False: "\N{MULTIPLICATION X}\N{NO-BREAK SPACE}", None: ""}
 
@@ -66,7 +66,7 @@ def grid_drawing(grid: Grid) -> Markup:
     return drawing(grid.id, grid.title, grid.note, (round(right), top), *parts)
 
 
-def _said(result: Result) -> str:
+def _said(result: GridCell) -> str:
     return SIGNS[result.ok] + result.text
 
 
@@ -74,7 +74,7 @@ def _lines(left: float, top: float, lines: list[str], class_: str) -> Iterator[M
     return (text(left, top + (number + 0.5) * _LINE, words, class_) for number, words in enumerate(lines))
 
 
-def _result(result: Result, left: float, top: float, text_width: float, scale: float) -> Iterator[Markup]:
+def _result(result: GridCell, left: float, top: float, text_width: float, scale: float) -> Iterator[Markup]:
     yield from _lines(left, top, [_said(result)], "failed" if result.ok is False else "")
     if result.bar:
         drawn = bar(result.bar, lambda amount: f"{amount * scale:.1f}")

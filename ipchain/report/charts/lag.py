@@ -29,7 +29,7 @@ from ipchain.report.charts.svg import (
 from ipchain.report.data.lag import Lag, OfficeLag
 from ipchain.report.data.series import Band, Series
 from ipchain.report.document.blocks import Figure, Table
-from ipchain.report.page.words import Words
+from ipchain.report.page.words import Localizer
 
 STRIPS: Final = 16
 """The most offices to draw; those with the greatest lag are chosen."""
@@ -48,7 +48,7 @@ class _Strip(Struct, frozen=True):
     lag: OfficeLag
 
 
-def lag_in_entries(lag: Lag, words: Words) -> Figure:
+def lag_in_entries(lag: Lag, words: Localizer) -> Figure:
     """Entries behind, for each office over the run."""
     strips = [
         _Strip(one.office, one.entries, (one.most_at_us, one.most), words.number(one.most), one) for one in lag.offices
@@ -76,7 +76,7 @@ def lag_in_entries(lag: Lag, words: Words) -> Figure:
     )
 
 
-def lag_in_time(lag: Lag, words: Words) -> Figure:
+def lag_in_time(lag: Lag, words: Localizer) -> Figure:
     """Age of the oldest entry that is missing, for each office over the run."""
     strips = [
         _Strip(one.office, one.age, (one.oldest_at_us, one.oldest_us), words.length(one.oldest_us), one)
@@ -102,7 +102,7 @@ def lag_in_time(lag: Lag, words: Words) -> Figure:
 # ---- findings -----------------------------------------------------------------------------------
 
 
-def _entries_finding(lag: Lag, words: Words) -> str:
+def _entries_finding(lag: Lag, words: Localizer) -> str:
     if not lag.final_entries:
         return words.say("charts.lag_nothing")
     worst = max(lag.offices, key=lambda one: one.most)
@@ -122,7 +122,7 @@ def _entries_finding(lag: Lag, words: Words) -> str:
     return words.say("charts.lag_caught_up", office=office, behind=behind, fault=fault, after=words.length(after))
 
 
-def _time_finding(lag: Lag, words: Words) -> str:
+def _time_finding(lag: Lag, words: Localizer) -> str:
     worst = max(lag.offices, key=lambda one: one.oldest_us)
     if not worst.oldest_us:
         return words.say("charts.lag_time_never")
@@ -168,7 +168,7 @@ def _figure(
     *,
     stepped: bool,
     table: Table,
-    words: Words,
+    words: Localizer,
 ) -> Figure:
     drawn = strips
     if len(strips) > STRIPS:

@@ -15,7 +15,7 @@ from msgspec import Struct
 from ipchain.names import Micros
 from ipchain.report.data.ledgers import Arrow, LedgersData, Span
 from ipchain.sentences.localized import LocalizedText
-from ipchain.sentences.moments import clock
+from ipchain.sentences.moments import format_run_time
 
 LEFT: Final = 150
 WIDTH: Final = 1080
@@ -223,7 +223,7 @@ class _Picture:
     def _times(self) -> None:
         drawing, free_from, shown = self.drawing, 0, ""
         for moment, x in sorted(self._axis.x.items()):
-            text, is_end = clock(moment), x > drawing.width - 20
+            text, is_end = format_run_time(moment), x > drawing.width - 20
             left = x - text_width(text) // (1 if is_end else 2)
             if text != shown and left >= free_from:
                 drawing.labels.append(Label(x, 16, (text,), "time", "end" if is_end else "middle"))

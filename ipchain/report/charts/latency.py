@@ -33,7 +33,7 @@ from ipchain.report.charts.scale import Log, log_range, span
 from ipchain.report.charts.svg import XY, dots, drawing, element, fitted, group, line, shapes, text, width_of
 from ipchain.report.data.latency import CURVE, POINTS, SLOWEST, Fate, Group, Latency, Spread
 from ipchain.report.document.blocks import Figure, Table
-from ipchain.report.page.words import Words
+from ipchain.report.page.words import Localizer
 
 _GROUPS: Final[dict[Group, str]] = {
     "all": "charts.latency_all",
@@ -52,7 +52,7 @@ ROWS: Final = 40
 """The most groups to draw; the table lists all."""
 
 
-def latency_distribution(latency: Latency, words: Words) -> Figure:
+def latency_distribution(latency: Latency, words: Localizer) -> Figure:
     """The share of requests that were final within a time: all of them, outside faults, and during faults."""
     shown = [spread for spread in latency.spreads if spread.group in _GROUPS and spread.samples]
     title = words.say("charts.latency_distribution_title")
@@ -79,7 +79,7 @@ def latency_distribution(latency: Latency, words: Words) -> Figure:
     return Figure("latency-distribution", title, finding, svg, _table(shown, words), note)
 
 
-def latency_by_cut(latency: Latency, words: Words) -> Figure:
+def latency_by_cut(latency: Latency, words: Localizer) -> Figure:
     """Median, 95th percentile and maximum latency by faults, by verb and by office."""
     shown = [spread for spread in latency.spreads if spread.samples]
     title = words.say("charts.latency_cut_title")
@@ -92,7 +92,7 @@ def latency_by_cut(latency: Latency, words: Words) -> Figure:
     return Figure("latency-cuts", title, finding, svg, _table(shown, words), note)
 
 
-def latency_over_time(latency: Latency, words: Words) -> Figure:
+def latency_over_time(latency: Latency, words: Localizer) -> Figure:
     """A scatter plot of latency against due time, with each request's outcome."""
     points = latency.points
     title = words.say("charts.latency_points_title")
@@ -113,7 +113,7 @@ def latency_over_time(latency: Latency, words: Words) -> Figure:
 # ---- sentences and tables -----------------------------------------------------------------------
 
 
-def _finding(latency: Latency, words: Words) -> str:
+def _finding(latency: Latency, words: Localizer) -> str:
     whole = latency.spreads[0]
     if whole.p50_us is None or whole.p95_us is None:
         return words.say("charts.latency_nothing")
@@ -133,7 +133,7 @@ def _finding(latency: Latency, words: Words) -> str:
     )
 
 
-def _cut_finding(latency: Latency, words: Words) -> str:
+def _cut_finding(latency: Latency, words: Localizer) -> str:
     offices = [(spread.p95_us, spread.name) for spread in latency.spreads if spread.group == "office" if spread.p95_us]
     if not offices:
         return words.say("charts.latency_nothing")
@@ -149,14 +149,14 @@ def _cut_finding(latency: Latency, words: Words) -> str:
     )
 
 
-def _name(spread: Spread, words: Words) -> str:
+def _name(spread: Spread, words: Localizer) -> str:
     key = _GROUPS.get(spread.group)
     if key is not None:
         return words.say(key)
     return words.word("verb", spread.name) if spread.group == "verb" else spread.name
 
 
-def _table(spreads: Sequence[Spread], words: Words) -> Table:
+def _table(spreads: Sequence[Spread], words: Localizer) -> Table:
     def time(value: Micros | None) -> str:
         return words.say("charts.too_few") if value is None else words.length(value)
 
@@ -174,7 +174,7 @@ def _table(spreads: Sequence[Spread], words: Words) -> Table:
     )
 
 
-def _fates_table(latency: Latency, words: Words) -> Table:
+def _fates_table(latency: Latency, words: Localizer) -> Table:
     counts = {
         "final": latency.points.of - latency.refused - latency.open,
         "refused": latency.refused,
@@ -189,7 +189,7 @@ def _fates_table(latency: Latency, words: Words) -> Table:
 # ---- drawings -----------------------------------------------------------------------------------
 
 
-def _cuts(spreads: Sequence[Spread], words: Words) -> tuple[tuple[int, float], Markup]:
+def _cuts(spreads: Sequence[Spread], words: Localizer) -> tuple[tuple[int, float], Markup]:
     """Rows: a thick line from the median to the 95th percentile, a thin one to the greatest."""
     values = [value for spread in spreads for value in (spread.p50_us, spread.most_us) if value]
     axis = log_range(min(values, default=MILLISECOND), max(values, default=SECOND))
@@ -215,7 +215,7 @@ def _cuts(spreads: Sequence[Spread], words: Words) -> tuple[tuple[int, float], M
     return (WIDTH, panel.bottom + AXIS), group(parts)
 
 
-def _scatter(latency: Latency, words: Words) -> tuple[tuple[int, float], Markup]:
+def _scatter(latency: Latency, words: Localizer) -> tuple[tuple[int, float], Markup]:
     points = latency.points
     took = [value for value in points.took_us if value > 0]
     axis = log_range(min(took, default=MILLISECOND), max(took, default=SECOND))

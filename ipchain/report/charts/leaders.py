@@ -14,7 +14,7 @@ from ipchain.report.charts.share_bar import Portion, share_bar
 from ipchain.report.charts.svg import drawing, element, fitted, group, line, rect, steps, text, width_of
 from ipchain.report.data.leaders import Leaders
 from ipchain.report.document.blocks import Figure, Table
-from ipchain.report.page.words import Words
+from ipchain.report.page.words import Localizer
 
 _LANE = 28
 
@@ -27,7 +27,7 @@ _SAID: Final[Mapping[RoundWord, tuple[str, str, str]]] = {
 """The keys of the note, column and legend for each protocol's word for a round."""
 
 
-def leaders_over_time(leaders: Leaders, words: Words) -> Figure:
+def leaders_over_time(leaders: Leaders, words: Localizer) -> Figure:
     """The periods of leadership over the run."""
     title = words.say("charts.leaders_title")
     finding = _finding(leaders, words)
@@ -41,7 +41,7 @@ def leaders_over_time(leaders: Leaders, words: Words) -> Figure:
     return Figure("leaders-lanes", title, finding, svg, _table(leaders, words), note)
 
 
-def leading_shares(leaders: Leaders, words: Words) -> Figure:
+def leading_shares(leaders: Leaders, words: Localizer) -> Figure:
     """Each office's share of the time as leader, and the share without a leader."""
     parts = [
         Portion(office, led, words.length(led)) for office, led in zip(leaders.offices, leaders.led_us, strict=True)
@@ -50,7 +50,7 @@ def leading_shares(leaders: Leaders, words: Words) -> Figure:
     return share_bar("leaders-shares", words.say("charts.leaders_shares_title"), parts, words)
 
 
-def _finding(leaders: Leaders, words: Words) -> str:
+def _finding(leaders: Leaders, words: Localizer) -> str:
     ruling = [(time, office) for time, office in zip(leaders.led_us, leaders.offices, strict=True) if time]
     if not ruling:
         return words.say("charts.leaders_none")
@@ -73,7 +73,7 @@ def _finding(leaders: Leaders, words: Words) -> str:
     return words.sentences(said, vacant)
 
 
-def _table(leaders: Leaders, words: Words) -> Table:
+def _table(leaders: Leaders, words: Localizer) -> Table:
     round_word = words.say(_SAID[leaders.round_word][1])
     nobody = words.say("charts.nobody")
     rows: list[tuple[Micros, Micros, str, str]] = [
@@ -95,7 +95,7 @@ def _table(leaders: Leaders, words: Words) -> Table:
     )
 
 
-def _lanes(leaders: Leaders, words: Words) -> tuple[tuple[int, float], Markup]:
+def _lanes(leaders: Leaders, words: Localizer) -> tuple[tuple[int, float], Markup]:
     nobody = words.say("charts.nobody")
     left = 12 + max(LEFT - 12, width_of(nobody))
     scale = Panel(left, WIDTH - RIGHT, 0, 0).over_time(0, leaders.ended_us)
@@ -131,7 +131,7 @@ def _lanes(leaders: Leaders, words: Words) -> tuple[tuple[int, float], Markup]:
     return (WIDTH, panel.bottom + AXIS), group(parts)
 
 
-def _rounds(leaders: Leaders, scale: Linear, panel: Panel, words: Words) -> Markup:
+def _rounds(leaders: Leaders, scale: Linear, panel: Panel, words: Localizer) -> Markup:
     """The highest term or view that any office had entered, as a step line."""
     title = words.say(_SAID[leaders.round_word][2])
     parts = [text(0, panel.top - LINE, title, "quiet")]

@@ -5,22 +5,22 @@ from typing import Final
 
 from ipchain.report.charts.svg import fitted
 from ipchain.report.data.series import Band
-from ipchain.report.page.words import Words
+from ipchain.report.page.words import Localizer
 
 _NAMED_FAULTS: Final = 8
 
 
-def entries(words: Words, count: int) -> str:
+def entries(words: Localizer, count: int) -> str:
     """`1 entry`, `14 entries`."""
     return words.say("charts.entries", count=count)
 
 
-def requests(words: Words, count: int) -> str:
+def requests(words: Localizer, count: int) -> str:
     """`1 request`, `14 requests`."""
     return words.say("charts.requests", count=count)
 
 
-def faults(words: Words, bands: Sequence[Band]) -> str:
+def faults(words: Localizer, bands: Sequence[Band]) -> str:
     """When each fault was in force, as a sentence for the note; empty without faults."""
     if not bands:
         return ""
@@ -30,7 +30,7 @@ def faults(words: Words, bands: Sequence[Band]) -> str:
     return words.sentences(said, words.say("charts.note_more_faults", count=more) if more else "")
 
 
-def thinning(words: Words, *, thinned: bool, slots: int) -> str:
+def thinning(words: Localizer, *, thinned: bool, slots: int) -> str:
     """The note on downsampling; empty if all points are drawn."""
     return words.say("charts.note_thinned", slots=slots) if thinned else ""
 
@@ -40,7 +40,7 @@ def short(name: str) -> str:
     return fitted(name, 40, 1.0)
 
 
-def _fault(words: Words, band: Band) -> str:
+def _fault(words: Localizer, band: Band) -> str:
     name, since = short(band.fault), words.time(band.since_us)
     if band.until_us is None:
         return words.say("charts.fault_to_the_end", fault=name, since=since)

@@ -11,7 +11,7 @@ from ipchain.report.charts.plot import AXIS, LEFT, LINE, WIDTH, Panel, axis_belo
 from ipchain.report.charts.scale import Linear, counting_ticks, plain
 from ipchain.report.charts.svg import drawing, fitted, group, rect, text, width_of
 from ipchain.report.document.blocks import Figure, Table
-from ipchain.report.page.words import Words
+from ipchain.report.page.words import Localizer
 
 ROWS: Final = 24
 """The most offices to draw; the most powerful are chosen. The table lists all."""
@@ -40,7 +40,7 @@ class OfficePower(Struct, frozen=True):
         return self.banzhaf - self.share
 
 
-def power_bars(id_: str, title: str, offices: Sequence[OfficePower], words: Words) -> Figure:
+def power_bars(id_: str, title: str, offices: Sequence[OfficePower], words: Localizer) -> Figure:
     """Three bars for each office. `offices` in the order of the body, at least one."""
     finding = _finding(offices, words)
     drawn = sorted(offices, key=lambda one: -one.banzhaf)[:ROWS] if len(offices) > ROWS else list(offices)
@@ -57,7 +57,7 @@ def power_bars(id_: str, title: str, offices: Sequence[OfficePower], words: Word
     return Figure(id_, title, finding, drawing(id_, title, finding, *_bars(drawn, words)), table, note)
 
 
-def _finding(offices: Sequence[OfficePower], words: Words) -> str:
+def _finding(offices: Sequence[OfficePower], words: Localizer) -> str:
     dummies = tuple(one.office for one in offices if one.share and not one.banzhaf)
     nothing = words.say("charts.power_dummies", offices=words.list(dummies)) if dummies else ""
     most = max(offices, key=lambda one: abs(one.gap))
@@ -68,7 +68,7 @@ def _finding(offices: Sequence[OfficePower], words: Words) -> str:
     return words.sentences(said, nothing)
 
 
-def _bars(offices: Sequence[OfficePower], words: Words) -> tuple[tuple[int, float], Markup]:
+def _bars(offices: Sequence[OfficePower], words: Localizer) -> tuple[tuple[int, float], Markup]:
     high = max(float(max(one.share, one.banzhaf, one.shapley_shubik)) for one in offices)
     ticks = counting_ticks(100 * high, 4)
     # Names that have no room beside their bars stand above them.

@@ -11,9 +11,9 @@ from msgspec import Struct
 
 from ipchain.errors import invariant
 from ipchain.names import HOUR, MILLISECOND, MINUTE, SECOND, Micros
-from ipchain.report.page.words import Words
+from ipchain.report.page.words import Localizer
 from ipchain.sentences.amounts import LARGE_SIZES
-from ipchain.sentences.moments import clock
+from ipchain.sentences.moments import format_run_time
 
 _TIME_STEPS: Final[tuple[Micros, ...]] = (
     *(factor * 10**power for power in range(3) for factor in (1, 2, 5)),
@@ -135,8 +135,8 @@ def moment(at_us: Micros, step_us: Micros) -> str:
     while decimals < 6 and step_us % 10 ** (6 - decimals):
         decimals += 1
     if not decimals:
-        return clock(at_us)
-    return f"{clock(at_us)}.{at_us % SECOND:06}"[: -(6 - decimals) or None]
+        return format_run_time(at_us)
+    return f"{format_run_time(at_us)}.{at_us % SECOND:06}"[: -(6 - decimals) or None]
 
 
 def exactly(at_us: Micros) -> str:
@@ -163,7 +163,7 @@ def plain(value: float) -> str:
     return f"{value:,.0f}" if value == int(value) else f"{value:.4g}"
 
 
-def rounded(words: Words, value: float, unit: str, digits: int, *, like: float = 0, has_zeros: bool = True) -> str:
+def rounded(words: Localizer, value: float, unit: str, digits: int, *, like: float = 0, has_zeros: bool = True) -> str:
     """An amount with every whole digit and at least `digits` significant ones: `1.6 s`, `39`, `2.1 KB`, `97.5 %`.
 
     What is counted has no unit, because its name says it. The unit is that of `like`, if this is the greater amount.

@@ -14,7 +14,7 @@ from ipchain.report.charts.plot import AXIS, RIGHT, TITLE, WIDTH, Panel, axis_be
 from ipchain.report.charts.scale import Linear, Log, Scale, round_up, rounded
 from ipchain.report.charts.svg import PHONE, XY, broken_line, drawing, element, fitted, line, shapes, text, width_of
 from ipchain.report.document.blocks import Figure, Table
-from ipchain.report.page.words import Words
+from ipchain.report.page.words import Localizer
 
 _HEIGHT: Final = 220
 _STEPS: Final = 5
@@ -58,7 +58,7 @@ class Point(Struct, frozen=True):
 
 
 def scatter(
-    id_: str, title: str, x: Dimension, y: Dimension, lines: Mapping[str, Sequence[Point]], along: str, words: Words
+    id_: str, title: str, x: Dimension, y: Dimension, lines: Mapping[str, Sequence[Point]], along: str, words: Localizer
 ) -> Figure:
     """The points of each line are joined in their order; `along` names what changes between them. At least one."""
     points = [point for own in lines.values() for point in own]
@@ -99,7 +99,7 @@ def _short(name: str) -> str:
 
 
 def _axis(
-    of: Dimension, ranges: Sequence[Range], start: float, stop: float, words: Words
+    of: Dimension, ranges: Sequence[Range], start: float, stop: float, words: Localizer
 ) -> tuple[Scale, list[tuple[float, str]]]:
     """A scale between round amounts, and its ticks. A linear one includes zero."""
     ends = [end for one in ranges for end in (one.mean, *one.ends)]

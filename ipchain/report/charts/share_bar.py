@@ -10,7 +10,7 @@ from ipchain.report.charts.ecdf import series_class
 from ipchain.report.charts.plot import WIDTH, box_sample, legend
 from ipchain.report.charts.svg import drawing, group, line, rect, text, width_of
 from ipchain.report.document.blocks import Figure, Table
-from ipchain.report.page.words import Words
+from ipchain.report.page.words import Localizer
 
 LEAST: Final = 0.005
 """Parts smaller than this share of the whole are drawn, and named in the table only."""
@@ -26,7 +26,7 @@ class Portion(Struct, frozen=True):
     says: str
 
 
-def share_bar(id_: str, title: str, parts: Sequence[Portion], words: Words) -> Figure:
+def share_bar(id_: str, title: str, parts: Sequence[Portion], words: Localizer) -> Figure:
     """One bar, with the largest part first. The total must be positive."""
     order = sorted(parts, key=lambda part: -part.amount)
     whole = max(1, sum(part.amount for part in parts))

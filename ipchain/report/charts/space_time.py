@@ -35,7 +35,7 @@ from ipchain.report.charts.scale import Linear, exactly, milliseconds
 from ipchain.report.charts.svg import EMPTY, XY, drawing, element, group, line, number, shapes, text
 from ipchain.report.data.messages import ARRIVED, LOST_AT_ONCE, LOST_AT_RECEIVER, LOST_UNDER_WAY, STATIC, Messages
 from ipchain.report.document.blocks import Figure, Table
-from ipchain.report.page.words import Words
+from ipchain.report.page.words import Localizer
 
 HEAD = 5.0
 """Length of an arrow's head; its width is two thirds of it."""
@@ -89,7 +89,7 @@ LANE_GAP: Final = 70
 """Between two lanes, where there is room."""
 
 
-def space_time(run: Messages, words: Words) -> Figure:
+def space_time(run: Messages, words: Localizer) -> Figure:
     """The first window of the diagram."""
     title = words.say("charts.space_time_title")
     finding = _finding(run, words)
@@ -128,7 +128,7 @@ def head_height(run: Messages) -> float:
 # ---- sentences and table ------------------------------------------------------------------------
 
 
-def _finding(run: Messages, words: Words) -> str:
+def _finding(run: Messages, words: Localizer) -> str:
     first, last = run.first
     if not run.recorded:
         return words.say("charts.space_time_not_recorded")
@@ -147,7 +147,7 @@ def _finding(run: Messages, words: Words) -> str:
     return words.sentences(said, words.say("charts.space_time_stopped", count=stopped) if stopped else "")
 
 
-def _begins(run: Messages, words: Words) -> str:
+def _begins(run: Messages, words: Localizer) -> str:
     if run.start_us is None:
         return words.say("charts.space_time_from_start")
     at = milliseconds(run.start_us)
@@ -156,32 +156,32 @@ def _begins(run: Messages, words: Words) -> str:
     return words.say("charts.space_time_from_fault", fault=phrases.short(run.start_fault), at=at)
 
 
-def _kept(run: Messages, words: Words) -> str:
+def _kept(run: Messages, words: Localizer) -> str:
     kept, of = len(run.messages.at_us) + len(run.marks.at_us), run.messages_of + run.marks_of
     if kept == of:
         return words.say("charts.space_time_all_kept", events=kept)
     return words.say("charts.space_time_kept", events=kept, of=of)
 
 
-def _table(run: Messages, words: Words) -> Table:
+def _table(run: Messages, words: Localizer) -> Table:
     """Messages and marks of the window, in order of time."""
     head = ("charts.at", "charts.office", "charts.what", "charts.to", "charts.fate")
     rows = sorted((*_message_rows(run, words), *_mark_rows(run, words)), key=lambda row: row[0])
     return Table(tuple(words.say(key) for key in head), tuple(cells for _, cells in rows))
 
 
-def _message_rows(run: Messages, words: Words) -> Iterator[tuple[Micros, tuple[str, ...]]]:
+def _message_rows(run: Messages, words: Localizer) -> Iterator[tuple[Micros, tuple[str, ...]]]:
     for at, sender, receiver, kind, took, fate in sent_inside(run):
         became = words.say(FATES[fate], at=exactly(at + took)) if fate != LOST_AT_ONCE else words.say(FATES[fate])
         yield at, (exactly(at), run.offices[sender], run.kinds[kind], run.offices[receiver], became)
 
 
-def _mark_rows(run: Messages, words: Words) -> Iterator[tuple[Micros, tuple[str, ...]]]:
+def _mark_rows(run: Messages, words: Localizer) -> Iterator[tuple[Micros, tuple[str, ...]]]:
     for at, office, mark, says in marks_inside(run):
         yield at, (exactly(at), run.offices[office], tells(mark, says, words), "", "")
 
 
-def tells(mark: str, says: Sequence[str], words: Words) -> str:
+def tells(mark: str, says: Sequence[str], words: Localizer) -> str:
     """What an office did, as a sentence."""
     known = MARK_BY_ID[mark]
     facts = dict(zip(known.facts, says, strict=True))
@@ -209,7 +209,7 @@ def marks_inside(run: Messages) -> list[tuple[Micros, int, str, tuple[str, ...]]
 # ---- drawing ------------------------------------------------------------------------------------
 
 
-def _window(run: Messages, words: Words) -> tuple[tuple[int, float], Markup]:
+def _window(run: Messages, words: Localizer) -> tuple[tuple[int, float], Markup]:
     top = head_height(run)
     placed = frame(run, top)
     panel = placed.panel
@@ -227,7 +227,7 @@ def _window(run: Messages, words: Words) -> tuple[tuple[int, float], Markup]:
     return (WIDTH, panel.bottom + AXIS + 4 + height), group([*parts, keys])
 
 
-def _start(run: Messages, scale: Linear, panel: Panel, words: Words) -> Markup:
+def _start(run: Messages, scale: Linear, panel: Panel, words: Localizer) -> Markup:
     """The moment of the first failure; that of a fault shows as the edge of its band."""
     if run.start_us is None or not run.start_check:
         return EMPTY
@@ -299,7 +299,7 @@ def _marks(run: Messages, scale: Linear, placed: Frame) -> Iterator[Markup]:
             yield element("path", d=path, class_=class_of(kind.shape, f"s{kind.series}"))
 
 
-def _legend(run: Messages, words: Words) -> list[tuple[Sample, str]]:
+def _legend(run: Messages, words: Localizer) -> list[tuple[Sample, str]]:
     """Families and marks that the window shows."""
     families = {family_of(run.kinds[kind]) for _, _, _, kind, *_ in sent_inside(run)}
     marks = {mark for _, _, mark, _ in marks_inside(run)}

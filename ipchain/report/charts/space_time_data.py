@@ -1,6 +1,6 @@
 """The JSON that `page/assets/space_time.js` reads, safe to embed in HTML.
 
-Delta-encoded columns keep it small: 25,000 events take about 0.5 MB. Every text passes `visible_text`, and `<`, `>` and
+Delta-encoded columns keep it small: 25,000 events take about 0.5 MB. Every text passes `escape_controls`, and `<`, `>` and
 `&` are escaped, so that no name can close the script element.
 Source: HTML, section 4.12.1.3, restrictions for contents of script elements.
 """
@@ -15,13 +15,13 @@ from ipchain.report.charts.message_families import FAMILIES, GOES_ON, MARK_BY_ID
 from ipchain.report.charts.plot import AXIS, LINE, TICK, WIDTH
 from ipchain.report.charts.space_time import FATES, ID, frame, head_height
 from ipchain.report.data.messages import LOST_AT_ONCE, Messages
-from ipchain.report.page.words import Words
-from ipchain.sentences.visible_text import visible_text
+from ipchain.report.page.words import Localizer
+from ipchain.sentences.visible_text import escape_controls
 
 _ESCAPES = {ord("<"): "\\u003c", ord(">"): "\\u003e", ord("&"): "\\u0026"}
 
 
-def space_time_data(run: Messages, words: Words) -> Markup:
+def space_time_data(run: Messages, words: Localizer) -> Markup:
     """The data as JSON. Times are whole microseconds; moments are differences, each from the one before.
 
     `messages` are moment, ((kind * n + sender) * n + receiver) * 4 + fate, time under way, one after the other, for n
@@ -37,8 +37,8 @@ def space_time_data(run: Messages, words: Words) -> Markup:
     placed = frame(run, head_height(run))
     document = {
         "figure": ID,
-        "offices": [visible_text(office) for office in run.offices],
-        "kinds": [[visible_text(kind), family_of(kind)] for kind in run.kinds],
+        "offices": [escape_controls(office) for office in run.offices],
+        "kinds": [[escape_controls(kind), family_of(kind)] for kind in run.kinds],
         "families": [[f"s{family.series}", words.say(family.key)] for family in FAMILIES],
         "marks": [
             [
@@ -60,7 +60,7 @@ def space_time_data(run: Messages, words: Words) -> Markup:
                 _differences(run.marks.at_us), run.marks.offices, run.marks.marks, run.marks.says, strict=True
             )
         ],
-        "bands": [[visible_text(band.fault), band.since_us, band.until_us] for band in run.bands],
+        "bands": [[escape_controls(band.fault), band.since_us, band.until_us] for band in run.bands],
         "failure": run.start_us if run.start_check else None,
         "since": run.since_us,
         "until": run.until_us,
@@ -79,10 +79,10 @@ def space_time_data(run: Messages, words: Words) -> Markup:
     return Markup(json.encode(document).decode().translate(_ESCAPES))  # noqa: S704 - no markup is left in it
 
 
-def _facts(mark: str, says: tuple[str, ...], words: Words) -> list[str]:
+def _facts(mark: str, says: tuple[str, ...], words: Localizer) -> list[str]:
     """The facts of an event as the page says them."""
     return [
-        visible_text(words.word("verb", fact) if name == "verb" else fact)
+        escape_controls(words.word("verb", fact) if name == "verb" else fact)
         for name, fact in zip(MARK_BY_ID[mark].facts, says, strict=True)
     ]
 
@@ -91,7 +91,7 @@ def _differences(moments: tuple[int, ...]) -> list[int]:
     return [*moments[:1], *(after - before for before, after in pairwise(moments))]
 
 
-def _words(words: Words) -> dict[str, str]:
+def _words(words: Localizer) -> dict[str, str]:
     """The labels of the controls. The script fills in the placeholders."""
     return {
         "earlier": words.say("charts.control_earlier"),

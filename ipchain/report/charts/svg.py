@@ -16,7 +16,7 @@ from typing import Final, Literal, Protocol
 
 from markupsafe import Markup, escape
 
-from ipchain.sentences.visible_text import visible_text
+from ipchain.sentences.visible_text import escape_controls
 
 DESKTOP: Final = 12.0
 """Height of letters on a wide page, in units of the drawing."""
@@ -100,7 +100,7 @@ def text(x: float, y: float, words: str, class_: str = "", anchor: Anchor = "sta
     """One line of text. Controls and direction marks are made visible."""
     return element(
         "text",
-        escape(visible_text(words)),
+        escape(escape_controls(words)),
         x=x,
         y=y,
         class_=class_ or None,
@@ -130,8 +130,8 @@ def drawing(id_: str, title: str, description: str, size: tuple[int, float], *co
     named, described = f"{id_}-drawing-title", f"{id_}-drawing-text"
     return element(
         "svg",
-        element("title", escape(visible_text(title)), id=named),
-        element("desc", escape(visible_text(description)), id=described),
+        element("title", escape(escape_controls(title)), id=named),
+        element("desc", escape(escape_controls(description)), id=described),
         *content,
         xmlns="http://www.w3.org/2000/svg",
         viewBox=f"0 0 {width} {number(height)}",
@@ -208,4 +208,4 @@ def _short(tenths: int) -> str:
 
 
 def _value(value: str | float) -> str:
-    return escape(visible_text(value)) if isinstance(value, str) else number(value)
+    return escape(escape_controls(value)) if isinstance(value, str) else number(value)

@@ -29,10 +29,10 @@ from ipchain.report.charts.scale import Linear, counting_ticks, plain
 from ipchain.report.charts.svg import XY, closed, drawing, element, group, steps
 from ipchain.report.data.throughput import Throughput
 from ipchain.report.document.blocks import Figure, Table
-from ipchain.report.page.words import Words
+from ipchain.report.page.words import Localizer
 
 
-def throughput_over_time(flow: Throughput, words: Words) -> Figure:
+def throughput_over_time(flow: Throughput, words: Localizer) -> Figure:
     """Due, submitted, final and refused per second, and the backlog."""
     title = words.say("charts.throughput_title")
     finding = _finding(flow, words)
@@ -62,7 +62,7 @@ def _lines(flow: Throughput) -> list[tuple[Sequence[int], str, str]]:
     return lines
 
 
-def _finding(flow: Throughput, words: Words) -> str:
+def _finding(flow: Throughput, words: Localizer) -> str:
     if not flow.due:
         return words.say("charts.throughput_nothing")
     rate = words.number(Fraction(flow.final * SECOND, max(1, flow.ended_us)))
@@ -84,7 +84,7 @@ def _finding(flow: Throughput, words: Words) -> str:
     return words.sentences(said, more, end)
 
 
-def _table(flow: Throughput, words: Words) -> Table:
+def _table(flow: Throughput, words: Localizer) -> Table:
     head = (
         "charts.from",
         "charts.due",
@@ -105,7 +105,7 @@ def _table(flow: Throughput, words: Words) -> Table:
 
 
 def _panels(
-    flow: Throughput, lines: Sequence[tuple[Sequence[int], str, str]], words: Words
+    flow: Throughput, lines: Sequence[tuple[Sequence[int], str, str]], words: Localizer
 ) -> tuple[tuple[int, float], Markup]:
     scale = Panel(LEFT, WIDTH - RIGHT, 0, 0).over_time(0, flow.ended_us)
     names = band_names(flow.bands, scale, 0)

@@ -11,7 +11,7 @@ from ipchain.report.advice import wording
 from ipchain.report.comparison.summary import ComparisonSummary
 from ipchain.report.junit import Case, document, suite_element
 from ipchain.sentences.localized import in_every_language
-from ipchain.sentences.visible_text import visible_text
+from ipchain.sentences.visible_text import escape_controls
 
 
 def advised_summary(summary: ComparisonSummary, advice: Advice) -> ComparisonSummary:
@@ -55,4 +55,4 @@ def advised_junit(summary: ComparisonSummary, advice: Advice, file: str, reprodu
         "runs_sha256": summary.runs_sha256,
     }
     cases = (case("register", advice.register), case("decisions", advice.decisions))
-    return document([suite_element(f"{advice.name} [seed={advice.seed}]", facts, cases, visible_text(answer))])
+    return document([suite_element(f"{advice.name} [seed={advice.seed}]", facts, cases, escape_controls(answer))])

@@ -18,7 +18,7 @@ from ipchain.report.comparison.questions import answer_to
 from ipchain.report.comparison.summary import CheckTold, ComparisonAnswer, ComparisonSummary, FigureTold
 from ipchain.report.comparison.variants import Variants
 from ipchain.report.comparison.wording import FEWEST_SEEDS, amount_range, runs_told
-from ipchain.report.page.words import Words
+from ipchain.report.page.words import Localizer
 from ipchain.report.summary import BREAKABLE
 from ipchain.scenario.sections.expectations import AGREE_AFTER_FAULTS, ANY_GUARANTEE, BREACHES, GUARANTEES, NEVER
 from ipchain.sentences.amounts import rate_figure
@@ -55,7 +55,7 @@ _CLOSE: Final = (0.8, 1.25)
 def answer_of(summary: ComparisonSummary) -> ComparisonAnswer:
     """The answer in every language."""
     breaks, contrasts = tuple(_breaks(summary)), contrasts_of(summary)
-    writers = {language: _Writer(summary, breaks, contrasts, Words(language)) for language in LANGUAGES}
+    writers = {language: _Writer(summary, breaks, contrasts, Localizer(language)) for language in LANGUAGES}
     return ComparisonAnswer(
         sentences=_localized({language: writer.headlines() for language, writer in writers.items()}),
         register=_state(breaks),
@@ -70,7 +70,7 @@ def registers_of(summary: ComparisonSummary) -> Mapping[str, RegisterState]:
     return {cell.name: _state([one for one in breaks if one.broke.get(cell.name)]) for cell in summary.cells}
 
 
-def figure_name(figure: FigureTold, words: Words) -> str:
+def figure_name(figure: FigureTold, words: Localizer) -> str:
     """`messages per entry`, `time until final (p95)`."""
     name = words.word("figure", figure.metric)
     return name if figure.stat in {"mean", "total"} else words.say("compared.stat", figure=name, stat=figure.stat)
@@ -133,7 +133,7 @@ class _Writer:
     """Writes the sentences in one language."""
 
     def __init__(
-        self, summary: ComparisonSummary, breaks: Sequence[_Break], contrasts: Sequence[Contrast], words: Words
+        self, summary: ComparisonSummary, breaks: Sequence[_Break], contrasts: Sequence[Contrast], words: Localizer
     ) -> None:
         self._summary, self._breaks, self._contrasts, self._words = summary, breaks, contrasts, words
         self._say, self._variants = words.say, Variants(summary, words)

@@ -41,14 +41,14 @@ from ipchain.report.comparison.summary import (
 )
 from ipchain.report.summary import note_of, number
 from ipchain.scenario.completing.requirements import promise_of
-from ipchain.scenario.describing.writer import every_expectation, kept_source, resolved
+from ipchain.scenario.describing.writer import dump_resolved_yaml, every_expectation, kept_source
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import ledgers_of, models_of, promise_of_models
 from ipchain.scenario.reading.figures import share_text
 from ipchain.scenario.sections.comparison import Axis, Compared
 from ipchain.scenario.sections.expectations import Always, Decision, Expectation, Outcome, Runs
 from ipchain.scenario.sections.metric_words import ANY_METRIC
-from ipchain.sentences.clauses import plain
+from ipchain.sentences.clauses import make_literal_clause
 from ipchain.sentences.models import model_caution
 from ipchain.version import VERSION
 
@@ -103,7 +103,7 @@ def compared_from(comparison: Comparison) -> ComparedFrom:
         scenario=scenario.name,
         overrides=scenario.overrides,
         scenario_sha256=hashlib.sha256(kept_source(scenario)).hexdigest(),
-        resolved_sha256=hashlib.sha256(resolved(scenario).encode()).hexdigest(),
+        resolved_sha256=hashlib.sha256(dump_resolved_yaml(scenario).encode()).hexdigest(),
         cells=tuple(comparison.cells),
         seeds=comparison.seeds,
         transport=comparison.transport,
@@ -156,7 +156,7 @@ def _questions(comparison: Comparison) -> Iterator[QuestionTold]:
     for every in sorted(found.values(), key=lambda some: max(place for place, _, _ in some)):
         first, given = every[0][2], [(run, reply) for _, run, reply in every]
         if first.kind == "metric" and first.slots["name"] in WINDOW_RULES:  # one shared ledger has no window
-            none = replace(first, value=0, answer=plain("0").stored())
+            none = replace(first, value=0, answer=make_literal_clause("0").stored())
             given = [(run, none) for run in comparison.runs if not comparison.cells[run.cell].ledgers] + given
         replies: dict[object, ReplyInCell] = {}
         for run, reply in given:

@@ -45,7 +45,7 @@ from ipchain.report.result_folder import ResultFolder, peek, pieces
 from ipchain.report.run_files import scenario_files
 from ipchain.report.run_folder import old_readings
 from ipchain.report.tables import as_csv
-from ipchain.scenario.describing.writer import resolved
+from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.files import ScenarioText
 from ipchain.scenario.loader import load_stored
 from ipchain.sentences.catalogue import Language
@@ -197,12 +197,12 @@ def _files(comparison: Comparison, shown: ComparisonShown, kept: Path | None, ad
     file = PurePath(scenario.path).name
     yield from _result_files(shown) if advice is None else _advice_files(shown, advice)
     yield "junit.xml", (junit_of(shown.summary, advice, file, shown.command),)
-    yield from scenario_files(scenario, resolved(scenario).encode())
+    yield from scenario_files(scenario, dump_resolved_yaml(scenario).encode())
     for table in comparison_tables(comparison):
         yield f"data/{table.name}.csv", (as_csv(table),)
     yield RECORDS, (_record(run) for run in comparison.runs)
     for name, cell in comparison.cells.items():
-        yield f"{name}/scenario.resolved.yaml", (resolved(cell).encode(),)
+        yield f"{name}/scenario.resolved.yaml", (dump_resolved_yaml(cell).encode(),)
     if kept is not None:
         for path in sorted(path for path in kept.rglob("*") if path.is_file()):
             yield path.relative_to(kept).as_posix(), pieces(path)

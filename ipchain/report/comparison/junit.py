@@ -5,7 +5,7 @@ from ipchain.report.comparison.answer import answer_of, registers_of
 from ipchain.report.comparison.summary import CheckInCell, CheckTold, ComparisonSummary
 from ipchain.report.comparison.wording import count_of
 from ipchain.report.junit import Case, alert_case, document, suite_element
-from ipchain.sentences.visible_text import visible_text
+from ipchain.sentences.visible_text import escape_controls
 
 
 def comparison_junit(summary: ComparisonSummary, file: str, reproduce: str) -> bytes:
@@ -28,7 +28,9 @@ def comparison_junit(summary: ComparisonSummary, file: str, reproduce: str) -> b
         parts = ((check, part) for check in summary.checks for part in check.cells if part.cell == cell.name)
         cases = [_case(check, part, file, reproduce) for check, part in parts]
         cases += [alert_case(alert, file, answer, f"reproduce: {reproduce}") for alert in alerts[cell.name]]
-        suites.append(suite_element(f"{summary.made_from.scenario} [{cell.name}]", facts, cases, visible_text(answer)))
+        suites.append(
+            suite_element(f"{summary.made_from.scenario} [{cell.name}]", facts, cases, escape_controls(answer))
+        )
     return document(suites)
 
 

@@ -17,7 +17,7 @@ from ipchain.report.provenance import Stopwatch
 from ipchain.report.run_files import file_run
 from ipchain.scenario.files import ScenarioText
 from ipchain.scenario.loader import cell_of, text_of
-from ipchain.scenario.sections.comparison import Choice
+from ipchain.scenario.sections.comparison import CellCoordinates
 from ipchain.sentences.catalogue import Language
 
 
@@ -26,7 +26,7 @@ class Wanted:
     """A run to keep, as plain values for a worker. `stage` is the staging folder of all cells."""
 
     text: ScenarioText
-    choice: Choice
+    choice: CellCoordinates
     cell: str
     seed: int
     trace_sha256: str

@@ -17,13 +17,13 @@ from ipchain.report.comparison.wording import (
     verdict_word,
 )
 from ipchain.report.document.blocks import (
+    AuthorText,
     Block,
     Bullets,
     Code,
     Command,
     Heading,
     Lines,
-    Own,
     Paragraph,
     Strong,
     Table,
@@ -48,7 +48,7 @@ def _blocks(summary: ComparisonSummary, reproduce: str) -> Iterator[Block]:
     verdict = Strong(verdict_word(summary.verdict, answer.register)), f": {cells_told(summary)}."
     left_over = say("left-over", count=summary.left_over, total=summary.left_over + summary.runs)
     yield Lines((verdict, Verbatim(summary.note), Verbatim(left_over) if summary.left_over else ""))
-    yield Paragraph(Own(summary.description))
+    yield Paragraph(AuthorText(summary.description))
     for title, sentences in (("What differs", answer.differences), ("What is not known yet", answer.unknown)):
         if sentences:
             yield Heading(title, level=2)

@@ -37,7 +37,7 @@ from ipchain.report.page.frame import AskedShown, PageSection, Top
 from ipchain.report.page.setting import transport_key
 from ipchain.report.page.sheet import Sheet, sheet_page
 from ipchain.report.page.verdict import territorial
-from ipchain.report.page.words import Words
+from ipchain.report.page.words import Localizer
 from ipchain.sentences.catalogue import Language
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.translation import translated
@@ -64,7 +64,7 @@ def comparison_page(shown: ComparisonShown, language: Language) -> bytes:
 
 def sheet_of(shown: ComparisonShown, language: Language) -> Sheet:
     """What the page shows."""
-    words, summary = Words(language), shown.summary
+    words, summary = Localizer(language), shown.summary
     answer, origin = answer_of(summary), summary.made_from
     # The differences that are left open come first, and may be many.
     open_ones, unknown = answer.unknown[:-_MOST_UNKNOWN], answer.unknown[-_MOST_UNKNOWN:]
@@ -96,7 +96,7 @@ def _fold(name: str, title: str, content: Iterable[Block]) -> PageSection:
     return PageSection(name, title, blocks, on_paper=name not in _ON_SCREEN and rows <= _MOST_PRINTED_ROWS)
 
 
-def _top(summary: ComparisonSummary, answer: ComparisonAnswer, words: Words) -> Top:
+def _top(summary: ComparisonSummary, answer: ComparisonAnswer, words: Localizer) -> Top:
     questions, said = {one.question.en for one in summary.questions}, iter(answer.sentences)
     asked, told = [], []
     for one in said:
@@ -130,7 +130,7 @@ def _headline(said: str) -> tuple[str, ...]:
     return tuple(filter(None, (said[:end].rstrip(), said[end:])))
 
 
-def _without_doubt(said: str, summary: ComparisonSummary, words: Words) -> tuple[str, str]:
+def _without_doubt(said: str, summary: ComparisonSummary, words: Localizer) -> tuple[str, str]:
     """A sentence, and the remark at its end that it may be chance."""
     changes = (*(one.change for one in summary.only), *(one for told in summary.figures for one in told.differences))
     doubts = (words.say("compared.doubt", seeds=seeds) for seeds in sorted({one.pairs for one in changes}))
@@ -138,7 +138,7 @@ def _without_doubt(said: str, summary: ComparisonSummary, words: Words) -> tuple
     return said.removesuffix(doubt).rstrip(), doubt
 
 
-def _remarks(summary: ComparisonSummary, words: Words) -> Iterator[str]:
+def _remarks(summary: ComparisonSummary, words: Localizer) -> Iterator[str]:
     if summary.ended in _ENDED:
         yield words.say(_ENDED[summary.ended])
     if summary.left_over:
@@ -148,7 +148,7 @@ def _remarks(summary: ComparisonSummary, words: Words) -> Iterator[str]:
     yield from territorial(summary.note, words)
 
 
-def _grid(shown: ComparisonShown, words: Words) -> Grid:
+def _grid(shown: ComparisonShown, words: Localizer) -> Grid:
     summary = shown.summary
     figures, note = page_figures.columns(shown, words)
     columns = (*page_checks.columns(shown, words), *figures)
@@ -164,7 +164,7 @@ def _grid(shown: ComparisonShown, words: Words) -> Grid:
     return Grid("cells", words.say("comparison.title"), [one for one, _ in columns], rows, words.sentences(axes, note))
 
 
-def _differences(summary: ComparisonSummary, answer: ComparisonAnswer, words: Words) -> Iterator[Block]:
+def _differences(summary: ComparisonSummary, answer: ComparisonAnswer, words: Localizer) -> Iterator[Block]:
     """The sentence of each pair of variants, unless it stands at the top."""
     told = [
         _without_doubt(words.said(one), summary, words) for one in answer.differences if one not in answer.sentences
@@ -176,11 +176,11 @@ def _differences(summary: ComparisonSummary, answer: ComparisonAnswer, words: Wo
     yield from _headed("comparison.perhaps", [said for said, doubt in told if doubt], words)
 
 
-def _headed(key: str, items: Sequence[Content], words: Words) -> tuple[Block, ...]:
+def _headed(key: str, items: Sequence[Content], words: Localizer) -> tuple[Block, ...]:
     return (Heading(words.say(key)), Bullets(items)) if items else ()
 
 
-def _method(shown: ComparisonShown, words: Words) -> tuple[Block, ...]:
+def _method(shown: ComparisonShown, words: Localizer) -> tuple[Block, ...]:
     summary = shown.summary
     assumptions = (
         words.say("comparison.rests-interval", sure=words.share(Fraction(str(summary.confidence)))),
@@ -199,7 +199,7 @@ def _method(shown: ComparisonShown, words: Words) -> tuple[Block, ...]:
     )
 
 
-def _warm_up(summary: ComparisonSummary, words: Words) -> Iterator[str]:
+def _warm_up(summary: ComparisonSummary, words: Localizer) -> Iterator[str]:
     found = summary.warm_up
     if found.stated_us is not None:
         yield words.say("comparison.warm-up-stated", length=words.length(found.stated_us))
@@ -214,7 +214,7 @@ def _warm_up(summary: ComparisonSummary, words: Words) -> Iterator[str]:
         yield words.say("comparison.warm-up-unsettled", count=found.unsettled, total=looked_for)
 
 
-def _setting(shown: ComparisonShown, words: Words) -> tuple[Block, ...]:
+def _setting(shown: ComparisonShown, words: Localizer) -> tuple[Block, ...]:
     summary, origin = shown.summary, shown.summary.made_from
     facts = (
         *((words.say("comparison.fact-axis", axis=axis.key), words.list(axis.variants)) for axis in summary.axes),
@@ -245,7 +245,7 @@ def _setting(shown: ComparisonShown, words: Words) -> tuple[Block, ...]:
     )
 
 
-def _reproduce(shown: ComparisonShown, words: Words) -> tuple[Block, ...]:
+def _reproduce(shown: ComparisonShown, words: Localizer) -> tuple[Block, ...]:
     seeds = page_checks.seeds_named(shown.summary.made_from.seeds, words)
     played = words.say("comparison.played", runs=shown.summary.runs, seeds=seeds)
     return Finding(played), Command(shown.command, "reproduce-heading")

@@ -18,14 +18,14 @@ from ipchain.report.document.blocks import (
     Content,
     Details,
     Finding,
+    GridCell,
     Link,
     Paragraph,
-    Result,
     Table,
+    add_notes,
     badge,
-    noted,
 )
-from ipchain.report.page.words import Words
+from ipchain.report.page.words import Localizer
 from ipchain.report.summary import BREAKABLE
 
 _REGISTERS: Final[Mapping[RegisterState, str]] = {
@@ -39,7 +39,7 @@ _MOST_BROKEN: Final = 3
 """Of each cell, as many as keep their own page by default."""
 
 
-def columns(shown: ComparisonShown, words: Words) -> Iterator[Column]:
+def columns(shown: ComparisonShown, words: Localizer) -> Iterator[Column]:
     """The register, if it failed anywhere; the first expectations that failed; and one column for all other checks."""
     summary, registers = shown.summary, registers_of(shown.summary)
     cells = {cell.name: cell for cell in summary.cells}
@@ -48,14 +48,14 @@ def columns(shown: ComparisonShown, words: Words) -> Iterator[Column]:
         kept = (run for run in shown.broken if run.folder and run.cell == cell and (not check or check in run.checks))
         return next(map(_page_of, kept), "")
 
-    def register(cell: CellTold) -> Result:
+    def register(cell: CellTold) -> GridCell:
         if not cell.runs:
-            return Result(words.say("comparison.word-untested"))
+            return GridCell(words.say("comparison.word-untested"))
         if registers[cell.name] != "whole":
-            return Result(words.say(_REGISTERS[registers[cell.name]]), ok=False, link=page(cell.name))
+            return GridCell(words.say(_REGISTERS[registers[cell.name]]), ok=False, link=page(cell.name))
         if cell.overload:
-            return Result(words.say("comparison.register-overloaded"), ok=False)
-        return Result(words.say("comparison.register-whole"), ok=True)
+            return GridCell(words.say("comparison.register-overloaded"), ok=False)
+        return GridCell(words.say("comparison.register-whole"), ok=True)
 
     states = {name: register(cell) for name, cell in cells.items()}
     if any(state.ok is False for state in states.values()):
@@ -63,7 +63,7 @@ def columns(shown: ComparisonShown, words: Words) -> Iterator[Column]:
     failed = [one for one in summary.checks if one.kind not in BREAKABLE and not one.built_in and _has_failed(one)]
     apart = sorted(failed, key=lambda check: not check.needed)[:_MOST_COLUMNS]
     for check in apart:
-        results = dict.fromkeys(cells, Result(words.say("comparison.not-here")))
+        results = dict.fromkeys(cells, GridCell(words.say("comparison.not-here")))
         results |= {part.cell: _one(part, page(part.cell, check.id), words) for part in check.cells}
         yield check.id if check.needed else f"{check.id} · {words.say('comparison.wish')}", results
     others: dict[str, list[CheckInCell]] = {cell: [] for cell in cells}
@@ -83,29 +83,29 @@ def _page_of(run: BrokenRun) -> str:
     return f"{run.folder}/report.html"
 
 
-def _one(part: CheckInCell, page: str, words: Words) -> Result:
+def _one(part: CheckInCell, page: str, words: Localizer) -> GridCell:
     if part.verdict == "does-not-hold":
         said = words.say("comparison.failed-in", count=part.broke, total=part.held + part.broke)
-        return Result(said, ok=False, link=page)
+        return GridCell(said, ok=False, link=page)
     if part.verdict == "holds":
-        return Result(words.say("comparison.word-holds"), ok=True)
-    return Result(words.say("comparison.word-untested"))
+        return GridCell(words.say("comparison.word-holds"), ok=True)
+    return GridCell(words.say("comparison.word-untested"))
 
 
-def _many(parts: Sequence[CheckInCell], page: str, words: Words) -> Result:
+def _many(parts: Sequence[CheckInCell], page: str, words: Localizer) -> GridCell:
     verdicts = Counter(part.verdict for part in parts if _had_work(part))
     total = verdicts.total()
     if verdicts["does-not-hold"]:
         said = words.say("comparison.some-fail", count=verdicts["does-not-hold"], total=total)
-        return Result(said, ok=False, link=page)
+        return GridCell(said, ok=False, link=page)
     if not verdicts["holds"]:
-        return Result(words.say("comparison.word-untested"))
+        return GridCell(words.say("comparison.word-untested"))
     if verdicts["not-tested"]:
-        return Result(words.say("comparison.some-untested", count=verdicts["not-tested"], total=total))
-    return Result(words.say("comparison.all-hold", count=total), ok=True)
+        return GridCell(words.say("comparison.some-untested", count=verdicts["not-tested"], total=total))
+    return GridCell(words.say("comparison.all-hold", count=total), ok=True)
 
 
-def fold(shown: ComparisonShown, words: Words) -> Iterator[Block]:
+def fold(shown: ComparisonShown, words: Localizer) -> Iterator[Block]:
     """One row for each check. Built-in guarantees that never broke stand in a fold of their own."""
     names = cell_names(shown.summary, words)
     checks = [check for check in shown.summary.checks if any(map(_had_work, check.cells))]
@@ -135,11 +135,11 @@ def _had_work(part: CheckInCell) -> bool:
     return bool(part.held + part.broke + part.untested + part.left_over)
 
 
-def _share(at_most: float, words: Words) -> str:
+def _share(at_most: float, words: Localizer) -> str:
     return words.units(per_cent(Fraction(at_most)))
 
 
-def _required(shown: ComparisonShown, check: CheckTold, words: Words) -> Content:
+def _required(shown: ComparisonShown, check: CheckTold, words: Localizer) -> Content:
     amount = check.runs.removeprefix("at least ")
     remarks = [] if check.needed else [words.say("comparison.wish")]
     if check.runs != "all":
@@ -148,14 +148,16 @@ def _required(shown: ComparisonShown, check: CheckTold, words: Words) -> Content
     if check.line:
         remarks.append(words.say("comparison.line", line=check.line))
     required = (shown.promised if check.built_in else shown.required)[check.id]
-    return noted(
+    return add_notes(
         required,
         authors_text(check.why) if check.why else None,
         (Code(check.id), *(f" · {remark}" for remark in remarks)),
     )
 
 
-def _observed(shown: ComparisonShown, check: CheckTold, names: Mapping[str, str], words: Words) -> Iterator[Content]:
+def _observed(
+    shown: ComparisonShown, check: CheckTold, names: Mapping[str, str], words: Localizer
+) -> Iterator[Content]:
     """Cells with the same counts are told together, with what was seen in the first of them."""
     alike: dict[tuple[str, str], list[str]] = {}
     for part in check.cells:
@@ -166,10 +168,10 @@ def _observed(shown: ComparisonShown, check: CheckTold, names: Mapping[str, str]
         example = (
             (words.say("comparison.of-seed", cell=names[cells[0]], seed=seen.seed), " ", seen.observed) if seen else ""
         )
-        yield Paragraph(noted((where, " ", counts), example))
+        yield Paragraph(add_notes((where, " ", counts), example))
 
 
-def _counts(check: CheckTold, part: CheckInCell, words: Words) -> str:
+def _counts(check: CheckTold, part: CheckInCell, words: Localizer) -> str:
     tested = part.held + part.broke
     if not tested:
         said = words.say("comparison.never-tested" if _had_work(part) else "comparison.idle")
@@ -190,7 +192,7 @@ def _counts(check: CheckTold, part: CheckInCell, words: Words) -> str:
     )
 
 
-def broken(shown: ComparisonShown, words: Words) -> Iterator[Block]:
+def broken(shown: ComparisonShown, words: Localizer) -> Iterator[Block]:
     """The first failed runs of each cell, with their pages and commands."""
     if not shown.broken:
         return
@@ -209,18 +211,18 @@ def broken(shown: ComparisonShown, words: Words) -> Iterator[Block]:
         yield Paragraph(words.say("page.more-left-out", count=more, file="data/runs.csv"), "note")
 
 
-def some(names: Sequence[str], cells: int, words: Words) -> str:
+def some(names: Sequence[str], cells: int, words: Localizer) -> str:
     """Cells by name, the first few of many; or that these are all."""
     return words.say("comparison.every-cell") if len(names) == cells > 1 else _first(names, words)
 
 
-def seeds_named(seeds: Sequence[int], words: Words) -> str:
+def seeds_named(seeds: Sequence[int], words: Localizer) -> str:
     """`1 to 30`, or the first few of many."""
     if len(seeds) > 2 and list(seeds) == list(range(seeds[0], seeds[0] + len(seeds))):
         return words.say("comparison.between", low=str(seeds[0]), high=str(seeds[-1]))
     return _first([str(seed) for seed in seeds], words)
 
 
-def _first(names: Sequence[str], words: Words) -> str:
+def _first(names: Sequence[str], words: Localizer) -> str:
     shown, more = words.list(names[:_MOST_NAMED]), len(names) - _MOST_NAMED
     return words.say("comparison.and-more", some=shown, count=more) if more > 0 else shown

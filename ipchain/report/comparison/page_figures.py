@@ -15,11 +15,22 @@ from ipchain.report.comparison.data import ComparisonShown, PlotShown
 from ipchain.report.comparison.summary import ComparisonSummary, DifferenceTold, FigureInCell, FigureTold, Spread
 from ipchain.report.comparison.variants import Variants
 from ipchain.report.comparison.wording import UNIT, amount_of
-from ipchain.report.document.blocks import Bar, Block, Code, Figure, Finding, Heading, Paragraph, Result, Table, noted
-from ipchain.report.page.words import Words
+from ipchain.report.document.blocks import (
+    Bar,
+    Block,
+    Code,
+    Figure,
+    Finding,
+    GridCell,
+    Heading,
+    Paragraph,
+    Table,
+    add_notes,
+)
+from ipchain.report.page.words import Localizer
 from ipchain.sentences.sentence import format_fact
 
-Column = tuple[str, Mapping[str, Result]]
+Column = tuple[str, Mapping[str, GridCell]]
 """A heading, and the result of each cell."""
 
 _WHYS: Final[Mapping[str, str]] = {
@@ -35,7 +46,7 @@ _SHARES_APART: Final = 0.01
 _NONE: Final = "\N{EN DASH}"
 
 
-def cell_names(summary: ComparisonSummary, words: Words, without: str = "") -> dict[str, str]:
+def cell_names(summary: ComparisonSummary, words: Localizer, without: str = "") -> dict[str, str]:
     """`PBFT · equal` for `pbft+equal`. The axis `without` is left out."""
     variants = Variants(summary, words)
     return {
@@ -44,7 +55,7 @@ def cell_names(summary: ComparisonSummary, words: Words, without: str = "") -> d
     }
 
 
-def columns(shown: ComparisonShown, words: Words) -> tuple[list[Column], str]:
+def columns(shown: ComparisonShown, words: Localizer) -> tuple[list[Column], str]:
     """The figures that differ between the cells, or all if none does; and a note that names the others."""
     asked = telling_figures(shown.summary)
     measured = _measured(asked)
@@ -54,12 +65,12 @@ def columns(shown: ComparisonShown, words: Words) -> tuple[list[Column], str]:
     # A plugin's figure may be negative, and a bar cannot.
     has_bars = {figure.name for figure in drawn if all((one.least or 0) >= 0 for one in figure.cells)}
 
-    def result(figure: FigureTold, cell: FigureInCell) -> Result:
+    def result(figure: FigureTold, cell: FigureInCell) -> GridCell:
         if cell.mean.value is None:
-            return Result(words.say("charts.no_samples"))
+            return GridCell(words.say("charts.no_samples"))
         rings = runs[figure.name, cell.cell] if cell.runs > 1 else ()
         bar = Bar(cell.mean.value, runs=rings) if figure.name in has_bars else None
-        return Result(amount_of(cell.mean.value, figure.unit, words, 2, has_zeros=True), bar=bar)
+        return GridCell(amount_of(cell.mean.value, figure.unit, words, 2, has_zeros=True), bar=bar)
 
     def named(key: str, figures: Sequence[FigureTold]) -> str:
         return words.say(key, figures=words.list(figure_name(one, words) for one in figures)) if figures else ""
@@ -83,11 +94,11 @@ def _differs(figure: FigureTold) -> bool:
     return is_apart or len(means) < len(figure.cells)
 
 
-def _title(figure: FigureTold, words: Words) -> str:
+def _title(figure: FigureTold, words: Localizer) -> str:
     return format_fact(figure_name(figure, words), "capital", words.language)
 
 
-def plots(shown: ComparisonShown, words: Words) -> Iterator[Figure]:
+def plots(shown: ComparisonShown, words: Localizer) -> Iterator[Figure]:
     """The plots that the file asks for, as far as a cell has both figures."""
     figures = {figure.name: figure for figure in shown.summary.figures}
     for number, plot in enumerate(shown.plots, 1):
@@ -100,7 +111,7 @@ def plots(shown: ComparisonShown, words: Words) -> Iterator[Figure]:
 
 
 def _lines(
-    summary: ComparisonSummary, plot: PlotShown, x: FigureTold, y: FigureTold, words: Words
+    summary: ComparisonSummary, plot: PlotShown, x: FigureTold, y: FigureTold, words: Localizer
 ) -> dict[str, list[Point]]:
     names, of_line = cell_names(summary, words), cell_names(summary, words, without=plot.along)
     cells = sorted(zip(summary.cells, x.cells, y.cells, strict=True), key=lambda one: plot.order.index(one[0].name))
@@ -113,7 +124,7 @@ def _lines(
     return {name: points for name, points in lines.items() if points}
 
 
-def fold(shown: ComparisonShown, words: Words) -> Iterator[Block]:
+def fold(shown: ComparisonShown, words: Localizer) -> Iterator[Block]:
     """A table for each figure: the cells with their intervals, and their differences to the baseline with tests."""
     summary, names = shown.summary, cell_names(shown.summary, words)
     figures = _measured(summary.figures)
@@ -130,7 +141,7 @@ def fold(shown: ComparisonShown, words: Words) -> Iterator[Block]:
     styles = ["cell", *("range" if key in _RANGES else "one" for key in kept)]
     for number, (figure, table) in enumerate(zip(figures, tables, strict=True), 1):
         title = _title(figure, words)
-        yield Heading(noted(title, (Code(figure.name), " · ", shown.definitions[figure.metric])))
+        yield Heading(add_notes(title, (Code(figure.name), " · ", shown.definitions[figure.metric])))
         body = [[names[cell.cell], *map(row.get, kept)] for cell, row in zip(figure.cells, table, strict=True)]
         yield Table(head, body, f"figure-{number}", title, styles)
     spreads = [one.mean for figure in figures for one in figure.cells]
@@ -140,7 +151,7 @@ def fold(shown: ComparisonShown, words: Words) -> Iterator[Block]:
     yield Paragraph(words.sentences(lead, more, _why_none(spreads, words)), "note")
 
 
-def _row(figure: FigureTold, cell: FigureInCell, words: Words) -> dict[str, str]:
+def _row(figure: FigureTold, cell: FigureInCell, words: Localizer) -> dict[str, str]:
     """By the key of each heading."""
     unit, change = figure.unit, next((one for one in figure.differences if one.cell == cell.cell), None)
     return {
@@ -155,7 +166,7 @@ def _row(figure: FigureTold, cell: FigureInCell, words: Words) -> dict[str, str]
     }
 
 
-def only(shown: ComparisonShown, words: Words) -> Iterator[Block]:
+def only(shown: ComparisonShown, words: Localizer) -> Iterator[Block]:
     """What each figure does when one axis changes. With one axis, these are the differences to the baseline."""
     summary = shown.summary
     if len(summary.axes) < 2 or not summary.only:
@@ -177,7 +188,7 @@ def only(shown: ComparisonShown, words: Words) -> Iterator[Block]:
     yield Table([*map(words.say, head)], rows, "changes", words.say("comparison.title-only"), ("named", "named"))
 
 
-def _change(told: DifferenceTold | None, unit: str, words: Words) -> dict[str, str]:
+def _change(told: DifferenceTold | None, unit: str, words: Localizer) -> dict[str, str]:
     value, low, high = (told.mean.value, told.mean.low, told.mean.high) if told else (None, None, None)
     return {
         "comparison.head-difference": _amount(value, unit, words, signed=True),
@@ -185,7 +196,7 @@ def _change(told: DifferenceTold | None, unit: str, words: Words) -> dict[str, s
     }
 
 
-def _amount(value: float | None, unit: str, words: Words, *, signed: bool = False, like: float = 0) -> str:
+def _amount(value: float | None, unit: str, words: Localizer, *, signed: bool = False, like: float = 0) -> str:
     if value is None:
         return _NONE
     sign = "+" if signed and value > 0 else ""
@@ -194,7 +205,7 @@ def _amount(value: float | None, unit: str, words: Words, *, signed: bool = Fals
     return sign + amount_of(value, unit, words, 2 if signed else 3, like=like, has_zeros=True)
 
 
-def _between(low: float | None, high: float | None, unit: str, words: Words, *, signed: bool = False) -> str:
+def _between(low: float | None, high: float | None, unit: str, words: Localizer, *, signed: bool = False) -> str:
     """Two amounts, with their unit once."""
     if low is None or high is None:
         return _NONE
@@ -206,7 +217,7 @@ def _p(p: float | None) -> str:
     return _NONE if p is None else "<\N{NO-BREAK SPACE}0.001" if p < 0.001 else f"{p:.3f}"
 
 
-def _why_none(spreads: Sequence[Spread], words: Words) -> str:
+def _why_none(spreads: Sequence[Spread], words: Localizer) -> str:
     whys = dict.fromkeys(one.no_interval for one in spreads if one.no_interval in _WHYS)
     said = tuple(words.say(_WHYS[why]) for why in whys)
     return words.say("comparison.no-interval", whys=format_fact(said, "s", words.language)) if said else ""

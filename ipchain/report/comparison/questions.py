@@ -15,9 +15,9 @@ from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.report.comparison.summary import ComparisonSummary, QuestionTold, ReplyInCell
 from ipchain.report.comparison.variants import MOST_NAMED, Variants
 from ipchain.report.comparison.wording import amount_range, runs_told
-from ipchain.report.page.words import Words
+from ipchain.report.page.words import Localizer
 from ipchain.scenario.sections.questions import Question
-from ipchain.sentences.clauses import ask
+from ipchain.sentences.clauses import question_clause
 from ipchain.sentences.sentence import format_fact
 
 _APART: Final = 0.1
@@ -30,11 +30,11 @@ def short_reply(run: RunFacts, question: Question) -> Replied:
     reply = reply_to(run, question)
     is_bare = reply.value == "yes" or question.kind == "always"
     told = asked(question, reply)
-    answer = ask(reply.value) if is_bare else reply.answer
+    answer = question_clause(reply.value) if is_bare else reply.answer
     return Replied(kind=told.kind, slots=told.slots, question=told.question, value=reply.value, answer=answer.stored())
 
 
-def answer_to(question: QuestionTold, summary: ComparisonSummary, words: Words) -> str:
+def answer_to(question: QuestionTold, summary: ComparisonSummary, words: Localizer) -> str:
     """One or more sentences."""
     variants = Variants(summary, words)
     replies: dict[str, list[ReplyInCell]] = {}
@@ -49,7 +49,7 @@ def answer_to(question: QuestionTold, summary: ComparisonSummary, words: Words) 
     return words.sentences(*_of_values(replies, variants, words), not_asked)
 
 
-def _of_values(replies: Mapping[str, Sequence[ReplyInCell]], variants: Variants, words: Words) -> Iterator[str]:
+def _of_values(replies: Mapping[str, Sequence[ReplyInCell]], variants: Variants, words: Localizer) -> Iterator[str]:
     said = _wordings([one for some in replies.values() for one in some], variants, words)
     groups = _grouped(replies, lambda cell: frozenset(said[_key(one)] for one in replies[cell]))
     groups.sort(key=lambda cells: not variants.have_one_name(cells))
@@ -73,7 +73,7 @@ def _of_values(replies: Mapping[str, Sequence[ReplyInCell]], variants: Variants,
         yield words.say("compared.answer-otherwise", count=len(replies) - len(told))
 
 
-def _wordings(replies: Sequence[ReplyInCell], variants: Variants, words: Words) -> dict[str, str]:
+def _wordings(replies: Sequence[ReplyInCell], variants: Variants, words: Localizer) -> dict[str, str]:
     """By value. The reason for a no is told only if all runs give the same."""
     found = {}
     for key in dict.fromkeys(map(_key, replies)):
@@ -94,7 +94,7 @@ def _of_figures(
     unit: str,
     summary: ComparisonSummary,
     variants: Variants,
-    words: Words,
+    words: Localizer,
 ) -> str:
     values = {
         cell: [one.value for one in some if isinstance(one.value, int | float) for _ in one.seeds]

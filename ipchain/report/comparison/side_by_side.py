@@ -25,8 +25,8 @@ from ipchain.report.summary import SIMULATED, Summary, VerdictWord
 from ipchain.report.terminal import TONES
 from ipchain.scenario.sections.comparison import DEFAULT_FIGURES, Compared
 from ipchain.scenario.sections.metric_words import METRICS
-from ipchain.sentences.amounts import counted
-from ipchain.sentences.visible_text import visible_text
+from ipchain.sentences.amounts import format_count
+from ipchain.sentences.visible_text import escape_controls
 
 FORMAT: Final = "ipchain.side-by-side/1"
 
@@ -92,12 +92,12 @@ def put_side_by_side(summaries: Sequence[Summary], baseline: str, choose: Choosi
 
 def side_lines(side: SideBySide) -> Iterator[Block]:
     """The cells with the verdicts of their runs, one line each."""
-    width = max(len(visible_text(cell.name)) for cell in side.cells)
+    width = max(len(escape_controls(cell.name)) for cell in side.cells)
     for cell in side.cells:
         words = ", ".join(f"{count} {VERDICTS[word].lower()}" for word, count in cell.verdicts.items())
-        count = counted(len(cell.seeds), "run")
+        count = format_count(len(cell.seeds), "run")
         only = next(iter(cell.verdicts)) if len(cell.verdicts) == 1 else None
-        yield Paragraph(f"  {visible_text(cell.name):<{width}}  {count}: {words}", TONES[only] if only else "")
+        yield Paragraph(f"  {escape_controls(cell.name):<{width}}  {count}: {words}", TONES[only] if only else "")
     yield Paragraph(f"  {side.note}", "faint")
     yield BLANK
 

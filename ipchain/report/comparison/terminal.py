@@ -22,10 +22,10 @@ from ipchain.report.document.terminal import BLANK, Tone, labelled
 from ipchain.report.markdown import VERDICTS
 from ipchain.report.summary import VerdictWord
 from ipchain.report.terminal import TONES
-from ipchain.sentences.amounts import counted
+from ipchain.sentences.amounts import format_count
 from ipchain.sentences.moments import wall
 from ipchain.sentences.sentence import Section
-from ipchain.sentences.visible_text import visible_text
+from ipchain.sentences.visible_text import escape_controls
 
 say: Final = Section("terminal")
 
@@ -42,9 +42,9 @@ def header(planned: PlannedComparison, version: str, how: str) -> Paragraph:
         f"ipchain {version}",
         how,
         planned.scenario.name,
-        counted(len(planned.cells), "cell"),
-        counted(len(planned.seeds), "seed"),
-        counted(planned.runs, "run"),
+        format_count(len(planned.cells), "cell"),
+        format_count(len(planned.seeds), "seed"),
+        format_count(planned.runs, "run"),
         *planned.selection.overrides,
     ]
     return Paragraph(" · ".join(parts), "strong")
@@ -62,7 +62,7 @@ def comparison_lines(
 ) -> Iterator[Block]:
     """Cells, checks and differences. `made` runs were played now, the others were there already."""
     there = summary.runs - made
-    text = f"  played    {counted(made, 'run')} in {wall(took_us)}"
+    text = f"  played    {format_count(made, 'run')} in {wall(took_us)}"
     yield Paragraph(f"{text}, {there} were there already" if there else text, "faint")
     yield BLANK
     yield from _cells(summary)
@@ -132,7 +132,7 @@ def _cells(summary: ComparisonSummary) -> Iterator[Block]:
         runs = "run holds" if total == 1 else "runs hold"
         if registers[cell.name] != "whole":
             runs = say("runs-meet", total=total)
-        text = f"  {visible_text(cell.name):<{width}}  {cell.holding} of {total} {runs}"
+        text = f"  {escape_controls(cell.name):<{width}}  {cell.holding} of {total} {runs}"
         left = f", {cell.left_over} never played" if cell.left_over else ""
         broken = summary.broken_in(cell)
         but = "; " + say("broke", checks=", ".join(broken)) if broken else ""
@@ -161,11 +161,11 @@ def _checks(summary: ComparisonSummary, *, verbose: int) -> Iterator[Block]:
             if part.example:
                 yield Paragraph(f"                    {part.example}", "faint")
     if waiting:
-        text = f"  {counted(waiting, 'check')}: nothing broke, and runs were never played"
+        text = f"  {format_count(waiting, 'check')}: nothing broke, and runs were never played"
         yield labelled("  NOT TESTED    ", "doubt", "", text)
     if silent:
         other = "other " if any(map(summary.broken_in, summary.cells)) else ""
-        yield labelled("  HOLDS         ", "good", "", f"  {counted(silent, other + 'check')} in every cell")
+        yield labelled("  HOLDS         ", "good", "", f"  {format_count(silent, other + 'check')} in every cell")
     yield BLANK
 
 

@@ -7,7 +7,7 @@ from collections.abc import Collection, Iterator, Sequence
 from typing import Final
 
 from ipchain.report.comparison.summary import ComparisonSummary
-from ipchain.report.page.words import Words
+from ipchain.report.page.words import Localizer
 from ipchain.sentences.catalogue import find
 from ipchain.sentences.sentence import format_fact
 from ipchain.sentences.translation import translated
@@ -21,7 +21,7 @@ _Taken = dict[str, list[str]]
 class Variants:
     """The variants of one comparison in one language."""
 
-    def __init__(self, summary: ComparisonSummary, words: Words) -> None:
+    def __init__(self, summary: ComparisonSummary, words: Localizer) -> None:
         self._words, self._say = words, words.say
         self._choices = {cell.name: cell.choice for cell in summary.cells}
         self._labels = {axis.key: axis.labels for axis in summary.axes}

@@ -19,7 +19,7 @@ from ipchain.report.comparison.summary import (
     Spread,
 )
 from ipchain.report.markdown import VERDICTS
-from ipchain.report.page.words import Words
+from ipchain.report.page.words import Localizer
 from ipchain.report.summary import VerdictWord
 from ipchain.sentences.catalogue import ENGLISH
 from ipchain.sentences.sentence import Section
@@ -55,7 +55,7 @@ def cells_told(summary: ComparisonSummary) -> str:
     return "; ".join([say("cells-meet", count=count, total=total), *buts])
 
 
-def runs_told(count: int, total: int, words: Words) -> str:
+def runs_told(count: int, total: int, words: Localizer) -> str:
     """`in all 6 runs`, `in 2 of 6 runs`."""
     if count < total:
         return words.say("compared.some-runs", count=count, total=total)
@@ -65,7 +65,7 @@ def runs_told(count: int, total: int, words: Words) -> str:
 
 
 def amount_of(
-    value: float, unit: str, words: Words, digits: int = 3, *, like: float = 0, has_zeros: bool = False
+    value: float, unit: str, words: Localizer, digits: int = 3, *, like: float = 0, has_zeros: bool = False
 ) -> str:
     """As `rounded`, with long times in minutes, hours or days: `13.9 days`, `6.5 KB`, `12,300`."""
     each, name = next((one for one in _LONG_TIMES if max(abs(value), abs(like)) >= 2 * one[0]), (0, ""))
@@ -75,7 +75,7 @@ def amount_of(
     return words.units(f"{number} {name}").replace(" ", _NO_BREAK)
 
 
-def amount_range(low: float, high: float, unit: str, words: Words) -> str:
+def amount_range(low: float, high: float, unit: str, words: Localizer) -> str:
     """`6.5 to 7.2 KB`; one amount if both read the same. Ends that lie far apart have a unit each."""
     like = max(-low, high)
     is_near = not low or like < 100 * abs(low)
@@ -87,7 +87,9 @@ def amount_range(low: float, high: float, unit: str, words: Words) -> str:
 
 def amount(value: float, unit: str, like: float = 0) -> str:
     """For a table: `1.145 s`, `97.5 %`, `34.76 messages`."""
-    said = amount_of(value, unit, Words(ENGLISH), 4, like=like).replace(_NO_BREAK, " ").replace("\N{MINUS SIGN}", "-")
+    said = (
+        amount_of(value, unit, Localizer(ENGLISH), 4, like=like).replace(_NO_BREAK, " ").replace("\N{MINUS SIGN}", "-")
+    )
     if unit in {"us", "bytes", "share", "count"}:
         return {"us": "0 s", "bytes": "0 B"}.get(unit, said) if said == "0" else said
     return "1 entry" if (said, unit) == ("1", "entries") else f"{said} {unit}"

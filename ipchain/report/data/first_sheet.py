@@ -12,7 +12,7 @@ from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.report.captions import caption_fault, caption_step
 from ipchain.report.data.localized import authors_text
 from ipchain.scenario.completing.questions import questions_of
-from ipchain.sentences.clauses import as_sentence, joined
+from ipchain.sentences.clauses import as_sentence, join_clauses
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.sentence import Section, Sentence
 
@@ -68,7 +68,9 @@ def gather_first_sheet(run: RunFacts, answer: Answer | None) -> FirstSheet:
 def _setting(run: RunFacts, *, is_model_said: bool) -> Sentence:
     say, scenario = Section("first-sheet"), run.scenario
     if scenario.ledgers:
-        return joined(say("ledger", name=one.name, offices=run.names.offices(one.offices)) for one in scenario.ledgers)
+        return join_clauses(
+            say("ledger", name=one.name, offices=run.names.offices(one.offices)) for one in scenario.ledgers
+        )
     shared = say("one-ledger", count=len(scenario.offices))
     return shared if is_model_said else say("under", what=shared, model=scenario.consensus.name)
 

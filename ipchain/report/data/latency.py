@@ -10,7 +10,7 @@ from typing import Final, Literal
 from msgspec import Struct
 
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.metrics.metric import P99_NEEDS, Cut, Sample, chosen
+from ipchain.metrics.metric import P99_NEEDS, Sample, SampleFilter, chosen
 from ipchain.metrics.requests import TAKES_EFFECT, Request, Requests, time_to_final
 from ipchain.names import Micros
 from ipchain.report.data.series import Band, bands_of, spread_out, windows_during, windows_outside
@@ -99,13 +99,13 @@ def _spreads(requests: Requests, bands: Sequence[Band], since: Micros, end: Micr
             if request.decided is None:
                 unfinished.append(sample)
     whole = ((since, end + 1),)
-    cuts: list[tuple[Group, str, Cut]] = [("all", "", Cut(whole, end))]
+    cuts: list[tuple[Group, str, SampleFilter]] = [("all", "", SampleFilter(whole, end))]
     if bands:
-        cuts.append(("outside-faults", "", Cut(windows_outside(bands, since, end), end, whole=True)))
-        cuts.append(("during-faults", "", Cut(windows_during(bands, since, end), end)))
+        cuts.append(("outside-faults", "", SampleFilter(windows_outside(bands, since, end), end, whole=True)))
+        cuts.append(("during-faults", "", SampleFilter(windows_during(bands, since, end), end)))
     verbs = sorted({sample.verb for sample in samples})
-    cuts += [("verb", verb, Cut(whole, end, verb=verb)) for verb in verbs]
-    cuts += [("office", office, Cut(whole, end, office=office)) for office in requests.offices]
+    cuts += [("verb", verb, SampleFilter(whole, end, verb=verb)) for verb in verbs]
+    cuts += [("office", office, SampleFilter(whole, end, office=office)) for office in requests.offices]
     return tuple(_spread(group, name, chosen(samples, cut), len(chosen(unfinished, cut))) for group, name, cut in cuts)
 
 

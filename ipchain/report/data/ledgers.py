@@ -29,7 +29,7 @@ from ipchain.scenario.parts import ledger_promise, offices_abroad
 from ipchain.scenario.sections.faults import Fault, KeyFault, RelayFault
 from ipchain.scenario.sections.steps import Assign, License, Propose, Recognise, Register, Step, Vote
 from ipchain.sentences.catalogue import Language
-from ipchain.sentences.clauses import plain, reason, say
+from ipchain.sentences.clauses import answer_clause, make_literal_clause, reason
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.sentence import Sentence
 from ipchain.sentences.visible_text import json_visible
@@ -201,18 +201,18 @@ def with_first_sheet(data: LedgersData, run: RunFacts) -> LedgersData:
 def _became(run: RunFacts, line: StepLine) -> LocalizedText:
     """A refusal has its reason in words here; the terminal shows only the code."""
     code = run.results[line.step].reason
-    return say("link-line-why", became=line.became, reason=reason(code)).stored() if code else line.became
+    return answer_clause("link-line-why", became=line.became, reason=reason(code)).stored() if code else line.became
 
 
 def _word(fault: Fault, offices: int) -> Sentence:
     if isinstance(fault.what, RelayFault):
-        return say(f"mark-relay-{fault.what.how}")
+        return answer_clause(f"mark-relay-{fault.what.how}")
     if isinstance(fault.what, KeyFault):
-        return say(f"mark-key-{fault.what.event}")
+        return answer_clause(f"mark-key-{fault.what.event}")
     return (
-        say("mark-crash", count=offices)
+        answer_clause("mark-crash", count=offices)
         if fault.kind == "crash"
-        else say("mark-partition" if fault.kind == "partition" else "mark-fault")
+        else answer_clause("mark-partition" if fault.kind == "partition" else "mark-fault")
     )
 
 
@@ -245,14 +245,16 @@ def _arrows(run: RunFacts, numbers: dict[str, int]) -> Iterator[Arrow]:
         if (one.step not in numbers and not _is_revocation(one)) or one.sent.kind == "holder":
             continue
         receiver = links[one.sent.link].peer_of(one.sender)
-        office = run.names.office(one.sent.to_office) if one.sent.to_office else plain(receiver)
+        office = run.names.office(one.sent.to_office) if one.sent.to_office else make_literal_clause(receiver)
         key = "mark-unanswered" if one.taken_at is None else "mark-refused-by" if one.reason else "mark-entered-by"
         yield Arrow(
             number=numbers.get(one.step, 0),
             sender=one.sender,
             receiver=receiver,
-            label=say("mark-revocation" if _is_revocation(one) else f"mark-packet-{one.sent.kind}").stored(),
-            result=say(_RESULTS.get((one.sent.kind, key, one.reason), key), office=office, code=one.reason).stored(),
+            label=answer_clause("mark-revocation" if _is_revocation(one) else f"mark-packet-{one.sent.kind}").stored(),
+            result=answer_clause(
+                _RESULTS.get((one.sent.kind, key, one.reason), key), office=office, code=one.reason
+            ).stored(),
             is_refused=bool(one.reason),
             sent_us=one.sent_at,
             taken_us=one.taken_at,
@@ -272,11 +274,11 @@ def _marks(run: RunFacts, numbers: dict[str, int], with_arrow: set[int]) -> Iter
             continue
         is_refused = decided.outcome in {"refused", "invalid"}
         label = (
-            say("mark-refused", number=number, what=_short(run, step), code=decided.reason)
+            answer_clause("mark-refused", number=number, what=_short(run, step), code=decided.reason)
             if is_refused
             else _short(run, step)
         )
-        label = say("mark-thief", what=label) if step.by_thief and not is_refused else label
+        label = answer_clause("mark-thief", what=label) if step.by_thief and not is_refused else label
         yield Mark(at_us=at, ledger=_way(run, step)[0], number=number, label=label.stored(), is_refused=is_refused)
 
 
@@ -284,19 +286,19 @@ def _short(run: RunFacts, step: Step) -> Sentence:
     """A step in a few words."""
     act = step.act
     if isinstance(act, Register):
-        return say("mark-filed", right=run.names.right(act.right))
+        return answer_clause("mark-filed", right=run.names.right(act.right))
     if isinstance(act, License):
-        return say("mark-licence", party=run.names.party(act.licensee))
+        return answer_clause("mark-licence", party=run.names.party(act.licensee))
     if isinstance(act, Assign):
-        return say("mark-sale", party=run.names.party(act.assignee))
+        return answer_clause("mark-sale", party=run.names.party(act.assignee))
     if isinstance(act, Propose):
-        return plain(run.names.written(partial(purpose_of, act.content)))
+        return make_literal_clause(run.names.written(partial(purpose_of, act.content)))
     if isinstance(act, Vote) and run.outcome(step.id) != "refused":
         count = sum(choice == "yes" for _, choice in act.ballots)
-        return say("mark-vote", count=count, outcome=run.outcome(step.id))
+        return answer_clause("mark-vote", count=count, outcome=run.outcome(step.id))
     if step.verb == "freeze":
-        return say("mark-freeze", office=run.names.office(getattr(act, "at_office", "")))
-    return say("mark-verb", verb=step.verb)
+        return answer_clause("mark-freeze", office=run.names.office(getattr(act, "at_office", "")))
+    return answer_clause("mark-verb", verb=step.verb)
 
 
 def _proofs_not_believed(run: RunFacts) -> Iterator[Mark]:
@@ -312,7 +314,7 @@ def _proofs_not_believed(run: RunFacts) -> Iterator[Mark]:
             at_us=moments[0],
             ledger=ledger,
             number=0,
-            label=say("mark-forged", count=len(moments)).stored(),
+            label=answer_clause("mark-forged", count=len(moments)).stored(),
             is_refused=True,
             peer=peer,
         )
@@ -321,13 +323,15 @@ def _proofs_not_believed(run: RunFacts) -> Iterator[Mark]:
 def _turns(run: RunFacts) -> Iterator[Mark]:
     """A mark where a lie was entered, where a link stopped, and where a title was taken back without an answer."""
     for at, ledger, _ in lies_entered(run):
-        yield Mark(at_us=at, ledger=ledger, number=0, label=say("mark-false-list").stored(), is_refused=True)
+        yield Mark(at_us=at, ledger=ledger, number=0, label=answer_clause("mark-false-list").stored(), is_refused=True)
     for at, event in run.events(OnLedger):
         seen = event.seen
         if type(seen) is ProofRefused and seen.reason == "two-stories":
-            yield Mark(at_us=at, ledger=event.ledger, number=0, label=say("mark-stopped").stored(), is_refused=True)
+            yield Mark(
+                at_us=at, ledger=event.ledger, number=0, label=answer_clause("mark-stopped").stored(), is_refused=True
+            )
         elif type(seen) is PacketSettled and seen.reason and not seen.signers:
-            label = say("mark-lapsed", code=seen.reason)
+            label = answer_clause("mark-lapsed", code=seen.reason)
             yield Mark(at_us=at, ledger=event.ledger, number=0, label=label.stored(), is_refused=True)
 
 

@@ -32,7 +32,7 @@ from ipchain.report.data.story import Story, gather_story
 from ipchain.report.data.throughput import Throughput, gather_throughput
 from ipchain.report.provenance import reproduce_run
 from ipchain.report.summary import Summary, made_from, summarise
-from ipchain.scenario.describing.writer import resolved
+from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario_driver.gc_pause import gc_paused
 from ipchain.sentences.catalogue import Language, or_english
 
@@ -105,7 +105,7 @@ def collect_run_data(
     `language` is the page's language. The default is the scenario's, or English if that has no language file.
     """
     run = run or RunFacts(result)
-    summary = summary or summarise(result, made_from(result, resolved(result.scenario).encode()), None, run)
+    summary = summary or summarise(result, made_from(result, dump_resolved_yaml(result.scenario).encode()), None, run)
     story = gather_story(run, summary)
     governance, power, interop = gather_governance(run), gather_power(run), gather_interop(result)
     seen = Seen(run, power, governance, interop.round_trip, interop.well_formed, interop.deadline)

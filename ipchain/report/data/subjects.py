@@ -159,7 +159,11 @@ class Subjects:
         found = {}
         for office, owners in title["in_law"].items() if isinstance(title, dict) else ():
             if isinstance(title, dict) and owners not in (title["record"], "contested"):
-                who = clauses.ask(owners) if isinstance(owners, str) else clauses.listed(map(run.names.party, owners))
+                who = (
+                    clauses.question_clause(owners)
+                    if isinstance(owners, str)
+                    else clauses.join_with_and(map(run.names.party, owners))
+                )
                 found[office] = OfficeAnswer(
                     say("in-law", owners=who).stored(), owner_is_unverified(run, office, right)
                 )
@@ -257,7 +261,7 @@ class Subjects:
         if motion.decided is not None and motion.decided_us is not None:
             outcome = motion.decided.outcome
             changes.append((ledger.when(motion.decided_us), _OF_MOTIONS[outcome], Section("story")(outcome).stored()))
-        votes = {office: clauses.plain(str(Count(count))) for office, count in motion.opened.entitled}
+        votes = {office: clauses.make_literal_clause(str(Count(count))) for office, count in motion.opened.entitled}
         alone = self._value().get("alone") if self._question.kind == "power" else None
         for office in alone if isinstance(alone, list) else ():
             votes[office] = say("blocks-alone", votes=votes.get(office, "0"))
@@ -272,7 +276,7 @@ class Subjects:
                     longest.get(one.office, (0, False)), (run.waited(one), one.decided_us is None)
                 )
         found = {
-            office: say("wait-at-least" if is_open else "wait", time=clauses.rounded(waited))
+            office: say("wait-at-least" if is_open else "wait", time=clauses.round_duration(waited))
             for office, (waited, is_open) in longest.items()
         }
         return Asking(column=say("longest-wait").stored() if found else None, answers=_plain(found))

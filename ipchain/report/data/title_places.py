@@ -9,7 +9,7 @@ from ipchain.checkers.entries import TAKES_EFFECT
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.names import Micros
 from ipchain.rights.acts import kind_of
-from ipchain.sentences.clauses import listed, plain, say
+from ipchain.sentences.clauses import answer_clause, join_with_and, make_literal_clause
 from ipchain.sentences.sentence import Sentence
 from ipchain.trace import EntryExecuted, OnLedger, PacketSent, PacketSettled, PacketTaken
 
@@ -41,11 +41,15 @@ class _Title(Struct):
     def place(self, at: Micros) -> Place:
         ledgers = tuple(self.ledgers)
         if len(ledgers) + len(self.packets) > 1:
-            places = (*map(plain, ledgers), *(say("mark-on-its-way") for _ in self.packets))
-            return at, "doubled", ledgers, say("mark-two-titles", places=listed(places))
+            places = (*map(make_literal_clause, ledgers), *(answer_clause("mark-on-its-way") for _ in self.packets))
+            return at, "doubled", ledgers, answer_clause("mark-two-titles", places=join_with_and(places))
         if ledgers:
-            return at, "title", ledgers, say("mark-title", ledger=ledgers[0], owners=self.owners)
-        return (at, "on-its-way", (), say("mark-on-its-way")) if self.packets else (at, "doubled", (), say("mark-lost"))
+            return at, "title", ledgers, answer_clause("mark-title", ledger=ledgers[0], owners=self.owners)
+        return (
+            (at, "on-its-way", (), answer_clause("mark-on-its-way"))
+            if self.packets
+            else (at, "doubled", (), answer_clause("mark-lost"))
+        )
 
 
 def title_places(run: RunFacts) -> Iterator[tuple[str, list[Place]]]:
@@ -55,7 +59,7 @@ def title_places(run: RunFacts) -> Iterator[tuple[str, list[Place]]]:
     for at, event in run.events(OnLedger):
         seen = event.seen
         if type(seen) is EntryExecuted and kind_of(seen.verb).moves_title and seen.outcome in TAKES_EFFECT:
-            owners = listed(run.names.party(party) for party, _, _ in seen.owners)
+            owners = join_with_and(run.names.party(party) for party, _, _ in seen.owners)
             titles.setdefault(seen.right, _Title(owners, [event.ledger])).owners = owners
         elif (
             isinstance(seen, PacketSent | PacketTaken | PacketSettled) and seen.kind == "title" and seen.right in titles

@@ -36,7 +36,7 @@ class Code(Struct, frozen=True):
     style: str = ""
 
 
-class Own(Struct, frozen=True):
+class AuthorText(Struct, frozen=True):
     """Text of the scenario's author. It is never translated, and its writing direction cannot affect ours."""
 
     text: str
@@ -150,7 +150,7 @@ class Bar(Struct, frozen=True):
     runs: Sequence[float] = ()
 
 
-class Result(Struct, frozen=True):
+class GridCell(Struct, frozen=True):
     """What a candidate did in one respect. `ok` adds a tick or a cross; `link` is a file beside the page."""
 
     text: str
@@ -163,7 +163,7 @@ class GridRow(Struct, frozen=True):
     """A candidate, with one result for each column."""
 
     name: str
-    results: Sequence[Result]
+    results: Sequence[GridCell]
     remark: str = ""
     is_chosen: bool = False
 
@@ -226,7 +226,7 @@ Block = (
 )  # fmt: skip
 """`Markup` is HTML that only the page's script uses, such as buttons."""
 
-Inline = str | LocalizedText | Span | Strong | Code | Own | Verbatim | Marked | Data | Link | SectionLink
+Inline = str | LocalizedText | Span | Strong | Code | AuthorText | Verbatim | Marked | Data | Link | SectionLink
 Content = Inline | Block | tuple["Content", ...] | None
 """The items of a tuple follow each other without a space."""
 
@@ -236,6 +236,6 @@ def badge(tone: str, word: Content) -> Span:
     return Span(word, f"badge tone-{tone}")
 
 
-def noted(text: Content, *lines: Content) -> Content:
+def add_notes(text: Content, *lines: Content) -> Content:
     """A text with smaller lines below it. Empty lines are left out."""
     return text, *((" ", Span(line, "aside")) for line in lines if line)

@@ -15,7 +15,7 @@ from ipchain.report.document import blocks
 from ipchain.report.document.blocks import Content, Details, Heading, Paragraph, Table
 from ipchain.sentences.catalogue import Language, template
 from ipchain.sentences.localized import LocalizedText
-from ipchain.sentences.visible_text import visible_text
+from ipchain.sentences.visible_text import escape_controls
 
 _SOURCE: Final = re.compile(r"(?<=《)(?=[^《》<>]*[A-Za-z]{2})[^《》<>]*(?=》(?![^<]*>))")
 """The untranslated title of a source in a Chinese sentence, outside any tag."""
@@ -46,11 +46,11 @@ class Html(Struct, frozen=True):
             case blocks.Span(text, style):
                 return _element("span", self._draw(text), style)
             case LocalizedText(own=True) if it.in_language(self.language) == it.en:
-                return self._draw(blocks.Own(it.en))
+                return self._draw(blocks.AuthorText(it.en))
             case LocalizedText():
                 text = _escaped(it.in_language(self.language))
                 return text if it.is_in(self.language) else _element("span", text, lang="en")
-            case blocks.Own(text):
+            case blocks.AuthorText(text):
                 language = "" if self.authors_language == self.language else self.authors_language
                 return _element("bdi", _escaped(" ".join(text.split())), "own", lang=language)
             case blocks.Marked(text) | blocks.Finding(text):
@@ -192,4 +192,4 @@ def _element(tag: str, html: str, style: str = "", /, **attributes: str | bool) 
 
 
 def _escaped(text: str) -> str:
-    return str(text if isinstance(text, Markup) else escape(visible_text(text)))
+    return str(text if isinstance(text, Markup) else escape(escape_controls(text)))

@@ -5,7 +5,7 @@ from collections.abc import Iterable, Sequence
 from ipchain.errors import InvariantViolation
 from ipchain.report.document import blocks
 from ipchain.report.document.blocks import Block, Content
-from ipchain.sentences.visible_text import markdown, visible_text
+from ipchain.sentences.visible_text import escape_controls, markdown
 
 
 def as_markdown(document: Iterable[Block]) -> str:
@@ -19,14 +19,14 @@ def _draw(it: Content) -> str:
             return markdown(it)
         case tuple():
             return "".join(map(_draw, it))
-        case blocks.Own(text):
+        case blocks.AuthorText(text):
             return markdown(" ".join(text.split()))
         case blocks.Verbatim(text):
-            return visible_text(text)
+            return escape_controls(text)
         case blocks.Strong(text):
             return f"**{markdown(text)}**"
         case blocks.Code(text):
-            return f"`{visible_text(text)}`"
+            return f"`{escape_controls(text)}`"
         case blocks.Heading(text, level=level):
             return f"{'#' * level} {_draw(text)}"
         case blocks.Paragraph(text):
@@ -38,7 +38,7 @@ def _draw(it: Content) -> str:
         case blocks.Table(head, rows):
             return "\n".join((_row(head), f"|{'---|' * len(head)}", *map(_row, rows)))
         case blocks.Command(text):
-            return f"```console\n$ {visible_text(text)}\n```"
+            return f"```console\n$ {escape_controls(text)}\n```"
         case blocks.Details(summary, content):
             return f"<details>\n<summary>{_draw(summary)}</summary>\n\n{as_markdown(content)}\n</details>"
     raise InvariantViolation("document.drawn-as-markdown", block=type(it).__name__)

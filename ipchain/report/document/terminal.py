@@ -8,7 +8,7 @@ from unicodedata import east_asian_width
 
 from ipchain.errors import InvariantViolation
 from ipchain.report.document.blocks import Block, Content, Hanging, Paragraph, Span, Table
-from ipchain.sentences.visible_text import visible_text
+from ipchain.sentences.visible_text import escape_controls
 
 Tone = Literal["", "good", "bad", "doubt", "faint", "strong"]
 """The styles that a terminal has."""
@@ -125,7 +125,7 @@ def _pieces(it: Content, tone: str) -> Iterator[Piece]:
     """The texts of one line, safe to print, each with its tone."""
     match it:
         case str():
-            yield visible_text(it), tone
+            yield escape_controls(it), tone
         case tuple():
             for one in it:
                 yield from _pieces(one, tone)

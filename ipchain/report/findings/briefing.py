@@ -7,7 +7,7 @@ from markupsafe import Markup
 from ipchain.report.findings.file import Findings
 from ipchain.report.findings.shown import figure_style, shown
 from ipchain.report.page.frame import rendered
-from ipchain.report.page.words import Words
+from ipchain.report.page.words import Localizer
 from ipchain.sentences.catalogue import Language, language_tag
 from ipchain.version import VERSION
 
@@ -18,7 +18,7 @@ def briefing(language: Language, findings: Findings | None = None) -> bytes:
     style = (files("ipchain.report.findings") / "briefing.css").read_text(encoding="utf-8") + figure_style()
     return rendered(
         "briefing.html.j2",
-        Words(language),
+        Localizer(language),
         language,
         language=language_tag(language),
         told=told,

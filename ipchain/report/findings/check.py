@@ -24,7 +24,7 @@ from ipchain.scenario.completing.questions import questions_of
 from ipchain.scenario.files import shipped_scenarios
 from ipchain.scenario.loader import cells_of, load, question_of
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.sections.comparison import Choice
+from ipchain.scenario.sections.comparison import CellCoordinates
 from ipchain.scenario.sections.questions import Question
 from ipchain.scenario_driver.gc_pause import gc_paused
 from ipchain.sentences.amounts import Amount
@@ -49,7 +49,7 @@ class Checked(Struct, frozen=True, kw_only=True):
 class _Run(NamedTuple):
     name: str
     overrides: tuple[str, ...]
-    cell: Choice
+    cell: CellCoordinates
     seed: int
 
 

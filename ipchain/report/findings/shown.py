@@ -7,7 +7,7 @@ from msgspec import Struct
 
 from ipchain.report.findings.figures import figure_of
 from ipchain.report.findings.file import Finding, Findings, Stream, shipped_findings
-from ipchain.report.page.words import Words
+from ipchain.report.page.words import Localizer
 from ipchain.sentences.catalogue import Language
 
 
@@ -47,7 +47,7 @@ class Shown(Struct, frozen=True, kw_only=True):
 
 def shown(language: Language, findings: Findings | None = None) -> Shown:
     """The shipped findings, or these. Their numbers are their places in the file."""
-    findings, say = findings or shipped_findings(), Words(language).say
+    findings, say = findings or shipped_findings(), Localizer(language).say
     streams = (
         StreamShown(
             id=stream,

@@ -11,7 +11,7 @@ from ipchain.report.live.ticker import ticking
 from ipchain.report.live.view import LiveView
 from ipchain.report.progress import RunDisplay, describe_progress, periodic_lines
 from ipchain.sentences.catalogue import ENGLISH
-from ipchain.sentences.moments import clock
+from ipchain.sentences.moments import format_run_time
 from ipchain.sentences.sentence import Section
 
 say: Final = Section("terminal")
@@ -34,7 +34,7 @@ def show_as_lines(stream: TextIO, name: str, *, max_rows: int = MAX_ROWS) -> Ite
         view.catch_up(is_last=is_last)
 
         rows = view.rows[printed:max_rows]
-        lines = [f"  {clock(row.at_us)}  {row.text.in_language(ENGLISH)}" for row in rows]
+        lines = [f"  {format_run_time(row.at_us)}  {row.text.in_language(ENGLISH)}" for row in rows]
         if printed <= max_rows < len(view.rows):
             lines.append("  " + say("live-rows-end"))
         terminal.draw(map(Paragraph, lines))

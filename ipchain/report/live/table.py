@@ -19,7 +19,7 @@ from ipchain.names import OfficeId
 from ipchain.node.keys.cards import fingerprint
 from ipchain.report.live.offices import LedgerStatus, OfficeStatus, SigningKey
 from ipchain.sentences.sentence import Section
-from ipchain.sentences.visible_text import visible_text
+from ipchain.sentences.visible_text import escape_controls
 
 say: Final = Section("terminal")
 
@@ -126,9 +126,9 @@ def _find_headings(ledgers: Mapping[str, LedgerStatus]) -> dict[str, str]:
 def _format_cells(row: OfficeRow, key_groups: int) -> dict[str, str]:
     status = row.status
     return {
-        "ledger": visible_text(row.ledger),
-        "office": visible_text(row.code),
-        "name": visible_text(status.name),
+        "ledger": escape_controls(row.ledger),
+        "office": escape_controls(row.code),
+        "name": escape_controls(status.name),
         "key": _format_key(status.keys[KeyRole.EVENT], key_groups),
         "consensus key": _format_key(status.keys[KeyRole.CONSENSUS], key_groups),
         "role": row.role.ljust(_ROLE_WIDTH),

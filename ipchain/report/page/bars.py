@@ -14,7 +14,7 @@ from ipchain.report.charts.svg import width_of
 from ipchain.report.charts.time_line import Axis
 from ipchain.report.data.tracks import Change, Subject, Track, When, change_at
 from ipchain.report.page.scenes import Look, Scenes
-from ipchain.sentences.visible_text import visible_text
+from ipchain.sentences.visible_text import escape_controls
 
 _ONE_MOMENT: Final = 2 * SECOND
 """Offices that show the same within this time show it at one moment."""
@@ -188,7 +188,7 @@ def _bar(name: str, looks: Sequence[tuple[When, Look]], scenes: Scenes, axis: Ax
     for (x, since, look), (end, until, _) in zip(starts, [*starts[1:], (100, None, None)], strict=False):
         if look.style != "none":
             width = round(max(0.6, end - x), 2)
-            words = map(visible_text, (look.word, look.short))
+            words = map(escape_controls, (look.word, look.short))
             text = next((word for word in words if width_of(word, 12) <= width * _DESK / 100 - 6), "")
             stretches.append(Stretch(since, until, min(x, 99.4), width, look, text))
     say = scenes.say

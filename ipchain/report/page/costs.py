@@ -4,11 +4,11 @@ from collections.abc import Callable, Iterator
 
 from ipchain.names import HOUR, Micros
 from ipchain.report.data.run import RunData
-from ipchain.report.document.blocks import Block, Content, Finding, Paragraph, noted
-from ipchain.report.page.writer import Writer
+from ipchain.report.document.blocks import Block, Content, Finding, Paragraph, add_notes
+from ipchain.report.page.writer import SectionLocalizer
 
 
-def blocks(run: RunData, say: Writer) -> Iterator[Block]:
+def blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
     """One row for each office; nothing for a run that kept no sizes."""
     paid = run.measured.paid
     if not paid:
@@ -18,7 +18,7 @@ def blocks(run: RunData, say: Writer) -> Iterator[Block]:
         return say.length(length_us) if length_us < HOUR else say.units(f"{say.number(round(length_us / HOUR, 1))} h")
 
     def cell(used: tuple[int, int] | None, write: Callable[[int], str]) -> Content:
-        return say("no-costs") if used is None else noted(write(used[1]), say("in-run", amount=write(used[0])))
+        return say("no-costs") if used is None else add_notes(write(used[1]), say("in-run", amount=write(used[0])))
 
     storage, traffic = max(one.storage[1] for one in paid), max(one.traffic[1] for one in paid)
     yield Finding(say("finding", storage=say.size(storage), traffic=say.size(traffic)))

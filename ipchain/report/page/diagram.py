@@ -12,9 +12,9 @@ from ipchain.diagram.model import ACTS, DOWN, LATE, LOST, READS, REFUSES, SENDS,
 from ipchain.report.charts.marks import SHAPES, class_of
 from ipchain.report.charts.space_time import Arrow, heads, lines
 from ipchain.report.charts.svg import element, shapes, text
-from ipchain.report.document.blocks import Block, Code, Finding, Paragraph, Span, Table, noted
+from ipchain.report.document.blocks import Block, Code, Finding, Paragraph, Span, Table, add_notes
 from ipchain.report.page.frame import PageSection
-from ipchain.report.page.writer import Writer
+from ipchain.report.page.writer import SectionLocalizer
 from ipchain.sentences.catalogue import Language
 
 _GAP: Final = 36
@@ -34,12 +34,12 @@ _MARKS: Final = {
 
 def section(diagram: Diagram | None, language: Language) -> PageSection:
     """The first section for every reader. It is open unless the scenario expects the violation."""
-    say = Writer(language, "diagram")
+    say = SectionLocalizer(language, "diagram")
     blocks = [] if diagram is None else list(_blocks(diagram, say))
     return PageSection("diagram", say("title"), blocks, is_open=not (diagram and diagram.is_expected), on_paper=False)
 
 
-def _blocks(diagram: Diagram, say: Writer) -> Iterator[Block]:
+def _blocks(diagram: Diagram, say: SectionLocalizer) -> Iterator[Block]:
     yield Finding(say.said(diagram.title))
     if diagram.rows:
         yield Paragraph(
@@ -51,7 +51,11 @@ def _blocks(diagram: Diagram, say: Writer) -> Iterator[Block]:
         yield Table(
             (say("head-seconds"), _svg(_GAP * len(diagram.lanes), *names), say("head-what")),
             [
-                (row.time, _lanes(row, diagram, meanings), noted(Code(say.said(row.text)), *map(say.said, row.remarks)))
+                (
+                    row.time,
+                    _lanes(row, diagram, meanings),
+                    add_notes(Code(say.said(row.text)), *map(say.said, row.remarks)),
+                )
                 for row in diagram.rows
             ],
             "diagram-rows",

@@ -25,9 +25,9 @@ from ipchain.report.data.localized import authors_text
 from ipchain.report.document.blocks import Block, Finding, Marked, badge
 from ipchain.report.document.html import Html
 from ipchain.report.page import glossary
-from ipchain.report.page.words import Words
+from ipchain.report.page.words import Localizer
 from ipchain.sentences.catalogue import language_tag
-from ipchain.sentences.visible_text import visible_text
+from ipchain.sentences.visible_text import escape_controls
 from ipchain.version import VERSION
 
 STYLES: Final = ("page/assets/page.css", "charts/style.css")
@@ -70,7 +70,7 @@ class PageSection(Struct, frozen=True):
 
 
 def framed(
-    words: Words,
+    words: Localizer,
     authors_language: str,
     top: Top,
     *,
@@ -127,7 +127,7 @@ def bare(
     return _environment().get_template(template).render(**own, **variables)
 
 
-def rendered(template: str, words: Words, authors_language: str, **variables: object) -> Markup:
+def rendered(template: str, words: Localizer, authors_language: str, **variables: object) -> Markup:
     """One template as HTML. Besides `variables` it gets `words`, `say`, `draw`, `badge`, `own` and `marked`."""
     draw = Html(words.language, authors_language).draw
     text = _environment().get_template(template)
@@ -188,7 +188,7 @@ def _policy(style: str, script: str, forms: str = "'none'") -> str:
 def _style(names: tuple[str, ...], notice: str, origin: str) -> str:
     """These styles, with the notice at the head of every printed sheet and the origin at its foot."""
     head, foot = (
-        "".join(one if one.isascii() and one.isalnum() else f"\\{ord(one):06x}" for one in visible_text(line))
+        "".join(one if one.isascii() and one.isalnum() else f"\\{ord(one):06x}" for one in escape_controls(line))
         for line in (notice, origin)
     )
     return f'{_asset(names)}@page{{@top-left{{content:"{head}"}}@bottom-left{{content:"{foot}"}}}}\n'
@@ -203,7 +203,7 @@ def _asset(names: tuple[str, ...]) -> str:
 def _shown(value: object) -> object:
     """Escape invisible characters in text; pass `Markup` through."""
     if isinstance(value, str) and not isinstance(value, Markup):
-        return visible_text(value)
+        return escape_controls(value)
     return value
 
 

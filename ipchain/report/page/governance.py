@@ -7,6 +7,7 @@ from ipchain.governance.constitution import KINDS
 from ipchain.report.data.governance import Governance, MotionShown, RuleShown, VoterShown
 from ipchain.report.data.run import RunData
 from ipchain.report.document.blocks import (
+    AuthorText,
     Block,
     Bullets,
     Code,
@@ -14,14 +15,13 @@ from ipchain.report.document.blocks import (
     Finding,
     Group,
     Heading,
-    Own,
     Paragraph,
     Span,
     Table,
+    add_notes,
     badge,
-    noted,
 )
-from ipchain.report.page.writer import Writer
+from ipchain.report.page.writer import SectionLocalizer
 from ipchain.scenario.sections.voters import PREFIX
 
 MODELS: Final = ("one-office-one-vote", "weighted", "two-chamber", "lead-office", "rotating-chair")
@@ -33,7 +33,7 @@ _MOST_OF_LOAD: Final = 3
 _TONES: Final = {"adopted": "good", "yes": "good", "rejected": "stop", "no": "stop"}
 
 
-def blocks(run: RunData, say: Writer) -> Iterator[Block]:
+def blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
     """Every run has a constitution; motions are shown where there were any."""
     governance, motions = run.governance, run.governance.motions
     adopted = sum(motion.outcome == "adopted" for motion in motions)
@@ -76,7 +76,7 @@ def blocks(run: RunData, say: Writer) -> Iterator[Block]:
         )
 
 
-def _voters(voters: Sequence[VoterShown], say: Writer) -> Table:
+def _voters(voters: Sequence[VoterShown], say: SectionLocalizer) -> Table:
     def part(count: int, total: int) -> str:
         return say("part-of", count=count, total=total, share=say.share(count / total)) if total else ""
 
@@ -84,13 +84,13 @@ def _voters(voters: Sequence[VoterShown], say: Writer) -> Table:
         "voters",
         say("caption-voters"),
         voters,
-        head_office=lambda one: (say.office(one.office), " ", Own(one.bloc)),
+        head_office=lambda one: (say.office(one.office), " ", AuthorText(one.bloc)),
         head_voted=lambda one: part(one.voted, one.entitled),
         head_losing=lambda one: part(one.lost, one.sided),
     )
 
 
-def _settings(governance: Governance, say: Writer) -> Iterator[Block]:
+def _settings(governance: Governance, say: SectionLocalizer) -> Iterator[Block]:
     for act, count in governance.endorse:
         yield Paragraph(say("endorse", act=act, count=count))
     if clause := governance.emergency:
@@ -101,15 +101,15 @@ def _settings(governance: Governance, say: Writer) -> Iterator[Block]:
             "lost-entries",
             say("caption-lost"),
             governance.lost,
-            head_lost_request=lambda one: Own(one.reference),
-            head_lost_right=lambda one: Own(one.right),
+            head_lost_request=lambda one: AuthorText(one.reference),
+            head_lost_right=lambda one: AuthorText(one.right),
             head_lost_office=lambda one: say.office(one.office),
             head_lost_block=lambda one: str(one.height),
-            head_lost_refounding=lambda one: Own(one.refounding),
+            head_lost_refounding=lambda one: AuthorText(one.refounding),
         )
 
 
-def _votes(governance: Governance, offices: Sequence[str], say: Writer) -> Table:
+def _votes(governance: Governance, offices: Sequence[str], say: SectionLocalizer) -> Table:
     """Two columns for each chamber: the votes, and their share."""
     houses, veto = governance.houses, governance.rules[0].veto if governance.rules else ()
     head, foot = [say("head-office")], [say("total")]
@@ -132,19 +132,19 @@ def _votes(governance: Governance, offices: Sequence[str], say: Writer) -> Table
     )
 
 
-def _kind(decision: str, say: Writer) -> str:
+def _kind(decision: str, say: SectionLocalizer) -> str:
     return say(decision if decision in KINDS else "any-decision")
 
 
-def _quota(rule: RuleShown, say: Writer) -> str:
+def _quota(rule: RuleShown, say: SectionLocalizer) -> str:
     quota = "{}/{}".format(*rule.quota)
     said = say(f"quota-more-of-{rule.quota_of}" if rule.more_than else f"quota-of-{rule.quota_of}", quota=quota)
     return say("quota-present", quota=said, present="{}/{}".format(*rule.present)) if rule.present[0] else said
 
 
-def _motion(motion: MotionShown, number: int, say: Writer) -> Iterator[Block]:
+def _motion(motion: MotionShown, number: int, say: SectionLocalizer) -> Iterator[Block]:
     concerns = _kind(motion.concerns, say) if motion.concerns in {"", *KINDS} else say.office(motion.concerns)
-    yield Heading((_kind(motion.kind, say), " · ", Own(concerns), " ", Code(motion.name)), level=4)
+    yield Heading((_kind(motion.kind, say), " · ", AuthorText(concerns), " ", Code(motion.name)), level=4)
     result = badge(_TONES.get(motion.outcome, "wait"), say(motion.outcome or "undecided"))
     yield Paragraph((result, " ", say.sentences(*_decided(motion, say))))
     opened, closes = say.time(motion.opened_at), say.time(motion.closes_at)
@@ -158,7 +158,7 @@ def _motion(motion: MotionShown, number: int, say: Writer) -> Iterator[Block]:
             say("caption-ballots", name=motion.name),
             motion.ballots,
             head_office=lambda one: say.office(one.voter),
-            head_choice=lambda one: noted(
+            head_choice=lambda one: add_notes(
                 badge(_TONES.get(one.choice, "wait"), say(one.choice or "not-taken")), one.reason_said
             ),
             head_counted=lambda one: one.choice and say.number(entitled.get(one.voter, 0)),
@@ -170,7 +170,7 @@ def _motion(motion: MotionShown, number: int, say: Writer) -> Iterator[Block]:
         yield Paragraph(say("silent", offices=say.offices(silent)), "note")
 
 
-def _decided(motion: MotionShown, say: Writer) -> Iterator[str]:
+def _decided(motion: MotionShown, say: SectionLocalizer) -> Iterator[str]:
     if motion.decided_at is None:
         yield say("told-undecided")
         return

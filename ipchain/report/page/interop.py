@@ -9,14 +9,14 @@ from ipchain.report.data.interop import MOST_OFFICES, InteropShown, KappaShown, 
 from ipchain.report.data.run import RunData
 from ipchain.report.document.blocks import Block, Details, Finding, Heading, Paragraph, Table
 from ipchain.report.page.words import quoted
-from ipchain.report.page.writer import Writer
+from ipchain.report.page.writer import SectionLocalizer
 
 _DEFINED: Final = ("layer", "score", "coverage", "kappa", "loss", "divergence", "staleness", "deadline", "identity")
 _UNITS: Final = {"kappa": "unit-kappa", "staleness": "unit-time"}
 """The units of the defined numbers that are no shares."""
 
 
-def blocks(run: RunData, say: Writer) -> Iterator[Block]:
+def blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
     """Nothing for a run of a version that did not measure interoperability."""
     interop = run.interop
     if interop is None:
@@ -44,7 +44,7 @@ def blocks(run: RunData, say: Writer) -> Iterator[Block]:
     yield from _titled(definitions, say("definitions-say"), is_closed=True)
 
 
-def _finding(interop: InteropShown, say: Writer) -> str:
+def _finding(interop: InteropShown, say: SectionLocalizer) -> str:
     if not interop.handed:
         return say("nothing")
     if interop.weakest is None:
@@ -65,7 +65,7 @@ def _titled(table: Table, finding: str, note: str = "", *, is_closed: bool = Fal
     )
 
 
-def _layers(interop: InteropShown, say: Writer) -> tuple[Block, ...]:
+def _layers(interop: InteropShown, say: SectionLocalizer) -> tuple[Block, ...]:
     table = say.table(
         "interop-layers",
         say("layers"),
@@ -86,7 +86,7 @@ def _layers(interop: InteropShown, say: Writer) -> tuple[Block, ...]:
     return _titled(table, score, messages if sent else say("no-messages"))
 
 
-def _stops(interop: InteropShown, say: Writer) -> tuple[Block, ...]:
+def _stops(interop: InteropShown, say: SectionLocalizer) -> tuple[Block, ...]:
     table = say.table(
         "interop-stops",
         say("stops"),
@@ -98,7 +98,7 @@ def _stops(interop: InteropShown, say: Writer) -> tuple[Block, ...]:
     return _titled(table, say("stops-say"))
 
 
-def _copies(interop: InteropShown, say: Writer) -> tuple[Block, ...]:
+def _copies(interop: InteropShown, say: SectionLocalizer) -> tuple[Block, ...]:
     rights, diverged, bound = interop.rights, interop.diverged, say.length(interop.bound_us)
     if not rights:
         finding = say("no-rights")
@@ -113,7 +113,7 @@ def _copies(interop: InteropShown, say: Writer) -> tuple[Block, ...]:
     return _titled(Table((say("reader"), say("age")), rows, "interop-copies", say("copies")), finding, say("age-note"))
 
 
-def _deadlines(interop: InteropShown, say: Writer) -> tuple[Block, ...]:
+def _deadlines(interop: InteropShown, say: SectionLocalizer) -> tuple[Block, ...]:
     table = say.table(
         "interop-deadlines",
         say("deadlines"),
@@ -129,7 +129,7 @@ def _deadlines(interop: InteropShown, say: Writer) -> tuple[Block, ...]:
     return _titled(table, finding, say("deadline-note"))
 
 
-def _records(interop: InteropShown, say: Writer) -> tuple[Block, ...]:
+def _records(interop: InteropShown, say: SectionLocalizer) -> tuple[Block, ...]:
     table = say.table(
         "interop-records",
         say("records"),
@@ -144,14 +144,14 @@ def _records(interop: InteropShown, say: Writer) -> tuple[Block, ...]:
     return _titled(table, finding, say("loss-note"), is_closed=len(table.rows) > MOST_OFFICES)
 
 
-def _losses(say: Writer, *routes: RouteShown | PairShown) -> dict[str, str]:
+def _losses(say: SectionLocalizer, *routes: RouteShown | PairShown) -> dict[str, str]:
     """The shares of the fields that may be lost on these routes, and that certainly are."""
     lost, unsaid = sum(one.lost for one in routes), sum(one.unsaid for one in routes)
     fields = lost + unsaid + sum(one.equal for one in routes)
     return {"loss": _share(lost + unsaid, fields, say), "certain": _share(lost, fields, say)}
 
 
-def _matrices(interop: InteropShown, say: Writer) -> Iterator[Block]:
+def _matrices(interop: InteropShown, say: SectionLocalizer) -> Iterator[Block]:
     offices, pairs = interop.offices[:MOST_OFFICES], {(one.sender, one.receiver): one for one in interop.pairs}
 
     def matrix(name: str, title: str, finding: str, note: str, cell: Callable[[PairShown], str]) -> tuple[Block, ...]:
@@ -183,7 +183,7 @@ def _matrices(interop: InteropShown, say: Writer) -> Iterator[Block]:
     yield from matrix("loss", say("specimen-loss"), say("specimen-loss-say"), say("loss-note"), lost)
 
 
-def _labels(interop: InteropShown, say: Writer) -> tuple[Block, ...]:
+def _labels(interop: InteropShown, say: SectionLocalizer) -> tuple[Block, ...]:
     table = say.table(
         "interop-labels",
         say("labels"),
@@ -199,5 +199,5 @@ def _labels(interop: InteropShown, say: Writer) -> tuple[Block, ...]:
     return _titled(table, finding, say("labels-note"), is_closed=True)
 
 
-def _share(part: int, whole: int, say: Writer) -> str:
+def _share(part: int, whole: int, say: SectionLocalizer) -> str:
     return say.share(Fraction(part, whole)) if whole else say("not-measured")

@@ -18,8 +18,8 @@ from ipchain.report.document.blocks import (
     Marked,
     Paragraph,
     Span,
+    add_notes,
     badge,
-    noted,
 )
 from ipchain.report.folder import PAGE
 from ipchain.report.link_summary import LinkMeasured
@@ -28,7 +28,7 @@ from ipchain.report.page.frame import PageSection, framed, rendered
 from ipchain.report.page.scenes import Told
 from ipchain.report.page.sections import Reader
 from ipchain.report.page.verdict import answered, story, territorial
-from ipchain.report.page.writer import Writer
+from ipchain.report.page.writer import SectionLocalizer
 from ipchain.sentences.catalogue import Language
 
 _TONES: Final = {"done": "good", "doubt": "wait", "refused": "stop", "open": "wait"}
@@ -36,7 +36,7 @@ _TONES: Final = {"done": "good", "doubt": "wait", "refused": "stop", "open": "wa
 
 def ledgers_page(data: LedgersData, language: Language, reader: Reader = "member", beside: str | None = PAGE) -> bytes:
     """The page in UTF-8. `beside` is the file name of each ledger's own page; None where there are no such files."""
-    say, summary = Writer(language, "ledgers"), data.summary
+    say, summary = SectionLocalizer(language, "ledgers"), data.summary
     answer, origin = summary.answer, summary.made_from
     assert answer is not None
     top = answered(answer, data.first_sheet, summary.title, origin.scenario, say, territorial(summary.note, say))
@@ -51,9 +51,11 @@ def ledgers_page(data: LedgersData, language: Language, reader: Reader = "member
     first = story(top, data.first_sheet, say, data.authors_language)
     if data.picture and data.named and data.story:
         first = picture.drawn(Told(data.picture, data.named, data.story, answer), language) + first
-    fits = follows.blocks(summary.fits, Writer(language, "follows"))
-    identities = registry.blocks(summary.registry, [lane.name for lane in data.lanes], Writer(language, "registry"))
-    checks = must_hold.blocks(data.must_hold, Writer(language, "must-hold"))
+    fits = follows.blocks(summary.fits, SectionLocalizer(language, "follows"))
+    identities = registry.blocks(
+        summary.registry, [lane.name for lane in data.lanes], SectionLocalizer(language, "registry")
+    )
+    checks = must_hold.blocks(data.must_hold, SectionLocalizer(language, "must-hold"))
     sections = (
         diagram.section(data.diagram, language),
         PageSection("steps", say("steps"), _steps(data, answer.steps, say), is_open=reader == "member"),
@@ -79,7 +81,7 @@ def ledgers_page(data: LedgersData, language: Language, reader: Reader = "member
     )
 
 
-def _steps(data: LedgersData, lines: Sequence[StepLine], say: Writer) -> Iterator[Block]:
+def _steps(data: LedgersData, lines: Sequence[StepLine], say: SectionLocalizer) -> Iterator[Block]:
     if not lines:
         return
     yield Finding(say("steps-finding", count=len(lines), refused=sum(line.tone == "refused" for line in lines)))
@@ -95,11 +97,11 @@ def _steps(data: LedgersData, lines: Sequence[StepLine], say: Writer) -> Iterato
     )
 
 
-def _direction(say: Writer, sender: str, *receivers: str) -> str:
+def _direction(say: SectionLocalizer, sender: str, *receivers: str) -> str:
     return say("from-to", sender=sender, receiver=say.list(receivers)) if receivers else sender
 
 
-def _links(links: Sequence[LinkMeasured], say: Writer) -> Iterator[Block]:
+def _links(links: Sequence[LinkMeasured], say: SectionLocalizer) -> Iterator[Block]:
     if not links:
         return
     unmeasured = say("not-measured")
@@ -114,7 +116,7 @@ def _links(links: Sequence[LinkMeasured], say: Writer) -> Iterator[Block]:
         head_recognised=lambda one: _recognised(one, say) if one.answered else unmeasured,
         head_weakest=lambda one: _layers(one, say) if any(at.reached for at in one.layers) else unmeasured,
         head_time=lambda one: _crossing(one, say) if one.crossing_us else unmeasured,
-        head_trust=lambda one: noted(
+        head_trust=lambda one: add_notes(
             say("to-lie-notaries" if one.proof == "notaries" else "to-lie", count=one.fewest_to_lie),
             say("by-lock") if one.proof == "hash-lock" else "",
             say("to-stop", count=one.fewest_to_stop),
@@ -124,27 +126,29 @@ def _links(links: Sequence[LinkMeasured], say: Writer) -> Iterator[Block]:
     yield Paragraph(say("links-note"), "note")
 
 
-def _recognised(one: LinkMeasured, say: Writer) -> Content:
-    return noted(say("of", count=one.recognised, total=one.answered), say.share(Fraction(one.recognised, one.answered)))
+def _recognised(one: LinkMeasured, say: SectionLocalizer) -> Content:
+    return add_notes(
+        say("of", count=one.recognised, total=one.answered), say.share(Fraction(one.recognised, one.answered))
+    )
 
 
-def _layers(one: LinkMeasured, say: Writer) -> Content:
+def _layers(one: LinkMeasured, say: SectionLocalizer) -> Content:
     weakest = say("none-weak" if one.recognised == one.sent else "no-score")
     reached = (at for at in one.layers if at.reached)
-    return noted(
+    return add_notes(
         weakest if one.weakest_layer is None else say(f"interop.{one.weakest_layer}"),
         *(say("layer", layer=say(f"interop.{at.layer}"), count=at.passed, total=at.reached) for at in reached),
     )
 
 
-def _crossing(one: LinkMeasured, say: Writer) -> Content:
+def _crossing(one: LinkMeasured, say: SectionLocalizer) -> Content:
     stages = (
         say("part", part=say(name.replace(" ", "-")), time=say.length(us)) for name, us in one.crossing_us.items()
     )
-    return noted(say.length(sum(one.crossing_us.values())), *stages)
+    return add_notes(say.length(sum(one.crossing_us.values())), *stages)
 
 
-def _each(data: LedgersData, beside: str | None, say: Writer) -> Iterator[Block]:
+def _each(data: LedgersData, beside: str | None, say: SectionLocalizer) -> Iterator[Block]:
     verdicts = {lane.name: one.verdict for lane, one in zip(data.lanes, data.summary.ledgers, strict=True)}
     yield Finding(say.list(f"{one.name} ({one.model})" for one in data.summary.ledgers))
     yield say.table(
@@ -160,7 +164,7 @@ def _each(data: LedgersData, beside: str | None, say: Writer) -> Iterator[Block]
         yield Paragraph(say("own-pages"), "note")
 
 
-def _again(data: LedgersData, say: Writer) -> Iterator[Block]:
+def _again(data: LedgersData, say: SectionLocalizer) -> Iterator[Block]:
     yield Finding(say("again-finding", seed=str(data.summary.made_from.seed)))
     yield from reproduce.command(data.command, say)
     yield Facts([(say("reproduce.trace"), Code(data.summary.trace_sha256, "hash"))], "rows")

@@ -9,9 +9,20 @@ from msgspec.structs import replace
 
 from ipchain.report.data.legal import ActShown, EffectRow, GroundShown, LegalShown, LifeRow
 from ipchain.report.data.run import RunData
-from ipchain.report.document.blocks import Block, Details, Finding, Heading, Marked, Own, Paragraph, Table, badge, noted
+from ipchain.report.document.blocks import (
+    AuthorText,
+    Block,
+    Details,
+    Finding,
+    Heading,
+    Marked,
+    Paragraph,
+    Table,
+    add_notes,
+    badge,
+)
 from ipchain.report.page.words import quoted
-from ipchain.report.page.writer import Writer
+from ipchain.report.page.writer import SectionLocalizer
 from ipchain.rights.legal_effect import ENDS, FLAWS, standing_of
 from ipchain.rights.legal_profile import Term
 from ipchain.scenario.reading.figures import term_text
@@ -39,7 +50,7 @@ _OF_EXTENSIONS: Final = frozenset({"protected", "not-registered-yet", "office-re
 """Reasons that lie in the office's own answer; on which route it was asked does not matter."""
 
 
-def blocks(run: RunData, say: Writer) -> Iterator[Block]:
+def blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
     """Nothing where no act, no deal, no claim, no conflicting marks and no opposition was seen."""
     legal = run.legal
     if legal is None:
@@ -73,7 +84,7 @@ def blocks(run: RunData, say: Writer) -> Iterator[Block]:
     yield Paragraph(say("not-advice"), "note")
 
 
-def _finding(legal: LegalShown, least: ActShown | None, say: Writer) -> str:
+def _finding(legal: LegalShown, least: ActShown | None, say: SectionLocalizer) -> str:
     if least is not None:
         doubted = sum(row.is_unverified for row in least.rows)
         return say.sentences(
@@ -95,7 +106,7 @@ def _reach(act: ActShown) -> Fraction:
     return Fraction(len(act.has), len(act.rows))
 
 
-def _act(act: ActShown, anchor: str, say: Writer, *, is_open: bool) -> Details:
+def _act(act: ActShown, anchor: str, say: SectionLocalizer, *, is_open: bool) -> Details:
     def offices(answer: str) -> str:
         return say.offices(row.office for row in act.rows if row.has_effect == answer) or say("nowhere")
 
@@ -117,17 +128,17 @@ def _act(act: ActShown, anchor: str, say: Writer, *, is_open: bool) -> Details:
         head_effect=lambda row: (badge(*answer_of(act, row, say)), say.doubt(confidence_of(row))),
         head_since=lambda row: say("no-day") if row.since is None else say.date(row.since),
         head_gap=lambda row: _gap(row, say),
-        head_why=lambda row: noted(
+        head_why=lambda row: add_notes(
             _reason(row, say),
             row.effect and say("class-is", kind=_value(row.effect, say)),
             *_grounds(row, say),
         ),
     )
     facts = Paragraph(say.sentences(*_facts(act, say)), "note")
-    return Details(noted(act.say, covers), (facts, table), "inner on-paper", is_open, summary_id=anchor)
+    return Details(add_notes(act.say, covers), (facts, table), "inner on-paper", is_open, summary_id=anchor)
 
 
-def _facts(act: ActShown, say: Writer) -> Iterator[str]:
+def _facts(act: ActShown, say: SectionLocalizer) -> Iterator[str]:
     office = say.office(act.recorded_at)
     if act.verb == "extend":
         yield say("asked-for", office=office, day=say.date(act.contract_on))
@@ -153,7 +164,7 @@ def confidence_of(row: EffectRow) -> str:
     return next((word for word in ("unverified", "inferred", "secondary") if word in given), "verified")
 
 
-def answer_of(act: ActShown, row: EffectRow, say: Writer) -> tuple[str, str]:
+def answer_of(act: ActShown, row: EffectRow, say: SectionLocalizer) -> tuple[str, str]:
     """The tone and the word for the act's effect at the office. One signed with a stolen key is never shown as safe."""
     if act.contestable and row.has_effect == "yes":
         return "wait", say("legal.contestable-effect")
@@ -163,7 +174,7 @@ def answer_of(act: ActShown, row: EffectRow, say: Writer) -> tuple[str, str]:
     return tone, say(f"legal.{key}")
 
 
-def _gap(row: EffectRow, say: Writer) -> str:
+def _gap(row: EffectRow, say: SectionLocalizer) -> str:
     if row.gap_days is None:
         return say("no-day")
     if row.held_us is None:
@@ -171,7 +182,7 @@ def _gap(row: EffectRow, say: Writer) -> str:
     return say("days-and-time", days=row.gap_days, time=say.length(row.held_us))
 
 
-def _reason(row: EffectRow, say: Writer) -> str:
+def _reason(row: EffectRow, say: SectionLocalizer) -> str:
     facts = dict(row.facts)
     if "term" in facts:
         facts["term"] = _value(facts["term"], say)
@@ -189,14 +200,14 @@ def _reason(row: EffectRow, say: Writer) -> str:
     return say.sentences(say("international-entry-counts") if row.has_effect == "yes" else "", reason)
 
 
-def _grounds(row: EffectRow, say: Writer) -> list[str]:
+def _grounds(row: EffectRow, say: SectionLocalizer) -> list[str]:
     """The facts of the office's file behind an answer. A forged or ended entry needs none."""
     if not row.grounds and row.reason not in {*ENDS, *FLAWS}:
         return [say("no-leaf")]
     return [_ground(ground, say) for ground in row.grounds]
 
 
-def _ground(ground: GroundShown, say: Writer) -> str:
+def _ground(ground: GroundShown, say: SectionLocalizer) -> str:
     key = leaf_key(ground.leaf)
     # "none" is a word of two lists: no opposition here, no effect of an entry elsewhere.
     is_unopposable = key == "leaf-opposition-mode" and ground.value == "none"
@@ -219,7 +230,7 @@ def leaf_key(path: str) -> str:
     return "-".join(("leaf", *(parts[2:] if parts[0] == "registers" else parts[:2])))
 
 
-def _value(value: str, say: Writer) -> str:
+def _value(value: str, say: SectionLocalizer) -> str:
     """A value of an office's file: a word of a list, a length of time, or a number."""
     key = value.replace("_", "-") or "no-class"
     if say.has(key):
@@ -231,7 +242,7 @@ def _value(value: str, say: Writer) -> str:
 # ---- the other tables ---------------------------------------------------------------------------
 
 
-def _deals(legal: LegalShown, say: Writer) -> Iterator[Block]:
+def _deals(legal: LegalShown, say: SectionLocalizer) -> Iterator[Block]:
     def step(name: str, outcome: str, reason: LocalizedText | None) -> str:
         if outcome and reason is not None:
             return say("step-refused", step=name, reason=say.said(reason))
@@ -245,16 +256,16 @@ def _deals(legal: LegalShown, say: Writer) -> Iterator[Block]:
         "legal-deals",
         say("deals"),
         legal.deals,
-        head_deal=lambda deal: Own(deal.deal),
+        head_deal=lambda deal: AuthorText(deal.deal),
         head_ending=lambda deal: badge(ENDING_TONES[deal.ending], say(deal.ending)),
-        head_steps=lambda deal: noted("", *(step(*one) for one in deal.steps)),
+        head_steps=lambda deal: add_notes("", *(step(*one) for one in deal.steps)),
     )
     yield Paragraph(say("deals-note"), "note")
 
 
-def _titled(table: Table, finding: str, note: str, say: Writer) -> Iterator[Block]:
+def _titled(table: Table, finding: str, note: str, say: SectionLocalizer) -> Iterator[Block]:
     """A table of plain texts with its first rows. An author's name leads each row; the note counts those left out."""
-    rows = [(Own(str(name)), *(Marked(str(cell)) for cell in cells)) for name, *cells in table.rows[:MOST_ROWS]]
+    rows = [(AuthorText(str(name)), *(Marked(str(cell)) for cell in cells)) for name, *cells in table.rows[:MOST_ROWS]]
     if more := len(table.rows) - len(rows):
         note = say.sentences(note, say("page.more-left-out", count=more, file="data/dossier.json"))
     yield Heading(table.caption, table.id)
@@ -263,11 +274,11 @@ def _titled(table: Table, finding: str, note: str, say: Writer) -> Iterator[Bloc
     yield Paragraph(note, "note")
 
 
-def _both_stand(legal: LegalShown, say: Writer) -> str:
+def _both_stand(legal: LegalShown, say: SectionLocalizer) -> str:
     return say("both-stand", offices=say.list(sorted({one.office for one in legal.coexisting})))
 
 
-def _coexisting(legal: LegalShown, say: Writer) -> Table:
+def _coexisting(legal: LegalShown, say: SectionLocalizer) -> Table:
     return say.table(
         "legal-coexisting",
         say("coexisting"),
@@ -280,7 +291,7 @@ def _coexisting(legal: LegalShown, say: Writer) -> Table:
     )
 
 
-def _when_opposed(lives: Sequence[LifeRow], say: Writer) -> str:
+def _when_opposed(lives: Sequence[LifeRow], say: SectionLocalizer) -> str:
     pending = say.list(sorted({life.office for life in lives if life.opposed_while == "pending"}))
     protected = say.list(sorted({life.office for life in lives if life.opposed_while == "protected"}))
     return (
@@ -288,7 +299,7 @@ def _when_opposed(lives: Sequence[LifeRow], say: Writer) -> str:
     )
 
 
-def _settled(lives: Sequence[LifeRow], say: Writer) -> Table:
+def _settled(lives: Sequence[LifeRow], say: SectionLocalizer) -> Table:
     def dated(day: date, life: LifeRow) -> str:
         return say("with-doubt", fact=say.date(day)) if life.confidence == "unverified" else say.date(day)
 
@@ -307,7 +318,7 @@ def _settled(lives: Sequence[LifeRow], say: Writer) -> Table:
     )
 
 
-def _opposition(life: LifeRow, say: Writer) -> str:
+def _opposition(life: LifeRow, say: SectionLocalizer) -> str:
     confidence = say(life.confidence)
     if life.mode == "none":
         return say("opposition-none", confidence=confidence)
@@ -315,12 +326,12 @@ def _opposition(life: LifeRow, say: Writer) -> str:
     return say("opposition-pre" if life.mode == "pre" else "opposition-post", window=window, confidence=confidence)
 
 
-def _claims_kept(legal: LegalShown, say: Writer) -> str:
+def _claims_kept(legal: LegalShown, say: SectionLocalizer) -> str:
     kept, of = legal.surviving_claims
     return say("claims-kept", kept=kept, of=of, share=say.share(Fraction(kept, of))) if of else say("no-claim-in-time")
 
 
-def _claims(legal: LegalShown, say: Writer) -> Table:
+def _claims(legal: LegalShown, say: SectionLocalizer) -> Table:
     return say.table(
         "legal-claims",
         say("claims"),
@@ -336,7 +347,7 @@ def _claims(legal: LegalShown, say: Writer) -> Table:
     )
 
 
-def _conflicts_noticed(legal: LegalShown, say: Writer) -> str:
+def _conflicts_noticed(legal: LegalShown, say: SectionLocalizer) -> str:
     true = len(legal.true_conflicts)
     return say.sentences(
         say("conflicts-noticed", noticed=legal.noticed, of=true) if true else say("no-true-conflict"),
@@ -344,7 +355,7 @@ def _conflicts_noticed(legal: LegalShown, say: Writer) -> str:
     )
 
 
-def _conflicts(legal: LegalShown, say: Writer) -> Table:
+def _conflicts(legal: LegalShown, say: SectionLocalizer) -> Table:
     return say.table(
         "legal-conflicts",
         say("conflicts"),

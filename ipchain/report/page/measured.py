@@ -6,9 +6,9 @@ from typing import Final
 
 from ipchain.report.data.measured import Metric
 from ipchain.report.data.run import RunData
-from ipchain.report.document.blocks import Block, Bullets, Code, Content, Facts, Finding, Heading, Paragraph, noted
+from ipchain.report.document.blocks import Block, Bullets, Code, Content, Facts, Finding, Heading, Paragraph, add_notes
 from ipchain.report.page.words import quoted
-from ipchain.report.page.writer import Writer
+from ipchain.report.page.writer import SectionLocalizer
 from ipchain.scenario.sections.metric_words import METRICS, PAID
 
 STATS: Final = ("mean", "median", "p90", "p95", "p99", "min", "max", "total")
@@ -18,7 +18,7 @@ _UNITS: Final = {"us": "time", "entries/s": "per-second"}
 """The units whose key is not their code."""
 
 
-def blocks(run: RunData, say: Writer) -> Iterator[Block]:
+def blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
     """Every metric of the closed list, also those that saw nothing."""
     yield Finding(say("lead"))
     yield Heading(say("facts"))
@@ -38,7 +38,7 @@ def blocks(run: RunData, say: Writer) -> Iterator[Block]:
     yield Bullets((say("limit-one-run"), say("limit-time"), say("limit-network"), say("limit-law"), say("limit-holds")))
 
 
-def _facts(run: RunData, say: Writer) -> Iterator[tuple[str, str]]:
+def _facts(run: RunData, say: SectionLocalizer) -> Iterator[tuple[str, str]]:
     how, head = run.measured, run.head
     assumed = how.assumed
     yield say("fact-seed"), say("one-seed", seed=str(head.seed))
@@ -67,7 +67,7 @@ def _facts(run: RunData, say: Writer) -> Iterator[tuple[str, str]]:
     yield say("fact-paper"), quoted(assumed.paper)
 
 
-def _network(run: RunData, say: Writer) -> Iterator[str]:
+def _network(run: RunData, say: SectionLocalizer) -> Iterator[str]:
     assumed = run.measured.assumed
     if assumed.delay_us is None:
         yield say("delay-geographic")
@@ -88,15 +88,15 @@ def _network(run: RunData, say: Writer) -> Iterator[str]:
         yield say("processing", length=say.length(assumed.processing_us))
 
 
-def _name(metric: Metric, say: Writer) -> Content:
+def _name(metric: Metric, say: SectionLocalizer) -> Content:
     """The name, and below it the unit and the code. A plugin's metric has only its codes."""
     key = f"unit-{_UNITS.get(metric.unit, metric.unit)}"
     unit = say(key) if say.has(key) else metric.unit
     name = say(metric.name) if metric.name in METRICS else metric.name
-    return noted(name, (unit, " · ", Code(metric.name)))
+    return add_notes(name, (unit, " · ", Code(metric.name)))
 
 
-def _figures(metric: Metric, say: Writer) -> Content:
+def _figures(metric: Metric, say: SectionLocalizer) -> Content:
     def name(stat: str) -> str:
         return say("median") if stat == "p50" else say(stat) if stat in STATS else stat
 

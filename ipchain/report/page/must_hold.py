@@ -8,21 +8,21 @@ from markupsafe import Markup
 from ipchain.report.data.localized import authors_text
 from ipchain.report.data.must_hold import MustHold, Shown
 from ipchain.report.document.blocks import (
+    AuthorText,
     Block,
     Bullets,
     Code,
     Content,
     Details,
     Finding,
-    Own,
     Paragraph,
     Span,
     Table,
+    add_notes,
     badge,
-    noted,
 )
 from ipchain.report.page.verdict import anchor, counted
-from ipchain.report.page.writer import Writer
+from ipchain.report.page.writer import SectionLocalizer
 
 _MOST_EVIDENCE: Final = 6
 _LONGEST_FACT: Final = 64
@@ -32,7 +32,7 @@ _FILTER: Final = Markup(
 )
 
 
-def blocks(held: MustHold, say: Writer) -> Iterator[Block]:
+def blocks(held: MustHold, say: SectionLocalizer) -> Iterator[Block]:
     """The expectations in the order of the file. The guarantees follow, closed unless one needs attention."""
     yield Finding(counted(held, say))
     yield Paragraph(say("lead"), "note")
@@ -53,28 +53,30 @@ def blocks(held: MustHold, say: Writer) -> Iterator[Block]:
         yield Details(summary, (table,), "inner on-paper", is_open)
 
 
-def _checks(name: str, caption: str, checks: Sequence[Shown], held: MustHold, say: Writer) -> Table:
+def _checks(name: str, caption: str, checks: Sequence[Shown], held: MustHold, say: SectionLocalizer) -> Table:
     return say.table(
         name,
         caption,
         checks,
         attributes=lambda check: {"id": anchor(held, check), "data-tone": check.verdict},
-        head_check=lambda check: noted(Code(check.id), check.workstream and say(check.workstream)),
-        head_verdict=lambda check: noted(badge(check.verdict, say(check.verdict)), "" if check.needed else say("wish")),
-        head_required=lambda check: noted(check.required, check.why and (say("why"), " ", authors_text(check.why))),
+        head_check=lambda check: add_notes(Code(check.id), check.workstream and say(check.workstream)),
+        head_verdict=lambda check: add_notes(
+            badge(check.verdict, say(check.verdict)), "" if check.needed else say("wish")
+        ),
+        head_required=lambda check: add_notes(check.required, check.why and (say("why"), " ", authors_text(check.why))),
         head_observed=lambda check: check.observed,
         head_evidence=lambda check: tuple(_evidence(check, say)),
     )
 
 
-def _evidence(check: Shown, say: Writer) -> Iterator[Content]:
+def _evidence(check: Shown, say: SectionLocalizer) -> Iterator[Content]:
     if check.line:
         yield Span(say("line", line=check.line), "time"), Span(f" {say('line-of')}", "hidden-words")
     events = [
         (
             Span(say.moment(one.at_us), "time"),
             (" ", Code(str(one.event.get("event", ""))), " "),
-            Span(Own(" · ".join(_facts(one.event))), "hash"),
+            Span(AuthorText(" · ".join(_facts(one.event))), "hash"),
         )
         for one in check.evidence[:_MOST_EVIDENCE]
     ]

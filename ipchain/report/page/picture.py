@@ -22,7 +22,7 @@ from ipchain.report.page.frame import rendered
 from ipchain.report.page.scenes import Caption, Scenes, Told
 from ipchain.report.timeline.conditions import Pair
 from ipchain.sentences.catalogue import Language, language_tag
-from ipchain.sentences.visible_text import visible_text
+from ipchain.sentences.visible_text import escape_controls
 
 STYLES: Final = ("page/assets/picture.css", "page/assets/story.css")
 SCRIPTS: Final = ("page/assets/picture.js", "page/assets/story.js")
@@ -72,7 +72,7 @@ class Drawing(Struct, frozen=True):
         every = (look for still in self.stills for look in (*still.offices, *still.lines))
         looks = {look: place for place, look in enumerate(dict.fromkeys(every))}
         stills = [
-            [one.x, visible_text(one.caption.row), [looks[it] for it in (*one.offices, *one.lines)]]
+            [one.x, escape_controls(one.caption.row), [looks[it] for it in (*one.offices, *one.lines)]]
             for one in self.stills
         ]
         moments = [[*as_numbers(when), x] for when, x in zip(axis.moments, axis.xs, strict=False)]
@@ -146,13 +146,13 @@ def _on_the_map(office: str, scene: Scene, scenes: Scenes) -> tuple[str, str, st
         word = say.list(filter(None, (word * bool(condition), say("requests-wait"))))
     elif not word and office in scene.behind:
         word = say("behind", count=scene.behind[office])
-    return look.style, visible_text(look.sign), fitted(visible_text(word), _LONGEST_LABEL, 12)
+    return look.style, escape_controls(look.sign), fitted(escape_controls(word), _LONGEST_LABEL, 12)
 
 
 def _offices(
     layout: office_map.Layout, stills: Sequence[Still], on_lines: Sequence[XY], scenes: Scenes
 ) -> Iterator[Office]:
-    names = {code: fitted(visible_text(scenes.say.office(code)), _LONGEST_LABEL, 13) for code in layout.points}
+    names = {code: fitted(escape_controls(scenes.say.office(code)), _LONGEST_LABEL, 13) for code in layout.points}
     narrow = {code: width_of(name, 13) for code, name in names.items()}
     wide = {
         code: max(narrow[code], *(width_of(still.offices[place][2], 12) for still in stills))

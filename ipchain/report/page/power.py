@@ -10,13 +10,13 @@ from ipchain.report.charts.share_bar import Portion, share_bar
 from ipchain.report.data.power import Body, Enough, PowerShown, Ratio, Shared, Turn, WeakSpots
 from ipchain.report.data.run import RunData
 from ipchain.report.document.blocks import Block, Bullets, Details, Finding, Heading, Paragraph, Table
-from ipchain.report.page.writer import Writer
+from ipchain.report.page.writer import SectionLocalizer
 
 MOST_LINES: Final = 12
 """Lines of a cut that are named; more are counted."""
 
 
-def blocks(run: RunData, say: Writer) -> Iterator[Block]:
+def blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
     """Nothing for a run of a version that did not measure power."""
     power = run.power
     if power is None:
@@ -36,7 +36,7 @@ def blocks(run: RunData, say: Writer) -> Iterator[Block]:
         yield from _concentration(shared, say)
 
 
-def who_blocks(power: PowerShown, say: Writer) -> str:
+def who_blocks(power: PowerShown, say: SectionLocalizer) -> str:
     """The one sentence on who could have blocked a decision alone."""
     members = power.enough.voters
     if not power.knows_blockers:
@@ -46,7 +46,7 @@ def who_blocks(power: PowerShown, say: Writer) -> str:
     return say("power.blocks-alone", count=len(power.blockers), members=members, offices=say.offices(power.blockers))
 
 
-def _enough(enough: Enough, say: Writer) -> Table:
+def _enough(enough: Enough, say: SectionLocalizer) -> Table:
     def offices(count: int | None, members: int = enough.members) -> str:
         if count is None:
             return say("not-known")
@@ -62,7 +62,7 @@ def _enough(enough: Enough, say: Writer) -> Table:
     return Table((say("what"), say("value"), say("meaning")), rows, "power-enough", say("enough"))
 
 
-def _body(body: Body, number: int, say: Writer) -> Iterator[Block]:
+def _body(body: Body, number: int, say: SectionLocalizer) -> Iterator[Block]:
     """One body that decides: which decisions, who can block alone, and the members with votes and power."""
     kinds = say.list(say.word("decision", kind) for kind in body.decisions)
     title = say("all-decisions") if len(body.decisions) == len(KINDS) else kinds
@@ -102,7 +102,7 @@ def _body(body: Body, number: int, say: Writer) -> Iterator[Block]:
     )
 
 
-def _who_decides(turn: Turn, say: Writer) -> str:
+def _who_decides(turn: Turn, say: SectionLocalizer) -> str:
     if turn.dictator:
         return say("dictator", office=say.office(turn.dictator))
     if turn.alone:
@@ -112,16 +112,16 @@ def _who_decides(turn: Turn, say: Writer) -> str:
     return say("body-nobody", decide=turn.fewest_to_decide, block=turn.fewest_to_block, members=len(turn.members))
 
 
-def _ratio(share: Ratio, say: Writer) -> str:
+def _ratio(share: Ratio, say: SectionLocalizer) -> str:
     rounded = say.share(share.value)
     return f"{share.exact} ({rounded})" if "/" in share.exact else rounded
 
 
-def _sizes(sizes: Sequence[tuple[int, int]], say: Writer) -> str:
+def _sizes(sizes: Sequence[tuple[int, int]], say: SectionLocalizer) -> str:
     return say.list(say("of-size", count=count, size=size) for size, count in sizes) or say("not-known")
 
 
-def _weak(weak: WeakSpots, members: int, say: Writer) -> Iterator[str]:
+def _weak(weak: WeakSpots, members: int, say: SectionLocalizer) -> Iterator[str]:
     yield say("weak-alone", offices=say.offices(weak.alone)) if weak.alone else say("weak-nobody")
     if weak.articulation:
         yield say("weak-articulation", offices=say.offices(weak.articulation))
@@ -138,7 +138,7 @@ def _weak(weak: WeakSpots, members: int, say: Writer) -> Iterator[str]:
         )
 
 
-def _concentration(shared: Shared, say: Writer) -> Iterator[Block]:
+def _concentration(shared: Shared, say: SectionLocalizer) -> Iterator[Block]:
     """How votes, blocks or the time as leader were shared among the offices."""
     written = say.length if shared.what == "leading" else say.number
     parts = [Portion(say.office(office), amount, written(amount)) for office, amount in shared.amounts]

@@ -4,14 +4,14 @@ from collections.abc import Iterator, Sequence
 from fractions import Fraction
 from typing import Final
 
-from ipchain.report.document.blocks import Block, Content, Finding, Heading, Paragraph, Table, noted
-from ipchain.report.page.writer import Writer
+from ipchain.report.document.blocks import Block, Content, Finding, Heading, Paragraph, Table, add_notes
+from ipchain.report.page.writer import SectionLocalizer
 from ipchain.report.registry_summary import KeyRevoked, RegistryMeasured
 
 MOST_HOLDERS_SHOWN: Final = 200
 
 
-def blocks(registry: RegistryMeasured | None, ledgers: Sequence[str], say: Writer) -> Iterator[Block]:
+def blocks(registry: RegistryMeasured | None, ledgers: Sequence[str], say: SectionLocalizer) -> Iterator[Block]:
     """Nothing without a registry."""
     if registry is None:
         return
@@ -19,7 +19,7 @@ def blocks(registry: RegistryMeasured | None, ledgers: Sequence[str], say: Write
     if registry.revocations:
         rows = [
             (
-                noted(one.office, registry.offices[one.office]),
+                add_notes(one.office, registry.offices[one.office]),
                 say.time(one.at_us),
                 *(_ended(one, name, say) for name in ledgers),
             )
@@ -36,23 +36,23 @@ def blocks(registry: RegistryMeasured | None, ledgers: Sequence[str], say: Write
     yield Paragraph(say("note"), "note")
 
 
-def _ended(key: KeyRevoked, ledger: str, say: Writer) -> Content:
+def _ended(key: KeyRevoked, ledger: str, say: SectionLocalizer) -> Content:
     def after(took_us: int | None) -> str:
         return say("still-counts") if took_us is None else say("after", time=say.length(took_us))
 
     entries, proofs = key.entries_after_us, key.proofs_after_us
-    return noted(
+    return add_notes(
         after(entries[ledger]) if ledger in entries else say("never-counted"),
         say("in-proofs", when=after(proofs[ledger])) if ledger in proofs else "",
     )
 
 
-def _holders(registry: RegistryMeasured, ledgers: Sequence[str], say: Writer) -> Iterator[Block]:
+def _holders(registry: RegistryMeasured, ledgers: Sequence[str], say: SectionLocalizer) -> Iterator[Block]:
     def short(identifier: str | None) -> str:
         return (identifier or "").rpartition(":")[2] or say("not-heard")
 
     rows = [
-        (noted(one.name, one.office), one.party, *(short(one.identifiers[name]) for name in ledgers))
+        (add_notes(one.name, one.office), one.party, *(short(one.identifiers[name]) for name in ledgers))
         for one in registry.holders[:MOST_HOLDERS_SHOWN]
     ]
     precision, recall = (

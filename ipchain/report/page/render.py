@@ -10,7 +10,7 @@ from ipchain.report.page import diagram, picture, verdict
 from ipchain.report.page.frame import PageSection, Top, framed, rendered
 from ipchain.report.page.scenes import Told
 from ipchain.report.page.sections import SECTIONS, SECTIONS_FOR, Reader
-from ipchain.report.page.writer import Writer
+from ipchain.report.page.writer import SectionLocalizer
 from ipchain.sentences.catalogue import Language
 
 _OF_THE_LEDGER = frozenset({"story", "legal", "rights"})
@@ -19,9 +19,9 @@ _OF_THE_LEDGER = frozenset({"story", "legal", "rights"})
 
 def page(run: RunData, language: Language, reader: Reader = "member") -> bytes:
     """The page in UTF-8. Every reader gets the same first screen; `SECTIONS_FOR` says what follows."""
-    say, head = Writer(language, "page"), run.head
+    say, head = SectionLocalizer(language, "page"), run.head
     has_diagram = "space-time" in SECTIONS_FOR[reader] and run.messages is not None
-    top = verdict.top(run, Writer(language, "verdict", head))
+    top = verdict.top(run, SectionLocalizer(language, "verdict", head))
     return framed(
         say,
         head.language,
@@ -47,7 +47,7 @@ def _first_screen(run: RunData, top: Top, language: Language) -> Markup:
     drawn = (
         Markup() if run.picture is None else picture.drawn(Told(run.picture, run.head, run.story, run.answer), language)
     )
-    say = Writer(language, "verdict", run.head)
+    say = SectionLocalizer(language, "verdict", run.head)
     told = verdict.story(top, run.first_sheet, say, authors)
     return drawn + told + rendered("verdict.html.j2", say, authors, it=verdict.troubles(run, say))
 
@@ -56,7 +56,7 @@ def _sections(run: RunData, language: Language, reader: Reader) -> Iterator[Page
     is_split = run.answer is not None and run.answer.register == "split"
     yield diagram.section(run.diagram, language)
     for name, start in SECTIONS_FOR[reader].items():
-        say = Writer(language, name, run.head)
+        say = SectionLocalizer(language, name, run.head)
         blocks = list(SECTIONS[name](run, say))
         if blocks and is_split and name in _OF_THE_LEDGER:
             blocks.insert(0, Finding(say("verdict.split")))

@@ -4,10 +4,10 @@ from collections.abc import Iterator
 
 from ipchain.report.data.run import RunData
 from ipchain.report.document.blocks import Block, Code, Command, Facts, Finding, Group, Heading, Paragraph
-from ipchain.report.page.writer import Writer
+from ipchain.report.page.writer import SectionLocalizer
 
 
-def blocks(run: RunData, say: Writer) -> Iterator[Block]:
+def blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
     """A live run is never the same twice, so its trace has no hash here."""
     made, head = run.reproduce, run.head
     hashes = [(say("scenario"), made.scenario_sha256), (say("resolved"), made.resolved_sha256)]
@@ -34,7 +34,7 @@ def blocks(run: RunData, say: Writer) -> Iterator[Block]:
     yield Facts(files, "rows")
 
 
-def command(text: str, say: Writer) -> Iterator[Block]:
+def command(text: str, say: SectionLocalizer) -> Iterator[Block]:
     """The command that repeats the run, under its heading."""
     yield Heading(say("reproduce.command"), "reproduce-command")
     yield Command(text, "reproduce-command")

@@ -8,6 +8,7 @@ from ipchain.report.data.entry import NO_TERM, Details
 from ipchain.report.data.rights import Entered, Life, Waiting
 from ipchain.report.data.run import RunData
 from ipchain.report.document.blocks import (
+    AuthorText,
     Block,
     Bullets,
     Content,
@@ -15,20 +16,19 @@ from ipchain.report.document.blocks import (
     Facts,
     Finding,
     Heading,
-    Own,
     Paragraph,
     Span,
     Table,
+    add_notes,
     badge,
-    noted,
 )
 from ipchain.report.page.story import doubted_steps, outcome_of
 from ipchain.report.page.words import facts_of
-from ipchain.report.page.writer import Writer
+from ipchain.report.page.writer import SectionLocalizer
 from ipchain.sentences.translation import translated_message
 
 
-def blocks(run: RunData, say: Writer) -> Iterator[Block]:
+def blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
     """Nothing if no step names a right."""
     rights, doubted = run.rights, doubted_steps(run.answer)
     if not rights.lives:
@@ -38,8 +38,8 @@ def blocks(run: RunData, say: Writer) -> Iterator[Block]:
         title, anchor = life.words or life.id, f"right-{number}"
         if life.kind:
             title = say("called", kind=say(f"status.kind-{life.kind}"), name=title)
-        yield Heading(Own(title), anchor)
-        yield Facts([(name, Own(value)) for name, value in _facts(life, say)], "facts")
+        yield Heading(AuthorText(title), anchor)
+        yield Facts([(name, AuthorText(value)) for name, value in _facts(life, say)], "facts")
         if life.items:
             yield Bullets(life.items)
         yield _history(life, anchor, title, doubted, say)
@@ -52,7 +52,7 @@ def blocks(run: RunData, say: Writer) -> Iterator[Block]:
         yield Paragraph(say("others", count=rights.others), "note")
 
 
-def _finding(lives: Sequence[Life], left_out: int, say: Writer) -> str:
+def _finding(lives: Sequence[Life], left_out: int, say: SectionLocalizer) -> str:
     """The owners at the end of the first two rights."""
     owned = (
         say("owned", name=life.words or life.id, owners=say.owners(life.owners))
@@ -64,7 +64,7 @@ def _finding(lives: Sequence[Life], left_out: int, say: Writer) -> str:
     return say.sentences(*dict.fromkeys(owned), say("more", count=more) if more else "")
 
 
-def _facts(life: Life, say: Writer) -> Iterator[tuple[str, str]]:
+def _facts(life: Life, say: SectionLocalizer) -> Iterator[tuple[str, str]]:
     yield say("fact-id"), life.id
     if life.classes:
         yield say("fact-classes"), say.list(map(str, life.classes))
@@ -78,7 +78,7 @@ def _facts(life: Life, say: Writer) -> Iterator[tuple[str, str]]:
         yield say("fact-status", status=say.status(state)), offices
 
 
-def _history(life: Life, anchor: str, title: str, doubted: frozenset[str], say: Writer) -> Table:
+def _history(life: Life, anchor: str, title: str, doubted: frozenset[str], say: SectionLocalizer) -> Table:
     """The entries, and between them the requests that left none."""
 
     def order(one: Entered | Waiting) -> tuple[int, ...]:
@@ -97,7 +97,7 @@ def _history(life: Life, anchor: str, title: str, doubted: frozenset[str], say: 
     )
 
 
-def _entry(entry: Entered, doubted: frozenset[str], say: Writer) -> Sequence[Content]:
+def _entry(entry: Entered, doubted: frozenset[str], say: SectionLocalizer) -> Sequence[Content]:
     (key, tone), details = outcome_of(entry.outcome), entry.details
     did = say.sentences(
         action_said(entry.verb, details, say),
@@ -107,24 +107,24 @@ def _entry(entry: Entered, doubted: frozenset[str], say: Writer) -> Sequence[Con
     return (
         _when(say.date(entry.legal_date) if entry.legal_date else "", say.moment(entry.at_us)),
         say.office(entry.office),
-        noted(
+        add_notes(
             say("attempt", did=did) if entry.outcome == "refused" else did,
             details.grounds and (say("grounds"), " ", _grounds(details.grounds, say)),
         ),
-        noted((badge(tone, say(key)), say.doubt("unverified" if entry.step in doubted else "")), entry.reason_said),
+        add_notes((badge(tone, say(key)), say.doubt("unverified" if entry.step in doubted else "")), entry.reason_said),
         say.status(entry.after),
         say("position", height=entry.height, index=entry.index + 1),
         entry.category and Data(f"{entry.standard} {entry.category}"),
     )
 
 
-def _request(one: Waiting, say: Writer) -> Sequence[Content]:
+def _request(one: Waiting, say: SectionLocalizer) -> Sequence[Content]:
     key, tone = outcome_of(one.outcome)
     at = one.due_us if one.decided_us is None else one.decided_us
     # A request without an entry has no facts, so only a sentence that needs none can describe it.
     keys = (name for name in (f"asked-{one.verb}", f"did-{one.verb}") if say.has(name))
     asked = say(next((name for name in keys if not facts_of(f"rights.{name}")), "did-other"))
-    result = noted(badge(tone, say(key)), one.reason_said)
+    result = add_notes(badge(tone, say(key)), one.reason_said)
     return (
         _when("", "" if at is None else say.moment(at)),
         say.office(one.office),
@@ -140,7 +140,7 @@ def _when(day: str, moment: str) -> Content:
     return Span(day, "time"), " ", Span(moment, "time note")
 
 
-def action_said(verb: str, details: Details, say: Writer) -> str:
+def action_said(verb: str, details: Details, say: SectionLocalizer) -> str:
     """An entry as a short sentence. Most verbs need only the key `did-<verb>`, and maybe `did-<verb>-classes`."""
     by, to = say.party(details.by), say.party(details.to)
     match verb:
@@ -178,12 +178,12 @@ def action_said(verb: str, details: Details, say: Writer) -> str:
             return say(key, **{name: facts[name] for name in facts_of(f"rights.{key}")})
 
 
-def _term(details: Details, say: Writer) -> str:
+def _term(details: Details, say: SectionLocalizer) -> str:
     counts = zip(("years", "months", "days"), details.term, strict=True)
     return say.list(say(unit, count=count) for unit, count in counts if count)
 
 
-def _grounds(text: str, say: Writer) -> Content:
+def _grounds(text: str, say: SectionLocalizer) -> Content:
     """The grounds of an entry are its author's, or a message that an office of the run wrote."""
     told = translated_message(text, say.language)
-    return Own(text) if told in {None, text} else told
+    return AuthorText(text) if told in {None, text} else told

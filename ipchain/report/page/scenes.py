@@ -14,7 +14,7 @@ from ipchain.report.data.story import StepShown, Story
 from ipchain.report.data.subjects import Asking, short_day
 from ipchain.report.data.tracks import Change, When, change_at
 from ipchain.report.page.story import doubted_steps, outcome_of
-from ipchain.report.page.writer import Writer
+from ipchain.report.page.writer import SectionLocalizer
 from ipchain.rights.lifecycle import PHASE, Phase, State
 from ipchain.sentences.catalogue import Language
 from ipchain.sentences.localized import LocalizedText
@@ -86,7 +86,7 @@ class Scenes:
         self.picture, self.story, self.first_day = told.picture, told.story, told.head.calendar
         self.subject, self.asking = told.picture.subjects[0], told.picture.asking or Asking()
         self.offices = [place.office for place in told.picture.places]
-        self.say = self._say = Writer(language, "picture", told.head)
+        self.say = self._say = SectionLocalizer(language, "picture", told.head)
         self._doubted = doubted_steps(told.answer)
         self._lines = {line.step: line for line in (told.answer.steps if told.answer else ())}
         owned = (change for track in self.subject.tracks.values() for change in track if change.owners)

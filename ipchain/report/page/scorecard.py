@@ -7,12 +7,12 @@ from typing import Final, get_args
 from ipchain.report.data.run import RunData
 from ipchain.report.data.scorecard import Indicator, Stream
 from ipchain.report.document.blocks import Block, Finding, Heading, Paragraph, SectionLink, Strong
-from ipchain.report.page.writer import Writer
+from ipchain.report.page.writer import SectionLocalizer
 
 STREAMS: Final[tuple[Stream, ...]] = get_args(Stream)
 
 
-def blocks(run: RunData, say: Writer) -> Iterator[Block]:
+def blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
     """No total and no ranking. Nothing for a run of a version that had no scorecard."""
     if not run.scorecard:
         return
@@ -35,12 +35,12 @@ def blocks(run: RunData, say: Writer) -> Iterator[Block]:
         )
 
 
-def name_of(indicator: Indicator, say: Writer) -> str:
+def name_of(indicator: Indicator, say: SectionLocalizer) -> str:
     """What the indicator asks."""
     return say(indicator.id, verb=say.word("verb", indicator.of)) if indicator.of else say(indicator.id)
 
 
-def value_of(indicator: Indicator, say: Writer) -> str:
+def value_of(indicator: Indicator, say: SectionLocalizer) -> str:
     """What the run shows."""
     value = indicator.value
     if value is None:

@@ -31,12 +31,14 @@ from ipchain.report.page import (
     setting,
     story,
 )
-from ipchain.report.page.writer import Writer
+from ipchain.report.page.writer import SectionLocalizer
 
 _Data = TypeVar("_Data")
 
 
-def _charts(data: _Data | None, say: Writer, *charts: Callable[[_Data, Writer], Figure]) -> Iterator[Block]:
+def _charts(
+    data: _Data | None, say: SectionLocalizer, *charts: Callable[[_Data, SectionLocalizer], Figure]
+) -> Iterator[Block]:
     """Charts of the same data. The finding of the first is that of the section."""
     if data is not None:
         figures = [chart(data, say) for chart in charts]
@@ -44,14 +46,14 @@ def _charts(data: _Data | None, say: Writer, *charts: Callable[[_Data, Writer], 
         yield from figures
 
 
-def _space_time(run: RunData, say: Writer) -> Iterator[Block]:
+def _space_time(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
     yield from _charts(run.messages, say, space_time)
     if run.messages is not None:
         script = Markup('<script type="application/json" id="space-time-data">{}</script>')
         yield script.format(space_time_data(run.messages, say))
 
 
-SECTIONS: Final[Mapping[str, Callable[[RunData, Writer], Iterable[Block]]]] = {
+SECTIONS: Final[Mapping[str, Callable[[RunData, SectionLocalizer], Iterable[Block]]]] = {
     "story": story.blocks,
     "legal": legal.blocks,
     "rights": rights.blocks,

@@ -6,10 +6,10 @@ from ipchain.report.data.localized import authors_text
 from ipchain.report.data.run import RunData
 from ipchain.report.document.blocks import Block, Facts, Finding, Paragraph
 from ipchain.report.page.governance import MODELS
-from ipchain.report.page.writer import Writer
+from ipchain.report.page.writer import SectionLocalizer
 
 
-def blocks(run: RunData, say: Writer) -> Iterator[Block]:
+def blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
     """Every run has this section."""
     head = run.head
     time = say.length(head.ended_at_us)
@@ -23,7 +23,7 @@ def transport_key(transport: str) -> str:
     return "page.simulated-short" if transport == "simulated" else f"page.live-{transport}"
 
 
-def _facts(run: RunData, say: Writer) -> Iterator[tuple[str, str]]:
+def _facts(run: RunData, say: SectionLocalizer) -> Iterator[tuple[str, str]]:
     head, live, model = run.head, run.head.live, run.governance.model
     yield say("page.fact-scenario"), head.scenario
     yield say("page.fact-seed"), str(head.seed)

@@ -15,7 +15,7 @@ from ipchain.report.charts.stand_alone import stand_alone
 from ipchain.report.document.blocks import Block, Bullets, Content, Figure, Grid, Group, Heading, Link, Paragraph
 from ipchain.report.document.html import Html
 from ipchain.report.page.frame import PageSection, Top, framed
-from ipchain.report.page.words import Words
+from ipchain.report.page.words import Localizer
 from ipchain.sentences.catalogue import Language
 from ipchain.version import VERSION
 
@@ -37,7 +37,7 @@ class Sheet(Struct, frozen=True, kw_only=True):
 
 def sheet_page(sheet: Sheet, language: Language, authors_language: str) -> bytes:
     """The page in UTF-8: the same bytes for the same sheet."""
-    words = Words(language)
+    words = Localizer(language)
     first: list[Block] = []
     for table, (name, file) in zip(sheet.tables, sheet_figures(sheet, language), strict=True):
         save = Link(words.say("page.save"), f"data:image/svg+xml;base64,{b64encode(file).decode()}", name)
@@ -62,14 +62,14 @@ def sheet_page(sheet: Sheet, language: Language, authors_language: str) -> bytes
 
 def sheet_figures(sheet: Sheet, language: Language) -> Iterator[tuple[str, bytes]]:
     """Each table and plot above the folds as an SVG file, with its name."""
-    notice = sheet.top.banner or Words(language).say("page.simulated")
+    notice = sheet.top.banner or Localizer(language).say("page.simulated")
     for table in sheet.tables:
         drawing = grid_drawing(table) if isinstance(table, Grid) else table.svg
         notes = [note for note in (table.note, notice, sheet.sheet_head) if note]
         yield f"{table.id}.svg", stand_alone(drawing, table.title, notes)
 
 
-def _narrow(grid: Grid, words: Words) -> Iterator[Grid]:
+def _narrow(grid: Grid, words: Localizer) -> Iterator[Grid]:
     """The grid, in equal parts if it has too many columns for paper. The last part has the note."""
     count = len(grid.head)
     parts = max(1, -(-count // _MOST_COLUMNS))

@@ -9,9 +9,9 @@ from ipchain.names import Micros
 from ipchain.report.data.localized import authors_text
 from ipchain.report.data.run import RunData
 from ipchain.report.data.story import Background, StepShown, Story
-from ipchain.report.document.blocks import Block, Content, Finding, Paragraph, Span, Table, badge, noted
-from ipchain.report.page.words import Words
-from ipchain.report.page.writer import Writer
+from ipchain.report.document.blocks import Block, Content, Finding, Paragraph, Span, Table, add_notes, badge
+from ipchain.report.page.words import Localizer
+from ipchain.report.page.writer import SectionLocalizer
 from ipchain.sentences.catalogue import ENGLISH
 
 MOST_CAPTIONS: Final = 240
@@ -36,7 +36,7 @@ ANSWERS: Final = {
 """The keys for an office's answer to an extension, a disclosure or a ballot. Other answers are refusal codes."""
 
 
-def blocks(run: RunData, say: Writer) -> Iterator[Block]:
+def blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
     """Nothing without steps, faults and load."""
     rows = [cells for _, cells in sorted(_rows(run, say), key=lambda row: row[0])]
     if not rows and not run.story.background:
@@ -58,12 +58,12 @@ def outcome_of(outcome: str) -> tuple[str, str]:
 
 def doubted_steps(answer: Answer | None) -> frozenset[str]:
     """The steps whose refusal the answer marks as resting on an unverified rule."""
-    mark = Words(ENGLISH).say("legal.with-doubt", fact="")
+    mark = Localizer(ENGLISH).say("legal.with-doubt", fact="")
     lines = () if answer is None else answer.steps
     return frozenset(line.step for line in lines if line.tone == "refused" and mark in line.became.en)
 
 
-def _finding(story: Story, say: Writer) -> str:
+def _finding(story: Story, say: SectionLocalizer) -> str:
     tones = [outcome_of(step.outcome)[1] for step in story.steps if step.verb != "jump"]
     load = sum(one.requests for one in story.background)
     is_mixed = any(one.acts for one in story.background)
@@ -75,7 +75,7 @@ def _finding(story: Story, say: Writer) -> str:
     ) or say("no-requests")
 
 
-def _background(load: Background, say: Writer) -> str:
+def _background(load: Background, say: SectionLocalizer) -> str:
     offices = say.offices(load.offices)
     if not load.acts:
         return say("background", id=load.id, requests=load.requests, offices=offices)
@@ -86,7 +86,7 @@ def _background(load: Background, say: Writer) -> str:
     return say("background-acts", id=load.id, requests=load.requests, offices=offices, acts=acts)
 
 
-def _rows(run: RunData, say: Writer) -> Iterator[tuple[Micros, Sequence[Content]]]:
+def _rows(run: RunData, say: SectionLocalizer) -> Iterator[tuple[Micros, Sequence[Content]]]:
     """The cells of each row, with the moment that orders it."""
     lines, doubted = {line.step: line for line in (run.answer.steps if run.answer else ())}, doubted_steps(run.answer)
     is_calendar = any(step.outcome == "jumped" for step in run.story.steps)
@@ -94,7 +94,7 @@ def _rows(run: RunData, say: Writer) -> Iterator[tuple[Micros, Sequence[Content]
         line = lines.get(step.id)
         at, time = (run.head.ended_at_us, "") if step.due_us is None else (step.due_us, say.time(step.due_us))
         when = Span(say.said(line.when) if line and is_calendar else time, "time")
-        what = noted(step.say, step.why and (say("why"), " ", authors_text(step.why)))
+        what = add_notes(step.say, step.why and (say("why"), " ", authors_text(step.why)))
         yield at, (when, what, say.office(step.office), _result(step, line, say, is_doubted=step.id in doubted))
     for fault in run.story.faults:
         if (began := fault.began_us) is not None:
@@ -103,17 +103,17 @@ def _rows(run: RunData, say: Writer) -> Iterator[tuple[Micros, Sequence[Content]
                 if fault.ended_us is None
                 else say("fault-lasts", length=say.length(fault.ended_us - began))
             )
-            result = noted(badge("fault", lasts), None if fault.lies is None else say("lies", count=fault.lies))
+            result = add_notes(badge("fault", lasts), None if fault.lies is None else say("lies", count=fault.lies))
             yield began, (Span(say.time(began), "time"), fault.say, say.offices(fault.offices), result)
     for key in run.story.keys:
         ended = badge("wait", say("key-contested")) if key.contested else badge("good", say("key-ended"))
         yield (
             key.at_us,
-            (Span(say.time(key.at_us), "time"), key.say, say.office(key.office), noted(ended, *key.contested)),
+            (Span(say.time(key.at_us), "time"), key.say, say.office(key.office), add_notes(ended, *key.contested)),
         )
 
 
-def _result(step: StepShown, line: StepLine | None, say: Writer, *, is_doubted: bool) -> Content:
+def _result(step: StepShown, line: StepLine | None, say: SectionLocalizer, *, is_doubted: bool) -> Content:
     """The outcome, and below it the reason, the answer's remark, and what single offices answered."""
     key, tone = outcome_of(step.outcome)
     result = say(key)
@@ -124,7 +124,7 @@ def _result(step: StepShown, line: StepLine | None, say: Writer, *, is_doubted: 
     by_answer: dict[str, list[str]] = {}
     for office, answer in step.by_office:
         by_answer.setdefault(say(ANSWERS.get(answer, "ballot-refused")), []).append(office)
-    return noted(
+    return add_notes(
         (badge(tone, result), say.doubt("unverified" if is_doubted else "")),
         step.reason_said,
         *(map(say.said, line.rules) if line and line.tone == "refused" else ()),

@@ -21,8 +21,8 @@ from ipchain.report.data.run import RunData
 from ipchain.report.data.tracks import AT_ONCE
 from ipchain.report.page.frame import AskedShown, Top, rendered
 from ipchain.report.page.power import who_blocks
-from ipchain.report.page.words import Words
-from ipchain.report.page.writer import Writer
+from ipchain.report.page.words import Localizer
+from ipchain.report.page.writer import SectionLocalizer
 from ipchain.report.summary import TERRITORIAL, CheckWord, shows_a_break
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.translation import translated
@@ -51,7 +51,7 @@ class Troubles(Struct, frozen=True):
     cautions: tuple[LocalizedText, ...]
 
 
-def top(run: RunData, say: Writer) -> Top:
+def top(run: RunData, say: SectionLocalizer) -> Top:
     """The title, the answers with their grounds, and whether the file expected this."""
     head, held, answer = run.head, run.must_hold, run.answer
     broken = _broken(held)
@@ -71,7 +71,7 @@ def answered(
     sheet: FirstSheet | None,
     title: str,
     scenario: str,
-    say: Writer,
+    say: SectionLocalizer,
     notes: Iterable[str],
     banner: str = "",
 ) -> Top:
@@ -96,7 +96,7 @@ def answered(
     )
 
 
-def _asked(one: Explained, place: int, answer: Answer, sheet: FirstSheet | None, say: Writer) -> AskedShown:
+def _asked(one: Explained, place: int, answer: Answer, sheet: FirstSheet | None, say: SectionLocalizer) -> AskedShown:
     if sheet is None:
         return AskedShown(one, "", ())
     rows, steps = {row.id: row for row in (*sheet.rows, *sheet.others) if row.number}, answer.questions[place].steps
@@ -106,12 +106,12 @@ def _asked(one: Explained, place: int, answer: Answer, sheet: FirstSheet | None,
     return AskedShown(one, short, [rows[step] for step in steps] if has_room else ())
 
 
-def story(top: Top, sheet: FirstSheet | None, say: Writer, authors_language: str) -> Markup:
+def story(top: Top, sheet: FirstSheet | None, say: SectionLocalizer, authors_language: str) -> Markup:
     """The story as rows, and below them the lines that stand beside the answer."""
     return rendered("story.html.j2", say, authors_language, sheet=sheet, lines=top.beside)
 
 
-def troubles(run: RunData, say: Writer) -> Troubles:
+def troubles(run: RunData, say: SectionLocalizer) -> Troubles:
     """What went wrong first, and who could have blocked."""
     first = _first(run, say)
     return Troubles(
@@ -128,12 +128,12 @@ def anchor(held: MustHold, check: Shown) -> str:
     return f"check-{held.checks.index(check) + 1}"
 
 
-def counted(held: MustHold, say: Writer) -> str:
+def counted(held: MustHold, say: SectionLocalizer) -> str:
     """Count the expectations and the built-in guarantees that hold."""
     return say.sentences(_of_expectations(held, say), _of_guarantees(held, say))
 
 
-def _of_expectations(held: MustHold, say: Writer) -> str:
+def _of_expectations(held: MustHold, say: SectionLocalizer) -> str:
     written = held.expectations
     if not written:
         return say("verdict.no-expectations")
@@ -151,7 +151,7 @@ def _of_expectations(held: MustHold, say: Writer) -> str:
     return say.sentences(*said)
 
 
-def _of_guarantees(held: MustHold, say: Writer) -> str:
+def _of_guarantees(held: MustHold, say: SectionLocalizer) -> str:
     tested = tuple(check for check in held.guarantees if not check.idle)
     if not tested:
         return ""
@@ -165,12 +165,12 @@ def _count(checks: Sequence[Shown], word: CheckWord | str) -> int:
     return sum(check.verdict == word for check in checks)
 
 
-def territorial(note: str, words: Words) -> tuple[str, ...]:
+def territorial(note: str, words: Localizer) -> tuple[str, ...]:
     """The sentence on titles that move, in the page's language, if the note of the summary has it."""
     return (words.say("ledgers.territorial"),) if TERRITORIAL in note else ()
 
 
-def _remarks(run: RunData, say: Writer) -> Iterator[str]:
+def _remarks(run: RunData, say: SectionLocalizer) -> Iterator[str]:
     head = run.head
     yield from map(say.said, head.notices)
     if head.ended != "completed":
@@ -188,7 +188,7 @@ def _broken(held: MustHold) -> tuple[Shown, ...]:
     return tuple(sorted(seen, key=lambda one: (one.first_bad_us is None, one.first_bad_us or 0)))
 
 
-def _breaks(run: RunData, broken: Sequence[Shown], say: Writer) -> Iterator[str]:
+def _breaks(run: RunData, broken: Sequence[Shown], say: SectionLocalizer) -> Iterator[str]:
     """The guarantees that broke, and why the model did not promise them. The first is described in full elsewhere."""
     for check in broken:
         if check.id == "same-ledger":
@@ -203,7 +203,7 @@ def _breaks(run: RunData, broken: Sequence[Shown], say: Writer) -> Iterator[str]
         yield say("too-many-lie" if bears_some else "unprotected")
 
 
-def _first(run: RunData, say: Writer) -> FirstTrouble | None:
+def _first(run: RunData, say: SectionLocalizer) -> FirstTrouble | None:
     held = run.must_hold
     failed = [check for check in held.checks if check.verdict == "does-not-hold" and check.needed]
     if failed:
@@ -218,7 +218,7 @@ def _first(run: RunData, say: Writer) -> FirstTrouble | None:
     return None
 
 
-def _lead(run: RunData, check: Shown, say: Writer) -> str:
+def _lead(run: RunData, check: Shown, say: SectionLocalizer) -> str:
     if check.first_bad_us is None:
         return say("first-no-moment")
     time = say.moment(check.first_bad_us)
@@ -247,7 +247,7 @@ def _describe(run: RunData, check: Shown, lead: str) -> FirstTrouble:
     return FirstTrouble(lead, check.required, check.observed, check.why, during, anchor(run.must_hold, check))
 
 
-def _no_failure(run: RunData, say: Writer) -> Iterator[str]:
+def _no_failure(run: RunData, say: SectionLocalizer) -> Iterator[str]:
     if run.must_hold.verdict == "nothing-to-judge":
         yield say("calm-nothing")
         return
@@ -267,7 +267,7 @@ def _no_failure(run: RunData, say: Writer) -> Iterator[str]:
         yield say("calm-wishes", count=wishes)
 
 
-def _who_could_block(run: RunData, say: Writer) -> Iterator[str]:
+def _who_could_block(run: RunData, say: SectionLocalizer) -> Iterator[str]:
     """Who could have stopped a decision, and who the ledger."""
     power = run.power
     if power is None:

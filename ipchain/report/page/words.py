@@ -15,10 +15,10 @@ from ipchain.names import SECOND, Micros
 from ipchain.sentences.amounts import LARGE_SIZES, translate_units
 from ipchain.sentences.catalogue import ENGLISH, Language, template, word
 from ipchain.sentences.localized import LocalizedText
-from ipchain.sentences.moments import clock
+from ipchain.sentences.moments import format_run_time
 from ipchain.sentences.sentence import PLACEHOLDER, Count, Section
 from ipchain.sentences.translation import translated
-from ipchain.sentences.visible_text import visible_text
+from ipchain.sentences.visible_text import escape_controls
 
 
 @cache
@@ -29,10 +29,10 @@ def facts_of(key: str) -> frozenset[str]:
 
 def quoted(text: str) -> Markup:
     """Mark a title as an English quotation. `Words.say` accepts the result as a fact."""
-    return Markup('<cite lang="en">{}</cite>').format(visible_text(text))
+    return Markup('<cite lang="en">{}</cite>').format(escape_controls(text))
 
 
-class Words:
+class Localizer:
     """The words of one language."""
 
     def __init__(self, language: Language) -> None:
@@ -67,11 +67,11 @@ class Words:
 
     def time(self, moment_us: Micros) -> str:
         """A time in the run, the same in every language: `2:31`, `1:00:05`."""
-        return clock(moment_us)
+        return format_run_time(moment_us)
 
     def moment(self, moment_us: Micros) -> str:
         """A moment of the run to the millisecond: `2:30.368`."""
-        return f"{clock(moment_us)}.{moment_us % SECOND // 1000:03}"
+        return f"{format_run_time(moment_us)}.{moment_us % SECOND // 1000:03}"
 
     def length(self, length_us: Micros) -> str:
         """A length of time, as exact as it is useful: `0.412 s`, `31 s`, `3 min 5 s`."""

@@ -5,13 +5,13 @@ from typing import TypeVar
 
 from ipchain.report.data.head import Head, Named
 from ipchain.report.document.blocks import Content, Span, Table
-from ipchain.report.page.words import Words
+from ipchain.report.page.words import Localizer
 from ipchain.sentences.catalogue import ENGLISH, Language, find
 
 _Item = TypeVar("_Item")
 
 
-class Writer(Words):
+class SectionLocalizer(Localizer):
     """The words of one language for one section of the catalogue. Without `head`, codes stand for names."""
 
     def __init__(self, language: Language, section: str, head: Head | Named | None = None) -> None:

@@ -18,7 +18,7 @@ from ipchain.report.timeline.outcomes import describe_outcome
 from ipchain.report.timeline.recorder import Happening, TimelineRecorder
 from ipchain.report.timeline.wording import describe_final_copies, describe_ledger, say
 from ipchain.scenario.sections.steps import Jump, Vote
-from ipchain.sentences.clauses import as_sentence, day, joined, rounded
+from ipchain.sentences.clauses import as_sentence, format_date, join_clauses, round_duration
 from ipchain.sentences.sentence import Count, Sentence
 from ipchain.trace import Event
 
@@ -44,7 +44,9 @@ def build_timeline(run: RunFacts, step_lines: StepLines, asked_step: str = "") -
         recorder.name_ledger(name, describe_ledger(ledger, run.names)) for name, ledger in recorder.ledgers.items()
     ]
     if run.calendar.marks[1:]:
-        introduction[-1] = joined((introduction[-1], say("first-date", day=day(run.calendar.marks[0][1]))))
+        introduction[-1] = join_clauses(
+            (introduction[-1], say("first-date", day=format_date(run.calendar.marks[0][1])))
+        )
     timeline = Timeline(
         introduction=tuple(map(as_sentence, introduction)), seats=recorder.seats, rows=tuple(merge_elections(rows))
     )
@@ -68,7 +70,7 @@ def _record(run: RunFacts) -> TimelineRecorder:
     never_due = sum(result.due_us is None for result in run.results.values())
     if never_due:
         copies.append(say("never-due", count=never_due))
-    recorder.add(run.end_us, "end", say("end" if run.result.complete else "early-end", copies=joined(copies)))
+    recorder.add(run.end_us, "end", say("end" if run.result.complete else "early-end", copies=join_clauses(copies)))
     recorder.flush()
     return recorder
 
@@ -139,7 +141,7 @@ def _merge_agreements(happenings: list[Happening]) -> list[Happening]:
         if delay_us > _SAME_ROW_US:
             merged.append(happening)
             continue
-        clause = say("then-agree", recovery=previous.clause, delay=rounded(delay_us), agreement=happening.clause)
+        clause = say("then-agree", recovery=previous.clause, delay=round_duration(delay_us), agreement=happening.clause)
         merged[-1] = replace(previous, kind="agreement", clause=clause)
     return merged
 
@@ -159,7 +161,7 @@ def _make_row(
     latency_us = 0 if result.decided_us is None or result.due_us is None else result.decided_us - result.due_us
     outcome, notes = describe_outcome(run, step, line)
     if latency_us > _NOTABLE_LATENCY_US:
-        clause = say("slow-step", step=recorder.caption(step), latency=rounded(latency_us), outcome=outcome)
+        clause = say("slow-step", step=recorder.caption(step), latency=round_duration(latency_us), outcome=outcome)
     else:
         clause = say("step", step=recorder.caption(step), outcome=outcome)
     row = replace(happening, clause=clause, tone=tone).to_row()

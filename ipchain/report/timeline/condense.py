@@ -10,7 +10,7 @@ from msgspec.structs import replace
 from ipchain.report.timeline.model import RowKind, Timeline, TimelineRow
 from ipchain.report.timeline.wording import say
 from ipchain.sentences.clauses import as_clause, as_sentence
-from ipchain.sentences.moments import clock
+from ipchain.sentences.moments import format_run_time
 from ipchain.sentences.sentence import Count
 
 _MAX_ELECTIONS_IN_A_ROW: Final = 2
@@ -34,7 +34,9 @@ def merge_elections(rows: Iterable[TimelineRow]) -> Iterator[TimelineRow]:
             yield from series
             continue
         last = series[-1]
-        clause = say("elections", count=Count(len(series)), since=clock(series[0].at_us), last=as_clause(last.text))
+        clause = say(
+            "elections", count=Count(len(series)), since=format_run_time(series[0].at_us), last=as_clause(last.text)
+        )
         yield replace(last, text=as_sentence(clause), count=len(series))
 
 

@@ -13,10 +13,10 @@ from ipchain.report.document.terminal import Tone
 from ipchain.report.timeline.model import FOLLOWS, LEADS, SIGNS, Seat, Timeline, TimelineRow
 from ipchain.report.timeline.wording import say
 from ipchain.sentences.catalogue import ENGLISH, Language
-from ipchain.sentences.clauses import as_sentence, listed
-from ipchain.sentences.moments import clock
+from ipchain.sentences.clauses import as_sentence, join_with_and
+from ipchain.sentences.moments import format_run_time
 from ipchain.sentences.sentence import Count
-from ipchain.sentences.visible_text import visible_text
+from ipchain.sentences.visible_text import escape_controls
 
 MAX_OFFICE_COLUMNS: Final = 8
 """With more seats, the columns name the leader and count the offices in each state."""
@@ -50,7 +50,7 @@ def format_rows(seats: Sequence[Seat], rows: Sequence[TimelineRow], language: La
     """Format a heading with the legend, and one line per row."""
     columns = _make_columns(seats, rows)
     groups = [list(group) for _, group in groupby(columns, key=attrgetter("ledger"))]
-    time_width = max((len(clock(row.at_us)) for row in rows), default=0)
+    time_width = max((len(format_run_time(row.at_us)) for row in rows), default=0)
     margin = " " * (time_width + 4)
 
     def join_cells(cells: Sequence[str]) -> str:
@@ -59,14 +59,14 @@ def format_rows(seats: Sequence[Seat], rows: Sequence[TimelineRow], language: La
 
     if seats[0].ledger:
         widths = [sum(column.width + 1 for column in group) - 1 for group in groups]
-        names = (_fit(visible_text(group[0].ledger), width) for group, width in zip(groups, widths, strict=True))
+        names = (_fit(escape_controls(group[0].ledger), width) for group, width in zip(groups, widths, strict=True))
         yield Paragraph(margin + " | ".join(names), "faint")
     heading = join_cells([column.heading for column in columns])
     yield Hanging(Span(margin + heading, "faint"), Span(_describe_signs(seats, rows, language), "faint"))
 
     numbers = _number_footnotes(rows, language)
     for index, row in enumerate(rows):
-        time = Span(f"  {clock(row.at_us):>{time_width}}  ", "faint")
+        time = Span(f"  {format_run_time(row.at_us):>{time_width}}  ", "faint")
         text = Span(row.text.in_language(language), STEP_TONES[row.tone])
         marks = _mark_footnotes(row, numbers, language)
         yield Hanging((time, join_cells([column.cells[index] for column in columns])), (text, Span(marks, "faint")))
@@ -88,7 +88,7 @@ def format_for_markdown(timeline: Timeline, language: Language = ENGLISH) -> Ite
     lines: list[Sequence[Content]] = []
     for index, row in enumerate(rows):
         text = row.text.in_language(language) + _mark_footnotes(row, numbers, language)
-        lines.append((clock(row.at_us), *(Code(column.cells[index]) for column in columns), text))
+        lines.append((format_run_time(row.at_us), *(Code(column.cells[index]) for column in columns), text))
     yield Table((say("time").text(language), *headings, say("event").text(language)), lines)
 
     yield Lines((_describe_signs(timeline.seats, rows, language), _describe_omitted(timeline, language)))
@@ -141,7 +141,7 @@ def _describe_omitted(timeline: Timeline, language: Language) -> str:
     counts = [say(f"omitted-{kind}", count=Count(count)) for kind, count in omitted.items() if kind in _OMITTED_KINDS]
     if others := sum(count for kind, count in omitted.items() if kind not in _OMITTED_KINDS):
         counts.append(say("omitted-other", count=Count(others)))
-    return as_sentence(say("omitted", counts=listed(counts))).in_language(language) if counts else ""
+    return as_sentence(say("omitted", counts=join_with_and(counts))).in_language(language) if counts else ""
 
 
 def _number_footnotes(rows: Sequence[TimelineRow], language: Language) -> dict[str, int]:

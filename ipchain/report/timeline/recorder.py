@@ -20,7 +20,7 @@ from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import ledgers_of
 from ipchain.scenario.sections.faults import Crash, Pause
 from ipchain.scenario.sections.steps import Step
-from ipchain.sentences.clauses import as_clause, as_sentence, day, plain, reason
+from ipchain.sentences.clauses import as_clause, as_sentence, format_date, make_literal_clause, reason
 from ipchain.sentences.sentence import Sentence
 from ipchain.trace import (
     CalendarJumped,
@@ -180,7 +180,7 @@ class TimelineRecorder:
         if has_failed and event.reason:
             outcome = say("line-refused", outcome=event.outcome, code=reason(event.reason, step.verb))
         if step.id in self._legal_dates:
-            outcome = say("legal-date", day=day(self._legal_dates[step.id]))
+            outcome = say("legal-date", day=format_date(self._legal_dates[step.id]))
         clause = say("step", step=self.caption(step), outcome=outcome)
         self._note("step", clause, "refused" if has_failed else "done", step.id)
 
@@ -215,7 +215,7 @@ class TimelineRecorder:
             case OfficeResumed():
                 self._note_change("recovery", "resume", event.office)
             case OfficeHalted():
-                self._note("outage", say("halt", office=office, why=plain(event.why)), "doubt")
+                self._note("outage", say("halt", office=office, why=make_literal_clause(event.why)), "doubt")
             case SchemaUnread() if self._is_first_report("schema", event.office, event.version):
                 self._note("outage", say("schema-unread", office=office, version=event.version), "doubt")
 
@@ -242,7 +242,9 @@ class TimelineRecorder:
     def _note_change(self, kind: RowKind, change: str, office: OfficeId) -> None:
         """Reserve the row's place among those of this moment. `_group_office_changes` writes its sentence."""
         self._offices_by_change.setdefault(change, []).append(office)
-        self._pending.setdefault(change, Happening(self._now, kind, plain(""), "doubt" if kind == "outage" else "done"))
+        self._pending.setdefault(
+            change, Happening(self._now, kind, make_literal_clause(""), "doubt" if kind == "outage" else "done")
+        )
 
     def _note_decision(self, event: MotionDecided | DecisionEnacted, ledger: str) -> None:
         if ledger not in self.ledgers or not self._is_first_report(type(event), ledger, event.motion):

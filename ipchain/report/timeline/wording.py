@@ -27,7 +27,7 @@ from ipchain.scenario.sections.faults import (
     TargetRole,
 )
 from ipchain.scenario.sections.steps import Propose
-from ipchain.sentences.clauses import as_clause, joined, plain
+from ipchain.sentences.clauses import as_clause, join_clauses, make_literal_clause
 from ipchain.sentences.sentence import Count, Section, Sentence
 from ipchain.trace import MotionDecided
 
@@ -57,7 +57,7 @@ def describe_ledger(ledger: LedgerState, names: RunNames) -> Sentence:
         if needed.members < count:
             rule = say("of-validators", rule=rule)
     rotation = say("rotation") if ledger.has_rotated else None
-    return joined((say("copies", offices=keepers, count=count), rule, rotation))
+    return join_clauses((say("copies", offices=keepers, count=count), rule, rotation))
 
 
 def describe_election(reign: Reign, previous: Reign | None, scenario: Scenario, names: RunNames) -> Sentence:
@@ -106,7 +106,7 @@ def describe_fault(
     role = fault.target
     if not isinstance(role, TargetRole) or role.role == "all":
         return caption
-    return plain(names.written(partial(fault_caption, _aim_at(fault, role, targets))))
+    return make_literal_clause(names.written(partial(fault_caption, _aim_at(fault, role, targets))))
 
 
 def _aim_at(fault: Fault, role: TargetRole, targets: tuple[OfficeId, ...]) -> Fault:

@@ -34,7 +34,7 @@ from ipchain.scenario.data.offices import OfficeProfile
 from ipchain.scenario.describing.vote_forecast import Forecast, Refusal, forecast_votes
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import law_of_2027
-from ipchain.scenario.reading.figures import decimal_text, joined, span_text
+from ipchain.scenario.reading.figures import decimal_text, format_duration, joined
 from ipchain.scenario.reading.parsed import Leaf, ParsedMapping, ProblemReport
 from ipchain.scenario.sections.consensus import Consensus
 from ipchain.scenario.sections.expectations import Decision, Limit, Outcome
@@ -122,9 +122,9 @@ def _open_at_the_end(top: ParsedMapping, scenario: Scenario, forecast: Forecast,
     checks = {item.spot.line: item for item in top.items("expect") if isinstance(item, ParsedMapping)}
     for one in scenario.expect:
         if isinstance(one.check, Decision) and one.check.proposal in over:
-            ends = span_text(over[one.check.proposal])
+            ends = format_duration(over[one.check.proposal])
             said = f"'{one.id}' will not be tested: by the given ballots, the vote is open until {ends}"
-            note = f"The run ends at {span_text(scenario.duration_us)}. Make 'duration' longer, or 'open_for' shorter."
+            note = f"The run ends at {format_duration(scenario.duration_us)}. Make 'duration' longer, or 'open_for' shorter."
             report.add("W604", checks[one.line].spot, said, "", note)
 
 
@@ -196,9 +196,7 @@ def _stolen_twice(top: ParsedMapping, scenario: Scenario, report: ProblemReport)
         before, lasts_us = thefts.get(office, ("", 0))
         if from_us < lasts_us:
             said = f"the event key of {office} is stolen again while '{before}' lasts"
-            note = (
-                f"The first end revokes the key, the second the new one. Begin this theft after {span_text(lasts_us)}."
-            )
+            note = f"The first end revokes the key, the second the new one. Begin this theft after {format_duration(lasts_us)}."
             report.add("W615", item.spot, said, "", note)
         if until_us > lasts_us:
             thefts[office] = (fault.id, until_us)
@@ -296,8 +294,8 @@ def _short_timeouts(top: ParsedMapping, scenario: Scenario, report: ProblemRepor
     slowest, pair = slowest_round_trip(scenario.offices, scenario)
     if wait_us is not None and wait_us < slowest // 2:
         said = (
-            f"a silent office is waited for {span_text(wait_us)}, "
-            f"and a message takes {span_text(slowest // 2)} between {pair[0]} and {pair[1]}"
+            f"a silent office is waited for {format_duration(wait_us)}, "
+            f"and a message takes {format_duration(slowest // 2)} between {pair[0]} and {pair[1]}"
         )
         note = "Offices that are up will be passed over until failures have made the wait long enough."
         report.add("W603", _spot_of(top, key), said, "", note)
@@ -342,16 +340,16 @@ def _elections(
     spot = _spot_of(top, "election_timeout")
     if slowest > low_us:
         said = (
-            f"the election timeout of {span_text(low_us)} is below the slowest round trip, "
-            f"{pair[0]} and {pair[1]}: {span_text(slowest)}"
+            f"the election timeout of {format_duration(low_us)} is below the slowest round trip, "
+            f"{pair[0]} and {pair[1]}: {format_duration(slowest)}"
         )
         note = "Offices will stand for election while a healthy leader is on its way to them."
         report.add("W603", spot, said, "", note)
     elif high_us - low_us < slowest // 2:
         # Raft paper, section 9.3: too little randomness in the timeouts causes repeated split votes.
         said = (
-            f"all offices stand for election within {span_text(high_us - low_us)}, "
-            f"and {pair[0]} hears of {pair[1]} after {span_text(slowest // 2)}"
+            f"all offices stand for election within {format_duration(high_us - low_us)}, "
+            f"and {pair[0]} hears of {pair[1]} after {format_duration(slowest // 2)}"
         )
         note = "Votes will be split, perhaps for ever. Write two values that lie further apart."
         report.add("W610", spot, said, "", note)

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from ipchain.problems import Position
-from ipchain.scenario.reading.binding import ByForm, Choice, Group, Items, Keyed, OneOf, Shape
+from ipchain.scenario.reading.binding import ByForm, Choice, Group, ListOf, MappingOf, OneOf, Shape
 from ipchain.scenario.reading.parsed import Leaf, ParsedList, ParsedMapping, Value
 
 
@@ -14,10 +14,10 @@ def new_keys(shape: Shape | None, value: Value | None) -> Iterator[tuple[str, Po
             yield text, spot, words[text]
         case ByForm(items=items, group=group), _:
             yield from new_keys(items if isinstance(value, ParsedList) else group, value)
-        case Items(of=of), ParsedList(items=entries):
+        case ListOf(of=of), ParsedList(items=entries):
             for entry in entries:
                 yield from new_keys(of, entry)
-        case Keyed(value=of), ParsedMapping(fields=fields):
+        case MappingOf(value=of), ParsedMapping(fields=fields):
             for entry in fields.values():
                 yield from new_keys(of, entry)
         case (Group() | Choice()) as keys, ParsedMapping() as block:

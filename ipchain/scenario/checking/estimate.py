@@ -17,7 +17,7 @@ from ipchain.scenario.checking.limits import requests_until
 from ipchain.scenario.completing.guarantees import has_short_trace
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import ledgers_of
-from ipchain.scenario.reading.figures import span_text
+from ipchain.scenario.reading.figures import format_duration
 from ipchain.scenario.reading.parsed import ParsedMapping, ProblemReport
 
 
@@ -137,7 +137,7 @@ def advise_on_budget(top: ParsedMapping, scenario: Scenario, report: ProblemRepo
     skipping = estimate(replace(scenario, skip_quiet=True))
     if 2 * skipping.time_us < needs.time_us and not scenario.consensus.plugin:
         remedies.insert(0, f"It is mostly idle. With 'skip_quiet: yes' it needs roughly {skipping}.")
-    said = f"this run needs roughly {needs}, and its budget stops it within {span_text(budget_us)}"
+    said = f"this run needs roughly {needs}, and its budget stops it within {format_duration(budget_us)}"
     report.add("W660", top.position_of("budget" if "budget" in top.fields else "duration"), said, "", *remedies)
 
 

@@ -8,7 +8,7 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from msgspec.structs import replace
 
-from ipchain.problems import IGNORED, OPTION, Position, Problem, Source, shortened
+from ipchain.problems import IGNORED, OPTION, Position, Problem, Source, truncate
 from ipchain.scenario.completing.questions import question_of_check, questions_of
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.parsed import Leaf, ParsedMapping
@@ -33,7 +33,7 @@ def find_ignored(top: ParsedMapping, scenario: Scenario) -> Iterator[Problem]:
 def ignored_override(override: str, reason: str) -> Problem:
     """Build the advice on one `path=value`."""
     position = Position(Source(OPTION, (override,)), 1, 1, max(1, len(override.partition("=")[0])))
-    return Problem(IGNORED, position, f"'{shortened(override)}' has no effect: {reason}")
+    return Problem(IGNORED, position, f"'{truncate(override)}' has no effect: {reason}")
 
 
 def keys_of(override: str) -> list[str]:
@@ -71,7 +71,7 @@ def _switched_off_changes(top: ParsedMapping, scenario: Scenario) -> Iterator[Pr
     for block in written_questions(top):
         for leaf in block.items("but_for"):
             if isinstance(leaf, Leaf) and leaf.text in lost:
-                message = f"the change '{shortened(leaf.text)}' is not run: what it needs is switched off"
+                message = f"the change '{truncate(leaf.text)}' is not run: what it needs is switched off"
                 yield Problem(IGNORED, leaf.spot, message)
 
 
@@ -82,7 +82,7 @@ def _ignored_answers(top: ParsedMapping, scenario: Scenario) -> Iterator[Problem
     may_be_unused = bool(written.ask or scenario.compare)
     is_requested = check is not None and (check.spot.source.name == OPTION or not may_be_unused)
     if check and is_requested and (reason := _reason_for_check(check.text, written)):
-        yield Problem(IGNORED, check.spot, f"'{shortened(check.text)}' does not give the question: {reason}")
+        yield Problem(IGNORED, check.spot, f"'{truncate(check.text)}' does not give the question: {reason}")
 
     block = top.block("answers")
     if block is None:

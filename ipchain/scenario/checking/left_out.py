@@ -18,7 +18,7 @@ from ipchain.governance.settings import settings_in
 from ipchain.rights import clauses
 from ipchain.rights.acts import kind_of
 from ipchain.rights.calendar import add_term
-from ipchain.rights.earlier_marks import comparable
+from ipchain.rights.earlier_marks import normalise_mark
 from ipchain.rights.items import ANNUAL_FEE, DECLARATION
 from ipchain.rights.law import law_in
 from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
@@ -32,7 +32,7 @@ from ipchain.scenario.sections.expectations import AtEnd, Outcome
 from ipchain.scenario.sections.law_expectations import LegalEffect, Owed
 from ipchain.scenario.sections.link_motions import drafted
 from ipchain.scenario.sections.steps import Assign, Challenge, Extend, Jump, License, Pledge, Propose, Register, Step
-from ipchain.sentences.clauses import listed, say
+from ipchain.sentences.clauses import answer_clause, join_with_and
 from ipchain.sentences.sentence import Section, Sentence
 
 _say: Final = Section("left-out")
@@ -86,10 +86,10 @@ class _Story:
         by_id = {step.id: step.right for step in self.scenario.steps}
         named = (getattr(one, "right", None) or by_id.get(getattr(one, "step", ""), "") for one in self.checks)
         rights = {right.partition("/")[0] for right in named if right}
-        words = {comparable(one.words) for one in self.filings.values() if one.right in rights and one.words}
+        words = {normalise_mark(one.words) for one in self.filings.values() if one.right in rights and one.words}
         for one in self.filings.values():
             kin = {str(right) for right in (one.right, one.priority_of, one.transforms) if right}
-            rights |= kin if kin & rights or comparable(one.words) in words else set()
+            rights |= kin if kin & rights or normalise_mark(one.words) in words else set()
         return rights
 
     def ends_asked(self, right: str) -> list[AtEnd]:
@@ -154,7 +154,7 @@ def left_out(
             what = _say(row.key)
             if row.built_by:
                 what = _say("in-old-law", what=what, law=edition_of(scenario.law), new=row.built_by.since)
-            yield _say("touched", what=what, steps=listed(say("quoted", name=step) for step in steps))
+            yield _say("touched", what=what, steps=join_with_and(answer_clause("quoted", name=step) for step in steps))
 
 
 def _duties(story: _Story) -> Iterator[Step]:
@@ -190,7 +190,7 @@ def _offices_of(step: Step) -> tuple[str, ...]:
 
 def _filed_again(story: _Story, kinds: Collection[Kind]) -> Iterator[tuple[Step, Step]]:
     """The pairs of an earlier and a later filing or extension of one subject by one owner."""
-    subjects = {str(one.right): (one.owner, comparable(one.words) or one.right) for one in story.filings.values()}
+    subjects = {str(one.right): (one.owner, normalise_mark(one.words) or one.right) for one in story.filings.values()}
     seen: dict[object, list[Step]] = {}
     for step in story.of("register", "extend", kinds=kinds):
         earlier = seen.setdefault(subjects.get(step.right, step.right), [])
@@ -259,8 +259,8 @@ def _intervening(story: _Story) -> Iterator[Step]:
     """The restorations of a right whose subject another party has filed."""
     owners: dict[str, set[str]] = {}
     for one in story.filings.values():
-        owners.setdefault(comparable(one.words), set()).add(one.owner)
-    rivalled = {one.right for one in story.filings.values() if one.words and len(owners[comparable(one.words)]) > 1}
+        owners.setdefault(normalise_mark(one.words), set()).add(one.owner)
+    rivalled = {one.right for one in story.filings.values() if one.words and len(owners[normalise_mark(one.words)]) > 1}
     return (step for step in story.of("restore") if step.right in rivalled and story.may_be(step, {""}))
 
 
@@ -306,9 +306,9 @@ def _holidays(story: _Story) -> Iterator[Step]:
 def _rival_marks(story: _Story, are_rivals: Callable[[str, str], bool]) -> Iterator[Step]:
     """The marks that are next in the alphabet to one of another owner with a common class."""
     marks = [(story.filings[step.id], step) for step in story.of("register", kinds={Kind.TRADE_MARK})]
-    for (one, first), (other, second) in pairwise(sorted(marks, key=lambda mark: comparable(mark[0].words))):
+    for (one, first), (other, second) in pairwise(sorted(marks, key=lambda mark: normalise_mark(mark[0].words))):
         is_shared = one.owner != other.owner and goods_overlap(one.nice_classes, other.nice_classes)
-        if is_shared and one.words and are_rivals(comparable(one.words), comparable(other.words)):
+        if is_shared and one.words and are_rivals(normalise_mark(one.words), normalise_mark(other.words)):
             yield from (first, second)
 
 

@@ -13,12 +13,12 @@ from ipchain.rights.legal_profile import Term
 from ipchain.scenario.describing.vote_forecast import forecast_votes
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import ledgers_of
-from ipchain.scenario.reading.figures import span_text
+from ipchain.scenario.reading.figures import format_duration
 from ipchain.scenario.reading.parsed import ParsedMapping, ProblemReport
 from ipchain.scenario.sections.ledgers import Ledger, LedgerLink
 from ipchain.scenario.sections.link_motions import change_of, drafted
 from ipchain.scenario.sections.steps import Jump, Move, Propose, Step
-from ipchain.sentences.amounts import counted
+from ipchain.sentences.amounts import format_count
 
 Adopted = tuple[Micros, Step, Content]
 Warned = tuple[Step, str, str, str]
@@ -71,10 +71,10 @@ def _too_few(link: LedgerLink, sender: Ledger, adopted: list[Adopted], *, drops_
         count = len(set(notaries) - expelled if link.notaries else members.difference(non_validators))
         needed = asked or link.needed(sender.consensus.model, max(1, count))
         if had_enough and count < needed:
-            said = f"after '{step.id}', '{link.id}' needs {counted(needed, 'signature')} of '{sender.name}', "
+            said = f"after '{step.id}', '{link.id}' needs {format_count(needed, 'signature')} of '{sender.name}', "
             remedy = f"'{receiver}' ask for fewer 'signatures'" if count else f"'{sender.name}' name other 'notaries'"
             note = f"Nothing will cross. Before it, let {remedy} by an 'upgrade' with 'link: {link.id}'."
-            yield step, "W619", f"{said}which has {counted(count, 'signer')}", note
+            yield step, "W619", f"{said}which has {format_count(count, 'signer')}", note
         had_enough = count >= needed
 
 
@@ -91,4 +91,4 @@ def _early_releases(scenario: Scenario, adopted: list[Adopted]) -> Iterator[Warn
         if at < (expiry := (move.at_us or 0) + link.expires_us):
             result = "it will be refused" if clauses.SHARED_RECORDS.is_in(scenario.law) else "there may be two titles"
             said = f"'{step.id}' releases a title whose packet can still arrive, so {result}"
-            yield step, "W620", said, f"The packet of '{name}' is valid at least until {span_text(expiry)}."
+            yield step, "W620", said, f"The packet of '{name}' is valid at least until {format_duration(expiry)}."

@@ -21,7 +21,7 @@ from ipchain.scenario.sections.ledgers import LedgerLink, check_name, link_betwe
 from ipchain.scenario.sections.link_motions import ABOUT_A_LINK
 from ipchain.scenario.sections.metric_words import LINK_METRICS, PAID
 from ipchain.scenario.sections.steps import Load, Step, with_ids
-from ipchain.suggestions import listed
+from ipchain.suggestions import format_short_list
 
 Entry = TypeVar("Entry", Step, Load, Fault, Chaos, Expectation)
 
@@ -288,7 +288,7 @@ class Placement:
                 value = self._block_of(ledger).fields.get(key) or self._top.fields.get(key)
                 for code, spot in self._offices_in([value] if value else []):
                     if code not in seated:
-                        note = f"give '{ledger}' a '{key}' that names only {listed(seated)}"
+                        note = f"give '{ledger}' a '{key}' that names only {format_short_list(seated)}"
                         self._report.add("E413", spot, f"{code} does not sit on '{ledger}'", note)
             if key in self._top.fields and all(key in self._block_of(ledger).fields for ledger in self._seats):
                 said = f"every ledger has its own '{key}', so this would change nothing"
@@ -317,7 +317,7 @@ class Placement:
                 report.add("E404", named.spot, said, note)
             elif verb not in {*_RECOGNISABLE, "propose"}:
                 said = f"'{named.text}' is a step with '{verb}', which another ledger cannot recognise"
-                report.add("E404", named.spot, said, f"name a step with {listed(_RECOGNISABLE)}")
+                report.add("E404", named.spot, said, f"name a step with {format_short_list(_RECOGNISABLE)}")
             elif there == here:
                 said = f"'{named.text}' is on '{here}' already"
                 report.add("E413", named.spot, said, "name an office of another ledger under 'at_office'")

@@ -22,7 +22,7 @@ from ipchain.scenario.sections.metric_words import ANY_METRIC, LINK_METRICS, REG
 from ipchain.scenario.sections.questions import Question, parse_question, written_slots
 from ipchain.scenario.sections.steps import ENTERS_NOTHING, Step
 from ipchain.scenario.sections.witness import WITNESS_AGREES, without_witness
-from ipchain.suggestions import listed
+from ipchain.suggestions import format_short_list
 
 Slots = Mapping[str, Leaf]
 
@@ -132,7 +132,7 @@ def _check_step(leaf: Leaf, kind: str, story: Scenario, report: ProblemReport) -
     if kind == "noticed":
         said = f"'{step.id}' is a step with '{step.verb}', which enters nothing"
     code = "E404" if kind in {"decision", "power"} else "E209"
-    report.add(code, leaf.spot, said, f"write {listed(fitting)}" if fitting else remedy)
+    report.add(code, leaf.spot, said, f"write {format_short_list(fitting)}" if fitting else remedy)
 
 
 def _fits(step: Step, kind: str) -> bool:

@@ -9,15 +9,15 @@ from dataclasses import replace
 from typing import Final
 
 from ipchain.names import OfficeId
-from ipchain.problems import MOST_PROBLEMS, Edit, Position, shortened
+from ipchain.problems import MOST_PROBLEMS, Edit, Position, truncate
 from ipchain.rights.actions import VERBS
 from ipchain.scenario.data.offices import ALL_INVENTED_CODES, is_office_code, names_of, unknown_office
 from ipchain.scenario.reading.edits import insert_before
 from ipchain.scenario.reading.parsed import Leaf, ParsedList, ParsedMapping, ProblemReport, Value, leaves
 from ipchain.scenario.reading.scalars import Moment
 from ipchain.scenario.sections.steps.deposits import first_dated
-from ipchain.scenario.yaml.writing import flow, quoted
-from ipchain.suggestions import did_you_mean, listed
+from ipchain.scenario.yaml.writing import format_inline_list, quoted
+from ipchain.suggestions import did_you_mean, format_short_list
 
 _TAKES_NO_PART = "{} takes no part in this scenario"
 _NAME_THE_STEP = "a step is named with 'id:'; add that key to the step that you mean"
@@ -99,10 +99,10 @@ def _check_parties(top: ParsedMapping, uses: Sequence[Leaf], report: ProblemRepo
     declared = top.block("parties")
     if uses and "parties" not in top.key_positions:
         names = list(dict.fromkeys(leaf.text for leaf in uses))
-        line = f"parties: {flow(names)}"
+        line = f"parties: {format_inline_list(names)}"
         section = top.key_positions.get("steps")
         edits = insert_before(section, line) if section is not None and section.column == 1 else ()
-        message = f"there is no party '{shortened(uses[0].text)}'"
+        message = f"there is no party '{truncate(uses[0].text)}'"
         report.add("E402", uses[0].spot, message, "list all parties under 'parties'", edits=edits)
     if declared is None:
         return
@@ -131,7 +131,7 @@ def _check_roles_in_faults(top: ParsedMapping, offices: Sequence[OfficeId], repo
         if leaf is None or leaf.kind != "office" or leaf.text.lower().partition(" ")[0] not in {*_ROLES, "random"}:
             continue
         places.add(leaf.spot)
-        message = f"'{fault.word}' needs the code of an office, not the role '{shortened(leaf.text)}'"
+        message = f"'{fault.word}' needs the code of an office, not the role '{truncate(leaf.text)}'"
         candidates = [code for code in offices if fault.word != "byzantine" or code in ALL_INVENTED_CODES]
         if not candidates:
             report.add("E401", leaf.spot, message, "let an invented one lie: QM to QY are free")
@@ -164,11 +164,11 @@ def check_code(code: str, spot: Position, offices: tuple[OfficeId, ...], report:
     """Report a code that is not among `offices`: it takes no part, or does not exist (E401)."""
     if is_office_code(code) or (len(code) == 2 and code.startswith("Q")):
         if offices:
-            report.add("E401", spot, _TAKES_NO_PART.format(code), f"offices here: {listed(offices)}")
+            report.add("E401", spot, _TAKES_NO_PART.format(code), f"offices here: {format_short_list(offices)}")
         return
     meant = names_of().get(code.strip().casefold())
     if meant is None and (note := did_you_mean(code, offices)):
-        report.add("E401", spot, f"there is no office code '{shortened(code)}'", note)
+        report.add("E401", spot, f"there is no office code '{truncate(code)}'", note)
         return
     unknown_office(code, spot, report)
 
@@ -215,7 +215,7 @@ def _advise_on_candidate(code: str, offices: Sequence[OfficeId], report: Problem
 
 def explain_candidate(code: str, offices: Sequence[OfficeId]) -> str:
     """Say how to declare an office that takes part, but is not a member yet."""
-    members = listed(office for office in offices if office != code)
+    members = format_short_list(office for office in offices if office != code)
     return (
         f"A candidate is listed under 'offices' and left out of the members: "
         f"write 'members: [{members}]' under 'consensus', beside 'model'. See the scenario 'members-change'."
@@ -250,14 +250,14 @@ def check_named(
     """Report a name that is not among `names`, with the nearest one, or else the remedy."""
     if leaf.text in names:
         return
-    said = f"there is no {what} '{shortened(leaf.text)}'"
+    said = f"there is no {what} '{truncate(leaf.text)}'"
     # A suggestion compares with every name, which is too slow for thousands of errors.
     note = did_you_mean(leaf.text, names) if len(report.problems) < 5 * MOST_PROBLEMS else ""
     report.add(code, leaf.spot, said, note or remedy, *_known(names))
 
 
 def _known(names: Iterable[str]) -> tuple[str, ...]:
-    known = listed(names)
+    known = format_short_list(names)
     return (f"Known here: {known}.",) if known else ()
 
 
@@ -294,7 +294,9 @@ def _roles_of_steps(top: ParsedMapping, ids: Mapping[str, str], report: ProblemR
             if leaf is not None and ids.get(leaf.text, "") not in {*verbs, ""}:
                 said = f"'{leaf.text}' is a step with '{ids[leaf.text]}', not with {' or '.join(map(repr, verbs))}"
                 steps = [name for name, word in ids.items() if word in verbs]
-                report.add("E404", leaf.spot, said, f"write {listed(steps)}" if steps else "", *_known(steps))
+                report.add(
+                    "E404", leaf.spot, said, f"write {format_short_list(steps)}" if steps else "", *_known(steps)
+                )
         leaf = block.leaf("contents_of")
         if leaf is not None and leaf.text in ids and leaf.text not in confidential:
             said = f"'{leaf.text}' enters no confidential text"
@@ -382,7 +384,7 @@ def _territory(details: ParsedMapping, right: str, reach: Mapping[str, list[str]
     for item in details.items("territory"):
         if covered and isinstance(item, Leaf) and item.text not in covered and "" not in covered:
             said = f"the right '{right}' does not reach {item.text}"
-            report.add("E407", item.spot, said, f"it reaches {listed(covered)}; extend it first")
+            report.add("E407", item.spot, said, f"it reaches {format_short_list(covered)}; extend it first")
 
 
 def check_comparison(top: ParsedMapping, report: ProblemReport) -> None:
@@ -405,13 +407,13 @@ def check_comparison(top: ParsedMapping, report: ProblemReport) -> None:
     for cell in cells:
         for axis, value in cell.fields.items():
             if axis not in known:
-                said = f"no variants are given for '{shortened(axis)}'"
+                said = f"no variants are given for '{truncate(axis)}'"
                 report.add("E406", cell.key_positions[axis], said, did_you_mean(axis, known), *_known(known))
                 continue
             keys = value.key_positions.items() if isinstance(value, ParsedMapping) else None
             for name, spot in keys or ((leaf.text, leaf.spot) for leaf in leaves(value)):
                 if name not in known[axis]:
-                    said = f"'{shortened(name)}' is no variant of '{axis}'"
+                    said = f"'{truncate(name)}' is no variant of '{axis}'"
                     report.add("E405", spot, said, did_you_mean(name, known[axis]), *_known(known[axis]))
 
 

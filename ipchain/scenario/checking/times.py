@@ -16,7 +16,7 @@ from ipchain.names import DAY, MINUTE, Micros
 from ipchain.rights.calendar import LAST_DAY, add_term
 from ipchain.rights.legal_profile import Term
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.reading.figures import span_text
+from ipchain.scenario.reading.figures import format_duration
 from ipchain.scenario.reading.parsed import Leaf, ParsedList, ParsedMapping, ProblemReport
 from ipchain.scenario.reading.scalars import Moment
 from ipchain.scenario.sections.steps import Jump, Step
@@ -166,7 +166,7 @@ def _skipping(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> 
 
 
 def _inside(top: ParsedMapping, duration_us: Micros, report: ProblemReport) -> None:
-    end = f"the run ends at {span_text(duration_us)}"
+    end = f"the run ends at {format_duration(duration_us)}"
     for section in ("steps", "faults", "load"):
         for item in top.items(section):
             if not isinstance(item, ParsedMapping):
@@ -186,8 +186,10 @@ def _inside(top: ParsedMapping, duration_us: Micros, report: ProblemReport) -> N
                 report.add("E503", item.fields["until"].spot, "the load ends before it begins", "write a later moment")
             lasts = item.get("for", int)
             if lasts is not None and begin <= duration_us < begin + lasts:
-                note = f"{end}; write at most '{span_text(duration_us - begin)}'" if begin < duration_us else end
-                report.add("E501", item.fields["for"].spot, f"this fault ends at {span_text(begin + lasts)}", note)
+                note = f"{end}; write at most '{format_duration(duration_us - begin)}'" if begin < duration_us else end
+                report.add(
+                    "E501", item.fields["for"].spot, f"this fault ends at {format_duration(begin + lasts)}", note
+                )
 
 
 def _circles(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
@@ -221,5 +223,7 @@ def _within(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> No
         elif step is not None:
             begin = earliest.get(step)
         if begin is not None and begin <= scenario.duration_us < begin + within:
-            said = f"'within' reaches to {span_text(begin + within)}, past the end"
-            report.add("E502", item.fields["within"].spot, said, f"the run ends at {span_text(scenario.duration_us)}")
+            said = f"'within' reaches to {format_duration(begin + within)}, past the end"
+            report.add(
+                "E502", item.fields["within"].spot, said, f"the run ends at {format_duration(scenario.duration_us)}"
+            )

@@ -21,7 +21,7 @@ from ipchain.names import OfficeId
 from ipchain.rights.legal_profile import Kind
 from ipchain.scenario.completing.display_names import Names
 from ipchain.scenario.reading.binding import Group, Scalar
-from ipchain.scenario.reading.figures import decimal_text, share_text, span_text, term_text
+from ipchain.scenario.reading.figures import decimal_text, format_duration, share_text, term_text
 from ipchain.scenario.sections.faults import (
     BEHAVIOURS,
     Broker,
@@ -221,14 +221,14 @@ def _fault(fault: Fault, names: Names) -> Sentence:
     match what:
         case Partition():
             caption = _partition(what, names)
-            return _say("every", fault=caption, time=span_text(what.every_us)) if what.every_us else caption
+            return _say("every", fault=caption, time=format_duration(what.every_us)) if what.every_us else caption
         case Crash():
             return _about(what.target, names, f"stopped-{what.at}" if what.at else "stopped")
         case Busy():
-            return _about(what.target, names, "busy", time=span_text(what.each_us))
+            return _about(what.target, names, "busy", time=format_duration(what.each_us))
         case Insist():
             key = "insist-elsewhere" if what.elsewhere else "insist"
-            return _about(what.target, names, key, time=span_text(what.every_us))
+            return _about(what.target, names, key, time=format_duration(what.every_us))
         case Clog():
             return _say("clog-in-turns" if what.in_turns else "clog", where=_where(what, names))
         case Pause():
@@ -236,11 +236,11 @@ def _fault(fault: Fault, names: Names) -> Sentence:
         case Slow():
             if what.plus_us:
                 key = "slow-uneven" if what.is_uneven else "slow-plus"
-                return _say(key, where=_where(what, names), time=span_text(what.plus_us))
+                return _say(key, where=_where(what, names), time=format_duration(what.plus_us))
             return _say("slow-times", where=_where(what, names), times=decimal_text(what.times))
         case MessageFault():
             caption = _say(fault.kind, where=_where(what, names), share=share_text(what.share))
-            return _say("bursts", fault=caption, time=span_text(what.burst_us)) if what.burst_us else caption
+            return _say("bursts", fault=caption, time=format_duration(what.burst_us)) if what.burst_us else caption
         case Broker():
             return _say(f"broker-{what.state}")
         case FullDisk():
@@ -257,7 +257,7 @@ def _fault(fault: Fault, names: Names) -> Sentence:
             if what.signers:
                 offices = names.of_offices(what.signers)
                 return _say("relay-lying-with", who=who, number=what.relayers or 2, offices=offices)
-            return _say(f"relay-{what.how}", who=who, number=what.relayers or 2, time=span_text(what.delay_us))
+            return _say(f"relay-{what.how}", who=who, number=what.relayers or 2, time=format_duration(what.delay_us))
         case KeyFault():
             return _say(f"key-{what.event}", office=names.office(what.office), which=what.role.value)
         case _:
@@ -281,13 +281,13 @@ def _partition(what: Partition, names: Names) -> Sentence:
 def _clock_errors(what: Skew) -> tuple[Sentence, ...]:
     errors = []
     if what.by_us:
-        errors.append(_say("clock-ahead" if what.by_us > 0 else "clock-behind", time=span_text(abs(what.by_us))))
+        errors.append(_say("clock-ahead" if what.by_us > 0 else "clock-behind", time=format_duration(abs(what.by_us))))
     if what.drift_ppm:
         errors.append(_say("clock-fast" if what.drift_ppm > 0 else "clock-slow", drift=abs(what.drift_ppm)))
     if what.is_frozen:
         errors.append(_say("clock-frozen"))
     if what.coarse_us:
-        errors.append(_say("clock-coarse", time=span_text(what.coarse_us)))
+        errors.append(_say("clock-coarse", time=format_duration(what.coarse_us)))
     return tuple(errors)
 
 

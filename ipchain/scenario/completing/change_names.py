@@ -14,7 +14,7 @@ from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.figures import term_text
 from ipchain.scenario.sections.faults import Broker, Fault, KeyFault, Partition, RelayFault, TargetRole
 from ipchain.scenario.sections.steps import Jump, Propose, Recognise, Step, Vote
-from ipchain.sentences.clauses import day, listed
+from ipchain.sentences.clauses import format_date, join_with_and
 from ipchain.sentences.sentence import Section, Sentence
 
 Event = TypeVar("Event", Step, Fault)
@@ -29,7 +29,7 @@ def change_name(change: Change, story: Scenario, names: RunNames) -> Sentence:
         return _say("central", office=names.office(change.value))
     if change.kind == "setting":
         return _of_setting(change)
-    what = listed(row_name(name, story, names) for name in change.names)
+    what = join_with_and(row_name(name, story, names) for name in change.names)
     step = next((one for one in story.steps if one.id == change.names[0]), None)
     if change.kind == "key":
         if (change.key, change.value) == ("received_on", ""):
@@ -102,7 +102,7 @@ def _of_step(step: Step, story: Scenario, names: RunNames) -> Sentence:
     if isinstance(act, Propose):
         return _say("motion", purpose=names.written(partial(purpose_of, act.content)))
     if isinstance(act, Jump):
-        return _say("wait-until", day=day(act.to)) if act.to else _say("wait", term=term_text(act.by))
+        return _say("wait-until", day=format_date(act.to)) if act.to else _say("wait", term=term_text(act.by))
     if step.verb == "pay":
         return _say("payment", act=names.act(step))
     if f"step-{step.verb}" in _say:

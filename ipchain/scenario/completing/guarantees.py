@@ -84,7 +84,7 @@ def is_audited(scenario: Scenario) -> bool:
     """True if the scenario asks for an audit, and its rules apply: few liars, sound disks, unchanged consensus keys."""
     return (
         any(isinstance(one.check, Always) and one.check.guarantee == AUDITED for one in scenario.expect)
-        and promises(scenario)
+        and is_within_fault_bound(scenario)
         and not any(isinstance(fault.what, DiskFault | KeyFault) for fault in scenario.faults)
         and not any(
             isinstance(step.act, NewStore) or (isinstance(step.act, RotateKey) and step.act.role is KeyRole.CONSENSUS)
@@ -98,7 +98,7 @@ def byzantine_offices(scenario: Scenario) -> frozenset[OfficeId]:
     return frozenset(fault.what.office for fault in scenario.faults if isinstance(fault.what, Byzantine))
 
 
-def promises(scenario: Scenario) -> bool:
+def is_within_fault_bound(scenario: Scenario) -> bool:
     """False if more offices lie than the model tolerates. Guarantees are then reported, but cannot fail the run."""
     consensus = scenario.consensus
     model, liars = MODELS[consensus.model], byzantine_offices(scenario)

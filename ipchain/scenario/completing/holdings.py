@@ -12,18 +12,18 @@ from functools import lru_cache
 from typing import Final
 
 from ipchain.names import OfficeId, RightId
-from ipchain.problems import InvalidValue, Position, ScenarioError, shortened
+from ipchain.problems import InvalidValue, Position, ScenarioError, truncate
 from ipchain.register_files.cells import number_key
 from ipchain.register_files.reading import read_register
-from ipchain.register_files.records import MOST_BYTES, MOST_FILES, File, Hints, Taken, UnreadableRegister
+from ipchain.register_files.records import MOST_BYTES, MOST_FILES, File, Hints, ParsedRight, UnreadableRegister
 from ipchain.rights import clauses
-from ipchain.rights.earlier_marks import comparable
+from ipchain.rights.earlier_marks import normalise_mark
 from ipchain.rights.law import OfficeLaw, office_law
 from ipchain.rights.legal_profile import Kind
 from ipchain.scenario.completing.imported_names import holding_of, particulars_of, party_names, right_name
 from ipchain.scenario.data.mapping_file import with_mapping
 from ipchain.scenario.data.parsed_registers import ParsedRegister, decode_registers, identify_source
-from ipchain.scenario.files import Found, NotReadable
+from ipchain.scenario.files import NotReadable, ScenarioSource
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.binding import Context, read_fields
 from ipchain.scenario.reading.parsed import Leaf, ParsedMapping, ProblemReport, leaves
@@ -32,7 +32,7 @@ from ipchain.scenario.sections.identities import registries_in
 from ipchain.scenario.sections.ledgers import check_name
 from ipchain.scenario.sections.steps import Assign, License, Register
 from ipchain.scenario.yaml.values import name as checked_name
-from ipchain.suggestions import did_you_mean, listed
+from ipchain.suggestions import did_you_mean, format_short_list
 from ipchain.version import VERSION
 
 _ROWS_SHOWN: Final = 10
@@ -46,7 +46,7 @@ _ONE_LEDGER: Final[Seats] = {}
 
 
 def with_holdings(
-    scenario: Scenario, top: ParsedMapping, found: Found, report: ProblemReport, seats: Seats = _ONE_LEDGER
+    scenario: Scenario, top: ParsedMapping, found: ScenarioSource, report: ProblemReport, seats: Seats = _ONE_LEDGER
 ) -> tuple[Scenario, Reach]:
     """The scenario with its holdings. Reports every reference to a right that is neither held nor filed."""
     written = top.block("holdings") or ParsedMapping(top.spot)
@@ -79,7 +79,7 @@ def with_holdings(
         here = set(seats.get(source.ledger, laws)) - {office}
         further = {kind.value: {code for code in here if kind in laws[code].kinds} for kind in Kind}
         if abroad := {code for one in reading.taken for code in one.territory if code in laws} - here - {office}:
-            said = f"rights of {office} also stand at {listed(sorted(abroad))}, which '{source.ledger}' does not seat"
+            said = f"rights of {office} also stand at {format_short_list(sorted(abroad))}, which '{source.ledger}' does not seat"
             report.add("W630", written.position_of(office), said, "", "These parts are left out; 'extend' makes one.")
         own = {spellings.get(name, name): taken for name, (at, taken) in held.items() if at == office}
         rights = tuple(holding_of(taken, name, party, office, further[taken.kind]) for name, taken in own.items())
@@ -112,7 +112,9 @@ def _ledger_of(source: Holdings, top: ParsedMapping, seats: Seats, report: Probl
     if named is None:
         own = [name for name in own if name not in registries_in(top)] or own
         if len(own) > 1:
-            said = f"{source.office} sits on {listed(own)}, and its holdings do not say which ledger is meant"
+            said = (
+                f"{source.office} sits on {format_short_list(own)}, and its holdings do not say which ledger is meant"
+            )
             report.add("E413", spot, said, f"add 'ledger: {own[0]}'")
         return own[0] if own else ""
     if check_name(named, "ledger", seats, report) and named.text not in own:
@@ -120,7 +122,7 @@ def _ledger_of(source: Holdings, top: ParsedMapping, seats: Seats, report: Probl
     return named.text
 
 
-def _source(office: OfficeId, written: ParsedMapping, found: Found, report: ProblemReport) -> Holdings:
+def _source(office: OfficeId, written: ParsedMapping, found: ScenarioSource, report: ProblemReport) -> Holdings:
     block = written.block(office)
     if block is None:
         return Holdings(office=office, files=tuple(dict.fromkeys(written.values(office, str))))
@@ -151,7 +153,7 @@ def _reading(
     written: ParsedMapping,
     law: OfficeLaw,
     scenario: Scenario,
-    found: Found,
+    found: ScenarioSource,
     report: ProblemReport,
 ) -> ParsedRegister | None:
     """None if there are no files, or they cannot be read."""
@@ -175,7 +177,7 @@ def _reading(
     return reading
 
 
-def _files(names: Sequence[str], found: Found) -> Iterator[File]:
+def _files(names: Sequence[str], found: ScenarioSource) -> Iterator[File]:
     size_bytes = 0
     for name in names:
         for count, file in enumerate(found.folder(name.removesuffix("/")) or (name,)):
@@ -241,7 +243,7 @@ def _report_refusals(
 
 def _spellings(
     wanted: Sequence[Leaf],
-    held: Mapping[RightId, tuple[OfficeId, Taken]],
+    held: Mapping[RightId, tuple[OfficeId, ParsedRight]],
     readings: Mapping[OfficeId, ParsedRegister | None],
     filed: Sequence[str],
     report: ProblemReport,
@@ -253,7 +255,7 @@ def _spellings(
         if taken.registration_number:
             registered.setdefault(right_name(office, taken, taken.registration_number), []).append(right)
     for leaf in wanted:
-        text = shortened(leaf.text)
+        text = truncate(leaf.text)
         meant = (
             [RightId(leaf.text)]
             if leaf.text in held
@@ -271,7 +273,9 @@ def _spellings(
             key = number_key(re.sub(r"^[A-Z]{2}-", "", leaf.text))
             refused = (one for reading in readings.values() if reading for one in reading.refused)
             cause = [f"Not taken: {one}." for one in refused if one.number and number_key(one.number) == key]
-            known = f"Known here: {listed([*filed[:6], *list(held)[:3]])} and the other numbers of the holdings."
+            known = (
+                f"Known here: {format_short_list([*filed[:6], *list(held)[:3]])} and the other numbers of the holdings."
+            )
             note = ""
             if len(report.problems) < 100:
                 note = _by_words(leaf.text, held) or did_you_mean(leaf.text, filed)
@@ -279,11 +283,11 @@ def _spellings(
     return spellings
 
 
-def _by_words(text: str, held: Mapping[RightId, tuple[OfficeId, Taken]]) -> str:
+def _by_words(text: str, held: Mapping[RightId, tuple[OfficeId, ParsedRight]]) -> str:
     """The advice for somebody who names an existing mark by its words; empty if none has them."""
-    words = comparable(text.replace("-", " "))
-    rights = [right for right, (_, taken) in held.items() if comparable(taken.words.replace("-", " ")) == words]
-    return f"write the number of this mark: {listed(rights, 5)}" if rights else ""
+    words = normalise_mark(text.replace("-", " "))
+    rights = [right for right, (_, taken) in held.items() if normalise_mark(taken.words.replace("-", " ")) == words]
+    return f"write the number of this mark: {format_short_list(rights, 5)}" if rights else ""
 
 
 def _full_names(text: str, offices: Mapping[OfficeId, object]) -> Iterator[RightId]:
@@ -316,13 +320,11 @@ def check_steps(scenario: Scenario, top: ParsedMapping, report: ProblemReport) -
         for step in scenario.steps:
             act, spot = step.act, spots.get(step.line, top.spot)
             if isinstance(act, Register) and act.at_office == one.office and (act.kind.value, act.number) in numbers:
-                said = f"the number '{shortened(act.number)}' stands in the holdings of {one.office}, which come later"
+                said = f"the number '{truncate(act.number)}' stands in the holdings of {one.office}, which come later"
                 report.add("E408", spot, said, "give the filing another number")
             # After the first dealing, the owners are no longer those of the file.
             if isinstance(act, Assign | License) and (right := rights.pop(act.right, None)):
                 giver = act.assignor if isinstance(act, Assign) else act.licensor
                 if giver not in right.owners:
-                    said = (
-                        f"'{giver}' does not own '{act.right}'; the file names {listed(map(shortened, right.owners))}"
-                    )
+                    said = f"'{giver}' does not own '{act.right}'; the file names {format_short_list(map(truncate, right.owners))}"
                     report.add("W631", spot, said, "", "A party is an owner of the file if it has that owner's name.")

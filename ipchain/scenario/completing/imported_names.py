@@ -9,15 +9,15 @@ from datetime import date
 
 from ipchain.names import OfficeId, PartyId, RightId
 from ipchain.register_files.cells import number_key
-from ipchain.register_files.records import EarlierFiling, Licence, Taken
+from ipchain.register_files.records import EarlierFiling, Licence, ParsedRight
 from ipchain.rights.actions import HeldLicence, HeldPledge, Holding, Particulars
-from ipchain.rights.earlier_marks import comparable
+from ipchain.rights.earlier_marks import normalise_mark
 from ipchain.rights.extracts import UNKNOWN_OFFICE
 from ipchain.rights.legal_profile import Kind
 from ipchain.scenario.data.offices import Party
 
 
-def right_name(office: str, taken: Taken, number: str = "") -> RightId:
+def right_name(office: str, taken: ParsedRight, number: str = "") -> RightId:
     """The name of a right of this office's register, or what it would be under another `number`."""
     kind = "" if taken.kind == Kind.TRADE_MARK.value else f"{taken.kind}-"
     return RightId(f"{office}-{kind}{number_key(number or taken.number)}")
@@ -36,7 +36,7 @@ def party_names(parties: Iterable[Party]) -> Callable[[str], PartyId]:
 
 
 def holding_of(
-    taken: Taken, right: RightId, party: Callable[[str], PartyId], office: str, further: Collection[OfficeId]
+    taken: ParsedRight, right: RightId, party: Callable[[str], PartyId], office: str, further: Collection[OfficeId]
 ) -> Holding:
     """The right as its office enters it. Of its territory and its licences, only what concerns `further` stays."""
     territory = tuple(OfficeId(code) for code in taken.territory if code in further)
@@ -52,7 +52,11 @@ def holding_of(
 
 
 def particulars_of(
-    taken: Taken, holding: Holding, party: Callable[[str], PartyId], office: str, spellings: Mapping[RightId, RightId]
+    taken: ParsedRight,
+    holding: Holding,
+    party: Callable[[str], PartyId],
+    office: str,
+    spellings: Mapping[RightId, RightId],
 ) -> Particulars | None:
     """None if the right has none. Of several priorities, the earliest counts."""
     if not (taken.priorities or taken.basic_marks or taken.pledges or taken.licences):
@@ -75,7 +79,7 @@ def particulars_of(
     return None if found == Particulars(holding.right) else found
 
 
-def _licences(taken: Taken, offices: Collection[str]) -> Iterator[tuple[Licence, tuple[OfficeId, ...]]]:
+def _licences(taken: ParsedRight, offices: Collection[str]) -> Iterator[tuple[Licence, tuple[OfficeId, ...]]]:
     """The licences that concern these offices, each with those that it names."""
     for one in taken.licences:
         covered = tuple(OfficeId(code) for code in one.territory if code in offices)
@@ -88,4 +92,4 @@ def _day(day: date | None) -> int:
 
 
 def _plain(name: str) -> str:
-    return comparable(name.removesuffix("(invented)"))
+    return normalise_mark(name.removesuffix("(invented)"))

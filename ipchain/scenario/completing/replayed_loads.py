@@ -5,7 +5,7 @@ from dataclasses import replace
 
 from ipchain.problems import ScenarioError
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.reading.figures import span_text
+from ipchain.scenario.reading.figures import format_duration
 from ipchain.scenario.reading.parsed import ParsedMapping, ProblemReport
 from ipchain.scenario.sections.network import Fetch
 from ipchain.scenario.sections.steps import Load
@@ -40,6 +40,6 @@ def _replayed(load: Load, top: ParsedMapping, fetch: Fetch, report: ProblemRepor
     except ScenarioError as error:
         report.problems.extend(error.problems)
     if load.acts and load.from_us + load.replay_us > load.until_us:
-        said = f"at this rate the {len(load.acts):,} acts take {span_text(load.replay_us)}, longer than the load lasts"
+        said = f"at this rate the {len(load.acts):,} acts take {format_duration(load.replay_us)}, longer than the load lasts"
         report.add("E503", leaf.spot, said, "write a higher 'rate', or a later end")
     return load

@@ -9,7 +9,7 @@ from fractions import Fraction
 from typing import Final, assert_never
 
 from ipchain.scenario.completing.display_names import Names
-from ipchain.scenario.reading.figures import decimal_text, rate_text, share_text, size_text, span_text
+from ipchain.scenario.reading.figures import decimal_text, format_duration, rate_text, share_text, size_text
 from ipchain.scenario.sections.expectations import (
     AGREE_AFTER_FAULTS,
     ANY_GUARANTEE,
@@ -109,7 +109,7 @@ def _always(one: Expectation, guarantee: str) -> Sentence:
         meaning = ANY_GUARANTEE[guarantee]
         return _say("plugin-unnamed", name=guarantee) if meaning == guarantee else _say("plugin", what=meaning)
     if guarantee == AGREE_AFTER_FAULTS and one.within_us is not None:
-        return _say("agree-within", time=span_text(one.within_us))
+        return _say("agree-within", time=format_duration(one.within_us))
     return _say("at-every-moment", what=ANY_GUARANTEE[guarantee])
 
 
@@ -121,18 +121,18 @@ def _outcome(one: Expectation, check: Outcome) -> Sentence:
     if one.within_us is None:
         return what
     if one.after is None:
-        return _say("within-of-handing-in", what=what, time=span_text(one.within_us))
+        return _say("within-of-handing-in", what=what, time=format_duration(one.within_us))
     key = "within-of-start" if one.after_edge == "starts" else "within-of-end"
-    return _say(key, what=what, name=one.after, time=span_text(one.within_us))
+    return _say(key, what=what, name=one.after, time=format_duration(one.within_us))
 
 
 def _eventually(one: Expectation, what: Sentence) -> Sentence:
     if one.within_us is None:
         return _in_window(one, _say("sooner-or-later", what=what))
     if one.after is None:
-        return _say("within-of-handing-in", what=what, time=span_text(one.within_us))
+        return _say("within-of-handing-in", what=what, time=format_duration(one.within_us))
     key = "soon-after-start" if one.after_edge == "starts" else "soon-after-end"
-    return _say(key, what=what, name=one.after, time=span_text(one.within_us))
+    return _say(key, what=what, name=one.after, time=format_duration(one.within_us))
 
 
 def _goal(check: Eventually, names: Names) -> Sentence:
@@ -270,7 +270,7 @@ def figure(value: Fraction, unit: Unit) -> str:
     """A bound in the unit of its metric, as a scenario file writes it."""
     match unit:
         case "time":
-            return span_text(int(value))
+            return format_duration(int(value))
         case "share":
             return share_text(value)
         case "per second":

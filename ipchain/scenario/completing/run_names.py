@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterable
 
 from ipchain.names import OfficeId
 from ipchain.rights.actions import Holding
-from ipchain.rights.earlier_marks import comparable
+from ipchain.rights.earlier_marks import normalise_mark
 from ipchain.rights.legal_profile import Kind
 from ipchain.scenario.completing.display_names import Names
 from ipchain.scenario.model import Scenario
@@ -22,7 +22,7 @@ from ipchain.scenario.sections.steps import (
     Step,
 )
 from ipchain.sentences.catalogue import ENGLISH, LANGUAGES, Language
-from ipchain.sentences.clauses import listed, plain, say
+from ipchain.sentences.clauses import answer_clause, join_with_and, make_literal_clause
 from ipchain.sentences.localized import LocalizedText, in_every_language
 from ipchain.sentences.sentence import Sentence, translate
 from ipchain.sentences.translation import translated
@@ -56,8 +56,8 @@ class RunNames:
         }
         self._owners_of_words: dict[str, set[str]] = defaultdict(set)
         for filing in self.filings.values():
-            self._owners_of_words[comparable(filing.words)].add(filing.owner)
-        places = Counter((comparable(one.words), one.at_office) for one in self.filings.values())
+            self._owners_of_words[normalise_mark(filing.words)].add(filing.owner)
+        places = Counter((normalise_mark(one.words), one.at_office) for one in self.filings.values())
         self._twice_at_one_office = {words for (words, _), count in places.items() if count > 1}
         self._times_filed = Counter(words for words, _ in places)
 
@@ -67,46 +67,50 @@ class RunNames:
 
     def office(self, code: str) -> Sentence:
         """The name of an office."""
-        return say("plain", text=self.written(lambda names: names.office(code)), office=code)
+        return answer_clause("plain", text=self.written(lambda names: names.office(code)), office=code)
 
     def offices(self, codes: Iterable[str]) -> Sentence:
         """Several offices, each once."""
-        return listed(map(self.office, dict.fromkeys(codes)))
+        return join_with_and(map(self.office, dict.fromkeys(codes)))
 
     def marked(self, code: OfficeId, *, unverified: bool) -> Sentence:
         """The name of an office, marked if its law is unknown, or what is said of it rests on an unverified fact."""
         if code in self._of_unknown_law:
-            return say("unknown-law", what=self.office(code))
+            return answer_clause("unknown-law", what=self.office(code))
         if not unverified:
             return self.office(code)
-        return say("invented-law" if code in self._invented else "unverified", what=self.office(code))
+        return answer_clause("invented-law" if code in self._invented else "unverified", what=self.office(code))
 
     def party(self, name: str) -> Sentence:
         """The name of a party."""
-        return say("plain", text=plain(self._names[ENGLISH].party(name) or name), party=name)
+        return answer_clause("plain", text=make_literal_clause(self._names[ENGLISH].party(name) or name), party=name)
 
     def right(self, name: str) -> Sentence:
         """A mark by its words, any other right by its name in the file."""
-        return say("plain", text=self._right(name), right=name)
+        return answer_clause("plain", text=self._right(name), right=name)
 
     def right_alone(self, name: str) -> Sentence:
         """For a sentence that names no office: a mark that was filed at several also has its name in the file."""
-        return say("plain", text=self._right(name, is_alone=True), right=name)
+        return answer_clause("plain", text=self._right(name, is_alone=True), right=name)
 
     def _right(self, name: str, *, is_alone: bool = False) -> Sentence:
         filing = self._filed_anywhere.get(name)
         if filing is not None and filing.kind is Kind.TRADE_MARK and filing.words.strip():
-            words = comparable(filing.words)
+            words = normalise_mark(filing.words)
             is_ambiguous = len(self._owners_of_words[words]) > 1 or words in self._twice_at_one_office
             is_ambiguous = is_ambiguous or (is_alone and self._times_filed[words] > 1)
-            return say("named-mark", words=plain(filing.words), name=name) if is_ambiguous else plain(filing.words)
+            return (
+                answer_clause("named-mark", words=make_literal_clause(filing.words), name=name)
+                if is_ambiguous
+                else make_literal_clause(filing.words)
+            )
         if (held := self.held.get(name)) and held.kind == Kind.TRADE_MARK.value and held.words:
-            return plain(held.words)
-        return say("quoted", name=name)
+            return make_literal_clause(held.words)
+        return answer_clause("quoted", name=name)
 
     def act(self, step: Step) -> Sentence:
         """A step as a noun: `the sale of AURORA to Borealis`."""
-        return say("plain", text=self._act(step), step=step.id)
+        return answer_clause("plain", text=self._act(step), step=step.id)
 
     def _act(self, step: Step) -> Sentence:
         act = step.act
@@ -117,24 +121,24 @@ class RunNames:
                 whole = "act-sale" if act.share == 1 else "act-share-sale"
                 key = "act-part-sale" if act.part_of or act.territory else whole
                 key = "act-inheritance" if act.inherited else "act-ordered-transfer" if act.ordered else key
-                return say(key, right=self.right(act.right), to=self.party(act.assignee))
+                return answer_clause(key, right=self.right(act.right), to=self.party(act.assignee))
             case License():
                 key = "act-exclusive-licence" if act.exclusive else "act-licence"
-                return say(key, right=self.right(act.right), to=self.party(act.licensee))
+                return answer_clause(key, right=self.right(act.right), to=self.party(act.licensee))
             case Pay():
-                return say("act-pay", right=self.right(act.right), duty=act.duty)
+                return answer_clause("act-pay", right=self.right(act.right), duty=act.duty)
             case Pledge():
-                return say("act-pledge", right=self.right(act.right), to=self.party(act.creditor))
+                return answer_clause("act-pledge", right=self.right(act.right), to=self.party(act.creditor))
             case Deposit():
-                return say("act-deposit", step=step.id, party=self.party(act.by))
+                return answer_clause("act-deposit", step=step.id, party=self.party(act.by))
             case Disclose():
-                return say("act-disclose", step=act.contents_of, offices=self.offices(act.to))
+                return answer_clause("act-disclose", step=act.contents_of, offices=self.offices(act.to))
             case OnDeposit():
-                return say(f"act-{step.verb}", step=act.contents_of)
-            case _ if f"act-{step.verb}" in say:
-                return say(f"act-{step.verb}", right=self.right(getattr(act, "right", "")))
+                return answer_clause(f"act-{step.verb}", step=act.contents_of)
+            case _ if f"act-{step.verb}" in answer_clause:
+                return answer_clause(f"act-{step.verb}", right=self.right(getattr(act, "right", "")))
             case _:
-                return say("act-step", step=step.id)
+                return answer_clause("act-step", step=step.id)
 
 
 def _filings(scenario: Scenario) -> dict[str, Register]:

@@ -8,7 +8,7 @@ from ipchain.scenario.model import Scenario
 from ipchain.scenario.settings import Setting, data_of, written_settings
 from ipchain.scenario.yaml.writing import Data
 from ipchain.sentences.catalogue import Language, find
-from ipchain.sentences.clauses import listed, plain
+from ipchain.sentences.clauses import join_with_and, make_literal_clause
 from ipchain.sentences.localized import in_every_language
 from ipchain.sentences.sentence import Section, Sentence
 from ipchain.sentences.translation import translated
@@ -60,7 +60,7 @@ class _Wording:
 
     def _value(self, data: Data, of: str = "") -> Sentence:
         if isinstance(data, list):
-            return listed(map(self._value, data))
+            return join_with_and(map(self._value, data))
         if isinstance(data, dict):
             pairs = (
                 _say("pair" if isinstance(one, str) else "group", key=self._key(key, of), value=self._value(one))
@@ -77,11 +77,15 @@ class _Wording:
 
 def _word(code: str) -> Sentence | None:
     table = next((one for one in _WORDS if find("zh", one, code) or find("en", one, code)), None)
-    return None if table is None else plain(in_every_language(lambda language: find(language, table, code) or code))
+    return (
+        None
+        if table is None
+        else make_literal_clause(in_every_language(lambda language: find(language, table, code) or code))
+    )
 
 
 def _label(key: str, meaning: str) -> Sentence:
     def write(language: Language) -> str:
         return find(language, "word-slot", key) or translated(meaning, language)
 
-    return plain(in_every_language(write))
+    return make_literal_clause(in_every_language(write))

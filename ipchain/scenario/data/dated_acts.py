@@ -18,14 +18,14 @@ from typing import Final
 from unicodedata import normalize
 
 from ipchain.names import OfficeId
-from ipchain.problems import InvalidValue, Problem, ScenarioError, shortened
+from ipchain.problems import InvalidValue, Problem, ScenarioError, truncate
 from ipchain.register_files.cells import intact_number, intact_text
 from ipchain.register_files.dates import DateReader, order_shown
 from ipchain.register_files.delimited import TableRow, header_words, read_table
 from ipchain.register_files.records import InvalidField
 from ipchain.scenario.sections.load_shape import DatedAct
 from ipchain.scenario.yaml import values
-from ipchain.suggestions import listed
+from ipchain.suggestions import format_short_list
 
 _HEADER: Final = "date,act,office,right,party"
 _COLUMNS: Final = {
@@ -88,21 +88,21 @@ def _act(
     try:
         day = dates.read("date", cells["date"])
     except InvalidField as error:
-        return InvalidValue("E302", f"'{shortened(error.value)}': {error.why}", "write it like '2025-03-04'")
+        return InvalidValue("E302", f"'{truncate(error.value)}': {error.why}", "write it like '2025-03-04'")
     try:
         right, party = intact_number(cells["right"]), intact_text("party", cells.get("party", ""))
     except InvalidField as error:
-        return InvalidValue("E302", f"'{shortened(error.value)}': {error.why}", error.remedy)
+        return InvalidValue("E302", f"'{truncate(error.value)}': {error.why}", error.remedy)
     if day is None or not cells["right"]:
         return InvalidValue("E203", f"this row has no {'date' if day is None else 'right'}", "add it")
     verb, office = _ACTS.get(cells["act"].casefold()), OfficeId(cells["office"].upper())
     if verb is None:
         return InvalidValue(
-            "E205", f"there is no act '{shortened(cells['act'])}'", "write filing, sale, licence or renewal"
+            "E205", f"there is no act '{truncate(cells['act'])}'", "write filing, sale, licence or renewal"
         )
     if offices and office not in offices:
-        said = f"'{shortened(cells['office'])}' is no office of this load"
-        return InvalidValue("E401", said, f"its offices: {listed(offices)}")
+        said = f"'{truncate(cells['office'])}' is no office of this load"
+        return InvalidValue("E401", said, f"its offices: {format_short_list(offices)}")
     return DatedAct(Fraction(0), verb, office, _name(right), _name(party), day)
 
 

@@ -15,7 +15,7 @@ from typing import Final, NamedTuple
 from unicodedata import normalize
 
 from ipchain.names import MILLISECOND, MINUTE, SECOND, Micros, OfficeId
-from ipchain.problems import InvalidValue, Position, Problem, ScenarioError, Source, shortened
+from ipchain.problems import InvalidValue, Position, Problem, ScenarioError, Source, truncate
 from ipchain.register_files.delimited import NumberReader, Table, TableRow, header_words, read_table
 from ipchain.scenario.data.offices import names_of
 from ipchain.scenario.yaml.guard import SCENARIO
@@ -184,7 +184,7 @@ def _delay_column(labels: Sequence[str], table: Table) -> int:
     if len(best) == 1:
         return best[0]
     if best:
-        one, other = (shortened(table.header.cells[at]) for at in best[:2])
+        one, other = (truncate(table.header.cells[at]) for at in best[:2])
         invalid = InvalidValue("E208", f"both '{one}' and '{other}' can be the delay", "take one of the two away")
     else:
         said = "no column says whether it holds one-way delays or round trips"
@@ -241,7 +241,7 @@ def _invalid_code(cell: str, table: Table) -> InvalidValue | None:
         return InvalidValue("E108", "this line is not UTF-8 text", "save the file as 'UTF-8'")
     code = names_of().get(cell.casefold())
     note = f"write '{code}'" if code else "write two capital letters"
-    return InvalidValue("E401", f"'{shortened(cell)}' is no ST.3 code", note)
+    return InvalidValue("E401", f"'{truncate(cell)}' is no ST.3 code", note)
 
 
 def _delay_us(one: _Measurement, numbers: NumberReader) -> Micros | InvalidValue | None:

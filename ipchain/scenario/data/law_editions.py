@@ -21,7 +21,7 @@ import msgspec
 
 from ipchain.errors import ComputerError, UsageError
 from ipchain.names import OfficeId
-from ipchain.problems import Problem, ScenarioError, shortened
+from ipchain.problems import Problem, ScenarioError, truncate
 from ipchain.rights.clauses import EDITION_2027, EDITIONS, ENTITLEMENT, FIRST_EDITION, NEWEST_EDITION
 from ipchain.rights.law import law_in
 from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
@@ -169,14 +169,14 @@ def _facts(law: str, office: OfficeId) -> Facts:
     if edition not in EDITIONS:
         known = ", ".join(EDITIONS)
         raise UnknownEdition(
-            f"this version of ipchain has no law edition '{shortened(edition)}', only {known}; upgrade it"
+            f"this version of ipchain has no law edition '{truncate(edition)}', only {known}; upgrade it"
         )
     name = _name(office)
     corrected = corrections_in(law, office)
     for path, fact in corrected.items():
         keys = path.split(".")
         if len(fact) not in {0, len(FACT_KEYS)} or len(keys) > MOST_DEPTH or set(keys) & {*FACT_KEYS, ARTICLE}:
-            raise InvalidLaw(f"'{shortened(path)}' must be the path of a fact, with {', '.join(FACT_KEYS)}")
+            raise InvalidLaw(f"'{truncate(path)}' must be the path of a fact, with {', '.join(FACT_KEYS)}")
         if came_with_2027(path) and edition < EDITION_2027:
             raise InvalidLaw(f"the law {edition} has no fact '{path}'; it came with {EDITION_2027}")
     facts = {**_editions()[edition].get(name, {}), **corrected}

@@ -6,7 +6,7 @@ from dataclasses import fields, replace
 from importlib.resources import files
 from typing import Final, TypeVar
 
-from ipchain.problems import ScenarioError, has_errors, shortened
+from ipchain.problems import ScenarioError, has_errors, truncate
 from ipchain.register_files.open_points import Survey
 from ipchain.register_files.records import FIELDS, NO_STATE, REFUSE, STATES, TAKE, Hints, Names, UnreadableRegister
 from ipchain.rights.legal_profile import Kind
@@ -17,13 +17,13 @@ from ipchain.scenario.reading.repair import repaired_tree
 from ipchain.scenario.sections.holdings import SOURCE, columns_by_field
 from ipchain.scenario.yaml.guard import MOST_BYTES
 from ipchain.scenario.yaml.writing import quoted
-from ipchain.suggestions import listed
+from ipchain.suggestions import format_short_list
 
 SUFFIX: Final = ".mapping.yaml"
 MAPPING: Final = Group("mapping", tuple(key for key in SOURCE.fields if key.key in {one.name for one in fields(Hints)}))
 _USUAL: Final = ("number", "owner", "status", "words", "filed", "registered", "expires", "classes")
 _OFFERED: Final = {
-    "kind": f"one of {listed(kind.value for kind in Kind)}, for records that do not show theirs",
+    "kind": f"one of {format_short_list(kind.value for kind in Kind)}, for records that do not show theirs",
     "status": "the state of records that have none",
     "owner_separator": 'what stands between the owners in one cell, such as ",", or none',
     "owner_address": "yes, if an address follows each name",
@@ -37,8 +37,8 @@ def with_mapping(own: Own, name: str, read_file: Callable[[str], bytes]) -> Own:
     """What `own` leaves open, from a file or a shipped mapping. Raises ScenarioError and UnreadableRegister."""
     shipped = {one.name.removesuffix(SUFFIX): one for one in (files("ipchain.register_files") / "mappings").iterdir()}
     if "." not in name and name not in shipped:
-        remedy = f"name a file such as marks{SUFFIX}, or one of {listed(sorted(shipped))}"
-        raise UnreadableRegister(f"there is no mapping '{shortened(name)}'", remedy)
+        remedy = f"name a file such as marks{SUFFIX}, or one of {format_short_list(sorted(shipped))}"
+        raise UnreadableRegister(f"there is no mapping '{truncate(name)}'", remedy)
     parsed = repaired_tree(shipped[name].read_bytes() if name in shipped else read_file(name), name, allow_large=False)
     report = ProblemReport([*parsed.problems])
     block = read(parsed.tree, MAPPING, report) if parsed.tree else None
@@ -71,7 +71,7 @@ def mapping_lines(survey: Survey, hints: Hints) -> Iterator[str]:
     yield "columns:" if columns else "columns: {}"
     yield from (f"  {field}: {text}" for field, text in columns_by_field(columns).items())
     unread = (field for field in _USUAL if field not in {*dict(columns), *survey.used.values()})
-    if names := listed(unread):
+    if names := format_short_list(unread):
         yield f"# Add to the columns, if the files have them: {names}."
     states, kinds = [*STATES, NO_STATE], [kind.value for kind in Kind]
     for key, field, choices in (("statuses", "status", states), ("kinds", "kind", kinds)):
@@ -81,7 +81,7 @@ def mapping_lines(survey: Survey, hints: Hints) -> Iterator[str]:
             yield f"{key}:  # each is one of {', '.join(choices)}"
             yield from (f"  {quoted(word, in_flow=True)}: {meaning}".rstrip() for word, meaning in pairs)
         else:
-            yield f"# {key}: {{WORD: MEANING}}, for the words of a column that you add; {listed(choices, 30)}"
+            yield f"# {key}: {{WORD: MEANING}}, for the words of a column that you add; {format_short_list(choices, 30)}"
     yield from _owner_lines(hints, survey.likely_owners)
     yield "# The columns, their first values, and what they are read as without this file:"
     for name in dict.fromkeys((*survey.used, *survey.values)):

@@ -34,10 +34,10 @@ from ipchain.rights.legal_profile import (
     UnrecordableLicence,
     path_for,
 )
-from ipchain.scenario.yaml.forms import Form, Parse, listed, not_listed, one_of
+from ipchain.scenario.yaml.forms import Form, Parse, make_choice_parser, not_listed, one_of
 from ipchain.scenario.yaml.money import currency
 from ipchain.scenario.yaml.tree import MapNode
-from ipchain.scenario.yaml.values import calendar_date, legal_term, share, whole, yes_no
+from ipchain.scenario.yaml.values import calendar_date, legal_term, parse_bool, parse_whole_number, share
 
 _WEEKDAYS: Final = ("monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday")
 
@@ -75,85 +75,85 @@ def _several(parse: Parse[Any]) -> Parse[tuple[Any, ...]]:
 _ENDS: Final = ("anniversary", "day-before", "month-end")
 _OF_A_DUTY: Final[Mapping[str, Parse[Any]]] = {
     "due": _several(legal_term),
-    "runs_from": listed(("filing", "registration")),
+    "runs_from": make_choice_parser(("filing", "registration")),
     "every": legal_term,
-    "falls_on": listed(_ENDS),
-    "while": listed(("live", "pending", "protected")),
+    "falls_on": make_choice_parser(_ENDS),
+    "while": make_choice_parser(("live", "pending", "protected")),
     "opens": _several(legal_term),
     "plain_for": legal_term,
     "grace": lambda text: Term() if text == "none" else legal_term(text),
-    "counts_from": listed(("due", "anniversary", "grace-end", "last-day")),
-    "amount": _several(whole),
-    "per_class": _several(whole),
-    "surcharge": lambda text: share(text) if "%" in text else whole(text),
-    "surcharge_per_class": _several(whole),
-    "surcharge_limit": whole,
-    "surcharge_monthly": yes_no,
+    "counts_from": make_choice_parser(("due", "anniversary", "grace-end", "last-day")),
+    "amount": _several(parse_whole_number),
+    "per_class": _several(parse_whole_number),
+    "surcharge": lambda text: share(text) if "%" in text else parse_whole_number(text),
+    "surcharge_per_class": _several(parse_whole_number),
+    "surcharge_limit": parse_whole_number,
+    "surcharge_monthly": parse_bool,
 }
-_DECIDER: Final = listed(("office", "court", "either"))
+_DECIDER: Final = make_choice_parser(("office", "court", "either"))
 _RESULT_DAYS: Final = ("start", "request", "decision")
 _BEFORE: Final = {"filed_before": TermStart.FILING, "registered_before": TermStart.REGISTRATION}
 _OF_OLDER_RIGHTS: Final[Mapping[str, Parse[Any]]] = {
     **dict.fromkeys(("protection.term", "protection.at_least", "protection.most"), legal_term),
     "protection.term_from": one_of(TermStart),
-    "protection.ends": listed(_ENDS),
+    "protection.ends": make_choice_parser(_ENDS),
     **{f"duties.{name}.due": _OF_A_DUTY["due"] for name in FEES},
 }
 _DAY: Final = "DAY"
 
 FACTS: Final[Mapping[str, Parse[Any]]] = {
     "calendar.weekend": _weekend,
-    "registers.KIND.protection.ends": listed((*_ENDS, "year-end")),
+    "registers.KIND.protection.ends": make_choice_parser((*_ENDS, "year-end")),
     "registers.KIND.kept_by": str,
-    "registers.KIND.needs_entry": yes_no,
-    "registers.KIND.excludes_others": yes_no,
-    "registers.KIND.transferable": yes_no,
-    "registers.KIND.licensable": yes_no,
+    "registers.KIND.needs_entry": parse_bool,
+    "registers.KIND.excludes_others": parse_bool,
+    "registers.KIND.transferable": parse_bool,
+    "registers.KIND.licensable": parse_bool,
     "registers.design.deferment": legal_term,
     "registers.KIND.protection.renewal_opens": legal_term,
-    "madrid.member": yes_no,
-    "pct.member": yes_no,
+    "madrid.member": parse_bool,
+    "pct.member": parse_bool,
     "pct.national_phase": legal_term,
-    "hague.member": yes_no,
-    "hague.refusal_months": whole,
+    "hague.member": parse_bool,
+    "hague.refusal_months": parse_whole_number,
     "registers.trade-mark.challenges.non-use.after": legal_term,
-    "registers.trade-mark.challenges.non-use.runs_from": listed(("registration", "opposition-end")),
+    "registers.trade-mark.challenges.non-use.runs_from": make_choice_parser(("registration", "opposition-end")),
     "registers.trade-mark.challenges.non-use.decider": _DECIDER,
-    "registers.trade-mark.challenges.non-use.counts_from": listed((*_RESULT_DAYS, "period-end")),
-    "registers.trade-mark.challenges.non-use.stays_surrender": yes_no,
-    "registers.KIND.challenges.invalidity.after_opposition": yes_no,
-    "registers.KIND.challenges.invalidity.after_end": yes_no,
+    "registers.trade-mark.challenges.non-use.counts_from": make_choice_parser((*_RESULT_DAYS, "period-end")),
+    "registers.trade-mark.challenges.non-use.stays_surrender": parse_bool,
+    "registers.KIND.challenges.invalidity.after_opposition": parse_bool,
+    "registers.KIND.challenges.invalidity.after_end": parse_bool,
     "registers.KIND.challenges.invalidity.absolute_within": _limit,
-    "registers.KIND.challenges.opposition.counts_from": listed(_RESULT_DAYS),
+    "registers.KIND.challenges.opposition.counts_from": make_choice_parser(_RESULT_DAYS),
     **{
         f"registers.KIND.challenges.{ground}.{key}": parse
         for ground in ("invalidity", "title")
-        for key, parse in (("within", _limit), ("decider", _DECIDER), ("counts_from", listed(_RESULT_DAYS)))
+        for key, parse in (("within", _limit), ("decider", _DECIDER), ("counts_from", make_choice_parser(_RESULT_DAYS)))
     },
     **{
-        f"registers.KIND.consent.{act}.{whose}": yes_no
+        f"registers.KIND.consent.{act}.{whose}": parse_bool
         for act in ("assign", "license", "exclusive_license", "pledge", "surrender")
         for whose in ("co_owners", "pledgees", "licensees")
     },
-    "registers.KIND.rank.knowledge_counts": yes_no,
-    "registers.KIND.rank.unrecordable_binds": yes_no,
+    "registers.KIND.rank.knowledge_counts": parse_bool,
+    "registers.KIND.rank.unrecordable_binds": parse_bool,
     "registers.KIND.rank.pledge_effect": one_of(Effect),
-    "registers.trade-mark.rank.move_together": yes_no,
+    "registers.trade-mark.rank.move_together": parse_bool,
     "fees.currency": currency,
     **{f"registers.KIND.duties.{name}.{key}": parse for name in FEES for key, parse in _OF_A_DUTY.items()},
     **{
-        f"licence.{key}_by_kind.KIND": yes_no
+        f"licence.{key}_by_kind.KIND": parse_bool
         for key in ("recordable", "exclusivity_blocks", "partial_territory", "partial_goods", "sublicence")
     },
-    "transfer.partial_goods_by_kind.KIND": yes_no,
+    "transfer.partial_goods_by_kind.KIND": parse_bool,
     "transfer.record_within_by_kind.KIND": legal_term,
-    "registers.KIND.royalties.shared": yes_no,
-    "registers.KIND.royalties.after_end": yes_no,
+    "registers.KIND.royalties.shared": parse_bool,
+    "registers.KIND.royalties.after_end": parse_bool,
     "registers.KIND.protection.at_least": legal_term,
     **{f"registers.KIND.{key}.{_DAY}.{path}": parse for key in _BEFORE for path, parse in _OF_OLDER_RIGHTS.items()},
     "registers.KIND.restoration.within": _window,
-    "registers.KIND.restoration.runs_from": listed(("due", "anniversary", "last-day")),
-    "registers.KIND.restoration.falls_on": listed(("month-end",)),
+    "registers.KIND.restoration.runs_from": make_choice_parser(("due", "anniversary", "last-day")),
+    "registers.KIND.restoration.falls_on": make_choice_parser(("month-end",)),
     "registers.KIND.restoration.priority": _window,
     "registers.KIND.restoration.priority_request": _window,
     **{f"{route}.non_members": lambda text: frozenset(text.replace(",", " ").split()) for route in ("madrid", "hague")},
@@ -227,7 +227,7 @@ def legal_profile(office: OfficeId, file: Form, edition: str = NEWEST_EDITION) -
             if kind is Kind.TRADE_MARK and (
                 group := kept.part("examination", _keys(f"{path}.examination"), needed=False)
             ):
-                earlier_marks = group.fact("earlier_marks", yes_no)
+                earlier_marks = group.fact("earlier_marks", parse_bool)
             opposed, protected = _opposition(kept, path), _protection(kept, path)
             if opposed and protected:
                 opposition[kind], protection[kind] = opposed, protected
@@ -299,7 +299,7 @@ def _protection(kept: Form, path: str) -> Protection | None:
     group = kept.part("protection", _keys(f"{path}.protection"))
     if group is None:
         return None
-    renewable = group.fact("renewable", yes_no)
+    renewable = group.fact("renewable", parse_bool)
     grace = group.fact("grace", legal_term, needed=False)
     most = group.fact("most", legal_term, needed=False)
     term_from = group.fact("term_from", one_of(TermStart), needed=False)
@@ -312,12 +312,12 @@ def _licence(file: Form) -> LicenceRules | None:
     group = file.part("licence", _keys("licence"))
     if group is None:
         return None
-    recordable = group.fact("recordable", yes_no)
+    recordable = group.fact("recordable", parse_bool)
     effect = group.fact("effect", one_of(Effect))
-    blocks = group.fact("exclusivity_blocks", yes_no)
-    partial = group.fact("partial_territory", yes_no, needed=False)
-    sublicence = group.fact("sublicence", yes_no, needed=False)
-    goods = group.fact("partial_goods", yes_no, needed=False)
+    blocks = group.fact("exclusivity_blocks", parse_bool)
+    partial = group.fact("partial_territory", parse_bool, needed=False)
+    sublicence = group.fact("sublicence", parse_bool, needed=False)
+    goods = group.fact("partial_goods", parse_bool, needed=False)
     if recordable is None or effect is None or blocks is None:
         return None
     sorts = _unrecordable(group)
@@ -334,7 +334,7 @@ def _unrecordable(licence: Form) -> tuple[Fact[UnrecordableLicence], ...]:
 
 
 def _sort_of(kind: Kind) -> Parse[UnrecordableLicence]:
-    word = listed(("exclusive", "non-exclusive"))
+    word = make_choice_parser(("exclusive", "non-exclusive"))
 
     def parse(text: str) -> UnrecordableLicence | InvalidValue:
         read = word(text)
@@ -357,7 +357,7 @@ def _transfer(file: Form) -> TransferRules | None:
     if group is None:
         return None
     effect = group.fact("effect", one_of(Effect))
-    partial = group.fact("partial_goods", yes_no, needed=False)
+    partial = group.fact("partial_goods", parse_bool, needed=False)
     # Under race-notice everything hangs on this time; elsewhere nothing does.
     within = group.fact("record_within", legal_term, needed=effect is not None and effect.value is Effect.RACE_NOTICE)
     return TransferRules(effect, partial, within, _effect_by_kind(group)) if effect else None
@@ -367,15 +367,15 @@ def _madrid(file: Form) -> MadridRules:
     group = file.part("madrid", _keys("madrid"), needed=False)
     if group is None:
         return MadridRules()
-    counts = group.fact("ib_licence_effect", yes_no, needed=False)
+    counts = group.fact("ib_licence_effect", parse_bool, needed=False)
     opt_out = group.fact("ib_licence_opt_out", one_of(OptOut), needed=False)
     if opt_out is not None and (counts is None or counts.value):
         spot = group.node.entries[-1].key.spot
         said = "an office opts out only where the entry has no effect"
         group.problems.append(Problem("E209", spot, said, "take it away, or write 'ib_licence_effect: no'"))
     return MadridRules(
-        group.fact("refusal_months", whole, needed=False),
-        group.fact("opposition_after_18", yes_no, needed=False),
+        group.fact("refusal_months", parse_whole_number, needed=False),
+        group.fact("opposition_after_18", parse_bool, needed=False),
         counts,
         opt_out,
     )

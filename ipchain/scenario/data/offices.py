@@ -21,7 +21,7 @@ from msgspec.structs import replace
 
 from ipchain.errors import UsageError
 from ipchain.names import Micros, OfficeId, PartyId
-from ipchain.problems import Edit, InvalidValue, Position, Problem, ScenarioError, shortened
+from ipchain.problems import Edit, InvalidValue, Position, Problem, ScenarioError, truncate
 from ipchain.rights.legal_profile import (
     LegalProfile,
 )
@@ -31,11 +31,11 @@ from ipchain.scenario.data.st3 import former_name, listed_offices
 from ipchain.scenario.files import shipped
 from ipchain.scenario.reading.parsed import Leaf, ParsedList, ParsedMapping, ProblemReport
 from ipchain.scenario.reading.scalars import MOST_COUNTED_OFFICES
-from ipchain.scenario.yaml.forms import Form, form, listed
+from ipchain.scenario.yaml.forms import Form, form, make_choice_parser
 from ipchain.scenario.yaml.tree import ListNode, MapNode, Node, ScalarNode, read_tree, tree_and_problems
 from ipchain.scenario.yaml.values import degrees, free_text
 from ipchain.structs import replaceable
-from ipchain.suggestions import listed as joined
+from ipchain.suggestions import format_short_list as joined
 from ipchain.suggestions import nearest
 
 
@@ -109,7 +109,7 @@ def load_profile(code: str) -> OfficeProfile:
         return _checked_profile(law_tree(f"offices/{code}.yaml"))
     office = OfficeId(code)
     if (row := listed_offices().get(office)) is None:
-        raise UsageError(f"there is no office code '{shortened(code)}'; see 'ipchain list offices'")
+        raise UsageError(f"there is no office code '{truncate(code)}'; see 'ipchain list offices'")
     latitude, longitude = (round(float(text) * 1_000_000) for text in (row.latitude, row.longitude))
     place = Place(row.city, latitude, longitude, row.time_zone)
     return OfficeProfile(office, row.name or row.en, {"en": row.en, "zh": row.zh}, *place, unknown_profile(office))
@@ -199,7 +199,7 @@ def invented_profile(
     """
     if code not in ALL_INVENTED_CODES:
         raise UsageError(
-            f"'{shortened(code)}' is no code for an invented office; those are QM to QY, "
+            f"'{truncate(code)}' is no code for an invented office; those are QM to QY, "
             f"and A0 to {ALL_INVENTED_CODES[-1]}"
         )
     return OfficeProfile(
@@ -239,8 +239,8 @@ def _profile(file: Form) -> OfficeProfile | None:
     name = file.value("name", free_text)
     names = _names(file)
     place = _place(file)
-    file.value("region", listed(REGIONS))
-    file.values("machine_made", listed(LANGUAGES))
+    file.value("region", make_choice_parser(REGIONS))
+    file.values("machine_made", make_choice_parser(LANGUAGES))
     file.values("known_as", free_text)
     legal = legal_profile(code or OfficeId("??"), file)
     if code is None or name is None or names is None or place is None or legal is None:
@@ -269,14 +269,14 @@ def _names(file: Form) -> Mapping[str, str] | None:
 def _code(text: str) -> OfficeId | InvalidValue:
     if _CODE.fullmatch(text):
         return OfficeId(text)
-    return InvalidValue("E401", f"'{shortened(text)}' is no ST.3 code", "write two capital letters")
+    return InvalidValue("E401", f"'{truncate(text)}' is no ST.3 code", "write two capital letters")
 
 
 def _udeg(text: str, most: int) -> int | InvalidValue:
     """Degrees with one to four decimals, as millionths; at most `most` either way."""
     udeg = degrees(text, most)
     if isinstance(udeg, InvalidValue) or not _DEGREES.fullmatch(text):
-        said = f"'{shortened(text)}' is not a place in degrees between -{most} and {most}"
+        said = f"'{truncate(text)}' is not a place in degrees between -{most} and {most}"
         return InvalidValue("E302", said, "write one to four decimals, such as '38.3452'")
     return udeg
 
@@ -284,7 +284,7 @@ def _udeg(text: str, most: int) -> int | InvalidValue:
 def _zone(text: str) -> str | InvalidValue:
     if _ZONE.fullmatch(text):
         return text
-    return InvalidValue("E202", f"'{shortened(text)}' is no time zone of the IANA list", "write 'Europe/Madrid'")
+    return InvalidValue("E202", f"'{truncate(text)}' is no time zone of the IANA list", "write 'Europe/Madrid'")
 
 
 @cache
@@ -380,7 +380,7 @@ def parties_of(top: ParsedMapping) -> tuple[Party, ...]:
 
 def unknown_office(text: str, spot: Position, report: ProblemReport) -> None:
     """Report a code that no office has, with the office that was probably meant."""
-    said = f"there is no office code '{shortened(text)}'"
+    said = f"there is no office code '{truncate(text)}'"
     if former := former_name(text.upper()):
         said = f"WIPO ST.3 has given up the code {text.upper()} ({former})"
         report.add("E401", spot, said, "write the code of today's office", "'ipchain list offices' shows all codes.")
@@ -394,7 +394,7 @@ def unknown_office(text: str, spot: Position, report: ProblemReport) -> None:
     if meant is None and is_real(text.upper()):
         meant = OfficeId(text.upper())
     if meant is not None:
-        report.add("E401", spot, said, f"{shortened(text)} has the code {meant} (WIPO ST.3)")
+        report.add("E401", spot, said, f"{truncate(text)} has the code {meant} (WIPO ST.3)")
         return
     if close := nearest(text, names_of()) if len(text) > 3 else None:
         code = names_of()[close]

@@ -1,7 +1,7 @@
 """The records that were parsed from the register files of a scenario, in the form in which a run stores them.
 
 A stored run is loaded from these records, so a later fix of a reader cannot change or break it. That makes `Hints`,
-`Taken` and `Refusal` a stored format: a new field needs a default.
+`ParsedRight` and `Refusal` a stored format: a new field needs a default.
 """
 
 import hashlib
@@ -14,7 +14,7 @@ from typing import Final
 import msgspec
 from msgspec import Struct
 
-from ipchain.register_files.records import STATES, File, Hints, Refusal, Taken
+from ipchain.register_files.records import STATES, File, Hints, ParsedRight, Refusal
 from ipchain.rights.legal_profile import Kind
 
 _KINDS: Final = frozenset(kind.value for kind in Kind)
@@ -39,7 +39,7 @@ class ParsedRegister(Struct, frozen=True):
     source: RegisterSource
     notes: tuple[str, ...]
     refused: tuple[Refusal, ...]
-    taken: tuple[Taken, ...]
+    taken: tuple[ParsedRight, ...]
 
 
 def identify_source(

@@ -14,13 +14,13 @@ from msgspec import Struct
 from ipchain.interop.record_form import RULES, CommonField, CommonModel
 from ipchain.interop.status import Label, Rows, StatusTable, Word
 from ipchain.names import OfficeId
-from ipchain.problems import InvalidValue, Problem, ScenarioError, shortened
+from ipchain.problems import InvalidValue, Problem, ScenarioError, truncate
 from ipchain.rights.legal_profile import Confidence, Fact
 from ipchain.rights.lifecycle import State
 from ipchain.scenario.files import shipped
 from ipchain.scenario.yaml.forms import FACT_KEYS, Form, form, one_of
 from ipchain.scenario.yaml.tree import MapNode, read_tree
-from ipchain.scenario.yaml.values import calendar_date, free_text, whole, yes_no
+from ipchain.scenario.yaml.values import calendar_date, free_text, parse_bool, parse_whole_number
 from ipchain.structs import replaceable
 
 LANGUAGES: Final = ("en", "zh")
@@ -72,7 +72,9 @@ def _field(part: Form, name: str) -> CommonField:
     references = {key: part.fact(key, free_text, needed=False) for key in _REFERENCES}
     held = _open_part(part, "held_by")
     by_office = {
-        OfficeId(key): fact for key in _keys(held) if held and (fact := held.fact(key, yes_no)) and _is_code(held, key)
+        OfficeId(key): fact
+        for key in _keys(held)
+        if held and (fact := held.fact(key, parse_bool)) and _is_code(held, key)
     }
     return CommonField(name, meaning, references["inid"], references["st66"], references["st96"], by_office)
 
@@ -103,7 +105,9 @@ def read_status_table(raw: bytes, name: str) -> StatusTable:
     published = {
         key: part for key, part in _parts(group, ("raw_states", "remark")) if group is not None and _is_code(group, key)
     }
-    raw_states = {OfficeId(key): part.fact("raw_states", whole, needed=False) for key, part in published.items()}
+    raw_states = {
+        OfficeId(key): part.fact("raw_states", parse_whole_number, needed=False) for key, part in published.items()
+    }
     remarks = {OfficeId(key): part.fact("remark", free_text, needed=False) for key, part in published.items()}
     ipas = _rows(file, "ipas")
     states = _word_facts(file.part("states", tuple(_STATES)))
@@ -195,11 +199,11 @@ def _is_code(group: Form, key: str) -> bool:
 def _office(text: str) -> OfficeId | InvalidValue:
     if len(text) == 2 and text.isascii() and text.isalpha() and text.isupper():
         return OfficeId(text)
-    return InvalidValue("E401", f"'{shortened(text)}' is no ST.3 code", "write two capital letters")
+    return InvalidValue("E401", f"'{truncate(text)}' is no ST.3 code", "write two capital letters")
 
 
 def _state(text: str) -> State | InvalidValue:
     found = _STATES.get(text)
     return found or InvalidValue(
-        "E202", f"'{shortened(text)}' is no state of a life cycle", "write one such as 'registered'"
+        "E202", f"'{truncate(text)}' is no state of a life cycle", "write one such as 'registered'"
     )

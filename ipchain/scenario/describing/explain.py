@@ -17,7 +17,7 @@ from typing import Final
 from ipchain.consensus.catalogue import MODELS
 from ipchain.errors import UsageError
 from ipchain.names import Micros
-from ipchain.problems import shortened
+from ipchain.problems import truncate
 from ipchain.scenario.checking.left_out import left_out
 from ipchain.scenario.checking.times import earliest_moments
 from ipchain.scenario.completing.guarantees import built_in_guarantees
@@ -29,13 +29,13 @@ from ipchain.scenario.describing.vote_forecast import describe_ballots, describe
 from ipchain.scenario.loader import load_cells, text_of
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import ledgers_of, link_guarantees, validators_in_words
-from ipchain.scenario.reading.figures import clock_text, decimal_text, joined, number_word, span_text
-from ipchain.scenario.sections.comparison import Choice, describe_comparison
+from ipchain.scenario.reading.figures import clock_text, decimal_text, format_duration, joined, number_word
+from ipchain.scenario.sections.comparison import CellCoordinates, describe_comparison
 from ipchain.scenario.sections.costs import clients_text, costs_text
 from ipchain.scenario.sections.expectations import Always, Expectation
 from ipchain.scenario.sections.faults import Fault
 from ipchain.scenario.sections.steps import Load, Step
-from ipchain.sentences.amounts import counted
+from ipchain.sentences.amounts import format_count
 from ipchain.sentences.clauses import as_sentence
 from ipchain.sentences.glossary import Sense, glossary, meanings
 from ipchain.sentences.sentence import Count
@@ -52,7 +52,7 @@ def describe_votes(scenario: Scenario) -> tuple[str, ...]:
     """
     if scenario.compare is None:
         return _told(scenario)
-    chosen: dict[Choice, Choice] = {}
+    chosen: dict[CellCoordinates, CellCoordinates] = {}
     for cell in scenario.compare.cells:
         chosen.setdefault(tuple(one for one in cell.choice if one[0] in _DECISIVE), cell.choice)
     # The size was checked when the file was loaded.
@@ -125,7 +125,7 @@ def explain_code(code: str) -> str:
     pages = error_pages()
     page = pages.get(code.strip().upper())
     if page is None:
-        raise UsageError(f"there is no code '{shortened(code)}'; codes go from {min(pages)} to {max(pages)}")
+        raise UsageError(f"there is no code '{truncate(code)}'; codes go from {min(pages)} to {max(pages)}")
     lines = [f"{code.strip().upper()}  {page.title}", "", page.meaning, "", "Wrong:", "", *_indented(page.bad)]
     return "\n".join([*lines, "", "Right:", "", *_indented(page.good)]) + "\n"
 
@@ -140,7 +140,7 @@ def explain_word(word: str) -> str:
     if not entries and not rows and not refusals:
         known = (*lexicon(), *reasons(), *alarms(), *(row.term for row in glossary()))
         note = did_you_mean(word, known) or "'ipchain list' shows what there is"
-        raise UsageError(f"the format has no word '{shortened(word)}' and the glossary neither; {note}")
+        raise UsageError(f"the format has no word '{truncate(word)}' and the glossary neither; {note}")
     pages = [*(_entry(word.strip(), entry) for entry in entries)]
     pages += [_entry(word.strip(), WordEntry("reason", said)) for said in refusals]
     pages += map(_meaning, rows)
@@ -180,7 +180,7 @@ def _who(scenario: Scenario) -> Iterator[str]:
         signers = f"{link.signatures} members" if link.signatures else "a quorum"
         yield (
             f"The link '{link.id}' joins {joined(list(link.between))}. A packet needs the signatures of {signers} of "
-            f"its ledger and expires after {span_text(link.expires_us)}. Relayers: {link.relayers}."
+            f"its ledger and expires after {format_duration(link.expires_us)}. Relayers: {link.relayers}."
         )
 
 
@@ -231,7 +231,7 @@ def _holdings(scenario: Scenario) -> Iterator[str]:
         )
         records = len(one.rights) + len(one.refused)
         left = f"; {len(one.refused):,} of {records:,} records cannot be read and are left out" if one.refused else ""
-        rights = counted(Count(len(one.rights)), "existing right")
+        rights = format_count(Count(len(one.rights)), "existing right")
         yield f"{when} {one.office} enters {rights} from {joined(list(one.files or ('no file',)))}{left}."
 
 
@@ -247,7 +247,7 @@ def _costs(scenario: Scenario) -> Iterator[str]:
     if scenario.skip_quiet:
         yield "A simulation skips the time in which only heartbeats are due, and counts their traffic."
     if witness := scenario.witness:
-        yield f"Every {span_text(witness.every_us)}, a witness reads the ledger at {joined(list(witness.reads))}."
+        yield f"Every {format_duration(witness.every_us)}, a witness reads the ledger at {joined(list(witness.reads))}."
 
 
 def _background_load(scenario: Scenario) -> Iterator[str]:

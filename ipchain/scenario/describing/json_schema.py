@@ -14,9 +14,9 @@ from ipchain.scenario.reading.binding import (
     ByForm,
     Choice,
     Group,
-    Items,
     Key,
-    Keyed,
+    ListOf,
+    MappingOf,
     OneOf,
     Pair,
     Scalar,
@@ -62,11 +62,11 @@ def _schema(shape: Shape) -> Schema:
             return _scalar(shape)
         case OneOf():
             return _words(shape)
-        case Items():
+        case ListOf():
             return {"type": "array", "items": _schema(shape.of), "minItems": shape.least}
         case Pair():
             return {"type": "array", "items": _scalar(shape.of), "minItems": 2, "maxItems": 2}
-        case Keyed():
+        case MappingOf():
             if shape.value is PARTY:
                 return {"type": "object", "additionalProperties": _optional_group(PARTY), "patternProperties": _NOTES}
             names = _schema(shape.key)

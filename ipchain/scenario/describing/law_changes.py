@@ -7,7 +7,7 @@ from datetime import date
 from ipchain.names import RightId
 from ipchain.rights.acts import kind_of
 from ipchain.rights.clauses import EDITION_2026
-from ipchain.rights.earlier_marks import comparable
+from ipchain.rights.earlier_marks import normalise_mark
 from ipchain.rights.legal_profile import Kind
 from ipchain.rights.routes import USUAL_ROUTE
 from ipchain.scenario.data.law_editions import edition_of
@@ -55,7 +55,9 @@ class _Story:
         self._licensed = {act.right for act in acts if isinstance(act, License)}
         self._shared = {act.right for act in acts if isinstance(act, Assign) and act.share < 1}
         self._opposed = {step.right for step in scenario.steps if step.verb == "oppose"}
-        self._words = Counter(comparable(act.words) for act in self._filings.values() if act.kind is Kind.TRADE_MARK)
+        self._words = Counter(
+            normalise_mark(act.words) for act in self._filings.values() if act.kind is Kind.TRADE_MARK
+        )
         has_faults = bool(scenario.faults or scenario.chaos) and scenario.offices[0].legal.dated_by.model == "receipt"
         self._can_be_delayed = has_faults and any(isinstance(act, Jump) for act in acts)
 
@@ -64,7 +66,7 @@ class _Story:
         act, right = step.act, RightId(step.right)
         filing = self._filings.get(right)
         is_imported = filing is None
-        has_twin = filing is not None and bool(filing.words) and self._words[comparable(filing.words)] > 1
+        has_twin = filing is not None and bool(filing.words) and self._words[normalise_mark(filing.words)] > 1
         if step.verb in _ALWAYS:
             yield _ALWAYS[step.verb]
         if isinstance(act, Register) and act.priority_of:

@@ -15,9 +15,9 @@ from ipchain.scenario.reading.binding import (
     ByForm,
     Choice,
     Group,
-    Items,
     Key,
-    Keyed,
+    ListOf,
+    MappingOf,
     OneOf,
     Pair,
     Scalar,
@@ -53,14 +53,14 @@ def written_as(shape: Shape) -> str:
         case OneOf():
             words = (f"{word} (not available yet)" if word in shape.unavailable else word for word in shape.words)
             return f"one of: {', '.join(words)}" if len(shape.words) <= MOST_LISTED else f"a {shape.noun}"
-        case Items():
+        case ListOf():
             return f"a list of {written_as(shape.of)}" if written_as(shape.of) else "a list of groups"
         case Pair():
             return f"two values, the lower first, each {written_as(shape.of)}"
         case ByForm():
             forms = [written_as(one) for one in (shape.single, shape.items, shape.group) if one is not None]
             return "; or ".join(form or "a group of keys" for form in forms)
-        case Keyed():
+        case MappingOf():
             below = written_as(shape.value)
             return (
                 f"{written_as(shape.key)}, each with {below}" if below else f"{written_as(shape.key)}, each with keys"
@@ -99,9 +99,9 @@ def _entries(shape: Shape, place: str) -> Iterator[tuple[str, Entry]]:
                 )
             for word, meaning in shape.words.items():
                 yield word, Entry(shape.noun, meaning, unavailable=word in shape.unavailable)
-        case Items() | Pair():
+        case ListOf() | Pair():
             yield from _entries(shape.of, place)
-        case Keyed():
+        case MappingOf():
             yield from _entries(shape.key, place)
             yield from _entries(shape.value, place)
         case ByForm():
@@ -125,11 +125,11 @@ def _fields_below(shape: Shape) -> tuple[Key, ...]:
     match shape:
         case Group():
             return shape.fields
-        case Items():
+        case ListOf():
             return _fields_below(shape.of)
         case ByForm() if shape.group is not None:
             return _fields_below(shape.group)
-        case Keyed():
+        case MappingOf():
             return _fields_below(shape.value)
         case Choice():
             return (*shape.words, *shape.common)

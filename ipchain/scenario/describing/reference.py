@@ -14,9 +14,9 @@ from ipchain.scenario.reading.binding import (
     ByForm,
     Choice,
     Group,
-    Items,
     Key,
-    Keyed,
+    ListOf,
+    MappingOf,
     OneOf,
     Pair,
     Scalar,
@@ -109,9 +109,9 @@ def _groups(name: str, shape: Shape | None) -> Iterator[tuple[str, tuple[Key, ..
             yield f"One {shape.noun} per entry", shape.words
             for field in (*shape.common, *shape.words):
                 yield from _groups(field.key, field.shape)
-        case Items():
+        case ListOf():
             yield from _groups(name, shape.of)
-        case Keyed():
+        case MappingOf():
             yield from _groups(name, shape.value)
         case ByForm():
             yield from _groups(name, shape.group)
@@ -148,11 +148,11 @@ def _type(shape: Shape) -> str:
             return f"see `ipchain explain '{shape.noun}'`"
         case OneOf():
             return ", ".join(f"`{word}`{_LATER if word in shape.unavailable else ''}" for word in shape.words)
-        case Items():
+        case ListOf():
             return f"[{_type(shape.of)}]"
         case Pair():
             return f"[{shape.of.kind}, {shape.of.kind}]"
-        case Keyed():
+        case MappingOf():
             return f"{{{_type(shape.key)}: {_type(shape.value)}}}"
         case ByForm():
             return " or ".join(_type(one) for one in (shape.single, shape.items, shape.group) if one is not None)

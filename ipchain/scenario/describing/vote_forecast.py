@@ -43,10 +43,10 @@ from ipchain.governance.tally import Count
 from ipchain.governance.voting_record import Poll
 from ipchain.names import Height, Micros, OfficeId
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.reading.figures import joined, share_text, span_text
+from ipchain.scenario.reading.figures import format_duration, joined, share_text
 from ipchain.scenario.sections.expectations import Power
 from ipchain.scenario.sections.steps import Propose, Refound, Step, Vote
-from ipchain.sentences.amounts import counted
+from ipchain.sentences.amounts import format_count
 
 
 class PowerFacts(Struct, frozen=True):
@@ -250,7 +250,7 @@ def _model(model: Model) -> str:
         case PluginRule(plugin):
             return f"by {plugin.name}"
         case RotatingChair(order, turn_us):
-            return f"in turns of {span_text(turn_us)} each: {', '.join(order)}"
+            return f"in turns of {format_duration(turn_us)} each: {', '.join(order)}"
         case _:
             assert_never(model)
 
@@ -267,7 +267,7 @@ def _rule(constitution: Constitution, kind: DecisionKind) -> str:
     veto = f"; a no of {joined(rule.veto)} refuses" if rule.veto else ""
     present, entitled = electorate.quorum, len(electorate.entitled)
     quorum = f"; {present} of {entitled} offices must take part" if present > 1 else ""
-    return f"{told}{quorum}{veto}; votes can be cast for {span_text(rule.period_us)}"
+    return f"{told}{quorum}{veto}; votes can be cast for {format_duration(rule.period_us)}"
 
 
 def _needed(electorate: Electorate, chamber: Chamber) -> str:
@@ -304,7 +304,7 @@ def _power(constitution: Constitution, kind: DecisionKind) -> str:
     else:
         block = f"nobody can block alone, it takes {facts.fewest_to_block} offices"
     turns = ", in turn" if isinstance(constitution.model, RotatingChair) else ""
-    count = counted(facts.fewest_to_decide, "office")
+    count = format_count(facts.fewest_to_decide, "office")
     if facts.fewest_to_decide == facts.fewest_if_all_vote:
         return f"{block}{turns}; it takes {count} to decide"
     only = "only " if facts.fewest_to_decide < facts.fewest_if_all_vote else ""
@@ -320,13 +320,13 @@ def _outcome(poll: Poll) -> str:
     counts = [f"{f'{one.chamber} ' if several else ''}{_count(one, of_all=of_all)}" for one in tally.counts]
     veto = f"; {joined(tally.vetoed_by)} refuse{'s' if len(tally.vetoed_by) == 1 else ''}" if tally.vetoed_by else ""
     if len(poll.choices) < poll.electorate.quorum:
-        counts = [f"{counted(len(poll.choices), 'office')} present, {poll.electorate.quorum} needed"]
+        counts = [f"{format_count(len(poll.choices), 'office')} present, {poll.electorate.quorum} needed"]
     return f"{'; '.join(counts)}{veto}: {'still open at the end' if poll.status == 'open' else poll.status}"
 
 
 def _count(one: Count, *, of_all: bool) -> str:
     base = one.yes + one.no + (one.abstain + one.absent if of_all else 0)
-    return f"{one.yes} of {counted(base, 'vote')}{'' if of_all else ' cast'}, {one.needed} needed"
+    return f"{one.yes} of {format_count(base, 'vote')}{'' if of_all else ' cast'}, {one.needed} needed"
 
 
 def _capital(text: str) -> str:

@@ -10,7 +10,7 @@ from ipchain.errors import UsageError
 from ipchain.governance.constitution import Constitution, electorate_of
 from ipchain.governance.game import game_of, rival_groups
 from ipchain.names import OfficeId
-from ipchain.problems import Position, Problem, ScenarioError, has_errors, in_order, shortened
+from ipchain.problems import Position, Problem, ScenarioError, has_errors, in_order, truncate
 from ipchain.rights.legal_profile import Kind
 from ipchain.scenario.data.offices import (
     MOST_OFFICES,
@@ -20,10 +20,21 @@ from ipchain.scenario.data.offices import (
     unknown_office,
 )
 from ipchain.scenario.describing.json_schema import Schema, file_schema
-from ipchain.scenario.files import NEEDS_SUFFIX, Found, find, is_needs, no_neighbour
+from ipchain.scenario.files import NEEDS_SUFFIX, ScenarioSource, find, is_needs, no_neighbour
 from ipchain.scenario.needs.model import BANDWIDTH_BPS, MOST_VALIDATORS, Habits, Needs, Wanted
 from ipchain.scenario.needs.table import NEEDS
-from ipchain.scenario.reading.binding import Above, ByForm, Context, Group, Key, Keyed, OneOf, Scalar, build, read_value
+from ipchain.scenario.reading.binding import (
+    ByForm,
+    Context,
+    ExclusiveMinimum,
+    Group,
+    Key,
+    MappingOf,
+    OneOf,
+    Scalar,
+    build,
+    read_value,
+)
 from ipchain.scenario.reading.corrections import corrected
 from ipchain.scenario.reading.parsed import Leaf, ParsedMapping, ProblemReport, leaves
 from ipchain.scenario.reading.reader import read
@@ -32,7 +43,7 @@ from ipchain.scenario.sections.governance import GOVERNANCE, GOVERNANCE_WORDS, O
 from ipchain.scenario.sections.top_level import OFFICE, TOP
 from ipchain.scenario.sections.voters import DELAY, SUPPORT, TURNOUT
 from ipchain.scenario.yaml.tree import MapNode, Node, ScalarNode
-from ipchain.suggestions import listed
+from ipchain.suggestions import format_short_list
 
 SCHEMA_ID: Final = "ipchain.needs/1"
 MOST_FILINGS: Final = 100_000_000
@@ -41,7 +52,7 @@ MOST_ENTRY_BYTES: Final = 100_000
 ENTRY_BYTES: Final = 2_000
 
 _COUNT: Final = Key("count", Scalar("whole"), "its filings in a year", required=True)
-_OFFICES: Final = Keyed(
+_OFFICES: Final = MappingOf(
     Scalar("office"),
     ByForm(
         single=Scalar("whole"),
@@ -76,14 +87,14 @@ _VALIDATORS: Final = Key(
     Scalar("whole"),
     "so many of the largest members order the ledger; the others file and vote",
     default="all",
-    above=Above(0, "somebody must order the ledger", "write 13, or take it away"),
+    above=ExclusiveMinimum(0, "somebody must order the ledger", "write 13, or take it away"),
 )
 _BANDWIDTH: Final = Key(
     "bandwidth",
     Scalar("speed"),
     "how much each office can send",
     default=f"{BANDWIDTH_BPS // 10**6} Mbit/s",
-    above=Above(63_999, "advice tries no slower line than 64 kbit/s", "write '10 Mbit/s'"),
+    above=ExclusiveMinimum(63_999, "advice tries no slower line than 64 kbit/s", "write '10 Mbit/s'"),
 )
 
 NEEDS_FILE: Final = Group(
@@ -115,7 +126,7 @@ def needs_schema() -> Schema:
     )
 
 
-def load_needs(name_or_path: str | Path | Found) -> Needs:
+def load_needs(name_or_path: str | Path | ScenarioSource) -> Needs:
     """The needs file of that path, or the shipped one of that name. Raises ScenarioError and UsageError."""
     needs, problems = examine_needs(name_or_path)
     if needs is None:
@@ -126,12 +137,12 @@ def load_needs(name_or_path: str | Path | Found) -> Needs:
 def parse_needs(text: str | bytes, name: str) -> tuple[Needs | None, tuple[Problem, ...]]:
     """Like `examine_needs`, for a text that lies in no folder. Messages call it `<name>.needs.yaml`."""
     raw = text if isinstance(text, bytes) else text.encode("utf-8", "surrogatepass")
-    return examine_needs(Found(name, name + NEEDS_SUFFIX, raw, no_neighbour))
+    return examine_needs(ScenarioSource(name, name + NEEDS_SUFFIX, raw, no_neighbour))
 
 
-def examine_needs(name_or_path: str | Path | Found) -> tuple[Needs | None, tuple[Problem, ...]]:
+def examine_needs(name_or_path: str | Path | ScenarioSource) -> tuple[Needs | None, tuple[Problem, ...]]:
     """Like `load_needs`, with the problems as values, advice included. The needs are None if one is an error."""
-    found = name_or_path if isinstance(name_or_path, Found) else find(name_or_path)
+    found = name_or_path if isinstance(name_or_path, ScenarioSource) else find(name_or_path)
     tree, problems, repairs, _ = repaired_tree(found.raw, found.path, allow_large=False)
     if isinstance(tree, MapNode) and tree.get("offices") is not None and not is_needs(found):
         raise UsageError(f"'{found.path}' is a scenario, for 'ipchain run'; 'ipchain list needs' shows needs files")
@@ -150,7 +161,7 @@ def _without_empty(tree: Node) -> Node:
     return MapNode(tree.spot, tuple(one for one in tree.entries if one.key.text not in left_behind))
 
 
-def _needs(top: ParsedMapping, found: Found, report: ProblemReport) -> Needs:
+def _needs(top: ParsedMapping, found: ScenarioSource, report: ProblemReport) -> Needs:
     members, joining, written = (top.block(key) or ParsedMapping(top.spot) for key in ("filings", "joining", "needs"))
     offices = _offices(members, joining, report)
     profiles = _profiles(members, joining, offices, report)
@@ -202,7 +213,7 @@ def _check_members(top: ParsedMapping, members: ParsedMapping, report: ProblemRe
         named += weights.key_positions.items()
     for code, spot in (one for one in named if one[0] not in members.key_positions):
         if is_office_code(code):
-            report.add("E401", spot, f"{code} is no member", f"members: {listed(members.key_positions)}")
+            report.add("E401", spot, f"{code} is no member", f"members: {format_short_list(members.key_positions)}")
         else:
             unknown_office(code, spot, report)
 
@@ -214,7 +225,9 @@ def _own_rule(top: ParsedMapping, members: Sequence[OfficeProfile], report: Prob
     as_scenario = ParsedMapping(top.spot, {"governance": rule.spot}, {"governance": rule})
     constitution = parse_governance(as_scenario, members, report).constitution
     if rivals := rival_groups(game_of(electorate_of(constitution, "upgrade"))):
-        said = f"two groups can both reach this quota: {listed(rivals[0])}; and {listed(rivals[1])}"
+        said = (
+            f"two groups can both reach this quota: {format_short_list(rivals[0])}; and {format_short_list(rivals[1])}"
+        )
         report.add("E611", rule.position_of("quota"), said, "write 'quota: 1/2, more_than: yes', or a higher quota")
     return constitution
 
@@ -222,7 +235,7 @@ def _own_rule(top: ParsedMapping, members: Sequence[OfficeProfile], report: Prob
 def _offices(members: ParsedMapping, joining: ParsedMapping, report: ProblemReport) -> Mapping[OfficeId, ParsedMapping]:
     """Each office with its keys."""
     for code in members.key_positions.keys() & joining.key_positions.keys():
-        said = f"{shortened(code)} is a member already"
+        said = f"{truncate(code)} is a member already"
         report.add("E408", joining.key_positions[code], said, "take it away here, or under 'filings'")
     return {
         OfficeId(code): value if isinstance(value, ParsedMapping) else ParsedMapping(value.spot, {}, {"count": value})

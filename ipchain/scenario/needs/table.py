@@ -14,12 +14,12 @@ from msgspec import Struct
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.scenario.needs.model import Candidate, Needs, Remedy, Trial, Wanted
-from ipchain.scenario.reading.binding import Above, Items, Key, Scalar
+from ipchain.scenario.reading.binding import ExclusiveMinimum, Key, ListOf, Scalar
 from ipchain.scenario.reading.figures import share_text
-from ipchain.sentences.amounts import Amount, Unit, counted
+from ipchain.sentences.amounts import Amount, Unit, format_count
 from ipchain.sentences.sentence import Section, Sentence
 
-say: Final = Section("advice")
+advice_sentence: Final = Section("advice")
 
 LIES: Final = ("equivocate", "twins", "censor", "silent")
 LEAST_ADOPTED: Final = Fraction(1, 10)
@@ -55,12 +55,12 @@ class Need(Struct, frozen=True, kw_only=True):
     def said(self, value: Fraction | float | tuple[str, ...]) -> Sentence:
         """What it asks for, in a few words."""
         if not value:
-            return say(f"without-{self.name}")
+            return advice_sentence(f"without-{self.name}")
         if isinstance(value, tuple):
-            return say(f"need-{self.name}", value=value, count=len(value))
+            return advice_sentence(f"need-{self.name}", value=value, count=len(value))
         if self.unit in {"count", "switch", "offices"}:
-            return say(f"need-{self.name}", value=value)
-        return say(f"need-{self.name}", value=Amount(Fraction(value).limit_denominator(), self.unit))
+            return advice_sentence(f"need-{self.name}", value=value)
+        return advice_sentence(f"need-{self.name}", value=Amount(Fraction(value).limit_denominator(), self.unit))
 
 
 class Tried(Need, frozen=True, kw_only=True):
@@ -145,7 +145,7 @@ def _nobody_left(needs: Needs, struck: int, members: int = 0) -> Contradiction:
     """Stops and lies strike the validators."""
     if struck < (members := members or len(needs.ordering())):
         return None
-    said = f"this strikes {counted(struck, 'office')} of {members}, and leaves none to keep the register"
+    said = f"this strikes {format_count(struck, 'office')} of {members}, and leaves none to keep the register"
     return said, f"let it strike at most {members - 1}" if members > 1 else "take it away, or add offices to 'filings'"
 
 
@@ -168,7 +168,7 @@ def _faster_in_trouble(needs: Needs) -> Contradiction:
 def _too_many_block(needs: Needs) -> Contradiction:
     if needs.count("fewest_to_block") <= (members := len(needs.members)):
         return None
-    return f"all {counted(members, 'office')} together can always block", f"write at most {members}"
+    return f"all {format_count(members, 'office')} together can always block", f"write at most {members}"
 
 
 def _too_much_power(needs: Needs) -> Contradiction:
@@ -195,15 +195,22 @@ def _too_few_adopted(needs: Needs) -> Contradiction:
 
 
 def _wait(key: str, meaning: str) -> Key:
-    return Key(key, Scalar("duration"), meaning, above=Above(0, "nothing is final in no time", "write '3 s'"))
+    return Key(
+        key, Scalar("duration"), meaning, above=ExclusiveMinimum(0, "nothing is final in no time", "write '3 s'")
+    )
 
 
 def _at_most(key: str, meaning: str) -> Key:
-    return Key(key, Scalar("share"), meaning, above=Above(0, "no run can show that this never happens", "write '1 %'"))
+    return Key(
+        key,
+        Scalar("share"),
+        meaning,
+        above=ExclusiveMinimum(0, "no run can show that this never happens", "write '1 %'"),
+    )
 
 
 def _budget(key: str, meaning: str) -> Key:
-    return Key(key, Scalar("yearly-size"), meaning, above=Above(0, "no register is free", "write '2 GB'"))
+    return Key(key, Scalar("yearly-size"), meaning, above=ExclusiveMinimum(0, "no register is free", "write '2 GB'"))
 
 
 _ROWS: Final = (
@@ -236,7 +243,7 @@ _ROWS: Final = (
         contradiction=_both_faults,
     ),
     Tried(
-        key=Key("cut_off", Items(Scalar("office"), least=0, unique=True), "the others go on without these offices"),
+        key=Key("cut_off", ListOf(Scalar("office"), least=0, unique=True), "the others go on without these offices"),
         unit="offices",
         contradiction=lambda needs: _nobody_left(needs, len(needs.offices("cut_off")), len(needs.members)),
         trials=_cuts,
@@ -248,7 +255,7 @@ _ROWS: Final = (
         sharpens="cut_off",
         contradiction=_no_region,
     ),
-    Tried(key=Key("joining", Items(Scalar("office")), "these offices can join"), unit="offices", trials=_joins),
+    Tried(key=Key("joining", ListOf(Scalar("office")), "these offices can join"), unit="offices", trials=_joins),
     Need(
         key=_wait("wait_in_trouble", "the longest wait while offices are down, lie, are cut off or join"),
         unit="time",
@@ -260,7 +267,7 @@ _ROWS: Final = (
             "rewrite_noticed",
             Scalar("duration"),
             "a rewrite of history by all members together is noticed within this time",
-            above=Above(0, "a witness needs time between two looks", "write '6 h'"),
+            above=ExclusiveMinimum(0, "a witness needs time between two looks", "write '6 h'"),
         ),
         unit="time",
         harder="less",

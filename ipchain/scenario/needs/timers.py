@@ -5,7 +5,7 @@ from typing import Final
 from ipchain.consensus.catalogue import MODELS
 from ipchain.names import Micros
 from ipchain.scenario.needs.model import Remedy
-from ipchain.scenario.reading.figures import span_text
+from ipchain.scenario.reading.figures import format_duration
 
 FACTOR: Final = 4
 """By how much a remedy changes a timer."""
@@ -42,8 +42,8 @@ def timers(model: str, remedies: frozenset[Remedy], offices: int = 1) -> dict[st
         elif key in _TIMEOUTS and "short" in remedies:
             # Less than two block intervals unseats honest leaders.
             found[key] = max(value // FACTOR, min(value, 2 * found["block_interval"]))
-    written: dict[str, str | list[str]] = {key: span_text(value) for key, value in found.items()}
+    written: dict[str, str | list[str]] = {key: format_duration(value) for key, value in found.items()}
     if "heartbeat" in found:
         least_us = max(found["election_timeout"], found["heartbeat"] * (2 if "short" in remedies else FACTOR))
-        written["election_timeout"] = [span_text(least_us), span_text(2 * least_us)]
+        written["election_timeout"] = [format_duration(least_us), format_duration(2 * least_us)]
     return written

@@ -21,7 +21,7 @@ from ipchain.scenario.needs.model import MOST_VALIDATORS, Keys, Needs, Part, Tri
 from ipchain.scenario.needs.rules import governance_keys
 from ipchain.scenario.needs.timers import FACTOR, timers
 from ipchain.scenario.reading.binding import TRIAL
-from ipchain.scenario.reading.figures import share_text, span_text
+from ipchain.scenario.reading.figures import format_duration, share_text
 from ipchain.scenario.sections.costs import MOST_REQUEST_BYTES
 from ipchain.scenario.sections.witness import WITNESS_AGREES
 from ipchain.scenario.yaml.writing import yaml_text
@@ -90,7 +90,7 @@ def comparison_text(needs: Needs, trials: Mapping[Trial, Sequence[int]]) -> Scen
             "metrics": ["time_to_final.max", "traffic_per_year"],
             "needs": NEEDS_BESIDE,
         },
-        "measure": {"warm_up": span_text(START_US), "bootstrap": "1000"},
+        "measure": {"warm_up": format_duration(START_US), "bootstrap": "1000"},
     }
     beside = ((NEEDS_BESIDE, needs.source),)
     return ScenarioText(needs.name, needs.path, yaml_text(keys, depth=4).encode(), beside, allow_large=True)
@@ -103,7 +103,7 @@ def head_of(needs: Needs, title: str) -> Keys:
         "title": title,
         "language": needs.language,
         "built_in": "off",
-        "measure": {"warm_up": span_text(START_US)},
+        "measure": {"warm_up": format_duration(START_US)},
     }
 
 
@@ -127,21 +127,21 @@ def _voted(needs: Needs, constitution: str) -> Keys:
     voters, until_us = needs.voters, START_US + MOTIONS * SECOND
     delay_us = voters.delay_us * VOTE_US // voters.open_for_us
     return {
-        "duration": span_text(until_us + VOTE_US + 10 * SECOND),
+        "duration": format_duration(until_us + VOTE_US + 10 * SECOND),
         "offices": offices_of(needs, needs.members),
         "consensus": {"model": "hub", "block_interval": "50 ms"},
         "network": {"profile": "lan"},
-        "governance": governance_keys(needs, constitution) | {"open_for": span_text(VOTE_US)},
+        "governance": governance_keys(needs, constitution) | {"open_for": format_duration(VOTE_US)},
         "motions": {
             "rate": "1 / s",
             "model": "evenly-spaced",
-            "from": span_text(START_US),
-            "until": span_text(until_us),
+            "from": format_duration(START_US),
+            "until": format_duration(until_us),
         },
         "voters": {
             "turnout": share_text(voters.turnout),
             "support": share_text(voters.support),
-            "delay": span_text(delay_us),
+            "delay": format_duration(delay_us),
         },
     }
 
@@ -166,7 +166,7 @@ def first_filing(kind: str, office: str) -> Keys:
     act = {"right": "first", "kind": kind, "at_office": office, "owner": "applicant"}
     return {
         "parties": {"applicant": {"name": "Applicant (invented)", "home": office}},
-        "steps": [{"id": "first", "at": span_text(START_US + SECOND // 100), "register": act}],
+        "steps": [{"id": "first", "at": format_duration(START_US + SECOND // 100), "register": act}],
     }
 
 
@@ -235,8 +235,8 @@ def filings_of(needs: Needs, kind: str, offices: Iterable[str], per_year: Fracti
         **({"size": f"{ceil(needs.entry_bytes / entries)} B"} if needs.entry_bytes else {}),
         "share": "equal",
         "at_offices": list(offices),
-        "from": span_text(START_US),
-        "until": span_text(until_us),
+        "from": format_duration(START_US),
+        "until": format_duration(until_us),
     }
 
 
@@ -274,12 +274,12 @@ def _metered(needs: Needs, trial: Trial) -> Keys:
         for office, count in filings.items():
             entry = filings_of(needs, needs.kinds[office], [office], Fraction(count * rate, total), end_us - 5 * SECOND)
             load.append(entry | {"model": "poisson" if rate == total else "evenly-spaced"})
-    return {"duration": span_text(end_us), **ledgers_of(needs, trial), "costs": _PRICES, "load": load}
+    return {"duration": format_duration(end_us), **ledgers_of(needs, trial), "costs": _PRICES, "load": load}
 
 
 def _timed(needs: Needs, trial: Trial) -> Keys:
     """A calm day, or one with faults or newcomers."""
-    keys, start = ledgers_of(needs, trial), span_text(START_US)
+    keys, start = ledgers_of(needs, trial), format_duration(START_US)
     code = {office: office for office in keys["offices"]}
     founders = [office for office in code if office in needs.members]
     ring = keys.get("consensus", {}).get("members", founders)
@@ -298,7 +298,7 @@ def _timed(needs: Needs, trial: Trial) -> Keys:
     until_us = START_US + filing_us(needs, trial)
     end_us = until_us + trial.patience_us + SECOND
     allowed_us = needs.count("wait" if trial.kind == "calm" else "wait_in_trouble") or LONGEST_WAIT_US
-    in_time = {"metric": "time_to_final", "stat": "max", "at_most": span_text(min(allowed_us, trial.patience_us))}
+    in_time = {"metric": "time_to_final", "stat": "max", "at_most": format_duration(min(allowed_us, trial.patience_us))}
     expect: list[Keys] = [{"id": one, "always": one} for one in (*SAFETY, *[STEADY] * (trial.kind == "calm"))]
     if trial.part == "linked":
         expect += [{"id": f"{IN_TIME}-{part}", "limit": in_time, "ledger": part} for part in _parts(trial)]
@@ -311,7 +311,7 @@ def _timed(needs: Needs, trial: Trial) -> Keys:
         faults.append({"at": start, "crash": stopped})
     if region:
         sides = [region, [office for office in members if office not in region]]
-        faults.append({"id": "cut", "at": start, "for": span_text(end_us - START_US), "partition": sides})
+        faults.append({"id": "cut", "at": start, "for": format_duration(end_us - START_US), "partition": sides})
         if trial.part != "linked":
             expect.append({"id": "heals", "eventually": {"same_ledger": "all"}, "after": "cut ends", "within": "1 min"})
             end_us += MINUTE + SECOND
@@ -324,7 +324,7 @@ def _timed(needs: Needs, trial: Trial) -> Keys:
         steps.append({"vote": {"proposal": motion, "ballots": {ring[0]: "yes"}}})
     for number, office in enumerate(joining, 1):
         act = {"right": f"new-{number}", "kind": kinds[office], "at_office": office, "owner": "applicant"}
-        steps.append({"id": f"new-{number}", "at": span_text(until_us), "register": act})
+        steps.append({"id": f"new-{number}", "at": format_duration(until_us), "register": act})
     if joining:
         expect.append({"id": "admitted", "limit": {"metric": "refused_share", "at_most": "0 %"}})
         keys["consensus"]["members"] = ring
@@ -344,7 +344,7 @@ def _timed(needs: Needs, trial: Trial) -> Keys:
             these = [office for office in side if kinds[office] == kind]
             load.append(filings_of(needs, kind, these, Fraction(rate * len(these), len(side)), until_us))
     return {
-        "duration": span_text(end_us),
+        "duration": format_duration(end_us),
         **keys,
         "network": network_of(needs),
         "load": load,

@@ -15,7 +15,7 @@ from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.plugin_core import record_decoders, wire_types
 from ipchain.consensus.quorum import byzantine_quorum, majority
 from ipchain.plugins.child import ChildFailed, checksums, resolved
-from ipchain.plugins.mistakes import called, check_call, misbehaved
+from ipchain.plugins.mistakes import call_plugin, check_call, make_plugin_error
 from ipchain.plugins.plugin import BUILT_IN, INSTALLED, Description, Plugin, installed
 from ipchain.problems import InvalidValue
 from ipchain.scenario.yaml import values
@@ -45,19 +45,21 @@ def arguments_of(plugin: Plugin) -> tuple[tuple[str, object], ...]:
     definition = plugin.definition()
     if not callable(definition):
         what = f"it is of the type {type(definition).__name__}; name a class or a function"
-        raise misbehaved(plugin.name, what, None)
+        raise make_plugin_error(plugin.name, what, None)
     if inspect.iscoroutinefunction(definition):
-        raise misbehaved(plugin.name, "a plugin is called, not awaited; take 'async' away", definition)
+        raise make_plugin_error(plugin.name, "a plugin is called, not awaited; take 'async' away", definition)
     known = inspect.signature(definition).parameters if plugin.written else {}
     arguments = []
     for key, text in plugin.written:
         plain = key.replace("-", "_")
         name = next((one for one in (plain, f"{plain}_us") if one in known), None)
         if name is None:
-            raise misbehaved(plugin.name, f"it has no parameter '{key}', only {', '.join(known) or 'none'}", definition)
+            raise make_plugin_error(
+                plugin.name, f"it has no parameter '{key}', only {', '.join(known) or 'none'}", definition
+            )
         value = values.duration(text) if name.endswith("_us") else _value(text, known[name].default)
         if isinstance(value, InvalidValue):
-            raise misbehaved(plugin.name, f"its parameter '{key}': {value.message}; {value.note}", None)
+            raise make_plugin_error(plugin.name, f"its parameter '{key}': {value.message}; {value.note}", None)
         arguments.append((name, value))
     return tuple(arguments)
 
@@ -68,7 +70,7 @@ def _value(text: str, default: object) -> object:
         return text
     if re.fullmatch(r"-?\d{1,18}(\.\d{1,18})?", text, re.ASCII):
         return float(text) if "." in text else int(text)
-    read = (one for one in (values.yes_no(text), values.share(text)) if not isinstance(one, InvalidValue))
+    read = (one for one in (values.parse_bool(text), values.share(text)) if not isinstance(one, InvalidValue))
     return next(
         read,
         InvalidValue("E301", f"'{text}' is no number", "write digits") if isinstance(default, int | float) else text,
@@ -97,7 +99,7 @@ def description_of(plugin: Plugin) -> Description:
     try:
         return msgspec.convert(facts, Description)
     except msgspec.ValidationError as error:
-        raise misbehaved(plugin.name, str(error).replace("$.", ""), None) from None
+        raise make_plugin_error(plugin.name, str(error).replace("$.", ""), None) from None
 
 
 def _parameters(definition: Any) -> Collection[str]:
@@ -120,7 +122,9 @@ def _of_protocol(plugin: Plugin, definition: Any) -> dict[str, object]:
     rule = getattr(definition, "quorum", "two-thirds" if trust == "may lie" else "majority")
     quorum = _QUORUMS.get(rule) if isinstance(rule, str) else rule
     if not callable(quorum):
-        raise misbehaved(name, f"'quorum' is one of {', '.join(_QUORUMS)}, or a function of the members' number", None)
+        raise make_plugin_error(
+            name, f"'quorum' is one of {', '.join(_QUORUMS)}, or a function of the members' number", None
+        )
 
     def usual(members: int) -> int:
         spare = 0 if rule == "one" else max(0, members - quorum(members))
@@ -128,13 +132,13 @@ def _of_protocol(plugin: Plugin, definition: Any) -> dict[str, object]:
 
     stated = getattr(definition, "tolerated", usual)
     sizes = range(1, _MOST_MEMBERS + 1)
-    tolerated = [called(name, stated, members) if callable(stated) else stated for members in sizes]
+    tolerated = [call_plugin(name, stated, members) if callable(stated) else stated for members in sizes]
     return {
         "trust": trust,
         "programs": _programs(plugin, definition) if is_bridge(definition) else (),
         "smallest": next((size for size in (1, 2, 3) if tolerated[size - 1]), 4) if trust == "may lie" else 1,
         "confirms": hasattr(definition, "confirm"),
-        "quorums": [called(name, quorum, members) for members in sizes],
+        "quorums": [call_plugin(name, quorum, members) for members in sizes],
         "tolerated": tolerated,
         **{
             key: getattr(definition, key)
@@ -154,9 +158,9 @@ def _programs(plugin: Plugin, bridge: type[Bridge]) -> tuple[str, ...]:
     try:
         return checksums(resolved(getattr(plugin.code(), "keywords", {}).get("command", bridge.command)))
     except ChildFailed as failure:
-        raise misbehaved(plugin.name, f"its program {failure}", None) from None
+        raise make_plugin_error(plugin.name, f"its program {failure}", None) from None
     except (OSError, ValueError) as error:
-        raise misbehaved(plugin.name, f"its 'command' cannot be read: {error}", None) from None
+        raise make_plugin_error(plugin.name, f"its 'command' cannot be read: {error}", None) from None
 
 
 def _variant_of(definition: Any) -> str:
@@ -178,7 +182,7 @@ def _of_observer(plugin: Plugin, definition: Any) -> dict[str, object]:
     check_call(name, plugin.code(), *(() if is_class else ("events",)))
     watches = getattr(definition, "watches", None if is_class else KINDS)
     if not isinstance(watches, tuple | list) or not watches or not all(kind in KINDS for kind in watches):
-        raise misbehaved(name, "'watches' lists kinds of event, such as (BlockCommitted,)", None)
+        raise make_plugin_error(name, "'watches' lists kinds of event, such as (BlockCommitted,)", None)
     if is_class:
         _check_method(name, definition, "observe", "now", "event")
     unit = getattr(definition, "unit", "time" if getattr(definition, "__name__", "").endswith("_us") else "count")
@@ -188,7 +192,7 @@ def _of_observer(plugin: Plugin, definition: Any) -> dict[str, object]:
 
 def _check_method(name: str, definition: type, method: str, *parameters: str) -> None:
     if not callable(getattr(definition, method, None)):
-        raise misbehaved(name, f"it needs the method {method}(self, {', '.join(parameters)})", None)
+        raise make_plugin_error(name, f"it needs the method {method}(self, {', '.join(parameters)})", None)
     if inspect.isfunction(inspect.getattr_static(definition, method)):
         check_call(name, getattr(definition, method), "self", *parameters)
 

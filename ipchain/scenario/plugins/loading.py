@@ -13,16 +13,16 @@ from ipchain.plugins.imports import files_of
 from ipchain.plugins.mistakes import PluginError
 from ipchain.plugins.plugin import BUILT_IN, INSTALLED, Plugin, installed
 from ipchain.problems import Position
-from ipchain.scenario.files import Found, NotReadable
+from ipchain.scenario.files import NotReadable, ScenarioSource
 from ipchain.scenario.plugins.interfaces import arguments_of, description_of, is_bridge
 from ipchain.scenario.plugins.section import DESCRIPTIONS, read_descriptions
 from ipchain.scenario.reading.parsed import ProblemReport
-from ipchain.suggestions import listed
+from ipchain.suggestions import format_short_list
 
 _ADVICE: Final = "Code can do whatever you can do on this computer. In Python write allow_code=True."
 
 
-def loaded(wanted: Plugin, spot: Position, found: Found, report: ProblemReport) -> Plugin | None:
+def loaded(wanted: Plugin, spot: Position, found: ScenarioSource, report: ProblemReport) -> Plugin | None:
     """The plugin with its files, arguments and description; None after an error, which is in the report."""
     file, _, attribute = wanted.reference.rpartition(":")
     is_installed = wanted.reference.startswith(INSTALLED)
@@ -51,7 +51,7 @@ def loaded(wanted: Plugin, spot: Position, found: Found, report: ProblemReport) 
         report.add("E121", spot, said, f"install the one with this entry point in 'ipchain.{wanted.kind}'")
         return None
     if not all(found.code.allows(name) for name, _ in files):
-        names = listed([f"'{name}'" for name, _ in files])
+        names = format_short_list([f"'{name}'" for name, _ in files])
         report.add("E120", spot, f"this would run the code in {names}", "read it, then add --allow-code", _ADVICE)
         return None
     plugin = replace(wanted, files=files, is_allowed=True)
@@ -62,7 +62,7 @@ def loaded(wanted: Plugin, spot: Position, found: Found, report: ProblemReport) 
             and not found.code.allows(plugin.reference)
             and is_bridge(plugin.definition())
         ):
-            given = listed([f"{key}: {text!r}" for key, text in plugin.written])
+            given = format_short_list([f"{key}: {text!r}" for key, text in plugin.written])
             said = f"this would let '{plugin.name}' run a program with {given}"
             report.add("E120", spot, said, "read it, then add --allow-code", _ADVICE)
             return None
@@ -73,7 +73,7 @@ def loaded(wanted: Plugin, spot: Position, found: Found, report: ProblemReport) 
         return None
 
 
-def _if_there(found: Found, name: str) -> bytes | None:
+def _if_there(found: ScenarioSource, name: str) -> bytes | None:
     try:
         return found.neighbour(name)
     except NotReadable:

@@ -18,7 +18,7 @@ from typing import Final
 from ipchain.adversary.catalogue import DECEITS
 from ipchain.plugins.plugin import INSTALLED, KINDS, Kind, Plugin, installed, register
 from ipchain.problems import Position, has_errors
-from ipchain.scenario.files import Found
+from ipchain.scenario.files import ScenarioSource
 from ipchain.scenario.plugins.section import PLUGINS
 from ipchain.scenario.reading.binding import TRIAL
 from ipchain.scenario.reading.corrections import same_word
@@ -60,7 +60,7 @@ BUILT_IN: Final[Mapping[Kind, Collection[str]]] = {
 }
 
 
-def with_plugins(tree: MapNode, found: Found, report: ProblemReport) -> MapNode | None:
+def with_plugins(tree: MapNode, found: ScenarioSource, report: ProblemReport) -> MapNode | None:
     """The tree with its plugins marked and listed under `plugins`; None if one cannot be loaded."""
     before = len(report.problems)
     names = _Names(found, report)
@@ -104,7 +104,7 @@ def _as_plugin(known: Mapping[str, Plugin], node: ScalarNode) -> ScalarNode:
 class _Names:
     """The plugins of one file by name, each at the place that declares it."""
 
-    def __init__(self, found: Found, report: ProblemReport) -> None:
+    def __init__(self, found: ScenarioSource, report: ProblemReport) -> None:
         self._found = found
         self._report = report
         self._failed: set[str] = set()

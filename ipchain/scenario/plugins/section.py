@@ -6,7 +6,7 @@ from typing import Final
 import msgspec
 
 from ipchain.plugins.plugin import KINDS, Description, Plugin
-from ipchain.scenario.reading.binding import Group, Key, Keyed, Scalar
+from ipchain.scenario.reading.binding import Group, Key, MappingOf, Scalar
 from ipchain.scenario.reading.parsed import ParsedMapping, leaves
 from ipchain.scenario.yaml.writing import Line, in_braces, quoted
 
@@ -26,13 +26,13 @@ _MEANINGS: Final = {
 
 PLUGINS: Final = Key(
     "plugins",
-    Keyed(
+    MappingOf(
         Scalar("identifier"),
         Group(
             "plugin",
             (
                 *(Key(kind, Scalar("code"), _MEANINGS[kind]) for kind in KINDS),
-                Key("with", Keyed(Scalar("identifier"), Scalar("text")), "its parameters", default="its own"),
+                Key("with", MappingOf(Scalar("identifier"), Scalar("text")), "its parameters", default="its own"),
             ),
             exclusive=(KINDS,),
         ),

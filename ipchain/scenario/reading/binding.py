@@ -23,7 +23,7 @@ from ipchain.names import OfficeId
 from ipchain.problems import has_errors
 from ipchain.scenario.reading.parsed import Leaf, ParsedList, ParsedMapping, ProblemReport, Value, leaves
 from ipchain.scenario.reading.scalars import SCALARS, ScalarName
-from ipchain.scenario.yaml.writing import flow, in_braces
+from ipchain.scenario.yaml.writing import format_inline_list, in_braces
 from ipchain.structs import replaceable
 
 MOST_LISTED: Final = 12
@@ -56,7 +56,7 @@ class OneOf(Struct, frozen=True):
     """By a word that older editions of the law lack: the edition that brought it."""
 
 
-class Items(Struct, frozen=True):
+class ListOf(Struct, frozen=True):
     """A list, of at least `least` entries. `unique` drops repeated ones."""
 
     of: "Shape"
@@ -70,7 +70,7 @@ class Pair(Struct, frozen=True):
     of: Scalar
 
 
-class Keyed(Struct, frozen=True):
+class MappingOf(Struct, frozen=True):
     """A group whose keys are names the writer chooses."""
 
     key: "Scalar | OneOf"
@@ -82,8 +82,8 @@ class ByForm(Struct, frozen=True):
     """Different shapes, told apart by how they are written: a single value, a list, or a group of keys."""
 
     single: "Scalar | OneOf | None" = None
-    items: "Items | Pair | None" = None
-    group: "Group | Keyed | Choice | None" = None
+    items: "ListOf | Pair | None" = None
+    group: "Group | MappingOf | Choice | None" = None
 
 
 TRIAL: Final = "trial"
@@ -131,7 +131,7 @@ Check = Callable[[Fields, ParsedMapping, Context], None]
 """Reports keys that do not fit together, and fills in fields that depend on others."""
 
 
-class Above(NamedTuple):
+class ExclusiveMinimum(NamedTuple):
     """An exclusive lower bound, with the message and suggestion for a value that violates it (E302)."""
 
     bound: int
@@ -157,7 +157,7 @@ class Key(Struct, frozen=True):
     """The attribute of the value class; by default the key, with `_us` for a duration. A tuple unpacks the value."""
     always: bool = False
     """Written even at its default. Leave it off for a new key: stored digests cover the written text."""
-    above: Above | None = None
+    above: ExclusiveMinimum | None = None
     read: Callable[[Any, Context], object] | None = None
     """Replaces the shape's conversion of the parsed value. Returns None for an invalid one."""
     write: Callable[[Any], str] | None = None
@@ -218,9 +218,9 @@ class Choice(Struct, frozen=True):
         return next(one for one in self.words if one.key == name)
 
 
-Shape = Scalar | OneOf | Items | Pair | Keyed | ByForm | Variants | Group | Choice
+Shape = Scalar | OneOf | ListOf | Pair | MappingOf | ByForm | Variants | Group | Choice
 
-OFFICES: Final = ByForm(single=Scalar("office-or-all"), items=Items(Scalar("office")))
+OFFICES: Final = ByForm(single=Scalar("office-or-all"), items=ListOf(Scalar("office")))
 
 
 def dataclass_key(
@@ -302,16 +302,16 @@ def _converted(shape: Shape, parsed: Value, context: Context) -> object:
             return words.value(text)
         case Scalar(), Leaf(value=value):
             return value
-        case ByForm(items=Items() as items), Leaf() | ParsedList():
+        case ByForm(items=ListOf() as items), Leaf() | ParsedList():
             return _converted(
                 items, parsed if isinstance(parsed, ParsedList) else ParsedList(parsed.spot, (parsed,)), context
             )
-        case Items(of=of) | Pair(of=of), ParsedList() as row:
+        case ListOf(of=of) | Pair(of=of), ParsedList() as row:
             values = [_converted(of, item, context) for item in row.items]
             if row.unread and not values:
                 return None
-            return tuple(dict.fromkeys(values) if isinstance(shape, Items) and shape.unique else values)
-        case Keyed(value=of), ParsedMapping(fields=fields):
+            return tuple(dict.fromkeys(values) if isinstance(shape, ListOf) and shape.unique else values)
+        case MappingOf(value=of), ParsedMapping(fields=fields):
             return tuple((name, _converted(of, item, context)) for name, item in fields.items())
         case Group() as group, ParsedMapping() as block:
             return build(group, block, context)
@@ -351,11 +351,11 @@ def _text(shape: Shape, value: Any) -> str:
             return SCALARS[shape.kind].write(value)
         case OneOf():
             return str(value.value if isinstance(value, Enum) else value)
-        case Items(of=Scalar()) | ByForm():
-            return flow(value)
-        case Items() | Pair():
+        case ListOf(of=Scalar()) | ByForm():
+            return format_inline_list(value)
+        case ListOf() | Pair():
             return f"[{', '.join(_text(shape.of, item) for item in value)}]"
-        case Keyed():
+        case MappingOf():
             return in_braces({name: _text(shape.value, item) for name, item in value})
         case Group():
             return in_braces(write_fields(shape.fields, value))

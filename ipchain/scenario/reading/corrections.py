@@ -20,7 +20,7 @@ from typing import Final
 from unicodedata import normalize
 
 from ipchain.names import DAY, OfficeId
-from ipchain.problems import SPELLING, Edit, InvalidValue, Problem, shortened
+from ipchain.problems import SPELLING, Edit, InvalidValue, Problem, truncate
 from ipchain.rights.calendar import add_term
 from ipchain.scenario.data.offices import ALL_INVENTED_CODES, is_office_code, is_real, offices_called
 from ipchain.scenario.model import DEFAULT_CALENDAR
@@ -30,9 +30,9 @@ from ipchain.scenario.reading.binding import (
     ByForm,
     Choice,
     Group,
-    Items,
     Key,
-    Keyed,
+    ListOf,
+    MappingOf,
     OneOf,
     Pair,
     Scalar,
@@ -81,7 +81,7 @@ _EXACT_KEYS: Final = frozenset({"extends", "confidential", "deposit"})
 VARIANTS: Final = Group(
     "variants",
     tuple(
-        Key(key.key, Keyed(Scalar("name"), key.shape), key.meaning)
+        Key(key.key, MappingOf(Scalar("name"), key.shape), key.meaning)
         for key in (*TOP.fields, Key(TRIAL, trial_of(TOP), ""))
     ),
 )
@@ -116,7 +116,7 @@ class _Corrector:
         self._ids = {"party": _declared(top, "parties"), **_named_in_lists(top)}
         self._metric = ""
 
-    def group(self, node: MapNode, shape: Group | Choice | Keyed) -> MapNode:
+    def group(self, node: MapNode, shape: Group | Choice | MappingOf) -> MapNode:
         """Correct the keys of a group and everything below them."""
         taken = set(node.keys())
         entries = []
@@ -127,7 +127,7 @@ class _Corrector:
             # In braces, the comma of `to: EM, JP` ends the value, and the rest looks like a key without one.
             is_cut = (
                 following is not None
-                and not isinstance(shape, Keyed)
+                and not isinstance(shape, MappingOf)
                 and getattr(following.value, "text", None) == ""
                 and not following.key.text.startswith(NOTE_PREFIX)
             )
@@ -136,16 +136,16 @@ class _Corrector:
                 if meant and meant not in taken:
                     taken.add(meant)
                     key = self._replaced(key, meant, "the key here is")
-                if isinstance(shape, Keyed):
+                if isinstance(shape, MappingOf):
                     value = self._value(value, shape.value)
                 elif known := shape.field(key.text):
                     value = self._value(value, known.shape)
             entries.append(entry if key is entry.key and value is entry.value else Entry(key, value))
         return MapNode(node.spot, tuple(entries))
 
-    def _key(self, entry: Entry, shape: Group | Choice | Keyed) -> str:
+    def _key(self, entry: Entry, shape: Group | Choice | MappingOf) -> str:
         text = entry.key.text
-        if isinstance(shape, Keyed):
+        if isinstance(shape, MappingOf):
             return self._meaning(text, shape.key)
         if shape.field(text) or not text.isascii():
             return ""
@@ -162,17 +162,19 @@ class _Corrector:
             return self._scalar(node, shape)
         if isinstance(shape, ByForm):
             shape = shape.items if isinstance(node, ListNode) else shape.group
-        if isinstance(node, ListNode) and isinstance(shape, Items | Pair):
+        if isinstance(node, ListNode) and isinstance(shape, ListOf | Pair):
             written = _pair_of_whole_numbers(node.items) if isinstance(shape, Pair) else node.items
             items = (part for item in written for part in self._joined_by_and(item, shape))
             return ListNode(node.spot, tuple(self._value(item, shape.of) for item in items))
         if isinstance(shape, Variants):
             shape = VARIANTS
         return (
-            self.group(node, shape) if isinstance(node, MapNode) and isinstance(shape, Group | Choice | Keyed) else node
+            self.group(node, shape)
+            if isinstance(node, MapNode) and isinstance(shape, Group | Choice | MappingOf)
+            else node
         )
 
-    def _joined_by_and(self, item: Node, shape: Items | Pair) -> tuple[Node, ...]:
+    def _joined_by_and(self, item: Node, shape: ListOf | Pair) -> tuple[Node, ...]:
         """The last offices or classes of `[EM, JP and US]`. Any other item stays as it is."""
         of = shape.of
         if not isinstance(item, ScalarNode) or not isinstance(of, Scalar) or of.kind not in {"office", "nice-class"}:
@@ -182,7 +184,7 @@ class _Corrector:
         if "and " not in item.text or self._meaning(item.text, of) or not all(parts) or not before.endswith((",", "[")):
             return (item,)
         text = ", ".join(format_scalar(part, item) for part in parts)
-        _advise(self._report, item, f"write '{shortened(text)}'", Edit(item.spot, text))
+        _advise(self._report, item, f"write '{truncate(text)}'", Edit(item.spot, text))
         return tuple(replace(item, text=part) for part in parts)
 
     def _scalar(self, node: ScalarNode, shape: Shape | None) -> Node:
@@ -192,9 +194,9 @@ class _Corrector:
             return (
                 node if meant == node.text else self._replaced(node, meant, "the word here is" if is_word else "write")
             )
-        return self._listed(node, items) if isinstance(items, Items) else node
+        return self._listed(node, items) if isinstance(items, ListOf) else node
 
-    def _listed(self, node: ScalarNode, shape: Items) -> Node:
+    def _listed(self, node: ScalarNode, shape: ListOf) -> Node:
         """A list without brackets: `EM`, `EM, JP and US`. A comma in free text or in a number has two meanings."""
         of = shape.of
         if not isinstance(of, Scalar | OneOf) or (node.text.lower() in _NO_ENTRY and node.text != "NO"):
@@ -210,7 +212,7 @@ class _Corrector:
         ):
             return node
         text = f"[{', '.join(format_scalar(item, node) for item in items)}]"
-        _advise(self._report, node, f"write '{shortened(text)}'", Edit(node.spot, text))
+        _advise(self._report, node, f"write '{truncate(text)}'", Edit(node.spot, text))
         return ListNode(node.spot, tuple(replace(node, text=item) for item in items))
 
     def _replaced(self, node: ScalarNode, meant: str, lead: str) -> ScalarNode:
@@ -356,7 +358,7 @@ def _text(group: Node, key: str) -> str:
 def _advise(report: ProblemReport, node: ScalarNode, how: str, *edits: Edit) -> None:
     """Report a correction. A value that spans lines or has escapes gets no edit."""
     spot = node.spot
-    said = f"'{shortened(node.text)}' is understood; {how}"
+    said = f"'{truncate(node.text)}' is understood; {how}"
     report.problems.append(Problem(SPELLING, spot, said, how, edits=edits if is_editable(node) else ()))
 
 

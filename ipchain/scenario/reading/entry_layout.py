@@ -13,7 +13,7 @@ from dataclasses import replace
 from itertools import permutations
 from typing import Final, NamedTuple
 
-from ipchain.problems import shortened
+from ipchain.problems import truncate
 from ipchain.scenario.reading.binding import ByForm, Choice, Group, Key, Scalar
 from ipchain.scenario.reading.corrections import same_word
 from ipchain.scenario.reading.reader import NOTE_PREFIX, closed_list_of
@@ -150,7 +150,7 @@ def _move_between_levels(node: MapNode, word: Entry, unknown: Sequence[Entry], s
         return Layout(_build(node, shape, outer, word.key, details), word.key, f"'{key.key}' needs no keys for that")
 
     cause = (inward or outward)[0].key
-    message = f"'{shortened(cause.text)}' belongs {'under' if inward else 'beside'} '{key.key}'"
+    message = f"'{truncate(cause.text)}' belongs {'under' if inward else 'beside'} '{key.key}'"
     outer = [entry for entry in node.entries if entry is not word and entry not in inward]
     inner = [entry for entry in details if entry not in outward]
     return Layout(_build(node, shape, [*outer, *outward], word.key, [*inner, *inward]), cause, message)

@@ -9,7 +9,7 @@ from typing import Final
 
 from ipchain.names import HOUR, MILLISECOND, MINUTE, SECOND, YEAR, Micros
 from ipchain.rights.legal_profile import Term
-from ipchain.sentences.amounts import LARGE_SIZES, counted
+from ipchain.sentences.amounts import LARGE_SIZES, format_count
 
 _TIME_UNITS: Final = ((HOUR, "h"), (MINUTE, "min"), (SECOND, "s"), (MILLISECOND, "ms"), (1, "us"))
 _RATE_UNITS: Final = ((1, "s"), (60, "min"), (3_600, "h"), (86_400, "day"), (YEAR // SECOND, "year"))
@@ -24,7 +24,7 @@ def cost_text(picos: int) -> str:
     return f"{decimal_text(Fraction(picos, COST_UNITS[unit]))} {unit}"
 
 
-def span_text(us: Micros) -> str:
+def format_duration(us: Micros) -> str:
     """A length of time: `2 min 30 s`; below a minute with decimals where they are short: `1.5 s`."""
     if SECOND <= us < MINUTE and us % SECOND and us % (100 * MILLISECOND) == 0:
         return f"{decimal_text(Fraction(us, SECOND))} s"
@@ -48,7 +48,7 @@ def clock_text(us: Micros) -> str:
 def term_text(term: Term) -> str:
     """A legal term: `1 year 6 months`."""
     parts = ((term.years, "year"), (term.months, "month"), (term.days, "day"))
-    return " ".join(counted(count, unit) for count, unit in parts if count) or "0 days"
+    return " ".join(format_count(count, unit) for count, unit in parts if count) or "0 days"
 
 
 def share_text(share: Fraction) -> str:

@@ -15,9 +15,20 @@ from contextlib import contextmanager
 from dataclasses import replace
 from typing import Final
 
-from ipchain.problems import MOST_PROBLEMS, Edit, InvalidValue, Position, shortened
+from ipchain.problems import MOST_PROBLEMS, Edit, InvalidValue, Position, truncate
 from ipchain.scenario.data.offices import is_office_code, offices_called
-from ipchain.scenario.reading.binding import ByForm, Choice, Group, Items, Key, Keyed, OneOf, Scalar, Shape, Variants
+from ipchain.scenario.reading.binding import (
+    ByForm,
+    Choice,
+    Group,
+    Key,
+    ListOf,
+    MappingOf,
+    OneOf,
+    Scalar,
+    Shape,
+    Variants,
+)
 from ipchain.scenario.reading.corrections import VARIANTS, corrected, same_word
 from ipchain.scenario.reading.edits import (
     insert_before,
@@ -96,13 +107,13 @@ class _Guesser:
         if isinstance(shape, ByForm):
             shape = shape.items if isinstance(node, ListNode) else shape.group
         match node, shape:
-            case ListNode(), Items(of=of):
+            case ListNode(), ListOf(of=of):
                 name = of.name if isinstance(of, Choice | Group) else what
                 items = (item for item in node.items if not (of is STEP and self._set_aside_if_fault(item)))
                 return ListNode(node.spot, tuple(self._guess_value(item, of, name, item.spot) for item in items))
-            case MapNode(), Items(of=Choice() | Group() as of) if _looks_like_one_item(node, of):
+            case MapNode(), ListOf(of=Choice() | Group() as of) if _looks_like_one_item(node, of):
                 return self._guess_list(node, of, what)
-            case MapNode(), Keyed(value=of):
+            case MapNode(), MappingOf(value=of):
                 return MapNode(node.spot, tuple(self._guess_below(entry, of) for entry in node.entries))
             case MapNode(), Variants():
                 return self._guess_values(node, VARIANTS)
@@ -158,7 +169,7 @@ class _Guesser:
         text = one_line(meant)
         edits = [Edit(node.spot, text)] if is_editable(node) else []
         self._report.add(
-            "E206", node.spot, describe_wrong_form(node, what, shape), f"write '{shortened(text)}'", edits=edits
+            "E206", node.spot, describe_wrong_form(node, what, shape), f"write '{truncate(text)}'", edits=edits
         )
         return _build_node(meant, node.spot)
 
@@ -186,7 +197,7 @@ class _Guesser:
         self._report.add(
             "E206",
             node.spot,
-            describe_wrong_form(node, what, Items(of)),
+            describe_wrong_form(node, what, ListOf(of)),
             "write a list, with '- ' before each entry",
             edits=edits,
         )
@@ -204,7 +215,7 @@ class _Guesser:
     def _guess_keys(self, node: MapNode, shape: Group, what: str, spot: Position) -> MapNode:
         where = f"at the top of a {shape.name}" if shape is TOP else f"in '{what}'"
         for entry in _find_unknown(node, shape)[:_MOST_GUESSES]:
-            message = f"unknown key '{shortened(entry.key.text)}' {where}"
+            message = f"unknown key '{truncate(entry.key.text)}' {where}"
             is_section = shape is not TOP or find_synonym(entry.key.text, _free_keys(node, shape.fields))
             if not is_section and (path := _find_setting(entry.key.text)):
                 self._report.add("E201", entry.key.spot, message, f"write it under '{path[0]}', as '{path[1]}'")
@@ -240,7 +251,7 @@ class _Guesser:
         """True if the value can hardly be meant for a key of another shape: a word of its list, or a known name."""
         if isinstance(shape, ByForm):
             return self._is_typical(value, shape.single) or self._is_typical(value, shape.items)
-        if isinstance(shape, Items):
+        if isinstance(shape, ListOf):
             items = value.items if isinstance(value, ListNode) else (value,)
             return bool(items) and all(self._is_typical(item, shape.of) for item in items)
         match value, shape:
@@ -267,7 +278,7 @@ class _Guesser:
                 continue
             subject = f"a {shape.name}" if shape is TOP else f"'{what}'"
             message = f"{subject} needs the key '{key.key}': {key.meaning}"
-            note = f"write '{key.key}: {shortened(one_line(value))}'"
+            note = f"write '{key.key}: {truncate(one_line(value))}'"
             self._report.add("E203", spot, message, note, edits=insert_key(node, key.key, one_line(value)))
             added.append(Entry(ScalarNode(spot, key.key), _build_node(value, spot)))
         return MapNode(node.spot, (*node.entries, *added))
@@ -296,7 +307,7 @@ class _Guesser:
                 entry = self._guess_values(layout.entry, shape)
             text = one_line(data_of(entry))
             edits = replace_item(node, text)
-            note = "" if edits else f"write '{shortened(text, 200)}'"
+            note = "" if edits else f"write '{truncate(text, 200)}'"
             self._report.add("E202", layout.cause.spot, layout.message, note, edits=edits)
             return entry
 
@@ -307,7 +318,7 @@ class _Guesser:
                 keys = tuple(key for key in keys if key.key != "until")  # `restart: US` gives no time
             meant = guess_key(unknown.key.text, _free_keys(node, keys), _written_keys(node, shape))
             if meant and self._can_take(shape.field(meant), unknown.value):
-                message = f"unknown word '{shortened(unknown.key.text)}' in {article} {shape.name}"
+                message = f"unknown word '{truncate(unknown.key.text)}' in {article} {shape.name}"
                 edits = replace_scalar(unknown.key, meant)
                 self._report.add("E202", unknown.key.spot, message, f"did you mean '{meant}'?", edits=edits)
                 node = _rename(node, unknown, meant)

@@ -10,7 +10,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Final
 
-from ipchain.problems import IGNORED, OPTION, Position, Source, shortened
+from ipchain.problems import IGNORED, OPTION, Position, Source, truncate
 from ipchain.scenario.reading.binding import Group
 from ipchain.scenario.reading.corrections import find_entry, same_word
 from ipchain.scenario.reading.parsed import ProblemReport
@@ -63,13 +63,13 @@ def _replace_question(tree: MapNode, report: ProblemReport) -> MapNode:
     for change in _changes_of(questions[0]) if questions else ():
         key, _, office = (part.strip() for part in change.text.partition("="))
         if key != "central":
-            message = f"the change '{shortened(change.text)}' is not run: 'answers' replaces its question"
+            message = f"the change '{truncate(change.text)}' is not run: 'answers' replaces its question"
             report.add(IGNORED, change.spot, message, "", "To keep it, write the new question under 'ask'.")
         elif (central := group.get("central")) is None:
             moved = Entry(ScalarNode(change.spot, "central"), replace(change, text=office))
             group = MapNode(group.spot, (*group.entries, moved))
         elif isinstance(central, ScalarNode) and central.text != office:
-            message = f"the change '{shortened(change.text)}' is not run: 'answers' names another central database"
+            message = f"the change '{truncate(change.text)}' is not run: 'answers' names another central database"
             report.add(IGNORED, change.spot, message)
     return MapNode(tree.spot, tuple(Entry(entry.key, group) if entry is answers else entry for entry in tree.entries))
 
@@ -125,7 +125,7 @@ def _one(tree: Node, text: str, report: ProblemReport) -> Node:
     path, equals, written = text.partition("=")
     keys = path.strip().split(".")
     if not equals or not all(keys):
-        said = f"'{shortened(text)}' is not an override"
+        said = f"'{truncate(text)}' is not an override"
         report.add("E209", Position(source, 1, 1, max(1, len(text))), said, "write it like 'consensus.model=pbft'")
         return tree
     if keys == ["extends"]:
@@ -215,7 +215,7 @@ def _set(node: Node, keys: list[str], value: Node, path: ScalarNode, report: Pro
                     items = list(node.items)
                     items[number] = _set(item, rest, value, path, report)
                     return ListNode(node.spot, tuple(items))
-            said = f"the list has no entry '{shortened(first)}'"
+            said = f"the list has no entry '{truncate(first)}'"
             report.add("E404", path.spot, said, "name an entry by its id, or by its number from 0")
             return node
         case ScalarNode():
@@ -243,7 +243,7 @@ def _without_foreign_settings(tree: Node, key: str, model: Node, report: Problem
     }
     for entry in chosen.value.entries:
         if entry.key.text in foreign and entry.value.spot.source.name == OPTION:
-            message = f"'{key}.{entry.key.text}' has no effect: {shortened(model.text)} has no such setting"
+            message = f"'{key}.{entry.key.text}' has no effect: {truncate(model.text)} has no such setting"
             report.add(IGNORED, entry.value.spot, message)
     kept = tuple(entry for entry in chosen.value.entries if entry.key.text not in foreign)
     group = Entry(chosen.key, MapNode(chosen.value.spot, kept))

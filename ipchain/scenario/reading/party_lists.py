@@ -9,7 +9,7 @@ from collections.abc import Collection
 from dataclasses import replace
 from itertools import count
 
-from ipchain.problems import shortened
+from ipchain.problems import truncate
 from ipchain.scenario.reading.parsed import ProblemReport
 from ipchain.scenario.reading.reader import NOTE_PREFIX
 from ipchain.scenario.yaml import values
@@ -46,7 +46,7 @@ def _list_entries(parties: ListNode, report: ProblemReport) -> tuple[Entry, ...]
         if entry is None:
             report.add("E206", item.spot, "this party has no name", "write it like '{name: Alice, home: US}'")
         elif entry.key.text in entries:
-            message = f"the party '{shortened(entry.key.text)}' stands twice"
+            message = f"the party '{truncate(entry.key.text)}' stands twice"
             report.add("E408", entry.key.spot, message, "take one of the two away")
         else:
             entries[entry.key.text] = entry

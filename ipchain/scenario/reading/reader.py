@@ -10,16 +10,16 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Final, assert_never
 
-from ipchain.problems import InvalidValue, Position, shortened
+from ipchain.problems import InvalidValue, Position, truncate
 from ipchain.scenario.reading.binding import (
     MOST_LISTED,
     TRIAL,
     ByForm,
     Choice,
     Group,
-    Items,
     Key,
-    Keyed,
+    ListOf,
+    MappingOf,
     OneOf,
     Pair,
     Scalar,
@@ -31,8 +31,8 @@ from ipchain.scenario.reading.parsed import Leaf, ParsedList, ParsedMapping, Plu
 from ipchain.scenario.reading.scalars import SCALARS
 from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNode
 from ipchain.scenario.yaml.values import damaged
-from ipchain.scenario.yaml.writing import flow
-from ipchain.suggestions import did_you_mean, listed
+from ipchain.scenario.yaml.writing import format_inline_list
+from ipchain.suggestions import did_you_mean, format_short_list
 
 NOTE_PREFIX: Final = "x-"
 """The prefix of keys that hold the author's own notes. They are allowed anywhere."""
@@ -60,11 +60,11 @@ class Reader:
         match shape:
             case Scalar() | OneOf():
                 return self._single(node, shape, what)
-            case Items():
+            case ListOf():
                 return self._items(node, shape, what, spot)
             case Pair():
                 return self._pair(node, shape, what, spot)
-            case Keyed():
+            case MappingOf():
                 return self._keyed(node, shape, what, spot)
             case ByForm():
                 return self._by_form(node, shape, what, spot)
@@ -105,11 +105,11 @@ class Reader:
     def _word(self, node: ScalarNode, shape: OneOf) -> Leaf | None:
         if node.text not in shape.words:
             note = shape.remedies.get(node.text.lower()) or did_you_mean(node.text, shape.words)
-            known = f"Known here: {listed(shape.words)}."
+            known = f"Known here: {format_short_list(shape.words)}."
             if len(shape.words) > MOST_LISTED:
                 known += f" All of them: ipchain explain '{shape.noun}'."
             article = "an" if shape.noun[0] in "aeiou" else "a"
-            said = f"'{shortened(node.text)}' is not {article} {shape.noun}"
+            said = f"'{truncate(node.text)}' is not {article} {shape.noun}"
             self._report.add(shape.code, node.spot, said, note, known)
             return None
         if node.text in shape.unavailable:
@@ -122,12 +122,12 @@ class Reader:
 
     # ---- lists -----------------------------------------------------------------------------------
 
-    def _items(self, node: Node, shape: Items, what: str, spot: Position) -> ParsedList | None:
+    def _items(self, node: Node, shape: ListOf, what: str, spot: Position) -> ParsedList | None:
         if not isinstance(node, ListNode):
             if isinstance(node, ScalarNode) and node.text.lower() in {"none", "nobody", "no"} and not shape.least:
                 self._wrong_form(node, what, shape, "an empty list: []")
             elif isinstance(node, ScalarNode) and node.text and isinstance(shape.of, Scalar) and shape.least <= 1:
-                self._wrong_form(node, what, shape, f"a list: [{shortened(node.text)}]")
+                self._wrong_form(node, what, shape, f"a list: [{truncate(node.text)}]")
             else:
                 self._wrong_form(node, what, shape)
             return None
@@ -155,7 +155,7 @@ class Reader:
 
     # ---- groups ----------------------------------------------------------------------------------
 
-    def _keyed(self, node: Node, shape: Keyed, what: str, spot: Position) -> ParsedMapping | None:
+    def _keyed(self, node: Node, shape: MappingOf, what: str, spot: Position) -> ParsedMapping | None:
         if not isinstance(node, MapNode):
             self._wrong_form(node, what, shape, f"names with values: {{name: {_wanted(shape.value)}}}")
             return None
@@ -186,14 +186,14 @@ class Reader:
             case ListNode():
                 fitting = shape.items
                 detailed = next((item for item in node.items if isinstance(item, MapNode) and item.entries), None)
-                if detailed is not None and isinstance(shape.group, Keyed) and _is_of_words(shape.items):
+                if detailed is not None and isinstance(shape.group, MappingOf) and _is_of_words(shape.items):
                     self._group_for_list(node, detailed, what)
                     return None
             case MapNode():
                 fitting = shape.group
                 if plain := _plain_in(node, shape):
                     self._report.add(
-                        "E206", spot, f"'{what}' needs no keys for that", f"write '{what}: {shortened(plain)}'"
+                        "E206", spot, f"'{what}' needs no keys for that", f"write '{what}: {truncate(plain)}'"
                     )
                     return None
             case _:
@@ -225,7 +225,7 @@ class Reader:
 
     def _choice(self, node: Node, shape: Choice, what: str, spot: Position) -> ParsedMapping | None:
         if isinstance(node, ScalarNode) and node.text and shape.instead_of_text:
-            known = f"Known here: {listed((one.key for one in shape.words), 40)}."
+            known = f"Known here: {format_short_list((one.key for one in shape.words), 40)}."
             self._report.add("E206", node.spot, f"a {shape.name} is not free text", shape.instead_of_text, known)
             return None
         if not isinstance(node, MapNode):
@@ -260,8 +260,8 @@ class Reader:
             known = shape.field(key)
             if known is None:
                 if whole := find_cut_text(before, entry, shape):
-                    said = f"a comma ends the text, so '{shortened(key)}' is read as a key"
-                    self._report.add("E201", entry.key.spot, said, f'put the text in quotes: "{shortened(whole)}"')
+                    said = f"a comma ends the text, so '{truncate(key)}' is read as a key"
+                    self._report.add("E201", entry.key.spot, said, f'put the text in quotes: "{truncate(whole)}"')
                 else:
                     self._unknown_key(entry.key, shape, what)
                 continue
@@ -281,15 +281,17 @@ class Reader:
         if isinstance(shape, Choice):
             words = [one.key for one in (*shape.words, *shape.common)]
             article = "an" if shape.name[0] in "aeiou" else "a"
-            said = f"unknown word '{shortened(key.text)}' in {article} {shape.name}"
+            said = f"unknown word '{truncate(key.text)}' in {article} {shape.name}"
             guess = did_you_mean(key.text, words)
             hints = [shape.hint] if guess.endswith("?") else []
             self._report.add("E202", key.spot, said, guess, *hints, _list_kinds(shape))
             return
         words = [one.key for one in shape.fields]
         where = f"at the top of a {shape.name}" if shape is self._top else f"in '{what}'"
-        said = f"unknown key '{shortened(key.text)}' {where}"
-        self._report.add("E201", key.spot, said, did_you_mean(key.text, words), f"Known here: {listed(words, 24)}.")
+        said = f"unknown key '{truncate(key.text)}' {where}"
+        self._report.add(
+            "E201", key.spot, said, did_you_mean(key.text, words), f"Known here: {format_short_list(words, 24)}."
+        )
 
     def _mention_at_unknown_key(self, missing: Sequence[Key], group: MapNode, first_problem: int) -> bool:
         """Name the missing keys in the error of an unknown key, which may be one of them. False without such a key."""
@@ -331,7 +333,7 @@ class Reader:
                 self._unknown_key(entry.key, self._top, what)
                 continue
             key_positions[key] = entry.key.spot
-            read = self._keyed(entry.value, Keyed(Scalar("name"), known.shape), key, entry.key.spot)
+            read = self._keyed(entry.value, MappingOf(Scalar("name"), known.shape), key, entry.key.spot)
             if read is not None:
                 fields[key] = read
         return ParsedMapping(spot, key_positions, fields)
@@ -342,16 +344,16 @@ class Reader:
             item.get("code") or item.get("id") or item.get("name") for item in node.items if isinstance(item, MapNode)
         ]
         if texts := [name.text for name in names if isinstance(name, ScalarNode)]:
-            note = f"write '{what}: {shortened(flow(texts))}'"
+            note = f"write '{what}: {truncate(format_inline_list(texts))}'"
             self._report.add("E206", detailed.spot, f"'{what}' is a list of names, without keys", note)
             return
         parts = [
-            f"{shortened(entry.key.text)}: {{...}}"
+            f"{truncate(entry.key.text)}: {{...}}"
             for item in node.items
             if isinstance(item, MapNode)
             for entry in item.entries
         ]
-        parts += [f"{shortened(item.text)}: {{}}" for item in node.items if isinstance(item, ScalarNode)]
+        parts += [f"{truncate(item.text)}: {{}}" for item in node.items if isinstance(item, ScalarNode)]
         said = f"details of '{what}' stand in a group, not in a list"
         self._report.add("E206", detailed.spot, said, f"write '{what}: {{{', '.join(parts[:3])}}}'")
 
@@ -372,7 +374,7 @@ def _name_form(shape: Shape) -> str:
         return " or ".join(_name_form(form) for form in (shape.single, shape.items, shape.group) if form is not None)
     if isinstance(shape, Scalar | OneOf):
         return "a single value"
-    return "a list" if isinstance(shape, Items | Pair) else "a group of keys"
+    return "a list" if isinstance(shape, ListOf | Pair) else "a group of keys"
 
 
 def _list_kinds(shape: Choice) -> str:
@@ -382,7 +384,7 @@ def _list_kinds(shape: Choice) -> str:
 def _list_values(key: Key) -> tuple[str, ...]:
     """The advice for a missing key whose value comes from a closed list; else nothing."""
     words = closed_list_of(key)
-    return (f"'{key.key}' is one of {listed(words)}.",) if words else ()
+    return (f"'{key.key}' is one of {format_short_list(words)}.",) if words else ()
 
 
 def closed_list_of(key: Key) -> list[str]:
@@ -425,8 +427,8 @@ def _code_of_later(shape: Group | Choice) -> str:
     return "E693" if shape.name == "eventually" else "E695"
 
 
-def _is_of_words(shape: Items | Pair | None) -> bool:
-    return isinstance(shape, Items) and isinstance(shape.of, Scalar)
+def _is_of_words(shape: ListOf | Pair | None) -> bool:
+    return isinstance(shape, ListOf) and isinstance(shape.of, Scalar)
 
 
 def _entry_of(what: str, shape: Shape) -> str:
@@ -466,12 +468,12 @@ def find_cut_text(before: Entry | None, entry: Entry, shape: Group | Choice) -> 
 
 def _only_with_key(node: Node, shape: ByForm) -> str:
     """`{isolate: DE}` for `DE`, `[DE]` and `[[DE]]`, where a list needs several entries; else empty."""
-    if shape.single or not isinstance(shape.items, Items) or shape.items.least < 2:
+    if shape.single or not isinstance(shape.items, ListOf) or shape.items.least < 2:
         return ""
     while isinstance(node, ListNode) and len(node.items) == 1:
         node = node.items[0]
     if isinstance(node, ScalarNode) and node.text and isinstance(shape.group, Group):
-        return f"{{{shape.group.fields[0].key}: {shortened(node.text)}}}"
+        return f"{{{shape.group.fields[0].key}: {truncate(node.text)}}}"
     return ""
 
 
@@ -481,22 +483,22 @@ def _wanted(shape: Shape) -> str:
         case Scalar():
             return SCALARS[shape.kind].description
         case OneOf():
-            return f"one of {listed(shape.words, 6)}"
-        case Items(of=Items() as inner):
+            return f"one of {format_short_list(shape.words, 6)}"
+        case ListOf(of=ListOf() as inner):
             return f"a list of lists: [[{_wanted(inner.of)}]]"
-        case Items():
+        case ListOf():
             return f"a list: [{_wanted(shape.of)}]"
         case Pair():
             return "two values: [1 s, 2 s]"
         case ByForm():
             forms = [one for one in (shape.single, shape.items, shape.group) if one is not None]
             return " or ".join(_wanted(one) for one in forms)
-        case Keyed() | Variants():
+        case MappingOf() | Variants():
             return "names with values"
         case Group():
             if required := [f"{key.key}: ..." for key in shape.fields if key.required]:
                 return f"{{{', '.join(required)}}}"
-            return f"keys with values, out of {listed((key.key for key in shape.fields), 6)}"
+            return f"keys with values, out of {format_short_list((key.key for key in shape.fields), 6)}"
         case Choice():
             return f"keys such as '{shape.words[0].key}: ...'"
         case _:

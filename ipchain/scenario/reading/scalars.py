@@ -13,14 +13,14 @@ from typing import Any, Final, Literal, NamedTuple
 from msgspec import Struct
 
 from ipchain.names import DAY, Micros
-from ipchain.problems import InvalidValue, shortened
+from ipchain.problems import InvalidValue, truncate
 from ipchain.scenario.reading.figures import (
     COST_UNITS,
     cost_text,
     decimal_text,
+    format_duration,
     rate_text,
     share_text,
-    span_text,
     term_text,
 )
 from ipchain.scenario.sections.metric_words import ANY_METRIC, STATS
@@ -85,7 +85,7 @@ def as_written(text: str) -> str:
 
 def nice_class(text: str) -> int | InvalidValue:
     """A class of the Nice classification, 1 to 45."""
-    number = values.whole(text)
+    number = values.parse_whole_number(text)
     if isinstance(number, int) and not 1 <= number <= 45:
         return InvalidValue("E302", f"there is no Nice class {number}", "classes go from 1 to 45")
     return number
@@ -96,9 +96,9 @@ MOST_COUNTED_OFFICES: Final = 256
 
 def office_count(text: str) -> int | InvalidValue:
     """How many invented offices take part."""
-    number = values.whole(text)
+    number = values.parse_whole_number(text)
     if isinstance(number, InvalidValue):
-        said = f"'{shortened(text)}' is neither a list of offices nor their number"
+        said = f"'{truncate(text)}' is neither a list of offices nor their number"
         return InvalidValue("E206", said, "write 'offices: [EM, JP]' or 'offices: 4'")
     if not 1 <= number <= MOST_COUNTED_OFFICES:
         return InvalidValue("E302", f"there cannot be {number:,} offices", f"write 1 to {MOST_COUNTED_OFFICES}")
@@ -107,7 +107,7 @@ def office_count(text: str) -> int | InvalidValue:
 
 def format_version(text: str) -> int | InvalidValue:
     """The version of the file format; this program reads one."""
-    number = values.whole(text)
+    number = values.parse_whole_number(text)
     if isinstance(number, int) and number != FORMAT_VERSION:
         said = f"this file says version {number}; this program reads {FORMAT_VERSION}"
         return InvalidValue(
@@ -136,13 +136,13 @@ def cost(text: str) -> int | InvalidValue:
     plain = re.sub("[\u00b5\u03bc]", "u", text.strip())
     found = re.fullmatch(r"([0-9]{1,12}(?:\.[0-9]{1,12})?)\s*(ns|us|ms|s)", "0 s" if plain == "0" else plain)
     if found is None:
-        said = f"'{shortened(text)}' is not a time of the processor"
+        said = f"'{truncate(text)}' is not a time of the processor"
         return InvalidValue("E305", said, "write it like '25 us' or '0.8 ns'; the units are ns, us, ms and s")
     picos = Fraction(found[1]) * COST_UNITS[found[2]]
     if picos.denominator != 1:
-        return InvalidValue("E305", f"'{shortened(text)}' is finer than 0.001 ns", "write fewer digits")
+        return InvalidValue("E305", f"'{truncate(text)}' is finer than 0.001 ns", "write fewer digits")
     if picos > 60 * COST_UNITS["s"]:
-        return InvalidValue("E302", f"'{shortened(text)}' is too long", "write at most '60 s'")
+        return InvalidValue("E302", f"'{truncate(text)}' is too long", "write at most '60 s'")
     return int(picos)
 
 
@@ -171,7 +171,7 @@ def slowing(text: str) -> Slowing | InvalidValue:
 
 def _slowing_text(delay: tuple[Micros, Fraction]) -> str:
     plus_us, times = delay
-    return f"x {decimal_text(times)}" if times != 1 else f"+{span_text(plus_us)}"
+    return f"x {decimal_text(times)}" if times != 1 else f"+{format_duration(plus_us)}"
 
 
 def moment_name(text: str) -> Moment | InvalidValue:
@@ -180,9 +180,9 @@ def moment_name(text: str) -> Moment | InvalidValue:
         case [name, "starts" | "ends" as edge]:
             return Moment(name, edge)
         case [name]:
-            return InvalidValue("E205", f"is it the start or the end of '{shortened(name)}'?", f"write '{name} ends'")
+            return InvalidValue("E205", f"is it the start or the end of '{truncate(name)}'?", f"write '{name} ends'")
         case _:
-            said = f"'{shortened(text)}' names no moment"
+            said = f"'{truncate(text)}' names no moment"
             return InvalidValue("E205", said, "write it like 'cable-cut ends'")
 
 
@@ -190,21 +190,21 @@ def how_often(text: str) -> str | InvalidValue:
     """`all`, `at least 1`, `at least 95 %`: in how many runs."""
     if re.fullmatch(r"all|at least \d{1,6}|at least \d{1,3}(\.\d+)? ?%", text.strip(), re.ASCII):
         return text.strip()
-    return InvalidValue("E205", f"'{shortened(text)}' does not say in how many runs", "write 'all' or 'at least 1'")
+    return InvalidValue("E205", f"'{truncate(text)}' does not say in how many runs", "write 'all' or 'at least 1'")
 
 
 def wanted_offices(text: str) -> str | InvalidValue:
     """`all` or `at least 5 offices`."""
     if re.fullmatch(r"all|at least \d{1,4} offices?", text.strip(), re.ASCII):
         return text.strip()
-    return InvalidValue("E205", f"'{shortened(text)}' does not say how many offices", "write 'at least 3 offices'")
+    return InvalidValue("E205", f"'{truncate(text)}' does not say how many offices", "write 'at least 3 offices'")
 
 
 def seeds(text: str) -> range | InvalidValue:
     """`1-30`, both included, or one whole number."""
     found = re.fullmatch(r"(\d{1,18})\s*-\s*(\d{1,18})", text.strip(), re.ASCII)
     if found is None:
-        number = values.whole(text)
+        number = values.parse_whole_number(text)
         note = "write it like '1-30'"
         ends = re.fullmatch(r"(\d{1,18}) ?(?:to|\.\.) ?(\d{1,18})", text.strip(), re.ASCII)
         meant = f"{ends[1]}-{ends[2]}" if ends and int(ends[1]) <= int(ends[2]) else ""
@@ -215,7 +215,7 @@ def seeds(text: str) -> range | InvalidValue:
         )
     first, last = int(found[1]), int(found[2])
     if first > last:
-        return InvalidValue("E309", f"'{shortened(text)}' runs backwards", f"write '{last}-{first}'")
+        return InvalidValue("E309", f"'{truncate(text)}' runs backwards", f"write '{last}-{first}'")
     return range(first, last + 1)
 
 
@@ -245,20 +245,20 @@ def shift(text: str) -> Micros | InvalidValue:
 
 
 def _shift_text(by_us: Micros) -> str:
-    return f"{'+' if by_us > 0 else '-'}{span_text(abs(by_us))}"
+    return f"{'+' if by_us > 0 else '-'}{format_duration(abs(by_us))}"
 
 
 def drift(text: str) -> int | InvalidValue:
     """How wrong a clock runs: `100 ppm`, or `-10 %`."""
     found = re.fullmatch(r"([+-]?\d{1,18}) ?(ppm|%)", text.strip(), re.ASCII)
     if found is None:
-        return InvalidValue("E303", f"'{shortened(text)}' has no unit", "write it like '100 ppm'")
+        return InvalidValue("E303", f"'{truncate(text)}' has no unit", "write it like '100 ppm'")
     wrong_ppm = int(found[1]) * (1 if found[2] == "ppm" else 10_000)
     if wrong_ppm <= -1_000_000:
-        said = f"with '{shortened(text)}' a clock would stand still or run backwards"
+        said = f"with '{truncate(text)}' a clock would stand still or run backwards"
         return InvalidValue("E302", said, "write more than '-100 %', or 'frozen: yes'")
     if wrong_ppm > FASTEST_CLOCK_PPM:
-        said = f"'{shortened(text)}' is more than a clock can be wrong here"
+        said = f"'{truncate(text)}' is more than a clock can be wrong here"
         return InvalidValue("E302", said, f"write at most '{FASTEST_CLOCK_PPM // 10_000} %'")
     return wrong_ppm
 
@@ -271,7 +271,7 @@ def identifier(text: str) -> str | InvalidValue:
     """The name of a plugin or of its parameter."""
     if re.fullmatch(IDENTIFIER, text):
         return text
-    return InvalidValue("E308", f"'{shortened(text)}' is not a name", "write letters, digits, '-' and '_'")
+    return InvalidValue("E308", f"'{truncate(text)}' is not a name", "write letters, digits, '-' and '_'")
 
 
 def code_reference(text: str) -> str | InvalidValue:
@@ -279,7 +279,7 @@ def code_reference(text: str) -> str | InvalidValue:
     plain = text.strip().removeprefix("./").replace(".py::", ".py:")
     if re.fullmatch(CODE, plain):
         return plain
-    said = f"'{shortened(text)}' does not name a Python file and a class or function in it"
+    said = f"'{truncate(text)}' does not name a Python file and a class or function in it"
     return InvalidValue("E121", said, "write it like 'my_protocol.py:PrimaryBackup'")
 
 
@@ -288,7 +288,7 @@ def metric_name(text: str) -> str | InvalidValue:
     metric, dot, stat = text.strip().partition(".")
     for word, known, noun in ((metric, ANY_METRIC, "metric"), (stat, STATS, "statistic")):
         if word not in known and (dot or noun == "metric"):
-            return InvalidValue("E205", f"'{shortened(word)}' is not a {noun}", did_you_mean(word, known))
+            return InvalidValue("E205", f"'{truncate(word)}' is not a {noun}", did_you_mean(word, known))
     return text.strip()
 
 
@@ -303,7 +303,7 @@ SCALARS: Final[Mapping[ScalarName, ScalarKind]] = MappingProxyType(
         "text": ScalarKind(values.free_text, "some words", prose=True, write=quoted),
         "name": ScalarKind(values.name, "letters, digits and hyphens, such as cable-cut", _NAME, write=quoted),
         "duration": ScalarKind(
-            values.duration, "a length of time, such as 250 ms or 2 min 30 s", _TIME, write=span_text
+            values.duration, "a length of time, such as 250 ms or 2 min 30 s", _TIME, write=format_duration
         ),
         "cost": ScalarKind(cost, "a time of the processor, such as 25 us or 0.8 ns", write=cost_text),
         "legal-term": ScalarKind(
@@ -325,9 +325,9 @@ SCALARS: Final[Mapping[ScalarName, ScalarKind]] = MappingProxyType(
             values.speed, "a bandwidth, such as 10 Mbit/s", r"^\s*\d+(\.\d+)?\s*\w+/s\s*$", write="{} bit/s".format
         ),
         "yes-no": ScalarKind(
-            values.yes_no, "yes or no", r"^(yes|no|true|false)$", write=lambda value: yes_no(value=value)
+            values.parse_bool, "yes or no", r"^(yes|no|true|false)$", write=lambda value: yes_no(value=value)
         ),
-        "whole": ScalarKind(values.whole, "a whole number, such as 42", r"^(0|[1-9]\d{0,17})$"),
+        "whole": ScalarKind(values.parse_whole_number, "a whole number, such as 42", r"^(0|[1-9]\d{0,17})$"),
         "latitude": ScalarKind(
             lambda text: values.degrees(text, 90), "degrees north, such as -4.05", write=degrees_text
         ),

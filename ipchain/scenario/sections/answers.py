@@ -12,14 +12,14 @@ from typing import Final, Literal, cast, get_args
 
 from msgspec import structs
 
-from ipchain.problems import shortened
+from ipchain.problems import truncate
 from ipchain.scenario.reading.binding import ByForm, Group, Key, OneOf, Scalar
 from ipchain.scenario.reading.parsed import Leaf, ParsedList, ParsedMapping, ProblemReport
 from ipchain.scenario.sections.expectations import Expectation
 from ipchain.scenario.sections.questions import Question
 from ipchain.scenario.sections.steps import with_ids
 from ipchain.scenario.yaml.writing import Line, quoted
-from ipchain.suggestions import did_you_mean, listed
+from ipchain.suggestions import did_you_mean, format_short_list
 
 Meaning = Literal["yes", "no", "neither"]
 
@@ -97,8 +97,10 @@ def check_answers(top: ParsedMapping, report: ProblemReport) -> None:
         return
     ids = [name for name, _ in with_ids(top.blocks("expect"), "check")]
     if named.text not in ids:
-        known = f"Known here: {listed(ids)}." if ids else "Write the check under 'expect', and give it this id."
-        said = f"there is no expectation '{shortened(named.text)}'"
+        known = (
+            f"Known here: {format_short_list(ids)}." if ids else "Write the check under 'expect', and give it this id."
+        )
+        said = f"there is no expectation '{truncate(named.text)}'"
         report.add("E404", named.spot, said, did_you_mean(named.text, ids), known)
 
 

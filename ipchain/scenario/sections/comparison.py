@@ -15,19 +15,19 @@ from typing import Final
 from msgspec import Struct
 
 from ipchain.names import Micros
-from ipchain.problems import shortened
-from ipchain.scenario.reading.binding import TRIAL, ByForm, Group, Items, Key, Keyed, Scalar
-from ipchain.scenario.reading.figures import joined, share_text, span_text
+from ipchain.problems import truncate
+from ipchain.scenario.reading.binding import TRIAL, ByForm, Group, Key, ListOf, MappingOf, Scalar
+from ipchain.scenario.reading.figures import format_duration, joined, share_text
 from ipchain.scenario.reading.parsed import Leaf, ParsedList, ParsedMapping, ProblemReport, Value
 from ipchain.scenario.sections.metric_words import ANY_METRIC, WITH_FRAMES
 from ipchain.scenario.sections.steps import generated_id
 from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNode
-from ipchain.scenario.yaml.writing import Line, flow, in_braces, quoted
-from ipchain.sentences.amounts import counted
+from ipchain.scenario.yaml.writing import Line, format_inline_list, in_braces, quoted
+from ipchain.sentences.amounts import format_count
 from ipchain.structs import replaceable
-from ipchain.suggestions import listed
+from ipchain.suggestions import format_short_list
 
-Choice = tuple[tuple[str, str], ...]
+CellCoordinates = tuple[tuple[str, str], ...]
 """One variant for each axis, in the order of the axes."""
 
 
@@ -48,7 +48,7 @@ class Axis(Struct, frozen=True):
 class Cell(Struct, frozen=True):
     """One combination of variants."""
 
-    choice: Choice
+    choice: CellCoordinates
 
     @property
     def name(self) -> str:
@@ -106,7 +106,7 @@ class ComparisonPlan(Struct, frozen=True):
         return tuple(dict.fromkeys((*common, *dict(self.more_seeds).get(cell, ()))))
 
 
-def applies(where: Mapping[str, Sequence[str]], cell: Choice) -> bool:
+def applies(where: Mapping[str, Sequence[str]], cell: CellCoordinates) -> bool:
     """True when the cell takes one of the named variants on every axis that is named."""
     return all(variant in where[axis] for axis, variant in cell if axis in where)
 
@@ -114,7 +114,7 @@ def applies(where: Mapping[str, Sequence[str]], cell: Choice) -> bool:
 _OF_THE_WHOLE: Final = frozenset({"compare", "variants"})
 
 
-def cell_tree(tree: MapNode, choice: Choice) -> MapNode:
+def cell_tree(tree: MapNode, choice: CellCoordinates) -> MapNode:
     """The file's tree with the cell's variants in place of their keys. An unknown variant leaves its key unchanged.
 
     Nodes keep their positions, so an error in a variant points at the variant. Expectations for other cells are
@@ -137,11 +137,11 @@ def cell_tree(tree: MapNode, choice: Choice) -> MapNode:
     return MapNode(tree.spot, tuple(_for_cell(entry, choice) for entry in kept))
 
 
-def probes(tree: MapNode, baseline: Choice, seen: Iterable[Choice]) -> tuple[Choice, ...]:
+def probes(tree: MapNode, baseline: CellCoordinates, seen: Iterable[CellCoordinates]) -> tuple[CellCoordinates, ...]:
     """One extra cell for each unused variant, so that its errors are reported too."""
     used = {pair for choice in seen for pair in choice}
     variants = tree.get("variants")
-    found: list[Choice] = []
+    found: list[CellCoordinates] = []
     for group in variants.entries if isinstance(variants, MapNode) else ():
         for entry in group.value.entries if isinstance(group.value, MapNode) else ():
             pair = (group.key.text, entry.key.text)
@@ -156,14 +156,14 @@ def _variant(tree: MapNode, axis: str, variant: str) -> Entry | None:
     return group.entry(variant) if isinstance(group, MapNode) else None
 
 
-def _for_cell(entry: Entry, choice: Choice) -> Entry:
+def _for_cell(entry: Entry, choice: CellCoordinates) -> Entry:
     if entry.key.text != "expect" or not isinstance(entry.value, ListNode):
         return entry
     items = tuple(item for item in _with_ids(entry.value.items) if _applies(item, choice))
     return Entry(entry.key, ListNode(entry.value.spot, items))
 
 
-def _applies(item: Node, choice: Choice) -> bool:
+def _applies(item: Node, choice: CellCoordinates) -> bool:
     where = item.get("where") if isinstance(item, MapNode) else None
     if not isinstance(where, MapNode):
         return True
@@ -210,7 +210,7 @@ _Known = Mapping[str, Sequence[str]]
 """The variants that are given, by the key they are for."""
 
 
-_CELLS: Final = Keyed(Scalar("axis"), ByForm(single=Scalar("axis-cell"), items=Items(Scalar("axis-cell"))))
+_CELLS: Final = MappingOf(Scalar("axis"), ByForm(single=Scalar("axis-cell"), items=ListOf(Scalar("axis-cell"))))
 
 _PLOT: Final = Group(
     "plot",
@@ -221,41 +221,41 @@ _PLOT: Final = Group(
         Key("log", Scalar("yes-no"), "y is logarithmic", default="no"),
     ),
 )
-_SEEDS: Final = ByForm(single=Scalar("seeds"), items=Items(Scalar("whole")))
+_SEEDS: Final = ByForm(single=Scalar("seeds"), items=ListOf(Scalar("whole")))
 
 COMPARE: Final = Group(
     "compare",
     (
         Key(
             "axes",
-            Keyed(Scalar("axis"), Items(Scalar("axis-cell"))),
+            MappingOf(Scalar("axis"), ListOf(Scalar("axis-cell"))),
             "what varies: names of 'variants'",
             required=True,
         ),
         Key(
             "labels",
-            Keyed(Scalar("axis"), Keyed(Scalar("axis-cell"), Scalar("text"))),
+            MappingOf(Scalar("axis"), MappingOf(Scalar("axis-cell"), Scalar("text"))),
             "what answers call the variants of each axis: words that can follow 'with'",
             default="the axis and the name",
         ),
-        Key("include", Items(Keyed(Scalar("axis"), Scalar("axis-cell"))), "further cells", default="none"),
-        Key("exclude", Items(_CELLS), "cells left out", default="none"),
+        Key("include", ListOf(MappingOf(Scalar("axis"), Scalar("axis-cell"))), "further cells", default="none"),
+        Key("exclude", ListOf(_CELLS), "cells left out", default="none"),
         Key("seeds", _SEEDS, "the seeds of every cell", default=f"{DEFAULT_SEEDS[0]}-{DEFAULT_SEEDS[-1]}"),
-        Key("more_seeds", Keyed(Scalar("text"), _SEEDS), "further seeds, by the name of a cell", default="none"),
+        Key("more_seeds", MappingOf(Scalar("text"), _SEEDS), "further seeds, by the name of a cell", default="none"),
         Key("needs", Scalar("path"), "the needs file that its trials answer; 'ipchain advise' writes it"),
         Key(
             "baseline",
-            Keyed(Scalar("axis"), Scalar("axis-cell")),
+            MappingOf(Scalar("axis"), Scalar("axis-cell")),
             "the cell the others are compared with",
             default="the first cell",
         ),
         Key(
             "metrics",
-            Items(Scalar("metric-name")),
+            ListOf(Scalar("metric-name")),
             "the figures that are compared",
             default=", ".join(DEFAULT_FIGURES),
         ),
-        Key("plots", Items(_PLOT), "one figure against another; both are compared too", default="none"),
+        Key("plots", ListOf(_PLOT), "one figure against another; both are compared too", default="none"),
     ),
 )
 
@@ -372,7 +372,7 @@ def check_amount(plan: ComparisonPlan, block: ParsedMapping, report: ProblemRepo
         said = f"{cells:,} cells are more than {most_cells(plan):,}"
         report.add("E604", block.position_of("axes"), said, "compare less, or run it with '--allow-large'")
     elif runs > MOST_RUNS:
-        said = f"so many seeds for {counted(cells, 'cell')} are more than {MOST_RUNS:,} runs"
+        said = f"so many seeds for {format_count(cells, 'cell')} are more than {MOST_RUNS:,} runs"
         report.add("E604", block.position_of("seeds"), said, "compare less, or run it with '--allow-large'")
 
 
@@ -408,7 +408,7 @@ def _with_labels(axis: Axis, cells: Sequence[Cell], written: ParsedMapping | Non
     for name, value in block.fields.items() if block else ():
         if name in taken and isinstance(value, Leaf) and (label := " ".join(value.text.split())):
             if label in labels.values():
-                report.add("E408", value.spot, f"'{shortened(label)}' stands twice in this axis", "name it once")
+                report.add("E408", value.spot, f"'{truncate(label)}' stands twice in this axis", "name it once")
             labels[name] = label
     return Axis(axis.key, axis.variants, axis.sets, tuple(labels.items()))
 
@@ -429,7 +429,7 @@ def _keys(axes: Iterable[Axis]) -> set[str]:
 
 
 def _cells(cells: Sequence[Cell]) -> str:
-    return listed([cell.name for cell in cells])
+    return format_short_list([cell.name for cell in cells])
 
 
 def _repeated(block: ParsedMapping, report: ProblemReport) -> None:
@@ -438,7 +438,7 @@ def _repeated(block: ParsedMapping, report: ProblemReport) -> None:
         seen: set[str] = set()
         for item in value.items if isinstance(value, ParsedList) else ():
             if isinstance(item, Leaf) and item.text in seen:
-                report.add("E408", item.spot, f"'{shortened(item.text)}' stands twice in this axis", "name it once")
+                report.add("E408", item.spot, f"'{truncate(item.text)}' stands twice in this axis", "name it once")
             elif isinstance(item, Leaf):
                 seen.add(item.text)
 
@@ -497,7 +497,7 @@ def _more_seeds(
         if name in names:
             yield name, _seeds(block, name, report)
         else:
-            said = f"'{shortened(name)}' is no cell of this comparison"
+            said = f"'{truncate(name)}' is no cell of this comparison"
             report.add("E410", block.key_positions[name], said, "", f"The cells are {_cells(cells)}.")
 
 
@@ -550,8 +550,13 @@ def _plots(block: ParsedMapping, axes: Sequence[Axis], report: ProblemReport) ->
         x, y = (_figure(item.fields.get(key), report) for key in ("x", "y"))
         along = item.get("along", str) or ""
         if along and along not in _keys(axes):
-            said = f"'{shortened(along)}' is no axis of this comparison"
-            report.add("E410", item.fields["along"].spot, said, f"write one of {listed([axis.key for axis in axes])}")
+            said = f"'{truncate(along)}' is no axis of this comparison"
+            report.add(
+                "E410",
+                item.fields["along"].spot,
+                said,
+                f"write one of {format_short_list([axis.key for axis in axes])}",
+            )
         if x and y:
             yield Plot(x, y, along, bool(item.get("log", bool)))
 
@@ -579,9 +584,9 @@ def describe_comparison(plan: ComparisonPlan) -> Iterator[str]:
     """One sentence for each of: cells, seeds, baseline, figures, warm-up."""
     axes = " by ".join(f"{axis.key} ({', '.join(axis.variants)})" for axis in plan.axes)
     cells, seeds = len(plan.cells), len(plan.seeds)
-    yield f"Compares {counted(cells, 'cell')}: {axes}."
-    same = f"the same {counted(seeds, 'seed')} ({_seeds_text(plan.seeds)})"
-    yield f"Each is played with {same}: {counted(cells * seeds, 'run')}."
+    yield f"Compares {format_count(cells, 'cell')}: {axes}."
+    same = f"the same {format_count(seeds, 'seed')} ({_seeds_text(plan.seeds)})"
+    yield f"Each is played with {same}: {format_count(cells * seeds, 'run')}."
     for name, more in plan.more_seeds:
         yield f"{name} is also played with {_seeds_text(more)}."
     if cells > 1:
@@ -591,9 +596,9 @@ def describe_comparison(plan: ComparisonPlan) -> Iterator[str]:
     if plan.warm_up_us is None:
         yield "The start of every run is left out of the figures as far as the run itself shows (MSER-5)."
     elif plan.warm_up_us:
-        yield f"The first {span_text(plan.warm_up_us)} of every run are in no figure."
+        yield f"The first {format_duration(plan.warm_up_us)} of every run are in no figure."
     if plan.wall_time_us is not None:
-        yield f"After {span_text(plan.wall_time_us)} of real time no run begins; what is left over is not tested."
+        yield f"After {format_duration(plan.wall_time_us)} of real time no run begins; what is left over is not tested."
 
 
 def _seeds_text(seeds: Sequence[int]) -> str:
@@ -607,7 +612,7 @@ def compare_lines(plan: ComparisonPlan) -> Iterator[Line]:
     yield Line("compare:", "compare")
     yield Line("  axes:", "compare.axes")
     for axis in plan.axes:
-        yield Line(f"    {axis.key}: {flow(axis.variants)}", f"compare.axes.{axis.key}")
+        yield Line(f"    {axis.key}: {format_inline_list(axis.variants)}", f"compare.axes.{axis.key}")
     if labelled := [axis for axis in plan.axes if axis.labels]:
         yield Line("  labels:", "compare.labels")
     for axis in labelled:
@@ -633,7 +638,7 @@ def compare_lines(plan: ComparisonPlan) -> Iterator[Line]:
     if plan.needs:
         yield Line(f"  needs: {quoted(plan.needs)}", "compare.needs")
     yield Line(f"  baseline: {_write_cell(plan.baseline)}", "compare.baseline")
-    yield Line(f"  metrics: {flow([figure.name for figure in plan.figures])}", "compare.metrics")
+    yield Line(f"  metrics: {format_inline_list([figure.name for figure in plan.figures])}", "compare.metrics")
     if plan.plots:
         yield Line("  plots:", "compare.plots")
     for plot in plan.plots:
@@ -648,4 +653,4 @@ def _write_cell(cell: Cell) -> str:
 def _write_seeds(seeds: Sequence[int]) -> str:
     if len(seeds) > 1 and list(seeds) == list(range(seeds[0], seeds[-1] + 1)):
         return f"{seeds[0]}-{seeds[-1]}"
-    return flow(seeds)
+    return format_inline_list(seeds)

@@ -26,9 +26,9 @@ from ipchain.problems import OPTION, Position
 from ipchain.scenario.data.offices import OfficeProfile
 from ipchain.scenario.reading.binding import (
     OFFICES,
-    Above,
     Check,
     Context,
+    ExclusiveMinimum,
     Fields,
     Group,
     Key,
@@ -41,10 +41,10 @@ from ipchain.scenario.reading.binding import (
     write_fields,
 )
 from ipchain.scenario.reading.parsed import Leaf, ParsedMapping, ProblemReport, Value
-from ipchain.scenario.yaml.writing import Line, flow
-from ipchain.sentences.amounts import counted
+from ipchain.scenario.yaml.writing import Line, format_inline_list
+from ipchain.sentences.amounts import format_count
 from ipchain.structs import replaceable
-from ipchain.suggestions import listed
+from ipchain.suggestions import format_short_list
 
 RELAY_WINDOW_US: Final[Micros] = 50 * MILLISECOND
 
@@ -95,12 +95,12 @@ MODEL_WORDS: Final = OneOf(
 
 def _timer(key: str, meaning: str) -> Key:
     """A repeating timer. Below a millisecond, its events would swamp the run."""
-    above = Above(MILLISECOND - 1, f"'{key}' is at least 1 ms", "write '250 ms'")
+    above = ExclusiveMinimum(MILLISECOND - 1, f"'{key}' is at least 1 ms", "write '250 ms'")
     return Key(key, Scalar("duration"), meaning, always=True, above=above)
 
 
-def _positive(key: str) -> Above:
-    return Above(0, f"'{key}' is above 0", "write a larger value, or take the key away")
+def _positive(key: str) -> ExclusiveMinimum:
+    return ExclusiveMinimum(0, f"'{key}' is above 0", "write a larger value, or take the key away")
 
 
 def _capped(defaults: Settings, key: str) -> Check:
@@ -290,7 +290,7 @@ _RELAY: Final = with_defaults(
         Scalar("duration"),
         "how long an office waits for its entry's block before it sends the entry again",
         default="2 s, or twice the leader's timeout if that is less",
-        above=Above(MILLISECOND - 1, "'relay_again' is at least 1 ms", "write '2 s'"),
+        above=ExclusiveMinimum(MILLISECOND - 1, "'relay_again' is at least 1 ms", "write '2 s'"),
     ),
 )
 
@@ -346,7 +346,7 @@ def parse_consensus(
     if members and len(members) < smallest:
         count = "1 takes part" if len(members) == 1 else f"{len(members)} take part"
         more = smallest - len(members)
-        note = f"add {counted(more, 'office')}, or write 'raft'"
+        note = f"add {format_count(more, 'office')}, or write 'raft'"
         where = chosen.spot if chosen else spot
         report.add("E601", where, f"{model} needs at least {smallest} offices, and {count}", note)
     for key, head in block.key_positions.items():
@@ -366,7 +366,7 @@ def parse_consensus(
     leads = block.leaf("first_leader")
     if leads and members and "members" in block.key_positions and leads.text not in members and not follow_hub:
         said = f"{leads.text} is no member of the consensus, and cannot lead"
-        report.add("E401", leads.spot, said, f"members: {listed(members)}")
+        report.add("E401", leads.spot, said, f"members: {format_short_list(members)}")
     protocol, given = (_PROTOCOLS[model], {}) if model in _PROTOCOLS else (_OF_PLUGIN, {"plugin": plugin})
     settings: Any = build(protocol, block, Context(report), **given) or protocol.value(**given)
     if follow_hub:
@@ -399,7 +399,7 @@ def consensus_lines(consensus: Consensus, offices: int) -> Iterator[Line]:
     """The model with all its settings, and the members if they are fewer than the `offices`."""
     texts = {"model": consensus.name} | write_fields(_BLOCKS, consensus.settings)
     if len(consensus.members) < offices:
-        texts["members"] = flow(consensus.members)
+        texts["members"] = format_inline_list(consensus.members)
     texts |= write_fields(_PROTOCOLS.get(consensus.model, _OF_PLUGIN).fields, consensus.settings)
     if consensus.alone_among:
         texts["alone"] = "yes"

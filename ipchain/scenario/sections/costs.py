@@ -16,8 +16,8 @@ from ipchain.consensus.plugin_core import wire_types
 from ipchain.identity.keys import SIGNATURE_BYTES
 from ipchain.names import Micros, OfficeId
 from ipchain.plugins.plugin import Plugin
-from ipchain.problems import has_errors, shortened
-from ipchain.scenario.reading.binding import Context, Group, Key, Keyed, Scalar, build, with_defaults, write_fields
+from ipchain.problems import has_errors, truncate
+from ipchain.scenario.reading.binding import Context, Group, Key, MappingOf, Scalar, build, with_defaults, write_fields
 from ipchain.scenario.reading.figures import cost_text
 from ipchain.scenario.reading.parsed import ParsedMapping, ProblemReport
 from ipchain.scenario.reading.reader import Reader
@@ -25,7 +25,7 @@ from ipchain.scenario.sections.network import Fetch
 from ipchain.scenario.yaml.tree import tree_and_problems
 from ipchain.scenario.yaml.writing import Line, in_braces, yes_no
 from ipchain.structs import replaceable
-from ipchain.suggestions import did_you_mean, listed
+from ipchain.suggestions import did_you_mean, format_short_list
 
 Picos = int
 Prices = Mapping[str, Picos]
@@ -114,7 +114,7 @@ _IN_FILE: Final = Group(
         Key("multicast", Scalar("yes-no"), "a broadcast costs as much as one copy", default="no"),
         Key(
             "messages",
-            Keyed(Scalar("identifier"), Group("costs of a message", _OF_MESSAGE)),
+            MappingOf(Scalar("identifier"), Group("costs of a message", _OF_MESSAGE)),
             "other costs for kinds of message, such as Prepare, Request or Reply",
             default="none",
         ),
@@ -135,7 +135,7 @@ COSTS: Final = Group(
         *_IN_FILE.fields,
         Key(
             "offices",
-            Keyed(Scalar("office"), Group("costs of an office", _OF_WORK)),
+            MappingOf(Scalar("office"), Group("costs of an office", _OF_WORK)),
             "other costs for single offices",
             default="none",
         ),
@@ -246,8 +246,10 @@ def _check_kinds(block: ParsedMapping, model: str, plugins: tuple[Plugin, ...], 
     for name in messages.fields:
         if name not in known:
             note = did_you_mean(name, own) or did_you_mean(name, sorted(known))
-            said = f"'{shortened(name)}' is not a kind of message"
-            report.add("E205", messages.position_of(name), said, note, f"Known under {model}: {listed(own, 110)}.")
+            said = f"'{truncate(name)}' is not a kind of message"
+            report.add(
+                "E205", messages.position_of(name), said, note, f"Known under {model}: {format_short_list(own, 110)}."
+            )
 
 
 def prices_text(prices: Prices) -> dict[str, str]:

@@ -21,7 +21,7 @@ from ipchain.governance.constitution import DecisionKind
 from ipchain.governance.tally import Outcome as Result
 from ipchain.names import Micros, OfficeId, PartyId, RightId
 from ipchain.plugins.plugin import catalogue
-from ipchain.problems import InvalidValue, shortened
+from ipchain.problems import InvalidValue, truncate
 from ipchain.rights.certificates import OUTDATED
 from ipchain.rights.clauses import EDITION_2027, EDITION_2027_02
 from ipchain.rights.lifecycle import State
@@ -32,9 +32,9 @@ from ipchain.scenario.reading.binding import (
     Context,
     Fields,
     Group,
-    Items,
     Key,
-    Keyed,
+    ListOf,
+    MappingOf,
     OneOf,
     Pair,
     Scalar,
@@ -45,7 +45,7 @@ from ipchain.scenario.reading.binding import (
     write_fields,
     write_value,
 )
-from ipchain.scenario.reading.figures import decimal_text, rate_text, share_text, size_text, span_text
+from ipchain.scenario.reading.figures import decimal_text, format_duration, rate_text, share_text, size_text
 from ipchain.scenario.reading.parsed import Leaf, ParsedMapping, ProblemReport
 from ipchain.scenario.sections.comparison import where_of
 from ipchain.scenario.sections.following import FITS, Fits
@@ -54,7 +54,7 @@ from ipchain.scenario.sections.law_expectations import LAW_CHECKS, LawCheck
 from ipchain.scenario.sections.metric_words import ANY_METRIC, PAID, PER_YEAR, STATS
 from ipchain.scenario.sections.steps import ON_LEDGER, OUTCOME_WORDS, OUTCOMES, RESULTS, STEP, with_ids
 from ipchain.scenario.yaml import values
-from ipchain.scenario.yaml.writing import Line, entry_lines, flow, in_braces, quoted
+from ipchain.scenario.yaml.writing import Line, entry_lines, format_inline_list, in_braces, quoted
 from ipchain.sentences.amounts import Unit
 from ipchain.sentences.reasons import OF_REGISTERS, OF_REQUESTS, OF_VOTES, UNREAD
 from ipchain.sentences.sentence import Section
@@ -364,13 +364,13 @@ def bound_of(text: str, unit: Unit) -> Fraction | InvalidValue:
             if _DECIMAL.fullmatch(text.removeprefix("-")) and abs(Fraction(text)) <= 1:
                 return Fraction(text)
             return InvalidValue(
-                "E301", f"'{shortened(text)}' is not a value of kappa", "write a number from -1 to 1, such as 0.6"
+                "E301", f"'{truncate(text)}' is not a value of kappa", "write a number from -1 to 1, such as 0.6"
             )
         case "entries" | "count":
             if _DECIMAL.fullmatch(text):
                 return Fraction(text)
             return InvalidValue(
-                "E301", f"'{shortened(text)}' is not a number of {unit}", "write digits only, such as 42"
+                "E301", f"'{truncate(text)}' is not a number of {unit}", "write digits only, such as 42"
             )
 
 
@@ -381,7 +381,7 @@ def bound_for(text: str, metric: str) -> Fraction | InvalidValue:
     if found is None:
         return bound_of(text, unit)
     if found[2].lower() not in {"year", "years", "yr"}:
-        said = f"'{shortened(text)}' is not an amount for a year"
+        said = f"'{truncate(text)}' is not an amount for a year"
         return InvalidValue("E311", said, f"write it like '{'2 GB' if unit == 'bytes' else '10 h'} / year'")
     read = bound_of(found[1].strip(), unit)
     if isinstance(read, InvalidValue) and read.meant:
@@ -491,11 +491,11 @@ def _write_eventually(check: Eventually) -> str:
             held_by = f"at least {check.least} offices"
             return f"{{evidence: {check.offence}, against: {check.against}, held_by: {held_by}}}"
         case "same_ledger":
-            return f"{{same_ledger: {flow(check.offices)}}}"
+            return f"{{same_ledger: {format_inline_list(check.offices)}}}"
         case "leader":
             return f"{{leader: {check.offices[0] if len(check.offices) == 1 else 'any'}}}"
         case "entry":
-            return f"{{entry: {quoted(check.entry)}, at_offices: {flow(check.offices)}}}"
+            return f"{{entry: {quoted(check.entry)}, at_offices: {format_inline_list(check.offices)}}}"
         case _:
             assert_never(check.what)
 
@@ -649,7 +649,7 @@ def _bound_text(bound: Fraction, unit: Unit) -> str:
     """The inverse of `bound_of`."""
     match unit:
         case "time":
-            return span_text(int(bound))
+            return format_duration(int(bound))
         case "share":
             return share_text(bound)
         case "per second":
@@ -709,7 +709,7 @@ CHECK: Final = Choice(
         Key("say", Scalar("text"), "the sentence in reports", default="a generated sentence"),
         Key(
             "where",
-            Keyed(Scalar("axis"), ByForm(single=Scalar("axis-cell"), items=Items(Scalar("axis-cell")))),
+            MappingOf(Scalar("axis"), ByForm(single=Scalar("axis-cell"), items=ListOf(Scalar("axis-cell")))),
             "only in these cells of a comparison",
             read=lambda block, _: tuple(where_of(block).items()),
         ),
@@ -792,14 +792,14 @@ CHECK: Final = Choice(
             "it is true when the run is over",
             Key("right", Scalar("right"), "the right that is looked at"),
             Key("owner", Scalar("party"), "its owner of record"),
-            Key("licensees", Items(Scalar("party"), least=0), "all its licensees"),
+            Key("licensees", ListOf(Scalar("party"), least=0), "all its licensees"),
             Key("status", OneOf("status of a right", STATUSES), "its state in the register"),
             Key("office", Scalar("office"), "the office that is looked at"),
             Key("state", OneOf("state of an office", OFFICE_STATES), "its state"),
             Key("at_offices", OFFICES, "where one looks", default="all", read=read_offices),
             Key("owner_in_law", Scalar("party"), "its owner under the register's law", since=EDITION_2027),
-            Key("classes", Items(Scalar("nice-class"), least=0), "the classes that live there", since=EDITION_2027),
-            Key("pledgees", Items(Scalar("party"), least=0), "all its pledgees, in order of rank", since=EDITION_2027),
+            Key("classes", ListOf(Scalar("nice-class"), least=0), "the classes that live there", since=EDITION_2027),
+            Key("pledgees", ListOf(Scalar("party"), least=0), "all its pledgees, in order of rank", since=EDITION_2027),
             Key("lost_from", Scalar("date"), "from when its last upheld challenge counts", since=EDITION_2027),
             Key(
                 "last_day",
@@ -855,7 +855,9 @@ CHECK: Final = Choice(
             Key("min_to_decide", Scalar("whole"), "fewer offices cannot decide, even if all others stay away"),
             Key("min_share", Scalar("share"), "no office has less of the power (Shapley-Shubik)"),
             Key("min_behind", Scalar("share"), "offices with less of the 'filings' cannot decide"),
-            Key("filings", Keyed(Scalar("office"), Scalar("whole")), "for 'min_behind': the filings of each office"),
+            Key(
+                "filings", MappingOf(Scalar("office"), Scalar("whole")), "for 'min_behind': the filings of each office"
+            ),
             Key("min_liars", Scalar("whole"), "the consensus model is safe with so many dishonest offices"),
             check=_check_power,
         ),

@@ -19,14 +19,14 @@ from ipchain.identity.purposes import KeyRole
 from ipchain.names import SECOND, Micros, OfficeId
 from ipchain.scenario.data.offices import INVENTED_CODES, is_real
 from ipchain.scenario.reading.binding import (
-    Above,
     ByForm,
     Choice,
     Context,
+    ExclusiveMinimum,
     Fields,
     Group,
-    Items,
     Key,
+    ListOf,
     OneOf,
     Pair,
     Scalar,
@@ -41,10 +41,10 @@ from ipchain.scenario.reading.parsed import Leaf, ParsedList, ParsedMapping, Pro
 from ipchain.scenario.reading.scalars import Random, Slowing
 from ipchain.scenario.sections.network import link_key
 from ipchain.scenario.sections.steps import KEY_ROLE, ON_LEDGER, REACHES, Reaches, with_ids
-from ipchain.scenario.yaml.writing import Line, entry_lines, flow, in_braces
+from ipchain.scenario.yaml.writing import Line, entry_lines, format_inline_list, in_braces
 from ipchain.sentences.sentence import Section
 from ipchain.structs import replaceable
-from ipchain.suggestions import listed
+from ipchain.suggestions import format_short_list
 
 
 @replaceable
@@ -356,7 +356,7 @@ def _read_target(parsed: Value, context: Context) -> Target | None:
 def _write_target(target: Target) -> str:
     if isinstance(target, TargetRole):
         return f"random {target.count}" if target.role == "random" else target.role
-    return target[0] if len(target) == 1 else flow(target)
+    return target[0] if len(target) == 1 else format_inline_list(target)
 
 
 def _read_pause(parsed: Value, context: Context) -> Pause | None:
@@ -521,7 +521,7 @@ class FaultWord(Struct, frozen=True):
     """The times in blocks cannot be trusted once it has begun."""
 
 
-TARGET: Final = ByForm(single=Scalar("selection"), items=Items(Scalar("office")))
+TARGET: Final = ByForm(single=Scalar("selection"), items=ListOf(Scalar("office")))
 """An office, a list of offices, `leader`, `minority`, `all`, or `random 2`."""
 
 
@@ -542,10 +542,10 @@ _SHARE: Final = Key(
     Scalar("share"),
     "the share of messages affected",
     required=True,
-    above=Above(0, "a fault that touches no message is none", "write more than '0 %'"),
+    above=ExclusiveMinimum(0, "a fault that touches no message is none", "write more than '0 %'"),
 )
 _SPREAD: Final = Key("spread", Scalar("duration"), "how much later", always=True)
-_GROUPS: Final = Items(Items(Scalar("office")), least=2)
+_GROUPS: Final = ListOf(ListOf(Scalar("office")), least=2)
 _PARTITION: Final = Group(
     "partition",
     with_defaults(
@@ -553,14 +553,14 @@ _PARTITION: Final = Group(
         _target("isolate", "who is cut off from all others"),
         Key("groups", _GROUPS, "the same as a list of groups", read=_read_groups),
         _target("from", "the office whose outgoing messages are lost", "unheard"),
-        Key("to", Items(Scalar("office")), "where they do not arrive", default="anywhere", attribute="deaf"),
+        Key("to", ListOf(Scalar("office")), "where they do not arrive", default="anywhere", attribute="deaf"),
         _target("bridge", "the others fall into two halves, and only this office reaches both"),
         Key("ring", Scalar("yes-no"), "each office reaches only its two neighbours", attribute="is_ring"),
         Key(
             "every",
             Scalar("duration"),
             "the partition flaps at this interval",
-            above=Above(
+            above=ExclusiveMinimum(
                 0, "a partition that comes and goes takes longer than nothing", "write '3 s', or take the key away"
             ),
         ),
@@ -612,7 +612,7 @@ _CHAOS: Final = Group(
     "chaos",
     (
         Key("count", Scalar("whole"), "how many faults are drawn", required=True),
-        Key("kinds", Items(OneOf("kind of fault", CHAOS_KINDS)), "of which kinds", default="all but disk"),
+        Key("kinds", ListOf(OneOf("kind of fault", CHAOS_KINDS)), "of which kinds", default="all but disk"),
         Key("between", Pair(Scalar("duration")), "from when to when", required=True, attribute=("from_us", "until_us")),
     ),
     value=Chaos,
@@ -711,7 +711,7 @@ _WORDS: Final = (
                 Scalar("duration"),
                 "how often",
                 required=True,
-                above=Above(0, "nobody asks without end", "write '500 ms'"),
+                above=ExclusiveMinimum(0, "nobody asks without end", "write '500 ms'"),
             ),
             Key("elsewhere", Scalar("yes-no"), "at all other offices too"),
         ),
@@ -783,7 +783,7 @@ _WORDS: Final = (
             _ONE_OFFICE,
             Key(
                 "behaviour",
-                ByForm(single=_BEHAVIOUR, items=Items(_BEHAVIOUR, unique=True)),
+                ByForm(single=_BEHAVIOUR, items=ListOf(_BEHAVIOUR, unique=True)),
                 "how it lies; several ways at once in a list",
                 required=True,
                 attribute="behaviours",
@@ -852,17 +852,17 @@ _WORDS: Final = (
                 Scalar("whole"),
                 "how many of them, counted from the first",
                 default="all",
-                above=Above(0, "a fault that touches no relayer is none", "write 1, or take the key away"),
+                above=ExclusiveMinimum(0, "a fault that touches no relayer is none", "write 1, or take the key away"),
             ),
             Key(
                 "delay",
                 Scalar("duration"),
                 "how late slow ones are",
-                above=Above(0, "a fault that delays nothing is none", "write '30 s'"),
+                above=ExclusiveMinimum(0, "a fault that delays nothing is none", "write '30 s'"),
             ),
             Key(
                 "signers",
-                Items(Scalar("office"), unique=True),
+                ListOf(Scalar("office"), unique=True),
                 "the invented offices that sign the false list of lying ones",
                 default="none",
             ),
@@ -955,7 +955,7 @@ def check_behaviours(top: ParsedMapping, model: str, report: ProblemReport) -> N
         value = fault.block("byzantine") if isinstance(fault, ParsedMapping) else None
         for leaf in value.items("behaviour") if value else ():
             if isinstance(leaf, Leaf) and leaf.plugin is None and not is_possible_under(leaf.text, model):
-                able = listed([name for name in MODELS if is_possible_under(leaf.text, name)])
+                able = format_short_list([name for name in MODELS if is_possible_under(leaf.text, name)])
                 said = f"under {model} nobody can lie like this: '{leaf.text}'"
                 report.add("E606", leaf.spot, said, f"choose another behaviour, or one of {able}")
 

@@ -11,24 +11,24 @@ from msgspec import Struct
 
 from ipchain.governance.constitution import DecisionKind
 from ipchain.governance.fit import TESTS, Test
-from ipchain.problems import shortened
+from ipchain.problems import truncate
 from ipchain.scenario.reading.binding import (
     ByForm,
     Context,
     Fields,
     Group,
-    Items,
     Key,
-    Keyed,
+    ListOf,
+    MappingOf,
     OneOf,
     Scalar,
     dataclass_key,
 )
 from ipchain.scenario.reading.parsed import ParsedMapping, ProblemReport, leaves
 from ipchain.scenario.sections.governance import PROPOSABLE
-from ipchain.scenario.yaml.writing import flow, in_braces, quoted
+from ipchain.scenario.yaml.writing import format_inline_list, in_braces, quoted
 from ipchain.structs import replaceable
-from ipchain.suggestions import did_you_mean, listed
+from ipchain.suggestions import did_you_mean, format_short_list
 
 DEFAULT_TEST: Final[Test] = "own-quota"
 
@@ -72,7 +72,9 @@ def _read_follows(block: ParsedMapping, _context: Context) -> tuple[Follows, ...
 def _write_follows(follows: tuple[Follows, ...]) -> str:
     return in_braces(
         {
-            quoted(one.ledger, in_flow=True): in_braces({"decisions": flow(one.decisions), "test": one.test})
+            quoted(one.ledger, in_flow=True): in_braces(
+                {"decisions": format_inline_list(one.decisions), "test": one.test}
+            )
             for one in follows
         }
     )
@@ -81,7 +83,7 @@ def _write_follows(follows: tuple[Follows, ...]) -> str:
 _FOLLOWED: Final = Group(
     "what a ledger follows",
     (
-        Key("decisions", Items(PROPOSABLE), "the kinds of decision", required=True),
+        Key("decisions", ListOf(PROPOSABLE), "the kinds of decision", required=True),
         Key(
             "test",
             OneOf("test of a decision", cast("dict[str, str]", TESTS)),
@@ -93,7 +95,7 @@ _FOLLOWED: Final = Group(
 
 FOLLOWS: Final = Key(
     "follows",
-    Keyed(Scalar("name"), ByForm(single=PROPOSABLE, items=Items(PROPOSABLE), group=_FOLLOWED)),
+    MappingOf(Scalar("name"), ByForm(single=PROPOSABLE, items=ListOf(PROPOSABLE), group=_FOLLOWED)),
     "for either ledger, the kinds of decision of the other that it follows",
     default="none",
     read=_read_follows,
@@ -132,10 +134,10 @@ def check_following(top: ParsedMapping, ledgers: Collection[str], report: Proble
         ends = link.values("between", str)
         for name, spot in follows.key_positions.items() if (follows := link.block("follows")) else ():
             if name not in ends:
-                note = did_you_mean(name, ends) or f"write one of {listed(ends)}"
-                report.add("E412", spot, f"'{shortened(name)}' is no end of this link", note)
+                note = did_you_mean(name, ends) or f"write one of {format_short_list(ends)}"
+                report.add("E412", spot, f"'{truncate(name)}' is no end of this link", note)
     for fits in filter(None, (check.block("fits") for check in top.blocks("expect"))):
         for leaf in filter(None, (fits.leaf("decisions_of"), fits.leaf("at"))):
             if leaf.text not in ledgers:
-                note = did_you_mean(leaf.text, ledgers) or f"write one of {listed(ledgers)}"
-                report.add("E412", leaf.spot, f"there is no ledger '{shortened(leaf.text)}'", note)
+                note = did_you_mean(leaf.text, ledgers) or f"write one of {format_short_list(ledgers)}"
+                report.add("E412", leaf.spot, f"there is no ledger '{truncate(leaf.text)}'", note)

@@ -23,19 +23,19 @@ from ipchain.register_files.records import (
 from ipchain.rights.actions import Holding, Particulars
 from ipchain.rights.legal_profile import Kind
 from ipchain.scenario.reading.binding import (
-    Above,
     ByForm,
     Context,
+    ExclusiveMinimum,
     Group,
-    Items,
     Key,
-    Keyed,
+    ListOf,
+    MappingOf,
     OneOf,
     Scalar,
     write_fields,
 )
 from ipchain.scenario.reading.parsed import ParsedMapping, Value, leaves
-from ipchain.scenario.yaml.writing import Line, flow, in_braces, quoted
+from ipchain.scenario.yaml.writing import Line, format_inline_list, in_braces, quoted
 
 SKIP: Final = "skip"
 
@@ -85,7 +85,10 @@ type.__setattr__(Holdings, "__setstate__", _set_state)
 def columns_by_field(pairs: Sequence[tuple[str, str]]) -> dict[str, str]:
     """The column of each field as YAML, or the list of its columns."""
     names = {name: [column for one, column in pairs if one == name] for name, _ in pairs}
-    return {name: flow(columns) if columns[1:] else quoted(columns[0], in_flow=True) for name, columns in names.items()}
+    return {
+        name: format_inline_list(columns) if columns[1:] else quoted(columns[0], in_flow=True)
+        for name, columns in names.items()
+    }
 
 
 def _read_columns(parsed: Value, _: Context) -> tuple[tuple[str, str], ...]:
@@ -97,12 +100,12 @@ def _write_words(pairs: Sequence[tuple[str, str]]) -> str:
     return in_braces({quoted(word, in_flow=True): meaning for word, meaning in pairs})
 
 
-_TEXTS: Final = ByForm(single=Scalar("text"), items=Items(Scalar("text")))
+_TEXTS: Final = ByForm(single=Scalar("text"), items=ListOf(Scalar("text")))
 _KIND: Final = OneOf("kind of existing right", {kind.value: kind.value.replace("-", " ") for kind in Kind})
 _STATES: Final = dict.fromkeys(STATES, "as in the life cycle of its kind")
 _STATE: Final = OneOf("state of an existing right", _STATES)
 _MEANING: Final = OneOf("meaning of a status", _STATES | {NO_STATE: "the dates and the kind code decide"})
-_FILES: Final = ByForm(single=Scalar("path"), items=Items(Scalar("path"), unique=True))
+_FILES: Final = ByForm(single=Scalar("path"), items=ListOf(Scalar("path"), unique=True))
 
 SOURCE: Final = Group(
     "register of an office",
@@ -120,7 +123,7 @@ SOURCE: Final = Group(
         Key("records", Scalar("text"), "the path of the records in XML or JSON", default="as the file shows"),
         Key(
             "columns",
-            Keyed(OneOf("field of a register", FIELDS), _TEXTS),
+            MappingOf(OneOf("field of a register", FIELDS), _TEXTS),
             "the column or path of each field",
             default="by their usual names",
             read=_read_columns,
@@ -129,7 +132,7 @@ SOURCE: Final = Group(
         Key("ignore", _TEXTS, "columns that are not read"),
         Key(
             "statuses",
-            Keyed(Scalar("text"), _MEANING),
+            MappingOf(Scalar("text"), _MEANING),
             "the state for each status word",
             default="by their usual meanings",
             write=_write_words,
@@ -156,9 +159,9 @@ SOURCE: Final = Group(
         Key("owner_address", Scalar("yes-no"), "leave out the address after each owner's name", default="no"),
         Key(
             "owners",
-            Keyed(Scalar("text"), _TEXTS),
+            MappingOf(Scalar("text"), _TEXTS),
             "the owners that a text of the files means",
-            write=lambda pairs: _write_words([(text, flow(names)) for text, names in pairs]),
+            write=lambda pairs: _write_words([(text, format_inline_list(names)) for text, names in pairs]),
         ),
         Key(
             "unclear_owners",
@@ -168,24 +171,24 @@ SOURCE: Final = Group(
         ),
         Key("status", _STATE, "the state of records that have no status"),
         Key("kind", _KIND, "the kind of records that name none", default="trade-mark"),
-        Key("kinds", Keyed(Scalar("text"), _KIND), "the kind for each of the office's words", write=_write_words),
+        Key("kinds", MappingOf(Scalar("text"), _KIND), "the kind for each of the office's words", write=_write_words),
         Key("old_reading", Scalar("yes-no"), "read as version 0.2 did, to repeat its runs", default="no"),
         Key(
             "per_entry",
             Scalar("whole"),
             "the most rights in one entry",
             default="as many as fit",
-            above=Above(0, "an entry holds at least one right", "write 1 or more"),
+            above=ExclusiveMinimum(0, "an entry holds at least one right", "write 1 or more"),
         ),
         Key("ledger", Scalar("ledger"), "which of several ledgers gets them", default="that of the office"),
-        Key("named", Items(Scalar("name"), least=0), "in place of the files, as ipchain writes it for real offices"),
+        Key("named", ListOf(Scalar("name"), least=0), "in place of the files, as ipchain writes it for real offices"),
     ),
     exclusive=(("at", "after"), ("files", "named")),
 )
 
 HOLDINGS: Final = Key(
     "holdings",
-    Keyed(Scalar("office"), ByForm(single=Scalar("path"), items=Items(Scalar("path"), unique=True), group=SOURCE)),
+    MappingOf(Scalar("office"), ByForm(single=Scalar("path"), items=ListOf(Scalar("path"), unique=True), group=SOURCE)),
     "the files with each office's existing rights",
     default="none",
 )

@@ -11,7 +11,7 @@ from msgspec import Struct
 from ipchain.identity import holders
 from ipchain.identity.holder_names import Spelling, in_latin
 from ipchain.names import OfficeId, PartyId
-from ipchain.scenario.reading.binding import Context, Fields, Items, Key, OneOf, Scalar, dataclass_key
+from ipchain.scenario.reading.binding import Context, Fields, Key, ListOf, OneOf, Scalar, dataclass_key
 from ipchain.scenario.reading.parsed import ParsedMapping, ProblemReport, leaves
 from ipchain.structs import replaceable
 
@@ -61,7 +61,7 @@ def _check_merge(fields: Fields, details: ParsedMapping, context: Context) -> No
 
 
 _ASKS: Final = Key("at_office", Scalar("office"), "the office that asks; a second must ask the same", required=True)
-_STEPS: Final = Items(Scalar("step"), unique=True)
+_STEPS: Final = ListOf(Scalar("step"), unique=True)
 
 ENROL: Final = dataclass_key(
     "enrol",

@@ -10,15 +10,15 @@ from typing import Final, Literal
 from msgspec import Struct
 
 from ipchain.names import OfficeId, PartyId, RightId
-from ipchain.problems import shortened
+from ipchain.problems import truncate
 from ipchain.rights.acts import kind_of, verbs_where
 from ipchain.rights.clauses import EDITION_2027
 from ipchain.scenario.reading.binding import (
     Context,
     Fields,
-    Items,
     Key,
-    Keyed,
+    ListOf,
+    MappingOf,
     OneOf,
     Scalar,
     dataclass_key,
@@ -27,7 +27,7 @@ from ipchain.scenario.reading.parsed import ParsedMapping
 from ipchain.scenario.sections.steps.duties import DUTY_WORDS
 from ipchain.scenario.yaml.money import Money
 from ipchain.structs import replaceable
-from ipchain.suggestions import did_you_mean, listed
+from ipchain.suggestions import did_you_mean, format_short_list
 
 
 @replaceable
@@ -121,9 +121,9 @@ def _check_legal_effect(fields: Fields, details: ParsedMapping, context: Context
 def _check_deal(fields: Fields, details: ParsedMapping, context: Context) -> None:
     name, known = fields.get("deal"), dict.fromkeys(step.deal for step in context.steps.values() if step.deal)
     if name is not None and name not in known:
-        said = f"no step is part of a deal '{shortened(name)}'"
+        said = f"no step is part of a deal '{truncate(name)}'"
         note = did_you_mean(name, known) or "write 'deal: ...' in the steps that belong to it"
-        advice = [f"Known here: {listed(known)}."] if known else []
+        advice = [f"Known here: {format_short_list(known)}."] if known else []
         context.report.add("E404", details.fields["name"].spot, said, note, *advice)
 
 
@@ -146,7 +146,7 @@ def _check_confidential(fields: Fields, details: ParsedMapping, context: Context
         )
 
 
-_OFFICES: Final = Items(Scalar("office"), unique=True)
+_OFFICES: Final = ListOf(Scalar("office"), unique=True)
 
 
 LAW_CHECKS: Final = (
@@ -165,7 +165,7 @@ LAW_CHECKS: Final = (
         Key("not_in", _OFFICES, "offices where it has no such effect", attribute="has_not"),
         Key("unknown_in", _OFFICES, "offices whose file does not say", attribute="unknown"),
         Key("coverage", Scalar("share"), "the share of the offices addressed where it has effect"),
-        Key("gap_days", Keyed(Scalar("office"), Scalar("whole")), "days from the contract to the effect"),
+        Key("gap_days", MappingOf(Scalar("office"), Scalar("whole")), "days from the contract to the effect"),
         check=_check_legal_effect,
     ),
     dataclass_key(
@@ -194,7 +194,7 @@ LAW_CHECKS: Final = (
         Settles,
         "a right's status is settled: it can no longer be opposed",
         Key("right", Scalar("right"), "the right that is looked at", required=True),
-        Key("days", Keyed(Scalar("office"), Scalar("whole")), "days from the filing there until it is settled"),
+        Key("days", MappingOf(Scalar("office"), Scalar("whole")), "days from the filing there until it is settled"),
         Key("open_at", _OFFICES, "offices where it is still open at the end"),
         check=_check_settles,
     ),
@@ -225,7 +225,7 @@ LAW_CHECKS: Final = (
         Key("of", Scalar("step"), "the step with the confidential text", required=True, attribute="step"),
         Key(
             "read_by",
-            Items(Scalar("office"), least=0, unique=True),
+            ListOf(Scalar("office"), least=0, unique=True),
             "exactly these offices can read it; none after an erasure",
             required=True,
             attribute="readers",

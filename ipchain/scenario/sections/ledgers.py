@@ -13,7 +13,7 @@ from ipchain.consensus.catalogue import MODELS
 from ipchain.governance.constitution import DecisionKind
 from ipchain.governance.fit import Test
 from ipchain.names import MINUTE, SECOND, Micros, OfficeId
-from ipchain.problems import has_errors, shortened
+from ipchain.problems import has_errors, truncate
 from ipchain.rights.clauses import EDITION_2027
 from ipchain.rights.neighbours import SHARES
 from ipchain.scenario.data.offices import OfficeProfile
@@ -21,15 +21,15 @@ from ipchain.scenario.reading.binding import (
     ByForm,
     Context,
     Group,
-    Items,
     Key,
+    ListOf,
     OneOf,
     Scalar,
     build,
     with_defaults,
     write_fields,
 )
-from ipchain.scenario.reading.figures import span_text
+from ipchain.scenario.reading.figures import format_duration
 from ipchain.scenario.reading.parsed import Leaf, ParsedMapping, ProblemReport
 from ipchain.scenario.sections.consensus import CONSENSUS, MODEL_WORDS, Consensus, consensus_lines
 from ipchain.scenario.sections.following import FOLLOWS, Follows
@@ -37,9 +37,9 @@ from ipchain.scenario.sections.governance import GOVERNANCE, GOVERNANCE_WORDS, G
 from ipchain.scenario.sections.identities import ROLE
 from ipchain.scenario.sections.network import Network, delays_between
 from ipchain.scenario.sections.steps import with_ids
-from ipchain.scenario.yaml.writing import Line, entry_lines, flow, quoted
+from ipchain.scenario.yaml.writing import Line, entry_lines, format_inline_list, quoted
 from ipchain.structs import replaceable
-from ipchain.suggestions import did_you_mean, listed
+from ipchain.suggestions import did_you_mean, format_short_list
 
 MOST_LEDGERS: Final = 32
 MOST_RELAYERS: Final = 16
@@ -111,7 +111,7 @@ LEDGER: Final = Group(
     (
         Key(
             "offices",
-            Items(Scalar("office")),
+            ListOf(Scalar("office")),
             "the codes of its offices; who they are stands once, under the scenario's 'offices'",
             required=True,
         ),
@@ -136,7 +136,7 @@ LINK: Final = Group(
     with_defaults(
         LedgerLink,
         Key("id", Scalar("name"), "the name other places use for this link", default="its number"),
-        Key("between", Items(Scalar("ledger"), least=2), "the two ledgers", required=True),
+        Key("between", ListOf(Scalar("ledger"), least=2), "the two ledgers", required=True),
         Key(
             "proof",
             OneOf(
@@ -150,7 +150,7 @@ LINK: Final = Group(
             "what the receiving ledger believes",
             always=True,
         ),
-        Key("notaries", Items(Scalar("office"), unique=True), "the offices of both ledgers that sign", default="none"),
+        Key("notaries", ListOf(Scalar("office"), unique=True), "the offices of both ledgers that sign", default="none"),
         Key(
             "signatures",
             Scalar("whole"),
@@ -168,7 +168,7 @@ LINK: Final = Group(
         FOLLOWS,
         Key(
             "shares",
-            Items(
+            ListOf(
                 OneOf(
                     "part of a record",
                     {
@@ -196,8 +196,10 @@ def check_name(leaf: Leaf, noun: str, known: Collection[str], report: ProblemRep
     """True if the leaf names a ledger or link that exists; else report it (E412)."""
     if leaf.text in known:
         return True
-    note = did_you_mean(leaf.text, known) or (f"write one of {listed(known)}" if known else f"add it under '{noun}s'")
-    report.add("E412", leaf.spot, f"there is no {noun} '{shortened(leaf.text)}'", note)
+    note = did_you_mean(leaf.text, known) or (
+        f"write one of {format_short_list(known)}" if known else f"add it under '{noun}s'"
+    )
+    report.add("E412", leaf.spot, f"there is no {noun} '{truncate(leaf.text)}'", note)
     return False
 
 
@@ -228,7 +230,7 @@ def parse_seats(
         seats[name] = tuple(office for office in offices if office in seen)
     idle = [office for office in offices if not any(office in seated for seated in seats.values())]
     if idle and len(seats) > 1 and not has_errors(report.problems):
-        said = f"{listed(idle)} {'sits' if len(idle) == 1 else 'sit'} on no ledger"
+        said = f"{format_short_list(idle)} {'sits' if len(idle) == 1 else 'sit'} on no ledger"
         report.add("E409", group.spot, said, f"add {idle[0]} to the 'offices' of a ledger, or take it away")
     return seats
 
@@ -294,13 +296,13 @@ def check_links(
         block_us = -(-block_times_us[slowest] // 1000) * 1000
         if link.expires_us <= block_us:
             spot = block.fields["expires"].spot if "expires" in block.fields else block.position_of("between")
-            said = f"packets expire after {span_text(link.expires_us)}, and one block of '{slowest}' takes "
-            note = f"write 'expires: {span_text(max(2 * MINUTE, 10 * block_us))}'"
-            report.add("E609", spot, said + span_text(block_us), note)
+            said = f"packets expire after {format_duration(link.expires_us)}, and one block of '{slowest}' takes "
+            note = f"write 'expires: {format_duration(max(2 * MINUTE, 10 * block_us))}'"
+            report.add("E609", spot, said + format_duration(block_us), note)
         least_us = LEAST_HEARD_WITHIN_US + 4 * block_us
         if "heard_within" in block.fields and link.heard_within_us < least_us:
-            said = f"the link would sleep without any fault: a heartbeat and its answer can take {span_text(least_us)}"
-            report.add("E609", block.fields["heard_within"].spot, said, f"write at least '{span_text(least_us)}'")
+            said = f"the link would sleep without any fault: a heartbeat and its answer can take {format_duration(least_us)}"
+            report.add("E609", block.fields["heard_within"].spot, said, f"write at least '{format_duration(least_us)}'")
 
 
 def _check_notaries(
@@ -314,7 +316,7 @@ def _check_notaries(
             report.add("E209", block.key_positions["notaries"], said, "write 'proof: notaries', or take it away")
         return
     if not link.notaries:
-        note = f"write 'notaries: {flow(sorted({office for end in ends for office in end.offices[:3]}))}'"
+        note = f"write 'notaries: {format_inline_list(sorted({office for end in ends for office in end.offices[:3]}))}'"
         report.add("E203", block.fields["proof"].spot, "the link does not say who its notaries are", note)
         return
     for leaf in block.items("notaries"):
@@ -343,7 +345,7 @@ def ledger_lines(
     for ledger in ledgers:
         path = f"ledgers.{ledger.name}"
         yield Line(f"  {quoted(ledger.name)}:", path)
-        yield Line(f"    offices: {flow(ledger.offices)}", f"{path}.offices")
+        yield Line(f"    offices: {format_inline_list(ledger.offices)}", f"{path}.offices")
         if ledger.is_registry:
             yield Line("    role: registry", f"{path}.role")
         for key, lines in model_lines(ledger).items():

@@ -10,18 +10,18 @@ from msgspec import Struct
 from ipchain.names import SECOND, Micros, OfficeId
 from ipchain.rights.clauses import EDITION_2027
 from ipchain.scenario.reading.binding import (
-    Above,
     Context,
+    ExclusiveMinimum,
     Fields,
     Group,
-    Items,
     Key,
-    Keyed,
+    ListOf,
+    MappingOf,
     OneOf,
     Scalar,
     with_defaults,
 )
-from ipchain.scenario.reading.figures import span_text
+from ipchain.scenario.reading.figures import format_duration
 from ipchain.scenario.reading.parsed import ParsedMapping
 from ipchain.scenario.sections.costs import MOST_REQUEST_BYTES
 from ipchain.structs import replaceable
@@ -83,22 +83,28 @@ _CHANGE: Final = Group(
 _RENEWALS: Final = Group(
     "renewals",
     (
-        Key("count", Scalar("whole"), "how many rights", required=True, above=Above(0, "it renews nothing", "write 1")),
+        Key(
+            "count",
+            Scalar("whole"),
+            "how many rights",
+            required=True,
+            above=ExclusiveMinimum(0, "it renews nothing", "write 1"),
+        ),
         Key("from", Scalar("duration"), "when the renewals begin", required=True),
     ),
     value=Renewals,
 )
 
 SHAPE_KEYS: Final = (
-    Key("mix", Keyed(ACT_WORDS, Scalar("whole")), "the weight of each act", default="only filings"),
-    Key("to", Items(Scalar("office"), unique=True), "where the mix extends and moves rights to", since=EDITION_2027),
-    Key("changes", Items(_CHANGE), "later rates, in order", default="none"),
+    Key("mix", MappingOf(ACT_WORDS, Scalar("whole")), "the weight of each act", default="only filings"),
+    Key("to", ListOf(Scalar("office"), unique=True), "where the mix extends and moves rights to", since=EDITION_2027),
+    Key("changes", ListOf(_CHANGE), "later rates, in order", default="none"),
     Key(
         "clients",
         Scalar("whole"),
         "a closed loop: so many clients at each office wait for their last request",
         default="an open loop",
-        above=Above(0, "a closed loop needs a client", "write 1 or more"),
+        above=ExclusiveMinimum(0, "a closed loop needs a client", "write 1 or more"),
     ),
     Key("renewals", _RENEWALS, "so many rights are filed, and later renewed, both evenly at 'rate'", default="none"),
     Key("replay", Scalar("path"), "a table of dated acts, played at the mean 'rate'", default="none"),
@@ -142,6 +148,6 @@ def _check_renewals(renewals: Renewals, fields: Fields, block: ParsedMapping, co
     offices = 1 if fields["shared"] else max(len(fields["at_offices"]), 1)
     takes_us = int(renewals.count * SECOND / (fields["rate"] * offices))
     if not fields["from_us"] + takes_us <= renewals.from_us <= fields["until_us"] - takes_us:
-        said = f"at this rate, the filings and then the renewals take {span_text(takes_us)} each, and do not fit"
+        said = f"at this rate, the filings and then the renewals take {format_duration(takes_us)} each, and do not fit"
         note = "begin the renewals after the filings, or raise 'rate' or 'duration'"
         context.report.add("E503", block.position_of("renewals"), said, note)

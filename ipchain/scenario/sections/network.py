@@ -16,7 +16,7 @@ from msgspec import Struct
 from ipchain.errors import UsageError
 from ipchain.names import Micros, OfficeId
 from ipchain.plugins.plugin import Plugin
-from ipchain.problems import InvalidValue, Problem, ScenarioError, shortened
+from ipchain.problems import InvalidValue, Problem, ScenarioError, truncate
 from ipchain.scenario.data.delay_table import Samples, read_delays, read_samples
 from ipchain.scenario.data.distances import one_way_delay_us
 from ipchain.scenario.data.offices import OfficeProfile
@@ -24,8 +24,8 @@ from ipchain.scenario.files import shipped
 from ipchain.scenario.reading.binding import (
     Context,
     Group,
-    Items,
     Key,
+    ListOf,
     OneOf,
     Scalar,
     build,
@@ -33,7 +33,7 @@ from ipchain.scenario.reading.binding import (
     with_defaults,
     write_fields,
 )
-from ipchain.scenario.reading.figures import share_text, span_text
+from ipchain.scenario.reading.figures import format_duration, share_text
 from ipchain.scenario.reading.parsed import Leaf, ParsedList, ParsedMapping, ProblemReport
 from ipchain.scenario.yaml.forms import Form, Parse, Value, form, not_listed
 from ipchain.scenario.yaml.tree import read_tree
@@ -137,7 +137,7 @@ def load_network(profile: str) -> Network:
     """The defaults of a profile. Raises UsageError for a profile that no shipped file has."""
     if profile not in known_networks():
         known = ", ".join(known_networks())
-        raise UsageError(f"there is no network profile '{shortened(profile)}'; there are {known}")
+        raise UsageError(f"there is no network profile '{truncate(profile)}'; there are {known}")
     return _file(profile)[0]
 
 
@@ -296,7 +296,10 @@ def _word_of(words: Mapping[str, Value]) -> Parse[Value]:
 def link_key(key: str, meaning: str) -> Key:
     """A key whose value is the two ends of a link."""
     return Key(
-        key, Items(Scalar("office"), least=2), meaning, read=lambda row, context: _two_offices(row, key, context.report)
+        key,
+        ListOf(Scalar("office"), least=2),
+        meaning,
+        read=lambda row, context: _two_offices(row, key, context.report),
     )
 
 
@@ -317,7 +320,7 @@ def _read_jitter(leaf: Leaf, _context: Context) -> Jitter:
 
 
 def _write_jitter(jitter: Jitter) -> str:
-    return span_text(jitter.absolute_us) if jitter.absolute_us else share_text(jitter.share)
+    return format_duration(jitter.absolute_us) if jitter.absolute_us else share_text(jitter.share)
 
 
 _DELAY: Final = Key("delay", Scalar("duration"), "how long a message takes, one way")
@@ -411,7 +414,7 @@ NETWORK: Final = Group(
             "how long each message occupies its receiver",
             default="0 s",
         ),
-        Key("links", Items(_LINK), "pairs that differ from the profile", default="none", attribute=()),
+        Key("links", ListOf(_LINK), "pairs that differ from the profile", default="none", attribute=()),
     ),
 )
 

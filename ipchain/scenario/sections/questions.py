@@ -10,7 +10,7 @@ from typing import Any, Final, Literal, cast
 
 from msgspec import Struct
 
-from ipchain.scenario.reading.binding import ByForm, Choice, Group, Items, Key, OneOf, Scalar
+from ipchain.scenario.reading.binding import ByForm, Choice, Group, Key, ListOf, OneOf, Scalar
 from ipchain.scenario.reading.parsed import Leaf, ParsedMapping
 from ipchain.scenario.sections.expectations import GUARANTEE_WORDS, METRIC_WORDS, Expectation
 from ipchain.scenario.sections.metric_words import STATS
@@ -130,7 +130,7 @@ QUESTION: Final = Choice(
     common=(
         Key(
             "but_for",
-            ByForm(single=Scalar("change"), items=Items(Scalar("change"), least=0)),
+            ByForm(single=Scalar("change"), items=ListOf(Scalar("change"), least=0)),
             "played again without FAULT, STEP or STEP.KEY; with STEP.KEY=X, KEY=X or central=EM",
             default="none",
         ),
@@ -141,7 +141,7 @@ QUESTION: Final = Choice(
 
 ASK: Final = Key(
     "ask",
-    ByForm(items=Items(QUESTION, least=0), group=QUESTION),
+    ByForm(items=ListOf(QUESTION, least=0), group=QUESTION),
     "the question that a run answers first, or a list of them",
     default="that of the check under 'answers', or else of the last step",
 )

@@ -12,21 +12,21 @@ from ipchain.governance.settings import Emergency, Endorse, LedgerSettings, Sett
 from ipchain.office.endorsements import ACTS
 from ipchain.rights.clauses import EDITION_2027
 from ipchain.scenario.reading.binding import (
-    Above,
     Context,
+    ExclusiveMinimum,
     Group,
-    Items,
     Key,
-    Keyed,
+    ListOf,
+    MappingOf,
     OneOf,
     Scalar,
     read_fields,
     read_value,
 )
-from ipchain.scenario.reading.figures import span_text
+from ipchain.scenario.reading.figures import format_duration
 from ipchain.scenario.reading.parsed import Leaf, ParsedMapping, ProblemReport, leaves
-from ipchain.scenario.yaml.writing import Line, flow, in_braces
-from ipchain.suggestions import listed
+from ipchain.scenario.yaml.writing import Line, format_inline_list, in_braces
+from ipchain.suggestions import format_short_list
 
 LARGEST: Final = 999_999_999
 """Of a schema version and of a block that a motion names."""
@@ -51,7 +51,7 @@ def _read_endorse(block: ParsedMapping, context: Context) -> Endorse:
 
 ENDORSE: Final = Key(
     "endorse",
-    Keyed(OneOf("act to endorse", {act: f"every '{act}'" for act in ACTS}), Scalar("whole")),
+    MappingOf(OneOf("act to endorse", {act: f"every '{act}'" for act in ACTS}), Scalar("whole")),
     "how many offices must sign each of these acts, the one that enters it included",
     default="one",
     read=_read_endorse,
@@ -61,20 +61,20 @@ ENDORSE: Final = Key(
 _CLAUSE: Final = Group(
     "emergency",
     (
-        Key("signers", Items(Scalar("office"), unique=True), "the members that may sign a 'refound'", required=True),
+        Key("signers", ListOf(Scalar("office"), unique=True), "the members that may sign a 'refound'", required=True),
         Key(
             "after",
             Scalar("duration"),
             "how long they must have been without a quorum",
             required=True,
-            above=Above(0, "a quorum may be missing for a moment at any time", "write '5 min'"),
+            above=ExclusiveMinimum(0, "a quorum may be missing for a moment at any time", "write '5 min'"),
         ),
         Key(
             "needed",
             Scalar("whole"),
             "how many of them must sign",
             default="all",
-            above=Above(0, "somebody must sign a refounding", "write 1 or more"),
+            above=ExclusiveMinimum(0, "somebody must sign a refounding", "write 1 or more"),
         ),
     ),
 )
@@ -87,7 +87,7 @@ def _read_emergency(block: ParsedMapping, context: Context) -> Emergency | None:
     for leaf in leaves(block.fields["signers"]):
         if context.offices and leaf.text not in context.offices:
             said = f"{leaf.text} is no member, and cannot sign in an emergency"
-            context.report.add("E614", leaf.spot, said, f"name members: {listed(context.offices)}")
+            context.report.add("E614", leaf.spot, said, f"name members: {format_short_list(context.offices)}")
     signers = fields["signers"]
     if fields.setdefault("needed", len(signers)) > len(signers):
         said = f"{fields['needed']} must sign, and the clause names only {len(signers)}"
@@ -109,7 +109,7 @@ FROM_BLOCK: Final = Key(
     Scalar("whole"),
     "with a schema or 'endorse': the first block under the new setting",
     default="the block after the decision",
-    above=Above(0, "blocks count from 1", "write a later block, or take the key away"),
+    above=ExclusiveMinimum(0, "blocks count from 1", "write a later block, or take the key away"),
     since=EDITION_2027,
 )
 
@@ -153,7 +153,11 @@ def settings_lines(settings: LedgerSettings) -> Iterator[Line]:
         counts = {act: str(count) for act, count in settings.endorse}
         yield Line(f"  endorse: {in_braces(counts)}", "governance.endorse")
     if clause := settings.emergency:
-        keys = {"signers": flow(clause.signers), "after": span_text(clause.after_us), "needed": str(clause.needed)}
+        keys = {
+            "signers": format_inline_list(clause.signers),
+            "after": format_duration(clause.after_us),
+            "needed": str(clause.needed),
+        }
         yield Line(f"  emergency: {in_braces(keys)}", "governance.emergency")
 
 

@@ -9,9 +9,9 @@ from ipchain.scenario.reading.binding import (
     ByForm,
     Context,
     Group,
-    Items,
     Key,
-    Keyed,
+    ListOf,
+    MappingOf,
     OneOf,
     Scalar,
     Variants,
@@ -35,7 +35,7 @@ from ipchain.scenario.sections.questions import ASK
 from ipchain.scenario.sections.steps import LOAD, STEP
 from ipchain.scenario.sections.voters import MOTIONS, VOTERS
 from ipchain.scenario.sections.witness import WITNESS
-from ipchain.scenario.yaml.writing import flow
+from ipchain.scenario.yaml.writing import format_inline_list
 
 OFFICE: Final = Group(
     "office",
@@ -55,7 +55,7 @@ OFFICE: Final = Group(
         Key("review", Scalar("duration"), "how long a clerk takes for each request", default="0 s"),
         Key(
             "closed",
-            Items(Scalar("date"), unique=True),
+            ListOf(Scalar("date"), unique=True),
             "days on which it is closed, besides its weekend",
             default="none",
             since=EDITION_2027,
@@ -76,7 +76,7 @@ PARTY: Final = Group(
     ),
 )
 
-PARTIES: Final = ByForm(items=Items(Scalar("text"), least=0), group=Keyed(Scalar("name"), PARTY))
+PARTIES: Final = ByForm(items=ListOf(Scalar("text"), least=0), group=MappingOf(Scalar("name"), PARTY))
 """`reading.party_lists` turns a list into the group before the file is read."""
 
 BUDGET: Final = Group(
@@ -110,7 +110,7 @@ HEADER: Final = with_defaults(
     Key("description", Scalar("text"), "why this scenario exists", default="none"),
     Key(
         "authors",
-        Items(
+        ListOf(
             ByForm(
                 single=Scalar("text"),
                 group=Group(
@@ -126,9 +126,9 @@ HEADER: Final = with_defaults(
         "who wrote it",
         default="none",
         read=_read_authors,
-        write=flow,
+        write=format_inline_list,
     ),
-    Key("tags", Items(Scalar("name")), "words to select it by", default="none"),
+    Key("tags", ListOf(Scalar("name")), "words to select it by", default="none"),
     Key(
         "language",
         OneOf(
@@ -164,7 +164,7 @@ HEADER: Final = with_defaults(
 
 SWITCHED_OFF: Final = Key(
     "switched_off",
-    Items(Scalar("switch"), least=0),
+    ListOf(Scalar("switch"), least=0),
     "steps, faults and loads that are not played, and settings that go back to their default",
     default="none",
 )
@@ -180,7 +180,9 @@ TOP: Final = Group(
         DATED_BY,
         Key(
             "offices",
-            ByForm(single=Scalar("office-count"), items=Items(Scalar("office")), group=Keyed(Scalar("office"), OFFICE)),
+            ByForm(
+                single=Scalar("office-count"), items=ListOf(Scalar("office")), group=MappingOf(Scalar("office"), OFFICE)
+            ),
             "who takes part: codes of WIPO ST.3, codes with details, or a number of invented offices",
             required=True,
         ),
@@ -199,11 +201,11 @@ TOP: Final = Group(
         ),
         Key(
             "ledgers",
-            Keyed(Scalar("name"), LEDGER),
+            MappingOf(Scalar("name"), LEDGER),
             "several ledgers, each with its offices",
             default="one ledger of all offices",
         ),
-        Key("links", Items(LINK, least=0), "which ledgers take each other's packets", default="none"),
+        Key("links", ListOf(LINK, least=0), "which ledgers take each other's packets", default="none"),
         Key("network", NETWORK, "how messages travel", default="geographic"),
         Key(
             "costs",
@@ -214,13 +216,13 @@ TOP: Final = Group(
         Key("clients", CLIENTS, "the line between an office and the clients of its load", default="none"),
         Key("witness", WITNESS, "somebody outside who keeps fingerprints of the ledger", default="none"),
         HOLDINGS,
-        Key("steps", Items(STEP, least=0), "what happens, in order", default="none"),
-        Key("load", Items(LOAD, least=0), "background traffic", default="none"),
+        Key("steps", ListOf(STEP, least=0), "what happens, in order", default="none"),
+        Key("load", ListOf(LOAD, least=0), "background traffic", default="none"),
         Key("motions", MOTIONS, "a load of motions, under the rule for upgrades; they change nothing", default="none"),
         Key("voters", VOTERS, "how the offices vote on these motions", default="all vote yes at once"),
-        Key("faults", Items(FAULT, least=0), "what goes wrong", default="none"),
+        Key("faults", ListOf(FAULT, least=0), "what goes wrong", default="none"),
         SWITCHED_OFF,
-        Key("expect", Items(CHECK, least=0), "what must hold", default="nothing to judge"),
+        Key("expect", ListOf(CHECK, least=0), "what must hold", default="nothing to judge"),
         ASK,
         ANSWERS,
         Key(

@@ -17,9 +17,9 @@ from ipchain.scenario.reading.binding import (
     Context,
     Fields,
     Group,
-    Items,
     Key,
-    Keyed,
+    ListOf,
+    MappingOf,
     OneOf,
     Scalar,
     build,
@@ -27,10 +27,10 @@ from ipchain.scenario.reading.binding import (
     read_offices,
     write_fields,
 )
-from ipchain.scenario.reading.figures import span_text
+from ipchain.scenario.reading.figures import format_duration
 from ipchain.scenario.reading.parsed import ParsedMapping, leaves
 from ipchain.scenario.sections.steps.loads import LOAD_WORDS
-from ipchain.scenario.yaml.writing import Line, flow, in_braces, quoted
+from ipchain.scenario.yaml.writing import Line, format_inline_list, in_braces, quoted
 
 DECISION: Final[DecisionKind] = "upgrade"
 """What each motion of the load asks for. Its version is no law and no setting, so adopting it changes nothing."""
@@ -116,7 +116,7 @@ _VOTER: Final = (
 )
 _INHERITED: Final = tuple(replace(key, default="as above") for key in _VOTER)
 _COHESION: Final = Key("cohesion", Scalar("share"), "the chance that a member follows the bloc's line", default="100 %")
-_MEMBERS: Final = Key("offices", Items(Scalar("office"), unique=True), "its members", required=True)
+_MEMBERS: Final = Key("offices", ListOf(Scalar("office"), unique=True), "its members", required=True)
 
 VOTERS: Final = Group(
     "voters",
@@ -124,13 +124,13 @@ VOTERS: Final = Group(
         *_VOTER,
         Key(
             "blocs",
-            Keyed(Scalar("name"), Group("bloc", (_MEMBERS, _COHESION, *_INHERITED))),
+            MappingOf(Scalar("name"), Group("bloc", (_MEMBERS, _COHESION, *_INHERITED))),
             "offices that take one line on each motion, and their settings",
             default="none",
         ),
         Key(
             "offices",
-            Keyed(Scalar("office"), Group("voter", _INHERITED)),
+            MappingOf(Scalar("office"), Group("voter", _INHERITED)),
             "other settings for single offices",
             default="none",
         ),
@@ -156,13 +156,13 @@ def parse_voting(top: ParsedMapping, duration_us: Micros, context: Context) -> V
     if motions is None:
         return None
     if min(motions.until_us, duration_us) <= motions.from_us:
-        said = f"no time is left for motions: each vote is open for {span_text(open_us)}"
+        said = f"no time is left for motions: each vote is open for {format_duration(open_us)}"
         said = "the motions end before they begin" if "until" in block.key_positions else said
         report.add(
             "E302",
             block.spot,
             said,
-            f"write a later 'until', or a 'duration' above {span_text(motions.from_us + open_us + _CLOSING_US)}",
+            f"write a later 'until', or a 'duration' above {format_duration(motions.from_us + open_us + _CLOSING_US)}",
         )
     return Voting(motions, *_voters(top.block("voters") or ParsedMapping(top.spot), context))
 
@@ -198,7 +198,7 @@ def voting_lines(voting: Voting | None) -> Iterator[Line]:
     if voting.blocs:
         yield Line("  blocs:")
     for name, bloc in voting.blocs.items():
-        texts = {"offices": flow(bloc.offices), **write_fields((_COHESION, SUPPORT), bloc)}
+        texts = {"offices": format_inline_list(bloc.offices), **write_fields((_COHESION, SUPPORT), bloc)}
         yield Line(f"    {quoted(name)}: {in_braces(texts)}")
     yield Line("  offices:")
     for office, voter in voting.voters.items():

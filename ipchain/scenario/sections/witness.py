@@ -11,8 +11,8 @@ from msgspec import Struct
 from ipchain.names import Micros, OfficeId
 from ipchain.scenario.reading.binding import (
     OFFICES,
-    Above,
     Context,
+    ExclusiveMinimum,
     Group,
     Key,
     Scalar,
@@ -46,7 +46,7 @@ WITNESS: Final = Group(
             Scalar("duration"),
             "the time between two looks",
             required=True,
-            above=Above(0, "a witness needs time between two looks", "write 'every: 6 h', for example"),
+            above=ExclusiveMinimum(0, "a witness needs time between two looks", "write 'every: 6 h', for example"),
         ),
         Key("settles_after", Scalar("duration"), "how long a fingerprint takes to become public", default="0 s"),
     ),

@@ -10,7 +10,7 @@ from typing import Final, TypeVar
 
 from msgspec import Struct
 
-from ipchain.problems import InvalidValue, Position, Problem, shortened
+from ipchain.problems import InvalidValue, Position, Problem, truncate
 from ipchain.rights.legal_profile import Confidence, Fact
 from ipchain.scenario.yaml.tree import ListNode, MapNode, Node, ScalarNode
 from ipchain.scenario.yaml.values import calendar_date, free_text
@@ -105,7 +105,7 @@ def form(
     for entry in node.entries:
         if entry.key.text not in keys:
             note = did_you_mean(entry.key.text, keys)
-            said = f"{what} has no key '{shortened(entry.key.text)}'"
+            said = f"{what} has no key '{truncate(entry.key.text)}'"
             problems.append(Problem("E201", entry.key.spot, said, note, wide=True))
     return Form(node, what, spot or node.spot, problems)
 
@@ -120,7 +120,7 @@ def one_of(words: type[Word]) -> Parse[Word]:
     return parse
 
 
-def listed(known: Sequence[str]) -> Parse[str]:
+def make_choice_parser(known: Sequence[str]) -> Parse[str]:
     """Reads one word of a closed list."""
 
     def parse(text: str) -> str | InvalidValue:
@@ -131,4 +131,4 @@ def listed(known: Sequence[str]) -> Parse[str]:
 
 def not_listed(text: str, known: Sequence[str]) -> InvalidValue:
     """The error for a word that is not in a closed list, with the nearest word."""
-    return InvalidValue("E202", f"'{shortened(text)}' is not one of {', '.join(known)}", did_you_mean(text, known))
+    return InvalidValue("E202", f"'{truncate(text)}' is not one of {', '.join(known)}", did_you_mean(text, known))

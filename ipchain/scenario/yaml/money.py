@@ -8,7 +8,7 @@ from collections.abc import Iterable
 from typing import Final, NamedTuple
 from unicodedata import normalize
 
-from ipchain.problems import InvalidValue, shortened
+from ipchain.problems import InvalidValue, truncate
 from ipchain.rights.items import LARGEST_AMOUNT
 from ipchain.suggestions import did_you_mean
 
@@ -52,7 +52,7 @@ _EXAMPLE: Final = "write digits and one code, like '1000 USD'"
 
 def money(text: str) -> Money | InvalidValue:
     """`1000 USD`, `1,000 USD`, `EUR 850`, `850,00 €`, `1 000 CHF`, `US $850`, `850 pounds`."""
-    plain, shown = " ".join(normalize("NFKC", text).split()), shortened(text)
+    plain, shown = " ".join(normalize("NFKC", text).split()), truncate(text)
     found = _AMOUNT.fullmatch(plain) if len(plain) < 64 else None
     if found and (re.search("[-\u2212\u2013]", found[1]) or plain[0] + plain[-1] == "()"):
         return InvalidValue("E302", f"'{shown}' is below zero", "write what is paid or owed, without a sign")
@@ -96,4 +96,4 @@ def currency(text: str) -> str | InvalidValue:
     if text in CURRENCIES:
         return text
     note = did_you_mean(text, CURRENCIES) or _EXAMPLE
-    return InvalidValue("E314", f"'{shortened(text)}' is not a currency that ipchain knows", note)
+    return InvalidValue("E314", f"'{truncate(text)}' is not a currency that ipchain knows", note)

@@ -16,7 +16,7 @@ from typing import Final
 
 from msgspec import Struct
 
-from ipchain.problems import Position, Problem, ScenarioError, Source, has_errors, in_order, shortened
+from ipchain.problems import Position, Problem, ScenarioError, Source, has_errors, in_order, truncate
 from ipchain.scenario.yaml.guard import (
     DAMAGE,
     DATA_FILE,
@@ -91,7 +91,7 @@ def translated(error: NotYaml, source: Source) -> Problem:
     for part, said, note in _PLAIN_WORDS:
         if part in message:
             return Problem("E101", Position(source, line + 1, column + 1), said, note, wide=True)
-    said = f"this is not YAML: {shortened(str(error.problem or error.context or 'unreadable'))}"
+    said = f"this is not YAML: {truncate(str(error.problem or error.context or 'unreadable'))}"
     return Problem("E101", Position(source, line + 1, column + 1), said, wide=True)
 
 
@@ -344,8 +344,8 @@ def _duplicate(key: ScalarNode, first: ScalarNode) -> Problem:
     return Problem(
         "E104",
         key.spot,
-        f"the key '{shortened(key.text)}' stands twice in this group",
+        f"the key '{truncate(key.text)}' stands twice in this group",
         "take one of the two away",
-        (f"Line {first.spot.line} already says: {shortened(before)}",),
+        (f"Line {first.spot.line} already says: {truncate(before)}",),
         wide=True,
     )

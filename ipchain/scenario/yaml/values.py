@@ -16,7 +16,7 @@ from types import MappingProxyType
 from typing import Final
 
 from ipchain.names import DAY, HOUR, MILLISECOND, MINUTE, SECOND, YEAR, Micros
-from ipchain.problems import InvalidValue, shortened
+from ipchain.problems import InvalidValue, truncate
 from ipchain.rights.legal_profile import Term
 from ipchain.scenario.yaml.guard import DAMAGE, damage_in, name_of
 from ipchain.scenario.yaml.number_words import in_digits
@@ -92,13 +92,13 @@ def duration(text: str, longest: Micros = LONGEST) -> Micros | InvalidValue:
         return bare
     parts = _parts(text)
     if parts is None and len(_possible_dates(text.strip())) == 2:
-        return _two_dates(text, f"'{shortened(text)}' is a date, and can be two", "E305")
+        return _two_dates(text, f"'{truncate(text)}' is a date, and can be two", "E305")
     if parts is None and _possible_dates(text.strip()):
-        said = f"'{shortened(text)}' is a date, and this is a time of the run"
+        said = f"'{truncate(text)}' is a date, and this is a time of the run"
         return InvalidValue("E305", said, "write it like '2 min'; 'calendar' and the step 'jump' set the legal date")
     if parts is None:
         return _repunctuated(text, lambda other: duration(other, longest), "E305") or InvalidValue(
-            "E305", f"'{shortened(text)}' is not a length of time", "write it like '30 s' or '2 min 30 s'"
+            "E305", f"'{truncate(text)}' is not a length of time", "write it like '30 s' or '2 min 30 s'"
         )
     if any(unit not in _TIME_UNITS for _, unit in parts):
         return _other_units(text, parts, _TIME_UNITS, lambda other: duration(other, longest))
@@ -106,13 +106,13 @@ def duration(text: str, longest: Micros = LONGEST) -> Micros | InvalidValue:
     is_repeated = len({_TIME_UNITS[unit] for _, unit in parts}) < len(parts)
     total = sum(Fraction(number) * _TIME_UNITS[unit] for number, unit in parts)
     if is_repeated or ordered != parts:
-        said = f"'{shortened(text)}' does not go from large to small units"
+        said = f"'{truncate(text)}' does not go from large to small units"
         invalid = InvalidValue("E305", said, "write each unit once")
         return invalid if is_repeated else _means(invalid, _joined(ordered), lambda other: duration(other, longest))
     if total.denominator != 1:
-        return InvalidValue("E305", f"'{shortened(text)}' is finer than a microsecond", "write fewer digits")
+        return InvalidValue("E305", f"'{truncate(text)}' is finer than a microsecond", "write fewer digits")
     if total > longest:
-        return InvalidValue("E302", f"'{shortened(text)}' is too long", f"write at most '{longest // DAY} days'")
+        return InvalidValue("E302", f"'{truncate(text)}' is too long", f"write at most '{longest // DAY} days'")
     return int(total)
 
 
@@ -123,7 +123,7 @@ def legal_term(text: str) -> Term | InvalidValue:
     parts = _parts(text)
     if parts is None:
         return _repunctuated(text, legal_term, "E305") or InvalidValue(
-            "E305", f"'{shortened(text)}' is not a term", "write it like '5 years' or '18 months'"
+            "E305", f"'{truncate(text)}' is not a term", "write it like '5 years' or '18 months'"
         )
     if any(unit not in _LEGAL_UNITS for _, unit in parts):
         return _other_units(text, parts, _LEGAL_UNITS, legal_term)
@@ -132,11 +132,11 @@ def legal_term(text: str) -> Term | InvalidValue:
         name = _LEGAL_UNITS[unit]
         if "." in number or name in counts:
             note = "write whole years, months and days, each once"
-            return InvalidValue("E305", f"'{shortened(text)}' is not a term", note)
+            return InvalidValue("E305", f"'{truncate(text)}' is not a term", note)
         counts[name] = int(number)
     if sum(counts.values()) == 0 or max(counts.values()) > 10_000:
         note = "write at most 10000 years, months or days" if any(counts.values()) else "write at least '1 day'"
-        return InvalidValue("E302", f"'{shortened(text)}' is no term that a law could set", note)
+        return InvalidValue("E302", f"'{truncate(text)}' is no term that a law could set", note)
     return Term(**counts)
 
 
@@ -145,7 +145,7 @@ def rate(text: str) -> Fraction | InvalidValue:
     if bare := _without_unit(text, "write '{n} / min' or '{n} / s'", code="E303"):
         return bare
     found = re.fullmatch(r"(\d+(?:\.\d+)?)\s*/\s*([A-Za-z]+)", text.strip(), re.ASCII)
-    invalid = InvalidValue("E311", f"'{shortened(text)}' is not a rate", "write it like '20 / min'")
+    invalid = InvalidValue("E311", f"'{truncate(text)}' is not a rate", "write it like '20 / min'")
     if found is None or len(found[1]) > _MOST_DIGITS:
         if (slashed := re.sub(r" (?:per|an?|every|each) ", " / ", text)) != text:
             return replace(invalid, meant=_means(invalid, slashed, rate).meant)
@@ -158,7 +158,7 @@ def rate(text: str) -> Fraction | InvalidValue:
     value = Fraction(found[1]) / _RATE_UNITS[unit]
     if value > SECOND:
         return InvalidValue(
-            "E302", f"'{shortened(text)}' is more than once in a microsecond", "write at most '1000000 / s'"
+            "E302", f"'{truncate(text)}' is more than once in a microsecond", "write at most '1000000 / s'"
         )
     return value
 
@@ -173,22 +173,22 @@ def share(text: str) -> Fraction | InvalidValue:
     """A part of a whole, exact: `75 %`, `2/3`. From 0 to 1."""
     plain = text.strip()
     if len(plain) > 2 * _MOST_DIGITS:
-        return InvalidValue("E310", f"'{shortened(text)}' is not a share", "write it like '75 %' or '2/3'")
+        return InvalidValue("E310", f"'{truncate(text)}' is not a share", "write it like '75 %' or '2/3'")
     if found := re.fullmatch(r"(\d+(?:\.\d+)?)\s*%", plain, re.ASCII):
         value = Fraction(found[1]) / 100
     elif found := re.fullmatch(r"(\d+)\s*/\s*(\d+)", plain, re.ASCII):
         if int(found[2]) == 0:
-            return InvalidValue("E310", f"'{shortened(text)}' divides by nothing", "write it like '2/3'")
+            return InvalidValue("E310", f"'{truncate(text)}' divides by nothing", "write it like '2/3'")
         value = Fraction(int(found[1]), int(found[2]))
     elif _NUMBER.fullmatch(plain):
         return _bare_share(plain)
     else:
-        invalid = InvalidValue("E310", f"'{shortened(text)}' is not a share", "write it like '75 %' or '2/3'")
+        invalid = InvalidValue("E310", f"'{truncate(text)}' is not a share", "write it like '75 %' or '2/3'")
         if (signed := re.sub(r"(?i) ?(?:per ?cent|pct)$", " %", plain)) != plain:
             return _means(invalid, signed, share)
         return _repunctuated(plain, share, "E310") or invalid
     if value > 1:
-        return InvalidValue("E306", f"'{shortened(text)}' is more than the whole", "write at most '100 %'")
+        return InvalidValue("E306", f"'{truncate(text)}' is more than the whole", "write at most '100 %'")
     return value
 
 
@@ -214,7 +214,7 @@ def speed(text: str) -> int | InvalidValue:
     return InvalidValue("E302", "a bandwidth is above 0", "write '10 Mbit/s'") if value == 0 else value
 
 
-def yes_no(text: str) -> bool | InvalidValue:
+def parse_bool(text: str) -> bool | InvalidValue:
     """A plain yes or no; true and false are understood."""
     value = {"yes": True, "no": False, "true": True, "false": False}.get(text)
     if value is None:
@@ -222,23 +222,23 @@ def yes_no(text: str) -> bool | InvalidValue:
         meant = (
             "yes" if spelled in {"yes", "y", "true", "on"} else "no" if spelled in {"no", "n", "false", "off"} else ""
         )
-        return InvalidValue("E307", f"'{shortened(text)}' is neither yes nor no", "write 'yes' or 'no'", meant=meant)
+        return InvalidValue("E307", f"'{truncate(text)}' is neither yes nor no", "write 'yes' or 'no'", meant=meant)
     return value
 
 
-def whole(text: str) -> int | InvalidValue:
+def parse_whole_number(text: str) -> int | InvalidValue:
     """A whole number, 0 or more, in plain digits."""
     plain = text.strip()
     if not re.fullmatch(r"\d+", plain, re.ASCII):
         grouped = re.fullmatch(r"[1-9]\d{0,2}([ ,_'])\d{3}(?:\1\d{3}){0,4}", plain, re.ASCII)
         meant = plain.replace(grouped[1], "") if grouped else ""
         return InvalidValue(
-            "E301", f"'{shortened(text)}' is not a whole number", "write digits only, such as 42", meant=meant
+            "E301", f"'{truncate(text)}' is not a whole number", "write digits only, such as 42", meant=meant
         )
     if len(plain) > _MOST_DIGITS:
-        return InvalidValue("E302", f"'{shortened(text)}' is too large", f"write at most {_MOST_DIGITS} digits")
+        return InvalidValue("E302", f"'{truncate(text)}' is too large", f"write at most {_MOST_DIGITS} digits")
     if len(plain) > 1 and plain.startswith("0"):
-        return InvalidValue("E301", f"'{shortened(text)}' begins with a zero", f"write {int(plain)}")
+        return InvalidValue("E301", f"'{truncate(text)}' begins with a zero", f"write {int(plain)}")
     return int(plain)
 
 
@@ -249,12 +249,12 @@ def calendar_date(text: str) -> date | InvalidValue:
         try:
             return date.fromisoformat(plain)
         except ValueError:
-            return InvalidValue("E304", f"'{shortened(text)}' is not a day of the calendar", "write year-month-day")
+            return InvalidValue("E304", f"'{truncate(text)}' is not a day of the calendar", "write year-month-day")
     days = _possible_dates(plain)
     if len(days) == 2:
-        return _two_dates(text, f"'{shortened(text)}' can be two dates", "E304")
+        return _two_dates(text, f"'{truncate(text)}' can be two dates", "E304")
     note = "write year-month-day, such as 2026-01-31"
-    return InvalidValue("E304", f"'{shortened(text)}' is not a date", note, meant=str(days[0]) if days else "")
+    return InvalidValue("E304", f"'{truncate(text)}' is not a date", note, meant=str(days[0]) if days else "")
 
 
 def day_or_term(text: str) -> date | Term | InvalidValue:
@@ -264,7 +264,7 @@ def day_or_term(text: str) -> date | Term | InvalidValue:
     read = calendar_date(plain) if is_day else legal_term(plain)
     if plain == text.strip() or isinstance(read, InvalidValue):
         return read
-    return InvalidValue("E305", f"'{shortened(text)}' is not a term", f"write '{plain}'", meant=plain)
+    return InvalidValue("E305", f"'{truncate(text)}' is not a term", f"write '{plain}'", meant=plain)
 
 
 def _two_dates(text: str, message: str, code: str) -> InvalidValue:
@@ -305,13 +305,11 @@ def name(text: str) -> str | InvalidValue:
     if not text:
         return InvalidValue("E308", "a name is missing here", "write letters, digits and hyphens")
     if len(text) > LONGEST_NAME:
-        said = f"'{shortened(text)}' is longer than {LONGEST_NAME} characters"
+        said = f"'{truncate(text)}' is longer than {LONGEST_NAME} characters"
         return InvalidValue("E308", said, "write a shorter name")
     fixed = hyphenate(text)
     note = f"write '{fixed}'" if fixed else "write letters, digits and hyphens"
-    return InvalidValue(
-        "E308", f"'{shortened(text)}' is not a name", note, ("A name has letters, digits and hyphens.",)
-    )
+    return InvalidValue("E308", f"'{truncate(text)}' is not a name", note, ("A name has letters, digits and hyphens.",))
 
 
 def free_text(text: str) -> str | InvalidValue:
@@ -331,7 +329,7 @@ def damaged(text: str) -> InvalidValue | None:
     if found is None:
         return None
     character = text[found]
-    said = f"{name_of(character)} stands in '{shortened(text)}'"
+    said = f"{name_of(character)} stands in '{truncate(text)}'"
     return InvalidValue("E110", said, f"write {DAMAGE[character].instead}", start=found, length=1)
 
 
@@ -383,17 +381,17 @@ def _means(invalid: InvalidValue, other: str, parse: Callable[[str], object]) ->
 def _repunctuated(text: str, parse: Callable[[str], object], code: str) -> InvalidValue | None:
     """The error for a number in words, a decimal comma, `.5`, or a comma or "and" between the parts; else None."""
     if len(text) <= LONGEST_NAME and (digits := in_digits(text)) != text:
-        corrected = _means(InvalidValue(code, f"'{shortened(text)}' is not written in digits and units"), digits, parse)
+        corrected = _means(InvalidValue(code, f"'{truncate(text)}' is not written in digits and units"), digits, parse)
         return corrected if corrected.meant else None
     plain = re.sub(r"(?<=[A-Za-z])(?:,? and |, ?|\. |\.$)", " ", text).strip()
     decimal = re.sub(r"^\.(?=\d)", "0.", re.sub(r"(?<=\d),(?=\d)", ".", plain))
     if decimal == text.strip() or len(text) > LONGEST_NAME:
         return None
-    invalid = InvalidValue(code, f"'{shortened(text)}' has punctuation that is not used here")
+    invalid = InvalidValue(code, f"'{truncate(text)}' has punctuation that is not used here")
     if re.search(r"(?<!\d)[1-9]\d{0,2},\d{3}(?!\d)", plain):
         both = [_means(invalid, other, parse).meant for other in (plain.replace(",", ""), decimal)]
         note = f"write '{both[0]}' or '{both[1]}'" if all(both) else "write the number without a comma"
-        return InvalidValue(code, f"'{shortened(text)}': does the comma mark thousands or decimals?", note)
+        return InvalidValue(code, f"'{truncate(text)}': does the comma mark thousands or decimals?", note)
     corrected = _means(invalid, decimal, parse)
     return corrected if corrected.meant else None
 
@@ -403,7 +401,7 @@ def _other_units(
 ) -> InvalidValue:
     """The error for a time with units that are not `units`. Its suggestion keeps every part."""
     unknown = next(unit for _, unit in parts if unit not in units)
-    invalid = InvalidValue("E305", f"'{shortened(unknown)}' is not a unit here")
+    invalid = InvalidValue("E305", f"'{truncate(unknown)}' is not a unit here")
     names = {unit: unit for unit in (*_TIME_UNITS, *_LEGAL_UNITS)} | dict(_OTHER_NAMES)
     is_certain = True
     corrected = []
@@ -413,7 +411,7 @@ def _other_units(
             unit = "min" if "min" in units else "months"
             # Hours, seconds or years beside it settle the question; days do not.
             if not {names.get(other.casefold()) for _, other in parts} & {"h", "s", "ms", "year", "years"}:
-                invalid = InvalidValue("E305", f"'{shortened(text)}': is 'm' a minute or a month?")
+                invalid = InvalidValue("E305", f"'{truncate(text)}': is 'm' a minute or a month?")
                 is_certain = False
         elif unit is None:
             alike = [name for name in names if name[0] == written[0].lower() and abs(len(name) - len(written)) <= 1]
@@ -424,11 +422,11 @@ def _other_units(
         elif unit in units:
             corrected.append((number, "day" if (number, unit) == ("1", "days") else unit))
         elif unit in _LEGAL_UNITS:
-            said = f"'{shortened(text)}' is a legal term; the network's time goes up to days"
+            said = f"'{truncate(text)}' is a legal term; the network's time goes up to days"
             return InvalidValue("E305", said, "to move the legal calendar, use the step 'jump'")
         else:
             shown = ", ".join(name for name in units if name not in {"us", "day", "month", "year"})
-            return InvalidValue("E305", f"'{shortened(written)}' is not a unit here", f"known units: {shown}")
+            return InvalidValue("E305", f"'{truncate(written)}' is not a unit here", f"known units: {shown}")
     invalid = _means(invalid, _joined(corrected), parse)
     return invalid if is_certain else replace(invalid, meant="")
 
@@ -443,18 +441,18 @@ def _amount(text: str, units: Mapping[str, int], code: str, noun: str, example: 
     found = re.fullmatch(r"(\d+(?:\.\d+)?)\s*([A-Za-z/]+)", text.strip(), re.ASCII)
     parse = size if "B" in units else speed
     if found is None or len(found[1]) > _MOST_DIGITS:
-        invalid = InvalidValue(code, f"'{shortened(text)}' is not {noun}", f"write it like {example}")
+        invalid = InvalidValue(code, f"'{truncate(text)}' is not {noun}", f"write it like {example}")
         return _repunctuated(text, parse, code) or invalid
     if found[2] not in units:
-        invalid = InvalidValue(code, f"'{shortened(found[2])}' is not a unit here", f"known units: {', '.join(units)}")
+        invalid = InvalidValue(code, f"'{truncate(found[2])}' is not a unit here", f"known units: {', '.join(units)}")
         readings = [_means(invalid, other, parse) for other in _data_spellings(found[1], found[2], units)]
         if len(readings) == 2 and all(one.meant for one in readings):
-            said = f"'{shortened(text)}': bits or bytes?"
+            said = f"'{truncate(text)}': bits or bytes?"
             return InvalidValue(code, said, f"write '{readings[0].meant}' or '{readings[1].meant}'")
         return readings[0] if len(readings) == 1 else invalid
     value = Fraction(found[1]) * units[found[2]]
     if value.denominator != 1:
-        return InvalidValue(code, f"'{shortened(text)}' is not a whole amount", "write fewer digits")
+        return InvalidValue(code, f"'{truncate(text)}' is not a whole amount", "write fewer digits")
     return int(value)
 
 
@@ -487,6 +485,6 @@ def degrees(text: str, most: int) -> int | InvalidValue:
     found = re.fullmatch(r"([-+]?)([0-9]{1,3})(?:\.([0-9]{1,20}))?", text)
     udeg = int(found[2]) * 1_000_000 + int((found[3] or "").ljust(6, "0")[:6]) if found else 0
     if found is None or udeg > most * 1_000_000:
-        said = f"'{shortened(text)}' is not a number of degrees between -{most} and {most}"
+        said = f"'{truncate(text)}' is not a number of degrees between -{most} and {most}"
         return InvalidValue("E302", said, "write a decimal number, such as -4.05; south and west are negative")
     return -udeg if found[1] == "-" else udeg

@@ -30,7 +30,7 @@ def quoted(text: str, *, in_flow: bool = False) -> str:
     return text if plain else json.dumps(text, ensure_ascii=False)
 
 
-def flow(items: Sequence[str | int]) -> str:
+def format_inline_list(items: Sequence[str | int]) -> str:
     """A list on one line."""
     return f"[{', '.join(str(item) if isinstance(item, int) else quoted(item, in_flow=True) for item in items)}]"
 

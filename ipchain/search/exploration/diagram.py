@@ -5,7 +5,7 @@ from itertools import groupby
 
 from ipchain.consensus.core import Message
 from ipchain.diagram.fields import Writer
-from ipchain.diagram.model import Diagram, say
+from ipchain.diagram.model import Diagram, diagram_sentence
 from ipchain.diagram.recording import Recording, body_of
 from ipchain.diagram.rows import diagram_of
 from ipchain.diagram.selection import whole_story
@@ -45,9 +45,11 @@ def story_diagram(
                     recording.changes(me)
             ledger = transitions.office_states[transition.office_state].ledger
             for height, batch in enumerate(ledger[had:], had + 1):
-                recording.observe(now, say("commits", office=me, height=height, batch=Writer(()).digest(batch)), me)
+                recording.observe(
+                    now, diagram_sentence("commits", office=me, height=height, batch=Writer(()).digest(batch)), me
+                )
             if broken and transition.broken:
-                recording.observe(now, say("halts", office=me, why=transition.broken), me)
+                recording.observe(now, diagram_sentence("halts", office=me, why=transition.broken), me)
             # A message that is under way already is not sent twice.
             new = [letter for letter in transition.messages if letter not in world.messages or letter == step.letter]
             for message, alike in groupby(new, key=lambda letter: transitions.messages[letter].message):
@@ -57,13 +59,13 @@ def story_diagram(
                 recording.sends(now, me, message, receivers, [now] * len(letters))
         world = after
     if not recording.entries:
-        recording.observe(0, say("all-start"))
+        recording.observe(0, diagram_sentence("all-start"))
     return diagram_of(
         recording,
         whole_story(recording.entries, is_broken=bool(broken)),
         offices,
         "",
-        say("title-story"),
+        diagram_sentence("title-story"),
         has_clock=False,
     )
 
@@ -82,18 +84,18 @@ def _record_input(recording: Recording, offices: Sequence[OfficeId], now: int, s
     """A step without a message."""
     if step.given == SPLIT:
         group = tuple(office for place, office in enumerate(offices) if step.letter >> place & 1)
-        recording.observe(now, say("cut-off", offices=group))
+        recording.observe(now, diagram_sentence("cut-off", offices=group))
         return
     if step.given == MENDED:
-        recording.observe(now, say("mended"))
+        recording.observe(now, diagram_sentence("mended"))
         return
     me = offices[step.office]
     recording.begins(now, me)
     if step.given == CRASH:
         recording.observe(now, OfficeStopped(me, 0))
     elif step.given == RING:
-        recording.observe(now, say("timer", office=me), me)
+        recording.observe(now, diagram_sentence("timer", office=me), me)
     elif step.given <= READ:
-        recording.observe(now, say("asked", office=me, blocks=READ - step.given), me)
+        recording.observe(now, diagram_sentence("asked", office=me, blocks=READ - step.given), me)
     elif step.given <= FILE:
-        recording.observe(now, say("filed", office=me, number=FILE - step.given + 1), me)
+        recording.observe(now, diagram_sentence("filed", office=me, number=FILE - step.given + 1), me)

@@ -15,12 +15,12 @@ from ipchain.checkers.verdict import Finding, Verdict
 from ipchain.consensus.catalogue import MODELS
 from ipchain.experiment.runner import Signatures, run_through
 from ipchain.names import SECOND, Micros
-from ipchain.scenario.completing.guarantees import links_promise, promises, refounds
+from ipchain.scenario.completing.guarantees import is_within_fault_bound, links_promise, refounds
 from ipchain.scenario.loader import cell_of, load, text_of
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import ledgers_of
 from ipchain.scenario.plugins.reference import names_plugin, scenario_under
-from ipchain.scenario.sections.comparison import Choice
+from ipchain.scenario.sections.comparison import CellCoordinates
 from ipchain.scenario.sections.expectations import is_needed
 from ipchain.scenario_driver.gc_pause import gc_afterwards
 from ipchain.search.fuzz.coverage import (
@@ -99,7 +99,7 @@ def is_model(target: str) -> bool:
 
 
 def schedule_of(
-    target: str, seed: int, cells: Sequence[Choice] = (), *, liars: bool = False, draw: Draw = NEWEST
+    target: str, seed: int, cells: Sequence[CellCoordinates] = (), *, liars: bool = False, draw: Draw = NEWEST
 ) -> Scenario:
     """The schedule of a seed: drawn for a model, a plugin, `ledgers` or `law`, or a scenario with random faults added.
 
@@ -143,7 +143,7 @@ def _drawn(name: str, seed: int, *, liars: bool, draw: Draw) -> Scenario:
 
 
 def variant_of(
-    target: str, lineage: Lineage, cells: Sequence[Choice] = (), *, liars: bool = False, draw: Draw = NEWEST
+    target: str, lineage: Lineage, cells: Sequence[CellCoordinates] = (), *, liars: bool = False, draw: Draw = NEWEST
 ) -> Scenario:
     """The schedule of the first seed, varied by each further one."""
     schedule = schedule_of(target, lineage[0], cells, liars=liars, draw=draw)
@@ -179,7 +179,7 @@ def play(scenario: Scenario, signatures: Signatures = "ideal") -> Played:
 def _excuse(scenario: Scenario, broken: Verdict) -> str:
     if is_needed(broken.severity):
         return "a fault delayed a hash lock, which is known to double a title then (docs/several-ledgers.md)"
-    if not all(map(promises, ledgers_of(scenario))):
+    if not all(map(is_within_fault_bound, ledgers_of(scenario))):
         return "more offices lied than the protocol tolerates"
     if not links_promise(scenario):
         return "lying relayers held as many keys as their link asks for"
@@ -229,7 +229,7 @@ def find_violations(
     *,
     stop_at_first: bool = False,
     signatures: Signatures = "ideal",
-    cells: Sequence[Choice] = (),
+    cells: Sequence[CellCoordinates] = (),
     liars: bool = False,
     draw: Draw = NEWEST,
 ) -> Iterator[Played]:

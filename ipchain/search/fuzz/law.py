@@ -17,7 +17,7 @@ from ipchain.checkers.second_reading.tracker import share_tracker
 from ipchain.names import Height
 from ipchain.office.trace_events import executed
 from ipchain.scenario.checking.times import latest_start
-from ipchain.scenario.describing.writer import resolved
+from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.steps import Register, Step
@@ -64,7 +64,7 @@ def smallest(scenario: Scenario, still_fails: Callable[[Scenario], bool]) -> Sce
     while size := size // 2:
         for start in reversed(range(0, len(scenario.steps), size)):
             kept = _in_a_row((*scenario.steps[:start], *scenario.steps[start + size :]))
-            shorter, _ = parse(resolved(replace(scenario, steps=kept)), scenario.name)
+            shorter, _ = parse(dump_resolved_yaml(replace(scenario, steps=kept)), scenario.name)
             if shorter is not None and still_fails(shorter):
                 scenario = shorter
     return scenario

@@ -26,7 +26,7 @@ from ipchain.scenario.files import ScenarioText
 from ipchain.scenario.loader import load_text
 from ipchain.scenario.model import Budget, Scenario
 from ipchain.scenario.sections.faults import Fault
-from ipchain.scenario.yaml.writing import flow
+from ipchain.scenario.yaml.writing import format_inline_list
 from ipchain.search.fuzz.fault_kinds import relay_trouble
 from ipchain.search.fuzz.ledger_acts import FOR_VALUE_CHAINS, HOLDINGS, HOLDINGS_FILE, MOMENTS, PARTIES, Story
 from ipchain.search.fuzz.overlay import DRAWN
@@ -131,7 +131,7 @@ class _Schedule:
             "expires": f"{chance.choose((5, 8, 20, 120))} s",
         }
         if self.shares_records and chance.happens(1, 8):
-            keys["shares"] = flow(chance.sample(SHARES, chance.between(1, len(SHARES) - 1)))
+            keys["shares"] = format_inline_list(chance.sample(SHARES, chance.between(1, len(SHARES) - 1)))
         return keys
 
     def with_value_chain(self) -> None:
@@ -172,7 +172,8 @@ class _Schedule:
             self.more.append(f"holdings: {{EM: {HOLDINGS_FILE}}}")
         offices = ", ".join(map(self._office, dict.fromkeys(chain.from_iterable(self.seats.values()))))
         ledgers = (
-            f"{name}: {{offices: {flow(self.seats[name])}, consensus: {self.models[name]}}}" for name in self.seats
+            f"{name}: {{offices: {format_inline_list(self.seats[name])}, consensus: {self.models[name]}}}"
+            for name in self.seats
         )
         parties = (f"{one}: {{name: {one.capitalize()}, home: {home}}}" for one, home in self.homes.items())
         lists = {"links": list(map(self._link_text, self.pairs, self.links)), "steps": self.steps + story.steps}
@@ -194,8 +195,8 @@ class _Schedule:
 
     def _link_text(self, pair: tuple[str, str], keys: dict[str, object]) -> str:
         notaries = [one for name in pair for one in self.notaries.get(name, self.seats[name][:3])]
-        keys = {"id": "bridge" if pair == _PAIRS[0] else "-".join(pair), "between": flow(pair), **keys}
-        keys |= {"notaries": flow(notaries)} if keys["proof"] == "notaries" else {}
+        keys = {"id": "bridge" if pair == _PAIRS[0] else "-".join(pair), "between": format_inline_list(pair), **keys}
+        keys |= {"notaries": format_inline_list(notaries)} if keys["proof"] == "notaries" else {}
         return ", ".join(f"{key}: {value}" for key, value in keys.items())
 
     def _halt(self, number: int) -> str:
@@ -204,7 +205,10 @@ class _Schedule:
         ledger = chance.choose(tuple(self.seats))
         begins = self.story.moment() if chance.happens(1, 4) else f"after: out, reaches: {chance.choose(MOMENTS)}"
         begins = begins if chance.happens(2, 3) else f"at: {chance.between(2_000, 20_000)} ms"
-        one, two = f"crash: {chance.choose(self.seats[ledger])}", f"crash: {flow(chance.sample(self.seats[ledger], 2))}"
+        one, two = (
+            f"crash: {chance.choose(self.seats[ledger])}",
+            f"crash: {format_inline_list(chance.sample(self.seats[ledger], 2))}",
+        )
         cuts = ("partition: {isolate: random 2}", "partition: {isolate: leader}")
         what = chance.choose(("crash: all", "crash: all", "pause: all", "crash: leader", one, two, *cuts))
         return f"id: {DRAWN}halt-{number}, {begins}, for: {chance.between(500, 20_000)} ms, ledger: {ledger}, {what}"
@@ -299,7 +303,7 @@ def _other_signers(schedule: _Schedule) -> None:
     """The sender names other notaries and the receiver another number, while a forger leaves signatures out."""
     chance, liar = schedule.chance, schedule.with_liar()
     schedule.bridge |= {"proof": "notaries"}
-    notaries = flow(chance.sample([one for one in schedule.seats["west"] if one != liar], 3))
+    notaries = format_inline_list(chance.sample([one for one in schedule.seats["west"] if one != liar], 3))
     schedule.motion("west", chance.between(2, 12), f"upgrade, link: bridge, notaries: {notaries}")
     schedule.motion("east", chance.between(2, 12), f"upgrade, link: bridge, signatures: {chance.between(2, 3)}")
     schedule.relayers(chance.choose(("forging", f"lying, signers: [{liar}]")))

@@ -28,7 +28,7 @@ from ipchain.rights.grounds import Grounds
 from ipchain.rights.items import ANNUAL_FEE, DECLARATION, DEPOSIT_KINDS, RENEWAL_FEE, ROYALTY
 from ipchain.rights.legal_profile import DatedBy, Kind, LegalProfile, Term
 from ipchain.rights.lifecycle import State
-from ipchain.rights.parts import ADVERTISE, GRANT, Part
+from ipchain.rights.parts import ADVERTISE, GRANT, RegisterPart
 from ipchain.rights.right import Right
 from ipchain.rights.settling import protected_on
 from ipchain.scenario.data.law_editions import non_members, profiles_under
@@ -379,7 +379,7 @@ class _Story:
         return right
 
     @property
-    def _part(self) -> Part | None:
+    def _part(self) -> RegisterPart | None:
         return self._right.part(self._office, self._today)
 
     @property
@@ -495,7 +495,7 @@ class _Story:
         if part is not None and part.is_live:
             yield from self._periods_of(part, law.kinds[right.kind].renewal_opens)
 
-    def _periods_of(self, part: Part, opens: Term | None) -> Iterator[tuple[date, Ask]]:
+    def _periods_of(self, part: RegisterPart, opens: Term | None) -> Iterator[tuple[date, Ask]]:
         right, law = self._right, self._laws[self._office]
         for end, ask in (
             (part.opposable_until, self._oppose),

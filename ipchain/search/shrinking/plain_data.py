@@ -10,42 +10,42 @@ from typing import TypeAlias, cast
 from ipchain.scenario.yaml.guard import LARGE_SCENARIO
 from ipchain.scenario.yaml.tree import ListNode, MapNode, Node, ScalarNode, read_tree
 
-Plain: TypeAlias = str | list["Plain"] | dict[str, "Plain"]
-File: TypeAlias = dict[str, Plain]
+YamlValue: TypeAlias = str | list["YamlValue"] | dict[str, "YamlValue"]
+ScenarioData: TypeAlias = dict[str, YamlValue]
 
 _WIDTH = 110
 
 
-def file_of(text: str) -> File:
+def file_of(text: str) -> ScenarioData:
     """Parse a scenario file. Raises ScenarioError."""
-    return cast("File", _plain(read_tree(text, "the scenario", LARGE_SCENARIO)))
+    return cast("ScenarioData", _plain(read_tree(text, "the scenario", LARGE_SCENARIO)))
 
 
-def bare(value: Plain) -> str:
+def bare(value: YamlValue) -> str:
     """A scalar without its quotes; empty for a list or mapping."""
     if not isinstance(value, str):
         return ""
     return str(json.loads(value)) if value.startswith('"') else value
 
 
-def items(file: File, section: str) -> list[dict[str, Plain]]:
+def items(file: ScenarioData, section: str) -> list[dict[str, YamlValue]]:
     """The entries of a section that is a list, such as `steps`."""
     found = file.get(section, [])
     return [item for item in found if isinstance(item, dict)] if isinstance(found, list) else []
 
 
-def named(file: File, section: str) -> list[str]:
+def named(file: ScenarioData, section: str) -> list[str]:
     """The ids or keys of a section's entries."""
     found = file.get(section, [])
     return list(found) if isinstance(found, dict) else [bare(item.get("id", "")) for item in items(file, section)]
 
 
-def text_of(file: File) -> str:
+def text_of(file: ScenarioData) -> str:
     """The file as YAML, with each item on one line where it fits."""
     return "\n".join(_lines(file)) + "\n"
 
 
-def _plain(node: Node) -> Plain:
+def _plain(node: Node) -> YamlValue:
     match node:
         case ScalarNode():
             return json.dumps(node.text, ensure_ascii=False) if node.quoted else node.text
@@ -55,7 +55,7 @@ def _plain(node: Node) -> Plain:
             return {entry.key.text: _plain(entry.value) for entry in node.entries}
 
 
-def _lines(file: File) -> Iterator[str]:
+def _lines(file: ScenarioData) -> Iterator[str]:
     for key, value in file.items():
         if isinstance(value, str):
             yield f"{key}: {value}"
@@ -70,7 +70,7 @@ def _lines(file: File) -> Iterator[str]:
             yield f"{key}: {_flow(value)}"
 
 
-def _item(item: Plain) -> Iterator[str]:
+def _item(item: YamlValue) -> Iterator[str]:
     if not isinstance(item, dict) or len(_flow(item)) <= _WIDTH:
         yield f"  - {_flow(item)}"
         return
@@ -78,7 +78,7 @@ def _item(item: Plain) -> Iterator[str]:
         yield f"  {'  ' if number else '- '}{key}: {_flow(value)}"
 
 
-def _flow(value: Plain) -> str:
+def _flow(value: YamlValue) -> str:
     if isinstance(value, dict):
         return f"{{{', '.join(f'{key}: {_flow(one)}' for key, one in value.items())}}}"
     if isinstance(value, list):

@@ -14,9 +14,9 @@ from typing import Final, cast
 
 from ipchain.names import MILLISECOND, SECOND, Micros
 from ipchain.problems import InvalidValue
-from ipchain.scenario.reading.figures import span_text
+from ipchain.scenario.reading.figures import format_duration
 from ipchain.scenario.yaml.values import duration
-from ipchain.search.shrinking.plain_data import File, Plain, bare, items, named
+from ipchain.search.shrinking.plain_data import ScenarioData, YamlValue, bare, items, named
 from ipchain.trace import Requested
 
 STORY: Final = ("faults", "steps", "load", "expect")
@@ -28,7 +28,7 @@ _DONE_BY_OTHERS: Final = frozenset({"at_office", "home"})
 _PAIRS: Final = frozenset({"between", "link"})
 
 
-def without(file: File, section: str, names: Collection[str]) -> File:
+def without(file: ScenarioData, section: str, names: Collection[str]) -> ScenarioData:
     """The file without these entries of a section, and without everything that names one of them."""
     left = dict(file)
     gone = set(names)
@@ -52,19 +52,19 @@ def without(file: File, section: str, names: Collection[str]) -> File:
     return _purged(left, gone)
 
 
-def _seats(file: File) -> dict[str, list[str]]:
+def _seats(file: ScenarioData) -> dict[str, list[str]]:
     """The offices of each of several ledgers."""
     ledgers = cast("dict[str, dict[str, list[str]]]", file.get("ledgers", {}))
     return {name: ledger.get("offices", []) for name, ledger in ledgers.items()}
 
 
-def _right_of(item: dict[str, Plain]) -> str:
+def _right_of(item: dict[str, YamlValue]) -> str:
     """The right that a step registers."""
     filing = item.get("register")
     return bare(filing.get("right", "")) if isinstance(filing, dict) else ""
 
 
-def _moved(value: Plain, gone: Collection[str], substitute: str) -> Plain:
+def _moved(value: YamlValue, gone: Collection[str], substitute: str) -> YamlValue:
     if isinstance(value, list):
         return [_moved(one, gone, substitute) for one in value]
     if isinstance(value, dict):
@@ -75,9 +75,9 @@ def _moved(value: Plain, gone: Collection[str], substitute: str) -> Plain:
     return value
 
 
-def _purged(file: File, gone: set[str]) -> File:
+def _purged(file: ScenarioData, gone: set[str]) -> ScenarioData:
     """Remove all references to these names, transitively."""
-    left: File = {}
+    left: ScenarioData = {}
     lost: set[str] = set()
     for key, value in file.items():
         if key in _LISTS and isinstance(value, list):
@@ -97,7 +97,7 @@ def _purged(file: File, gone: set[str]) -> File:
     return _purged(left, lost) if lost else left
 
 
-def _without_names(value: Plain, gone: Collection[str]) -> Plain | None:
+def _without_names(value: YamlValue, gone: Collection[str]) -> YamlValue | None:
     """The value without these names; None when nothing sensible is left of it."""
     if isinstance(value, str):
         return None if bare(value) in gone else value
@@ -105,7 +105,7 @@ def _without_names(value: Plain, gone: Collection[str]) -> Plain | None:
         kept = [rest for one in value if (rest := _without_names(one, gone)) is not None]
         are_groups = any(isinstance(one, list) for one in value)
         return None if value and len(kept) < (2 if are_groups else 1) else kept
-    left: dict[str, Plain] = {}
+    left: dict[str, YamlValue] = {}
     for key, one in value.items():
         if key in gone:
             continue
@@ -125,7 +125,7 @@ _WHO: Final = frozenset({"name", "near", "home"})
 _ONLY_WORDS: Final = frozenset({"say", "why", "severity", "workstream"})
 
 
-def optional(file: File) -> list[Path]:
+def optional(file: ScenarioData) -> list[Path]:
     """Paths of values that may have a default: settings, and fields of offices, faults and steps."""
     found: list[Path] = [(key,) for key in file if key not in _ALWAYS_SAID]
     for key, value in file.items():
@@ -140,7 +140,7 @@ def optional(file: File) -> list[Path]:
                 for fact in one
                 if fact not in _WHO
             ]
-    for name, ledger in cast("dict[str, dict[str, Plain]]", file.get("ledgers", {})).items():
+    for name, ledger in cast("dict[str, dict[str, YamlValue]]", file.get("ledgers", {})).items():
         for key, group in ledger.items():
             if isinstance(group, dict):
                 found += [("ledgers", name, key, fact) for fact in group if fact != "model"]
@@ -154,7 +154,7 @@ def optional(file: File) -> list[Path]:
     return found
 
 
-def abbreviations(file: File) -> Iterator[Callable[[File], File]]:
+def abbreviations(file: ScenarioData) -> Iterator[Callable[[ScenarioData], ScenarioData]]:
     """Edits that may leave the meaning unchanged. A key leaves all items of a list at once, which bounds the work."""
     yield lambda now: {**now, "offices": list(now["offices"])}
     yield partial(_only_the_model, path=("consensus",))
@@ -166,18 +166,18 @@ def abbreviations(file: File) -> Iterator[Callable[[File], File]]:
     yield from (partial(without_keys, paths=paths) for paths in groups.values())
 
 
-def _only_the_model(file: File, path: Path) -> File:
-    group = cast("dict[str, Plain]", _at(file, path[:-1])).get("consensus")
+def _only_the_model(file: ScenarioData, path: Path) -> ScenarioData:
+    group = cast("dict[str, YamlValue]", _at(file, path[:-1])).get("consensus")
     return _changed(file, path, group["model"]) if isinstance(group, dict) else file
 
 
-def harmless(file: File) -> list[Path]:
+def harmless(file: ScenarioData) -> list[Path]:
     """The optional paths whose removal cannot shorten a deadline, slow a link or prolong a fault."""
     slower = {"consensus", "network", "faults", "load", "ledgers", "links"}
     return [path for path in optional(file) if path[0] not in slower and path[-1] not in {"at", "after"}]
 
 
-def times(file: File) -> list[Path]:
+def times(file: ScenarioData) -> list[Path]:
     """Paths of times in steps, loads and faults that are not whole seconds."""
     return [
         path
@@ -187,51 +187,51 @@ def times(file: File) -> list[Path]:
     ]
 
 
-def rounded(file: File, paths: Iterable[Path], to_us: Micros) -> File:
+def rounded(file: ScenarioData, paths: Iterable[Path], to_us: Micros) -> ScenarioData:
     """Round these times down, but not to zero."""
 
-    def shorter(value: Plain) -> Plain:
+    def shorter(value: YamlValue) -> YamlValue:
         lasts = length(value)
-        return value if lasts < to_us else span_text(lasts - lasts % to_us)
+        return value if lasts < to_us else format_duration(lasts - lasts % to_us)
 
     for path in paths:
         file = _changed(file, path, shorter(_at(file, path)))
     return file
 
 
-def without_keys(file: File, paths: Iterable[Path]) -> File:
+def without_keys(file: ScenarioData, paths: Iterable[Path]) -> ScenarioData:
     """The file without the values at these paths."""
     for path in sorted(paths, key=len, reverse=True):
         file = _changed(file, path, None)
     return file
 
 
-def ended(file: File, at_us: Micros) -> File:
+def ended(file: ScenarioData, at_us: Micros) -> ScenarioData:
     """End the run at this time: drop later items and truncate longer ones."""
-    left: File = {**file, "duration": span_text(at_us)}
+    left: ScenarioData = {**file, "duration": format_duration(at_us)}
     for section in ("steps", "faults", "load"):
-        kept: list[Plain] = []
+        kept: list[YamlValue] = []
         for item in items(file, section):
             begins = length(item.get("from" if section == "load" else "at", "0 s"))
             if begins >= at_us:
                 continue
             cut = dict(item)
             if length(item.get("for", "")) + begins > at_us:
-                cut["for"] = span_text(at_us - begins)
+                cut["for"] = format_duration(at_us - begins)
             if length(item.get("until", "")) > at_us:
-                cut["until"] = span_text(at_us)
+                cut["until"] = format_duration(at_us)
             kept.append(cut)
         if section in file:
             left[section] = kept
     return left
 
 
-def begun(file: File, at_us: Micros) -> File:
+def begun(file: ScenarioData, at_us: Micros) -> ScenarioData:
     """Begin the run at this time: drop the items that are over by then, and move the others forward."""
-    left: File = {**file, "duration": span_text(length(file["duration"]) - at_us)}
+    left: ScenarioData = {**file, "duration": format_duration(length(file["duration"]) - at_us)}
     for section in ("steps", "faults", "load"):
         start = "from" if section == "load" else "at"
-        moved: list[Plain] = []
+        moved: list[YamlValue] = []
         over: list[str] = []
         for item in items(left, section):
             begins = length(item.get(start, ""))
@@ -239,21 +239,21 @@ def begun(file: File, at_us: Micros) -> File:
             if ends <= at_us and "after" not in item:
                 over.append(bare(item.get("id", "")))
             later = {start: begins - at_us, "until": ends - at_us, "for": ends - max(begins, at_us)}
-            times_us = {key: span_text(max(0, us)) for key, us in later.items() if key in item}
+            times_us = {key: format_duration(max(0, us)) for key, us in later.items() if key in item}
             moved.append(item if "after" in item else {**item, **times_us})
         if section in file:
             left = without({**left, section: moved}, section, over)
     return left
 
 
-def behaviours(file: File) -> list[tuple[int, Plain]]:
+def behaviours(file: ScenarioData) -> list[tuple[int, YamlValue]]:
     """The behaviours of liars, each with the number of its fault."""
     lies = enumerate(item.get("byzantine") for item in items(file, "faults"))
     listed = ((number, lie.get("behaviour")) for number, lie in lies if isinstance(lie, dict))
     return [(number, one) for number, ways in listed if isinstance(ways, list) for one in ways]
 
 
-def without_behaviours(file: File, gone: Collection[tuple[int, Plain]]) -> File:
+def without_behaviours(file: ScenarioData, gone: Collection[tuple[int, YamlValue]]) -> ScenarioData:
     """The file without these behaviours."""
     known = behaviours(file)
     for number in {number for number, _ in gone}:
@@ -262,14 +262,14 @@ def without_behaviours(file: File, gone: Collection[tuple[int, Plain]]) -> File:
     return file
 
 
-def filed(file: File, requests: Iterable[Requested]) -> File:
+def filed(file: ScenarioData, requests: Iterable[Requested]) -> ScenarioData:
     """Replace the load by one step for each of its requests."""
     kinds = {bare(load.get("id", "")): _kind(load) for load in items(file, "load")}
-    parties = cast("dict[str, Plain]", file.get("parties") or {"ann": {"name": "Ann", "home": _first_office(file)}})
-    steps: list[Plain] = [
+    parties = cast("dict[str, YamlValue]", file.get("parties") or {"ann": {"name": "Ann", "home": _first_office(file)}})
+    steps: list[YamlValue] = [
         {
             "id": request.right,
-            "at": span_text(request.due),
+            "at": format_duration(request.due),
             "register": {
                 "right": request.right,
                 "kind": kinds[request.request.partition("/")[0]],
@@ -280,11 +280,11 @@ def filed(file: File, requests: Iterable[Requested]) -> File:
         for request in requests
         if not request.step and request.request.partition("/")[0] in kinds
     ]
-    left: File = {key: value for key, value in file.items() if key != "load"}
+    left: ScenarioData = {key: value for key, value in file.items() if key != "load"}
     return {**left, "parties": parties, "steps": [*items(file, "steps"), *steps]}
 
 
-def short_names(file: File) -> File:
+def short_names(file: ScenarioData) -> ScenarioData:
     """Short ids: `step-1`, `fault-1`, and rights by letters. Checks keep theirs."""
     new: dict[str, str] = {}
     for section, word in (("steps", "step"), ("faults", "fault"), ("load", "load")):
@@ -297,7 +297,7 @@ def short_names(file: File) -> File:
     return {key: _renamed(value, new) if key in STORY else value for key, value in file.items()}
 
 
-def _renamed(value: Plain, new: dict[str, str]) -> Plain:
+def _renamed(value: YamlValue, new: dict[str, str]) -> YamlValue:
     if isinstance(value, str):
         return new.get(bare(value), value)
     if isinstance(value, list):
@@ -305,23 +305,23 @@ def _renamed(value: Plain, new: dict[str, str]) -> Plain:
     return {key: one if key in {"kind", "what"} else _renamed(one, new) for key, one in value.items()}
 
 
-def _kind(load: dict[str, Plain]) -> Plain:
+def _kind(load: dict[str, YamlValue]) -> YamlValue:
     filing = load.get("register")
     return filing.get("kind", "design") if isinstance(filing, dict) else "design"
 
 
-def _first_office(file: File) -> str:
+def _first_office(file: ScenarioData) -> str:
     offices = file["offices"]
     return next(iter(offices)) if isinstance(offices, dict) else bare(offices[0])
 
 
-def length(value: Plain) -> Micros:
+def length(value: YamlValue) -> Micros:
     """The value as a duration; 0 if it is none."""
     found = duration(value) if isinstance(value, str) and value[:1] != '"' else 0
     return 0 if isinstance(found, InvalidValue) else found
 
 
-def _leaves(value: Plain, path: Path) -> Iterator[tuple[Path, str]]:
+def _leaves(value: YamlValue, path: Path) -> Iterator[tuple[Path, str]]:
     if isinstance(value, str):
         yield path, value
         return
@@ -329,18 +329,18 @@ def _leaves(value: Plain, path: Path) -> Iterator[tuple[Path, str]]:
         yield from _leaves(one, (*path, key))
 
 
-def _at(value: Plain, path: Path) -> Plain:
+def _at(value: YamlValue, path: Path) -> YamlValue:
     for key in path:
         value = value[key]  # type: ignore[index]  # a path fits the file that it was made from
     return value
 
 
-def _changed(file: File, path: Path, new: Plain | None) -> File:
+def _changed(file: ScenarioData, path: Path, new: YamlValue | None) -> ScenarioData:
     """Replace the value at this path, or remove it with None. A missing path is ignored."""
-    return cast("File", _replaced(file, path, new))
+    return cast("ScenarioData", _replaced(file, path, new))
 
 
-def _replaced(value: Plain, path: Path, new: Plain | None) -> Plain:
+def _replaced(value: YamlValue, path: Path, new: YamlValue | None) -> YamlValue:
     key, rest = path[0], path[1:]
     if isinstance(value, list) and isinstance(key, int):
         return [_replaced(one, rest, new) if number == key and rest else one for number, one in enumerate(value)]

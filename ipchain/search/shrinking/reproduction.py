@@ -19,7 +19,7 @@ from ipchain.experiment.runner import Signatures, run_through
 from ipchain.names import Micros
 from ipchain.plugins.mistakes import PluginError
 from ipchain.problems import ScenarioError
-from ipchain.scenario.completing.guarantees import AUDITED, links_promise, promises
+from ipchain.scenario.completing.guarantees import AUDITED, is_within_fault_bound, links_promise
 from ipchain.scenario.files import ScenarioText
 from ipchain.scenario.loader import load_text
 from ipchain.scenario.model import Scenario
@@ -151,4 +151,4 @@ def is_fair(scenario: Scenario, check: str) -> bool:
         away = len(set(members) - set(asked.check.offices))
         if away > MODELS[scenario.consensus.model].tolerated(len(members)):
             return False
-    return promises(scenario)
+    return is_within_fault_bound(scenario)

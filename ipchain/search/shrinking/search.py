@@ -18,8 +18,8 @@ from ipchain.experiment.comparisons.workers import WorkerPool
 from ipchain.experiment.processes import Processes
 from ipchain.experiment.runner import run
 from ipchain.names import MILLISECOND, SECOND, Micros
-from ipchain.scenario.describing.writer import resolved
-from ipchain.search.shrinking.plain_data import File, Plain, file_of, items, named, text_of
+from ipchain.scenario.describing.writer import dump_resolved_yaml
+from ipchain.search.shrinking.plain_data import ScenarioData, YamlValue, file_of, items, named, text_of
 from ipchain.search.shrinking.reductions import (
     ROUND_TO,
     STORY,
@@ -69,11 +69,11 @@ class Search:
     Search inside `with search.workers`.
     """
 
-    def __init__(self, goal: Goal, file: File, first: Broken, left: TimeLeft, where: WorkerPool) -> None:
+    def __init__(self, goal: Goal, file: ScenarioData, first: Broken, left: TimeLeft, where: WorkerPool) -> None:
         self.file = file
         self.broken = first
         self.played = 0
-        self._with_load: File | None = None
+        self._with_load: ScenarioData | None = None
         self._goal = goal
         self._left = left
         self.workers = Processes(partial(_broken, goal), where.processes)
@@ -97,7 +97,7 @@ class Search:
             self._left = endless
         return True
 
-    def results(self) -> Iterator[File]:
+    def results(self) -> Iterator[ScenarioData]:
         """The smallest file, tidied; then the smallest one that still had its load, which may be shorter."""
         files = [self.file]
         if self._with_load is not None:
@@ -163,16 +163,16 @@ class Search:
             self._take({**self.file, "duration": f"{end} s"} for end in (30, 10, 5, 2) if end * SECOND > now_us)
         if self._goal.check not in {CRASH, *named(self.file, "expect")}:
             # A built-in guarantee passes when it has nothing to check. A named one is NOT TESTED instead.
-            asked: Plain = {"id": self._goal.check, "always": self._goal.check}
+            asked: YamlValue = {"id": self._goal.check, "always": self._goal.check}
             self._take([{**self.file, "expect": [*items(self.file, "expect"), asked]}])
         self._without_defaults()
 
     def _without_defaults(self) -> None:
         """Remove whatever the loader would fill in by itself. This needs no run."""
 
-        def meaning(file: File) -> File | None:
+        def meaning(file: ScenarioData) -> ScenarioData | None:
             scenario = read(self._goal, text_of(file))
-            return None if scenario is None else file_of(resolved(scenario))
+            return None if scenario is None else file_of(dump_resolved_yaml(scenario))
 
         wanted = meaning(self.file)
         for shorten in abbreviations(self.file):
@@ -212,7 +212,9 @@ class Search:
         )
 
     def _minimise(
-        self, parts_of: Callable[[File], Sequence[Part]], left_out: Callable[[File, Sequence[Part]], File]
+        self,
+        parts_of: Callable[[ScenarioData], Sequence[Part]],
+        left_out: Callable[[ScenarioData, Sequence[Part]], ScenarioData],
     ) -> None:
         """Leave out as many of these parts as possible, half of them first, then a quarter, at last one by one."""
         size = len(parts_of(self.file))
@@ -226,11 +228,11 @@ class Search:
                 begin += found * size
             size //= 2
 
-    def _take(self, candidates: Iterable[File]) -> bool:
+    def _take(self, candidates: Iterable[ScenarioData]) -> bool:
         """Go on with the first of these that still breaks."""
         return self._first(candidates) is not None
 
-    def _first(self, candidates: Iterable[File]) -> int | None:
+    def _first(self, candidates: Iterable[ScenarioData]) -> int | None:
         """Adopt the first candidate that still fails, and return its index."""
         waiting = enumerate(candidates)
         while batch := list(islice(self._new(waiting), self.workers.most)):
@@ -244,7 +246,7 @@ class Search:
                 self._rejected.add(text)
         return None
 
-    def _new(self, candidates: Iterator[tuple[int, File]]) -> Iterator[tuple[int, File, str]]:
+    def _new(self, candidates: Iterator[tuple[int, ScenarioData]]) -> Iterator[tuple[int, ScenarioData, str]]:
         now = text_of(self.file)
         for place, file in candidates:
             text = text_of(file)
@@ -258,11 +260,11 @@ class Search:
         return left_us
 
 
-def _left_out(section: str, file: File, names: Sequence[str]) -> File:
+def _left_out(section: str, file: ScenarioData, names: Sequence[str]) -> ScenarioData:
     return without(file, section, names) if section in file else file
 
 
-def _without_paths(file: File, paths: Sequence[tuple[str | int, ...]]) -> File:
+def _without_paths(file: ScenarioData, paths: Sequence[tuple[str | int, ...]]) -> ScenarioData:
     return without_keys(file, paths)
 
 

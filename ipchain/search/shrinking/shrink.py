@@ -22,13 +22,13 @@ from ipchain.names import MILLISECOND, SECOND
 from ipchain.problems import InvalidValue
 from ipchain.scenario.completing.captions import fault_caption, step_caption
 from ipchain.scenario.completing.display_names import Names
-from ipchain.scenario.describing.writer import files_beside, resolved
+from ipchain.scenario.describing.writer import dump_resolved_yaml, files_beside
 from ipchain.scenario.files import SUFFIX
 from ipchain.scenario.loader import text_of as source_of
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.yaml.values import duration
 from ipchain.scenario_driver.random_faults import with_chaos
-from ipchain.search.shrinking.plain_data import File, Plain, file_of, items, named, text_of
+from ipchain.search.shrinking.plain_data import ScenarioData, YamlValue, file_of, items, named, text_of
 from ipchain.search.shrinking.reductions import ended, without
 from ipchain.search.shrinking.reproduction import (
     CRASH,
@@ -131,7 +131,7 @@ def shrink(
     is_free, check = not check, first.check
     text = replace(source_of(scenario, allow_large=True), overrides=())
     goal = Goal(check, first.kind, text, signatures, is_fair(scenario, check), is_timed(scenario, check))
-    file = file_of(resolved(_without_made_captions(scenario)))
+    file = file_of(dump_resolved_yaml(_without_made_captions(scenario)))
     for key in ("ask", "answers"):  # they belong to the title
         file.pop(key, None)
     if is_free and check in {CRASH, PLUGIN_CRASH} and (earlier := _before_crash(goal, file, scenario, left)):
@@ -164,7 +164,9 @@ def shrink(
     )
 
 
-def _before_crash(goal: Goal, file: File, scenario: Scenario, left: TimeLeft) -> tuple[File, Broken] | None:
+def _before_crash(
+    goal: Goal, file: ScenarioData, scenario: Scenario, left: TimeLeft
+) -> tuple[ScenarioData, Broken] | None:
     """A shorter run in which a guarantee breaks before the exception, which hides all verdicts. Found by bisection."""
     file = {**file, "expect": [one for one in items(file, "expect") if "always" in one and "within" not in one]}
     holds_us, raises_us = 0, scenario.duration_us
@@ -190,7 +192,7 @@ def _self_contained_source(scenario: Scenario, goal: Goal) -> str:
     found = read(goal, source)
     if found is None or found.compare is not None or "extends" in file_of(source):
         return ""
-    if file_of(resolved(replace(found, seed=scenario.seed))) != file_of(resolved(scenario)):
+    if file_of(dump_resolved_yaml(replace(found, seed=scenario.seed))) != file_of(dump_resolved_yaml(scenario)):
         return ""
     return source if found.seed == scenario.seed else text_of({**file_of(source), "seed": str(scenario.seed)})
 
@@ -217,13 +219,13 @@ def _without_made_captions(scenario: Scenario) -> Scenario:
     )
 
 
-def outline(check: str, file: File) -> str:
+def outline(check: str, file: ScenarioData) -> str:
     """The digest of a finding without its moments, lengths of time and seed."""
     said = {key: _without_times(value) for key, value in file.items() if key not in {"seed", "duration", "title"}}
     return hashlib.sha256(json.dumps([check, said], sort_keys=True).encode()).hexdigest()
 
 
-def _without_times(value: Plain) -> Plain:
+def _without_times(value: YamlValue) -> YamlValue:
     if isinstance(value, list):
         return [_without_times(one) for one in value]
     if isinstance(value, dict):

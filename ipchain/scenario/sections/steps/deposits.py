@@ -22,8 +22,8 @@ from ipchain.scenario.reading.binding import (
     Context,
     Fields,
     Group,
-    Items,
     Key,
+    ListOf,
     OneOf,
     Scalar,
     dataclass_key,
@@ -31,7 +31,7 @@ from ipchain.scenario.reading.binding import (
 )
 from ipchain.scenario.reading.parsed import ParsedMapping, ProblemReport
 from ipchain.scenario.sections.steps.word import AT_OFFICE, RIGHT, StepWord, ordinal
-from ipchain.scenario.yaml.writing import flow
+from ipchain.scenario.yaml.writing import format_inline_list
 from ipchain.structs import replaceable
 
 
@@ -89,7 +89,7 @@ class Death(Struct, frozen=True):
 DepositAct = Deposit | OnDeposit | Death
 
 _MOST_BUCKETS: Final = buckets_of("x" * MOST_TEXT_BYTES)
-_READERS: Final = Key("to", Items(Scalar("office")), "the offices that may read it, and no others", required=True)
+_READERS: Final = Key("to", ListOf(Scalar("office")), "the offices that may read it, and no others", required=True)
 _TEXT: Final = (
     Key("text", Scalar("text"), "the text, of at most 2,000 bytes; no file of a run shows it"),
     Key("withheld", Scalar("whole"), "in place of the text in a run's own files: its length, 1 to 8"),
@@ -141,7 +141,7 @@ def withheld_keys(confidential: Confidential) -> dict[str, str]:
     A simulation depends only on that length, so the written scenario gives the same trace.
     """
     withheld = str(buckets_of(confidential.text))
-    return {"to": flow(confidential.readers), "withheld": withheld, **write_fields(_TERMS, confidential)}
+    return {"to": format_inline_list(confidential.readers), "withheld": withheld, **write_fields(_TERMS, confidential)}
 
 
 def first_dated(top: ParsedMapping) -> set[str]:

@@ -27,9 +27,9 @@ from ipchain.scenario.reading.binding import (
     Context,
     Fields,
     Group,
-    Items,
     Key,
-    Keyed,
+    ListOf,
+    MappingOf,
     OneOf,
     Scalar,
     dataclass_key,
@@ -247,7 +247,9 @@ MEMBERS: Final = (
             Key("proposal", Scalar("step"), "the step that proposed it", required=True),
             Key(
                 "ballots",
-                Keyed(Scalar("office"), OneOf("ballot", {"yes": "in favour", "no": "against", "abstain": "neither"})),
+                MappingOf(
+                    Scalar("office"), OneOf("ballot", {"yes": "in favour", "no": "against", "abstain": "neither"})
+                ),
                 "who votes how",
                 required=True,
             ),
@@ -312,7 +314,7 @@ MEMBERS: Final = (
             Refound,
             "offices without a quorum go on under the emergency clause (simulation only)",
             Key("at_office", Scalar("office"), "the new member that enters it, and leads first", required=True),
-            Key("members", Items(Scalar("office"), unique=True), "the new members", required=True),
+            Key("members", ListOf(Scalar("office"), unique=True), "the new members", required=True),
             since=EDITION_2027,
         ),
         outcomes=("final", "refused"),

@@ -9,8 +9,8 @@ from ipchain.rights.clauses import EDITION_2027
 from ipchain.scenario.reading.binding import (
     Context,
     Fields,
-    Items,
     Key,
+    ListOf,
     Scalar,
     dataclass_key,
 )
@@ -120,7 +120,10 @@ QUERIES: Final = (
             CONTENTS_OF,
             Key("at_office", Scalar("office"), "the office that shows it", required=True),
             Key(
-                "to", Items(Scalar("office"), unique=True), "the offices that are shown it, and check it", required=True
+                "to",
+                ListOf(Scalar("office"), unique=True),
+                "the offices that are shown it, and check it",
+                required=True,
             ),
             Key(
                 "code",

@@ -14,8 +14,8 @@ from ipchain.rights import actions
 from ipchain.rights.clauses import EDITION_2027, EDITION_2027_02
 from ipchain.rights.legal_profile import Kind, Term
 from ipchain.scenario.reading.binding import (
-    Items,
     Key,
+    ListOf,
     OneOf,
     Scalar,
     dataclass_key,
@@ -213,7 +213,7 @@ _ROUTES: Final = OneOf(
         "transformation": "write a step 'register' with 'transforms: ...' for each office",
     },
 )
-_DOCUMENTS: Final = Key("documents", Items(Scalar("text")), "attached documents", default="none")
+_DOCUMENTS: Final = Key("documents", ListOf(Scalar("text")), "attached documents", default="none")
 _DEAL: Final = Key("deal", Scalar("name"), "the deal it is a part of: all its steps, or none", default="none")
 _BY: Final = Key("by", Scalar("party"), "the party that asks for it", default="the owners of record")
 _SIMPLE: Final = (RIGHT, AT_OFFICE, GROUNDS, _BY)
@@ -229,8 +229,8 @@ FILINGS_AND_DEALINGS: Final = (
             AT_OFFICE,
             Key("owner", Scalar("party"), "the first owner", required=True),
             Key("words", Scalar("text"), "the words of a mark, or a title", default="none"),
-            Key("nice_classes", Items(Scalar("nice-class")), "classes of goods, 1 to 45", default="none"),
-            Key("ipc", Items(Scalar("text")), "symbols of the patent classification", default="none"),
+            Key("nice_classes", ListOf(Scalar("nice-class")), "classes of goods, 1 to 45", default="none"),
+            Key("ipc", ListOf(Scalar("text")), "symbols of the patent classification", default="none"),
             Key("number", Scalar("text"), "the application number (WIPO ST.13)", default="drawn"),
             _DOCUMENTS,
             Key("priority_of", Scalar("right"), "the earlier right whose priority is claimed"),
@@ -253,7 +253,7 @@ FILINGS_AND_DEALINGS: Final = (
             "a right is extended to further offices",
             RIGHT,
             AT_OFFICE,
-            Key("to", Items(Scalar("office")), "the further offices, each of which answers", required=True),
+            Key("to", ListOf(Scalar("office")), "the further offices, each of which answers", required=True),
             Key("route", _ROUTES, "by which treaty", default="the usual one of the kind of right", since=EDITION_2027),
             Key(
                 "claims_priority",
@@ -284,7 +284,7 @@ FILINGS_AND_DEALINGS: Final = (
             KNEW_OF,
             ORDERED,
             Key(
-                "territory", Items(Scalar("office")), "only at these offices", default="everywhere", since=EDITION_2027
+                "territory", ListOf(Scalar("office")), "only at these offices", default="everywhere", since=EDITION_2027
             ),
             Key("inherited", Scalar("yes-no"), "it passes on death, even if it cannot be sold", since=EDITION_2027),
         ),
@@ -299,7 +299,7 @@ FILINGS_AND_DEALINGS: Final = (
             AT_OFFICE,
             Key("from", Scalar("party"), "who allows the use", required=True, attribute="licensor"),
             Key("to", Scalar("party"), "who may use it", required=True, attribute="licensee"),
-            Key("territory", Items(Scalar("office")), "where, as office codes", required=True),
+            Key("territory", ListOf(Scalar("office")), "where, as office codes", required=True),
             Key("exclusive", Scalar("yes-no"), "excludes other licences there", always=True),
             Key("term", Scalar("legal-term"), "how long", default="as long as the right"),
             Key("sublicence", Scalar("yes-no"), "the licensee may license further", always=True),

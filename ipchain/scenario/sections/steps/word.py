@@ -10,8 +10,8 @@ from ipchain.rights import actions
 from ipchain.rights.clauses import EDITION_2027
 from ipchain.rights.legal_profile import Kind
 from ipchain.scenario.reading.binding import (
-    Items,
     Key,
+    ListOf,
     OneOf,
     Scalar,
 )
@@ -49,12 +49,12 @@ ON_LEDGER: Final = Key(
 RIGHT: Final = Key("right", Scalar("right"), "the right this is about", required=True)
 AT_OFFICE: Final = Key("at_office", Scalar("office"), "the office that is asked", required=True)
 GROUNDS: Final = Key("grounds", Scalar("text"), "the reasons given", default="none")
-PART_OF: Final = Key("part_of", Items(Scalar("nice-class")), "only these Nice classes", default="all goods")
+PART_OF: Final = Key("part_of", ListOf(Scalar("nice-class")), "only these Nice classes", default="all goods")
 NEW_PART_OF: Final = replace(PART_OF, since=EDITION_2027)
 SIGNED: Final = Key("signed", Scalar("date"), "the day of the contract", default="the day of submission")
 CONSENT: Final = Key(
     "consent",
-    Items(Scalar("party")),
+    ListOf(Scalar("party")),
     "co-owners and holders of interests who agree",
     default="none",
     since=EDITION_2027,
