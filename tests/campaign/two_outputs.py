@@ -127,7 +127,7 @@ def outputs(tree, scenarios, chosen, stages, cache):
             missing.append(case | {"name": name, "into": into})
     if missing:
         print(f"making {len(missing)} cases with {tree}", file=sys.stderr, flush=True)
-        environment = {"PYTHONPATH": str(tree), "PATH": os.environ["PATH"], "COLUMNS": "120", "PYTHONUTF8": "1"}
+        environment = {"PYTHONPATH": str(tree), "PATH": os.environ["PATH"], "COLUMNS": "9999", "PYTHONUTF8": "1"}
         done = subprocess.run(
             (sys.executable, SIDE, scenarios), input=json.dumps(missing), text=True, env=environment, check=False
         )

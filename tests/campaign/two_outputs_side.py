@@ -20,16 +20,16 @@ from tempfile import TemporaryDirectory
 
 import ipchain
 from ipchain.cli.app import main
-from ipchain.search.fuzz.campaign import schedule_of
 from ipchain.version import PACKAGE, VERSION
 
 # Every version answers to these paths.
 format_reference = resolve_name("ipchain.scenario.reference:format_reference")
+schedule_of = resolve_name("ipchain.experiment.fuzz.campaign:schedule_of")
 self_contained = resolve_name("ipchain.scenario.writer:self_contained")
 
 LISTS = ("offices", "models", "faults", "checks", "metrics", "reasons", "languages", "mappings", "conflicts")
 KIND_OF_SUFFIX = {".json": "json", ".md": "markdown", ".xml": "junit", ".html": "pages", ".csv": "tables"}
-WALL_TIMES = re.compile(r'(?<= time=")[\d.]+|(?<=simulated in )[^;\n]+|(?<= runs in )[\d.]+ \w+( \d+ s)?')
+WALL_TIMES = re.compile(r'(?<= time=")[\d.]+|(?:(?<=simulated in )|(?<= runs in ))[\d.]+ \w+( \d+ s)?')
 PROGRESS = re.compile(r"^ +(comparing|playing) .*\n", re.MULTILINE)
 
 
