@@ -1,4 +1,8 @@
-"""The answer of a run as a value, in every language. `summary.json` and the page's data store it."""
+"""The data types for a run's answer: replies to its questions, their grounds and causes, and each step's outcome.
+
+`Statement`, `Reply` and `Draft` hold clauses that still have their keys and facts. The other types hold finished text
+in every language, and are stored in `summary.json` and in the report page's data.
+"""
 
 from typing import Annotated, Any, Final, Literal
 
@@ -21,7 +25,11 @@ _say: Final = Section("rerun")
 
 
 class Statement(Struct, frozen=True):
-    """What a run shows on one topic. `more` is a clause for the second sentence; `source` names the events."""
+    """What a run shows on one topic.
+
+    `first` is the main clause, and `more` an optional clause for a second sentence. `source` names the trace events on
+    which it rests. `step`, `at_us` and `right` say what it is about.
+    """
 
     topic: Topic
     first: Sentence
@@ -33,11 +41,11 @@ class Statement(Struct, frozen=True):
 
 
 class Reply(Struct, frozen=True):
-    """What a run answers to one question.
+    """A run's reply to one question.
 
-    `value` is what two runs are compared by: plain JSON data without waits, wording or codes of refusal. It is None
-    if the run lacks the subject, and "unknown" if the run cannot tell. `answer` says the value. `because` has the
-    deciding ground first, and `steps` are those on which the value rests.
+    `value` is what two runs are compared by: plain JSON data without waiting times, wording or refusal codes. It is
+    None if the run lacks the subject, and "unknown" if the run cannot tell. `answer` is the value in words. `because`
+    has the grounds, the deciding one first, and `steps` the ids of the steps on which the value rests.
     """
 
     question: Sentence
@@ -48,7 +56,7 @@ class Reply(Struct, frozen=True):
 
 
 class Cause(Struct, frozen=True, kw_only=True):
-    """The story played again with one change."""
+    """The result of running the scenario again with one change. `said` is that result in words."""
 
     change: Annotated[str, Meta(description="as 'but_for' writes it")]
     finding: Annotated[
@@ -74,7 +82,7 @@ class OutcomeDifference(Struct, frozen=True):
 
 
 class Rerun(Struct, frozen=True, kw_only=True):
-    """Says that an answer comes from a new run, which differs from the one that another build stored."""
+    """A notice that an answer comes from a new run, which differs from the run that another build stored."""
 
     made_by: Annotated[str, Meta(description="the version of ipchain that stored the run")]
     note: LocalizedText
@@ -102,12 +110,12 @@ class Asked(Struct, frozen=True, kw_only=True):
         return self.text()
 
     def text(self, language: Language = ENGLISH) -> str:
-        """The question and its answer as one text."""
+        """Format the question and its answer as one text."""
         return as_text((self.question, self.answer), language)
 
 
 class Draft(Struct, frozen=True, kw_only=True):
-    """An answer whose clauses still have their keys and facts. `steps` has what became of each step."""
+    """An answer whose clauses still have their keys and facts. `steps` has the outcome of each step."""
 
     failure: Statement | None
     replies: tuple[Reply, ...]
@@ -118,7 +126,7 @@ class Draft(Struct, frozen=True, kw_only=True):
 
 
 class StepLine(Struct, frozen=True, kw_only=True):
-    """What became of one step."""
+    """The outcome of one step. `became` describes it."""
 
     step: str
     when: Annotated[LocalizedText, Meta(description="time of the run; the legal date if the calendar jumps")]
@@ -131,7 +139,7 @@ class StepLine(Struct, frozen=True, kw_only=True):
 
 
 class Answer(Struct, frozen=True, kw_only=True):
-    """What happened, what the law makes of it, and whether the file expected it."""
+    """A run's whole answer: what happened, its legal effect, and whether the scenario expected it."""
 
     sentences: Annotated[
         tuple[LocalizedText, ...],
@@ -156,14 +164,16 @@ class Answer(Struct, frozen=True, kw_only=True):
         return self.text()
 
     def text(self, language: Language = ENGLISH) -> str:
-        """The sentences as one text."""
+        """Format the sentences as one text."""
         return as_text(self.sentences, language)
 
     def tab(self, language: Language = ENGLISH) -> str:
-        """The text for a browser's tab. A cross in front says that the register is not whole."""
-        return self.text(language) if self.register == "whole" else f"\N{MULTIPLICATION X} {self.text(language)}"
+        """Format the title of a browser tab. A cross in front marks a register that split, broke or stalled."""
+        text = self.text(language)
+        return text if self.register == "whole" else f"\N{MULTIPLICATION X} {text}"
 
 
 def as_text(sentences: tuple[LocalizedText, ...], language: Language) -> str:
-    """Sentences in a row."""
-    return template(language, "language", "space").join(one.in_language(language) for one in sentences)
+    """Join sentences with the separator that the language puts between them."""
+    separator = template(language, "language", "space")
+    return separator.join(sentence.in_language(language) for sentence in sentences)

@@ -1,4 +1,12 @@
-"""Answers the six questions of law: owner, status, rank, opposition, effect and debt."""
+"""Answers the six legal questions that a scenario can ask about a right after a run.
+
+They are: who owns it, whether it is in force, from when it ranks, when it is safe from opposition, where an act has
+effect against third parties, and what a party owes. Each `Reply` has the answer as data (`value`) and as text, the
+grounds for it, and the steps on which it rests.
+
+A right has one `RegisterPart` in each register that holds it. A partial assignment splits off a division, which is a
+right of its own with an id such as `mark/2`.
+"""
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from datetime import date
@@ -34,510 +42,801 @@ from ipchain.sentences.clauses import (
     question_clause,
 )
 from ipchain.sentences.sentence import Sentence
-from ipchain.trace import EffectShown
+from ipchain.trace import EffectShown, LifeShown
 
-_KEEP_IT_ALIVE = frozenset({"register", "extend", "renew", "restore", "pay"})
+_VERBS_AFFECTING_STATUS = frozenset({"register", "extend", "renew", "restore", "pay"})
 
-_Said = tuple[Sentence, bool]
-"""What is said of one office, and whether it rests on an unverified fact."""
+_OfficeAnswer = tuple[Sentence, bool]
+"""The answer for one office, and whether it rests on an unverified legal fact."""
 
 
-# ---- who owns it -----------------------------------------------------------------------------------
+# ---- who owns the right ----------------------------------------------------------------------------
 
 
 def owner(run: RunFacts, question: Question) -> Reply:
-    """The value has the right and each division of it, with `record`, `in_law` by office, and `burdens`."""
-    asked = _asked(run, question)
+    """Answer who owns the right, on the record and in law.
+
+    The value maps the right and each of its divisions to `record`, `in_law` (by office) and `burdens`.
+    """
+    question_text = _format_question(run, question)
     if question.right not in run.law.rights:
-        return _without_right(run, question, asked)
+        return _reply_without_right(run, question, question_text)
+
     family = _family(run, question.right)
-    family = [one for one in family if one.part(OfficeId(question.at_office), run.day)] or family
-    found = {one.id: _title(run, one, question.at_office) for one in family}
-    told = [_within(run, one, family, found[one.id][1]) for one in family]
-    sales = list({step.id: step for one in family for step in _sales(run, one)}.values())
-    entered = [step for step in reversed(sales) if effects.is_told(run, step.id)]
-    rows = {step.id: _at(run.effects[step.id], question.at_office) for step in entered}
-    grounds = [ground for step in entered for ground in effects.grounds_of_effect(run, rows[step.id], step)]
-    because = (
-        *(clause for right, clause in (window.disagreements(run) if run.parts else ()) if right in found),
-        *(clause for one in found for clause in items.challenges(run, one, ground="title")),
-        *grounds[:1],
-        *deadlines.earlier_receipts(run, question.right),
-        *grounds[1:],
-        *(rights.refusal(run, step) for step in sales if run.outcome(step.id) == "refused"),
-    )
-    steps = [step for one in found for step in _changed_by(run, one, lambda right, _: right.title.owners())]
-    value = {name: title for name, (title, _) in found.items()}
-    if not any(run.ruling(step.id) for step in sales):
-        because = because or (question_clause("never-sold"),)
-    elif question.right not in run.items:
-        because = (*because, question_clause("edition-without-owners", edition=run.scenario.law.partition(" ")[0]))
+    family_at_office = [right for right in family if right.part(OfficeId(question.at_office), run.day)]
+    family = family_at_office or family
+
+    titles = {}
+    clauses = []
+    for right in family:
+        titles[right.id], clause = _describe_title(run, right, question.at_office)
+        clauses.append(_label_division(run, right, family, clause))
+
+    grounds = _explain_ownership(run, question, family)
+    step_ids = [step_id for right_id in titles for step_id in _find_steps_that_changed(run, right_id, _get_owners)]
+    return Reply(question_text, titles, join_clauses(clauses), grounds, tuple(dict.fromkeys(step_ids)))
+
+
+def _explain_ownership(run: RunFacts, question: Question, family: Sequence[Right]) -> tuple[Sentence, ...]:
+    """List the grounds for who owns the right and its divisions, the deciding one first."""
+    right_ids = dict.fromkeys(right.id for right in family)
+    assignments_by_id = {step.id: step for right in family for step in _list_assignments(run, right)}
+    assignments = list(assignments_by_id.values())
+
+    assignment_grounds: list[Sentence] = []
+    for step in reversed(assignments):
+        if effects.is_told(run, step.id):
+            office_effects = _filter_effects(run.effects[step.id], question.at_office)
+            assignment_grounds += effects.grounds_of_effect(run, office_effects, step)
+
+    grounds: list[Sentence] = []
+    if run.parts:
+        grounds += [clause for right_id, clause in window.disagreements(run) if right_id in right_ids]
+    for right_id in right_ids:
+        grounds += items.challenges(run, right_id, ground="title")
+    grounds += assignment_grounds[:1]
+    grounds += deadlines.earlier_receipts(run, question.right)
+    grounds += assignment_grounds[1:]
+    grounds += [rights.refusal(run, step) for step in assignments if run.outcome(step.id) == "refused"]
+
+    has_decided_assignment = any(run.ruling(step.id) for step in assignments)
+    if not has_decided_assignment and not grounds:
+        grounds.append(question_clause("never-sold"))
+    if has_decided_assignment and question.right not in run.items:
+        edition = run.scenario.law.partition(" ")[0]
+        grounds.append(question_clause("edition-without-owners", edition=edition))
     if any(step.verb == "license" for step in run.steps_on(question.right)):
-        because = (*because, states.licensees_of(run, question.right))
-    return Reply(asked, value, join_clauses(told), because, tuple(dict.fromkeys(steps)))
+        grounds.append(states.licensees_of(run, question.right))
+    return tuple(grounds)
 
 
-def _title(run: RunFacts, right: Right, at_office: str) -> tuple[dict[str, Any], Sentence]:
-    record, shown = right.title.owners(), run.items.get(right.id)
-    live = [part.office for part in _territorial(right, run.day, at_office) if part.is_live]
-    # An edition before 2027-01 keeps no owner in law. Until a sale is handed in, it is the one on the record.
-    is_unsold = not any(run.ruling(step.id) for step in _sales(run, right))
-    known = (office for office in live if is_unsold and run.files[office].legal.is_known)
-    found = dict(shown.owners_in_law) if shown else dict.fromkeys(known, record)
-    in_law = {office: _in_law(run, right, found.get(office, ())) for office in live}
-    burdens = [(sort, holder, at) for at, _, sort, holder, _ in (shown.interests if shown else ()) if at in live]
-    value: dict[str, Any] = {
-        "record": shares_of(record),
-        "in_law": {office: one if isinstance(one, str) else shares_of(one) for office, one in in_law.items()},
-        "burdens": [list(burden) for burden in burdens],
+def _describe_title(run: RunFacts, right: Right, at_office: str) -> tuple[dict[str, Any], Sentence]:
+    """Describe the owners and the encumbrances of one right or division, as data and as text."""
+    owners_of_record = right.title.owners()
+    live_offices = [part.office for part in _list_territorial_parts(right, run.day, at_office) if part.is_live]
+    owners_in_law = _find_owners_in_law(run, right, live_offices)
+
+    right_items = run.items.get(right.id)
+    interests = right_items.interests if right_items else ()
+    burdens = [(sort, holder, office) for office, _, sort, holder, _ in interests if office in live_offices]
+
+    shares_of_record = shares_of(owners_of_record)
+    shares_in_law = {
+        office: owners if isinstance(owners, str) else shares_of(owners) for office, owners in owners_in_law.items()
     }
-    name = owners_of(run, record)
-    doubted = {
+    value = {"record": shares_of_record, "in_law": shares_in_law, "burdens": [list(burden) for burden in burdens]}
+
+    owner_names = owners_of(run, owners_of_record)
+    unverified_offices = {
         office
-        for office in live
-        if in_law[office] != "contested" and _was_sold(run, right) and owner_is_unverified(run, office, right.id)
+        for office, owners in owners_in_law.items()
+        if owners != "contested" and _was_assigned(run, right) and owner_is_unverified(run, office, right.id)
     }
-    if not live:
-        said = question_clause(
-            "owner-of-ended" if right.part(OfficeId(at_office), run.day) or not at_office else "owner-abroad",
-            owners=name,
-        )
-    elif all(one == value["record"] for one in value["in_law"].values()) and not doubted:
-        said = question_clause("owner-alike", owners=name)
+    law_matches_record = all(shares == shares_of_record for shares in shares_in_law.values())
+    if not live_offices:
+        has_ended = right.part(OfficeId(at_office), run.day) is not None or not at_office
+        answer = question_clause("owner-of-ended" if has_ended else "owner-abroad", owners=owner_names)
+    elif law_matches_record and not unverified_offices:
+        answer = question_clause("owner-alike", owners=owner_names)
     else:
-        words = {
-            office: (question_clause(one) if isinstance(one, str) else owners_of(run, one), office in doubted)
-            for office, one in in_law.items()
-        }
-        said = question_clause(
-            "owner-apart",
-            owners=name,
-            in_law=_by_office(run, words, "what-at", is_named=len(words) == 1 or len(set(words.values())) == 1),
-        )
-    subject = [
-        question_clause(f"burden-{sort}", party=run.names.party(who), office=run.names.office(at))
-        for sort, who, at in burdens
+        in_law = _describe_owners_in_law(run, owners_in_law, unverified_offices)
+        answer = question_clause("owner-apart", owners=owner_names, in_law=in_law)
+
+    return value, join_clauses((answer, _describe_burdens(run, burdens)))
+
+
+def _find_owners_in_law(run: RunFacts, right: Right, offices: Sequence[OfficeId]) -> dict[OfficeId, Owners | str]:
+    """Find who owns the right under the law of each office: the owners, "contested" or "unknown"."""
+    if right_items := run.items.get(right.id):
+        known_owners = dict(right_items.owners_in_law)
+    elif any(run.ruling(step.id) for step in _list_assignments(run, right)):
+        # Editions of the law before 2027-01 do not track the owner in law through an assignment.
+        known_owners = {}
+    else:
+        known_owners = {office: right.title.owners() for office in offices if run.files[office].legal.is_known}
+
+    owners_in_law: dict[OfficeId, Owners | str] = {}
+    for office in offices:
+        owners = known_owners.get(office, ())
+        if _is_title_contested(run, right, owners):
+            owners_in_law[office] = "contested"
+        else:
+            owners_in_law[office] = owners or "unknown"
+    return owners_in_law
+
+
+def _is_title_contested(run: RunFacts, right: Right, owners_in_law: Owners) -> bool:
+    """Return whether ledgers disagree on the owners, or an owner in law or of record took by a flawed assignment."""
+    if run.parts:
+        distinct_owners = {frozenset(owners) for owners in window.owners_by_ledger(run, right.id).values()}
+        if len(distinct_owners) > 1:
+            return True
+    if not run.flaws:
+        return False
+
+    parties = {party for party, _, _ in (*owners_in_law, *right.title.owners())}
+    for step in _list_assignments(run, right):
+        still_stands = run.ruling(step.id) == "final" and not effects.is_undone(run, step)
+        is_to_an_owner = isinstance(step.act, Assign) and step.act.assignee in parties
+        if still_stands and is_to_an_owner and step.id in run.flaws:
+            return True
+    return False
+
+
+def _describe_owners_in_law(
+    run: RunFacts, owners_in_law: Mapping[OfficeId, Owners | str], unverified_offices: set[OfficeId]
+) -> Sentence:
+    answers: dict[OfficeId, _OfficeAnswer] = {}
+    for office, owners in owners_in_law.items():
+        clause = question_clause(owners) if isinstance(owners, str) else owners_of(run, owners)
+        answers[office] = (clause, office in unverified_offices)
+
+    all_offices_agree = len(set(answers.values())) == 1
+    return _join_by_office(run, answers, "what-at", omit_offices=all_offices_agree)
+
+
+def _describe_burdens(run: RunFacts, burdens: Sequence[tuple[str, str, OfficeId]]) -> Sentence | None:
+    """Describe the pledges, seizures and insolvencies that encumber a right. Return None if there are none."""
+    if not burdens:
+        return None
+    clauses = [
+        question_clause(f"burden-{sort}", party=run.names.party(holder), office=run.names.office(office))
+        for sort, holder, office in burdens
     ]
-    return value, join_clauses(
-        (said, question_clause("subject-to", burdens=join_with_and(subject)) if subject else None)
-    )
+    return question_clause("subject-to", burdens=join_with_and(clauses))
 
 
-def _in_law(run: RunFacts, right: Right, owners: Owners) -> Owners | str:
-    """No owner is named while ledgers disagree, or one on the record or in law holds through a flawed sale."""
-    holders = {party for party, _, _ in (*owners, *right.title.owners())}
-    if run.parts and len(set(map(frozenset, window.owners_by_ledger(run, right.id).values()))) > 1:
-        return "contested"
-    for step in _sales(run, right) if run.flaws else ():
-        stands = run.ruling(step.id) == "final" and not effects.is_undone(run, step)
-        if isinstance(step.act, Assign) and stands and step.id in run.flaws and step.act.assignee in holders:
-            return "contested"
-    return owners or "unknown"
+def _list_assignments(run: RunFacts, right: Right) -> list[Step]:
+    """List the steps that assign this right, or the right from which it was divided."""
+    parent_id = right.id.partition("/")[0]
+    right_ids = dict.fromkeys((parent_id, right.id))
+    return [step for right_id in right_ids for step in run.steps_on(right_id) if step.verb == "assign"]
 
 
-def _sales(run: RunFacts, right: Right) -> list[Step]:
-    """Those of a right, and of the right of which it is a division."""
-    names = dict.fromkeys((right.id.partition("/")[0], right.id))
-    return [step for name in names for step in run.steps_on(name) if step.verb == "assign"]
+def _was_assigned(run: RunFacts, right: Right) -> bool:
+    """Return whether an assignment of the right was recorded, or counts in law without recordal."""
+    return any(effects.is_told(run, step.id) for step in _list_assignments(run, right))
 
 
-def _was_sold(run: RunFacts, right: Right) -> bool:
-    return any(effects.is_told(run, step.id) for step in _sales(run, right))
+def _label_division(run: RunFacts, right: Right, family: Sequence[Right], clause: Sentence) -> Sentence:
+    """Prefix the clause with the classes and offices that distinguish this right from the others of its family."""
+    if any(member.scope != right.scope for member in family):
+        clause = question_clause("for-classes", classes=right.scope, count=len(right.scope), what=clause)
+
+    offices_by_right = {
+        member.id: [part.office for part in _list_territorial_parts(member, run.day)] for member in family
+    }
+    own_offices = offices_by_right[right.id]
+    if own_offices and any(offices != own_offices for offices in offices_by_right.values()):
+        clause = question_clause("at-offices", offices=run.names.offices(own_offices), what=clause)
+    return clause
 
 
-def _within(run: RunFacts, right: Right, family: Sequence[Right], said: Sentence) -> Sentence:
-    """With the offices and the classes that tell a division from the others."""
-    offices = {one.id: [part.office for part in _territorial(one, run.day)] for one in family}
-    if any(one.scope != right.scope for one in family):
-        said = question_clause("for-classes", classes=right.scope, count=len(right.scope), what=said)
-    if offices[right.id] and any(some != offices[right.id] for some in offices.values()):
-        said = question_clause("at-offices", offices=run.names.offices(offices[right.id]), what=said)
-    return said
+def _get_owners(right: Right, _day: date) -> Owners:
+    return right.title.owners()
 
 
-# ---- whether it is in force ------------------------------------------------------------------------
+# ---- whether the right is in force -----------------------------------------------------------------
 
 
 def status(run: RunFacts, question: Question) -> Reply:
-    """The value has, by office: `is` (yes, no, not-yet, if-renewed, unknown), its `day`, and the `classes` left.
+    """Answer whether the right is in force, and until when.
 
-    Where goods were sold, it has the same of each of the `divisions`.
+    The value maps each office to `is` (yes, no, not-yet, if-renewed or unknown), the `day` that goes with it, and
+    the remaining `classes`. After a partial assignment, `divisions` has the same for each division.
     """
-    asked, name = _asked(run, question), question.right
-    if name not in run.law.rights:
-        return _without_right(run, question, asked)
-    held = _held(run, name, question.at_office)
-    found = {office: _standings(run, pairs) for office, pairs in held.items()}
-    words = {office: (said, state_is_unverified(run, *held[office][0])) for office, (_, said) in found.items()}
-    value = {office: one for office, (one, _) in found.items()}
-    if not held:
-        office = OfficeId(question.at_office)
-        word = "unanswered" if run.law.rights[name].designation(office) else "not-there"
-        value[office] = {"is": "not-yet" if word == "unanswered" else "no", "day": None, "classes": []}
-        words[office] = (question_clause(word), False)
-    steps = [step for step in run.steps_on(name) if question.at_office in {"", step.office} or step.verb == "extend"]
-    because = (
-        *(rights.of_late_refusals(run, step) for step in steps),
-        *(
-            clause
-            for step in steps
-            if step.verb in _KEEP_IT_ALIVE
-            for clause in _refused(run, step, question.at_office)
-        ),
-        *duties.describe_defaults(run, name),
-        *items.challenges(run, name),
-        *items.uses(run, name),
-        *(_ground_of_state(run, *pair) for pair in sorted(chain(*held.values()), key=lambda pair: pair[1].is_live)),
-    )
+    question_text = _format_question(run, question)
+    right_id = question.right
+    if right_id not in run.law.rights:
+        return _reply_without_right(run, question, question_text)
 
-    def facet(right: Right, on: date) -> object:
-        parts = _territorial(right, on, question.at_office)
+    parts_by_office = _group_parts_by_office(run, right_id, question.at_office)
+    value: dict[OfficeId, dict[str, Any]] = {}
+    answers: dict[OfficeId, _OfficeAnswer] = {}
+    for office, parts in parts_by_office.items():
+        value[office], clause = _describe_status_at_office(run, parts)
+        answers[office] = (clause, state_is_unverified(run, *parts[0]))
+
+    if not parts_by_office:
+        office = OfficeId(question.at_office)
+        is_designated = bool(run.law.rights[right_id].designation(office))
+        value[office] = {"is": "not-yet" if is_designated else "no", "day": None, "classes": []}
+        answers[office] = (question_clause("unanswered" if is_designated else "not-there"), False)
+
+    def get_status(right: Right, day: date) -> object:
+        parts = _list_territorial_parts(right, day, question.at_office)
         return [(part.state, part.expires_on, right.classes_in(part)) for part in parts]
 
-    said = _by_office(run, words, "at-what", is_named=bool(question.at_office) or len(words) == 1)
-    return Reply(asked, value, said, _present(because), _changed_by(run, name, facet))
+    is_single_office = bool(question.at_office) or len(answers) == 1
+    answer = _join_by_office(run, answers, "at-what", omit_offices=is_single_office)
+    grounds = _drop_empty(_explain_status(run, question, chain(*parts_by_office.values())))
+    return Reply(question_text, value, answer, grounds, _find_steps_that_changed(run, right_id, get_status))
 
 
-def _standings(run: RunFacts, pairs: Sequence[tuple[Right, RegisterPart]]) -> tuple[dict[str, Any], Sentence]:
-    """The right and its divisions at one office. They are told apart only if they differ."""
-    found = [(right, *_standing(run, right, part)) for right, part in pairs]
-    (_, value, said), *others = found
-    if any(one != said for *_, one in others):
-        said = join_clauses(
-            question_clause("for-classes", classes=it.scope, count=len(it.scope), what=one) for it, _, one in found
+def _explain_status(
+    run: RunFacts, question: Question, parts: Iterable[tuple[Right, RegisterPart]]
+) -> Iterator[Sentence | None]:
+    """Yield the grounds for a right's status, with None for each that does not apply."""
+    right_id = question.right
+    steps = [
+        step for step in run.steps_on(right_id) if question.at_office in {"", step.office} or step.verb == "extend"
+    ]
+    for step in steps:
+        yield rights.of_late_refusals(run, step)
+    for step in steps:
+        if step.verb in _VERBS_AFFECTING_STATUS:
+            yield from _explain_refusal(run, step, question.at_office)
+
+    yield from duties.describe_defaults(run, right_id)
+    yield from items.challenges(run, right_id)
+    yield from items.uses(run, right_id)
+
+    ended_parts_first = sorted(parts, key=lambda right_and_part: right_and_part[1].is_live)
+    for right, part in ended_parts_first:
+        yield _explain_state(run, right, part)
+
+
+def _describe_status_at_office(
+    run: RunFacts, parts: Sequence[tuple[Right, RegisterPart]]
+) -> tuple[dict[str, Any], Sentence]:
+    """Describe the status of a right and its divisions at one office. Name the classes only if their status differs."""
+    statuses = [(right, *_describe_part_status(run, right, part)) for right, part in parts]
+    (_, value, answer), *divisions = statuses
+    if not divisions:
+        return value, answer
+
+    if any(clause != answer for _, _, clause in divisions):
+        answer = join_clauses(
+            question_clause("for-classes", classes=right.scope, count=len(right.scope), what=clause)
+            for right, _, clause in statuses
         )
-    return value | ({"divisions": {right.id: one for right, one, _ in others}} if others else {}), said
+    division_values = {division.id: division_value for division, division_value, _ in divisions}
+    return value | {"divisions": division_values}, answer
 
 
-def _standing(run: RunFacts, right: Right, part: RegisterPart) -> tuple[dict[str, Any], Sentence]:
-    classes, on = right.classes_in(part) if part.is_live else (), None
-    if not part.is_live:
-        word, on, is_known = "no", right.for_part(part).ended_on(part), right.end(part).day is not None
-        said = states.at_the_latest(
-            question_clause("ended", state=part.state.value, day=format_date(on)), is_known=is_known
-        )
-    elif not run.files[part.office].legal.is_known:
-        word, said = "unknown", question_clause("unknown")
-    elif part.phase is Phase.PENDING:
-        word, said = "not-yet", question_clause("not-yet", state=part.state.value)
-    elif part.state is State.IN_GRACE and part.grace_until and part.expires_on:
-        word, on = "if-renewed", day_before(part.grace_until)
-        said = question_clause("if-renewed", day=format_date(on), ended=format_date(day_before(part.expires_on)))
-    elif (on := right.last_day(part)) and on < run.day:
-        # A register does not end a right while it is challenged.
-        word, said = "unknown", question_clause("term-over-challenged", day=format_date(on))
-    else:
-        word = "yes"
-        said = question_clause("in-force", day=format_date(on)) if on else question_clause("in-force-open")
-        said = (
-            question_clause("if-duties-done", what=said) if part.lapse and part.lapse.day <= (on or date.max) else said
-        )
+def _describe_part_status(run: RunFacts, right: Right, part: RegisterPart) -> tuple[dict[str, Any], Sentence]:
+    """Describe the status of one register part, as data and as text."""
+    in_force, day, answer = _decide_in_force(run, right, part)
+
+    classes = right.classes_in(part) if part.is_live else ()
     if classes and classes != right.scope:
-        said = question_clause("only-classes", what=said, classes=classes, count=len(classes))
-    return {"is": word, "day": on and on.isoformat(), "classes": list(classes)}, said
+        answer = question_clause("only-classes", what=answer, classes=classes, count=len(classes))
+    return {"is": in_force, "day": day.isoformat() if day else None, "classes": list(classes)}, answer
 
 
-def _ground_of_state(run: RunFacts, right: Right, part: RegisterPart) -> Sentence | None:
-    rules = office_law(run.files[part.office].legal)
-    if right.kind not in rules.kinds or not run.files[part.office].legal.is_known:
-        return None
+def _decide_in_force(run: RunFacts, right: Right, part: RegisterPart) -> tuple[str, date | None, Sentence]:
+    """Decide whether the part is in force. Return the verdict, the day that goes with it, and both as text."""
     if not part.is_live:
-        return ground_of(run, periods.of_end(right, part, rules), is_of_act=False)
-    is_pending, is_in_grace = part.phase is Phase.PENDING, part.state is State.IN_GRACE
-    period = periods.to_oppose if is_pending else periods.to_renew if is_in_grace else periods.of_term
-    return ground_of(run, period(right.kind, part, rules), is_of_act=is_pending or is_in_grace)
+        ended_on = right.for_part(part).ended_on(part)
+        answer = question_clause("ended", state=part.state.value, day=format_date(ended_on))
+        return "no", ended_on, states.at_the_latest(answer, is_known=right.end(part).day is not None)
+    if not run.files[part.office].legal.is_known:
+        return "unknown", None, question_clause("unknown")
+    if part.phase is Phase.PENDING:
+        return "not-yet", None, question_clause("not-yet", state=part.state.value)
+    if part.state is State.IN_GRACE and part.grace_until and part.expires_on:
+        renew_by = day_before(part.grace_until)
+        term_end = day_before(part.expires_on)
+        answer = question_clause("if-renewed", day=format_date(renew_by), ended=format_date(term_end))
+        return "if-renewed", renew_by, answer
+
+    last_day = right.last_day(part)
+    if last_day and last_day < run.day:
+        # A register does not end a right while it is challenged.
+        return "unknown", last_day, question_clause("term-over-challenged", day=format_date(last_day))
+
+    answer = question_clause("in-force", day=format_date(last_day)) if last_day else question_clause("in-force-open")
+    if part.lapse and part.lapse.day <= (last_day or date.max):
+        answer = question_clause("if-duties-done", what=answer)
+    return "yes", last_day, answer
 
 
-def _refused(run: RunFacts, step: Step, at_office: str = "") -> Iterator[Sentence]:
-    """Who refused a step, and by which rule; nothing if this office did not."""
+def _explain_state(run: RunFacts, right: Right, part: RegisterPart) -> Sentence | None:
+    """Cite the rule behind the part's current state. Return None if the office has no known law for such rights."""
+    legal_profile = run.files[part.office].legal
+    law = office_law(legal_profile)
+    if right.kind not in law.kinds or not legal_profile.is_known:
+        return None
+
+    if not part.is_live:
+        return ground_of(run, periods.of_end(right, part, law), is_of_act=False)
+    if part.phase is Phase.PENDING:
+        return ground_of(run, periods.to_oppose(right.kind, part, law), is_of_act=True)
+    if part.state is State.IN_GRACE:
+        return ground_of(run, periods.to_renew(right.kind, part, law), is_of_act=True)
+    return ground_of(run, periods.of_term(right.kind, part, law), is_of_act=False)
+
+
+# ---- from when the right ranks ---------------------------------------------------------------------
+
+
+def ranks_from(run: RunFacts, question: Question) -> Reply:
+    """Answer from which day the right ranks at one office.
+
+    The value has that `day`, the fate of a priority `claim` (counts, lost, or empty without one), and whether the
+    right ranks before, behind or level with each of its `rivals`.
+    """
+    office = _choose_ranking_office(run, question)
+    question_text = _format_question(run, question, office)
+    if question.right not in run.law.rights:
+        return _reply_without_right(run, question, question_text)
+
+    parts_by_office = _group_parts_by_office(run, question.right, office)
+    if not parts_by_office:
+        return Reply(question_text, None, question_clause("no-rank"))
+    right, part = parts_by_office[office][0]
+    if not run.files[office].legal.is_known:
+        ground = question_clause("law-unknown", office=run.names.office(office))
+        return Reply(question_text, "unknown", question_clause("unknown"), (ground,))
+
+    # A filing's claim counts at its own office. A designation has priority if it ranks before its own filing date.
+    rank_day = right.ranks_from(part)
+    basis = right.basis if office == right.origin else None
+    if basis and basis.lost:
+        claim = "lost"
+    elif basis or rank_day < part.filed_on:
+        claim = "counts"
+    else:
+        claim = ""
+
+    if not claim:
+        key = "from-day"
+    elif basis is None or basis.route == "priority" or basis.lost:
+        key = f"from-day-{claim}"
+    else:
+        key = "from-day-earlier"
+
+    rivals = {rival_id: _compare_rank(rank_day, rival_day) for rival_id, rival_day in _rivals(run, right, office)}
+    clauses = [question_clause(key, day=format_date(rank_day))]
+    for rival_id, position in rivals.items():
+        rival_owners = run.law.rights[rival_id].title.owners()
+        clauses.append(question_clause(f"rank-{position}", owners=owners_of(run, rival_owners)))
+    if not part.is_live:
+        clauses.append(question_clause("has-ended"))
+
+    def get_rank_day(version: Right, day: date) -> date | None:
+        part_on_day = version.part(office, day)
+        return version.ranks_from(part_on_day) if part_on_day else None
+
+    value = {"day": rank_day.isoformat(), "claim": claim, "rivals": rivals}
+    grounds = _drop_empty(_explain_rank(run, right, claim, has_basis=basis is not None))
+    step_ids = _find_steps_that_changed(run, right.id, get_rank_day)
+    return Reply(question_text, value, join_clauses(clauses), grounds, step_ids)
+
+
+def _choose_ranking_office(run: RunFacts, question: Question) -> OfficeId:
+    """Choose the office that the question names, or else the office of filing. Empty if neither is known."""
+    if question.at_office:
+        return OfficeId(question.at_office)
+    if filing := run.names.filings.get(question.right):
+        return OfficeId(filing.at_office)
+    if right := run.law.rights.get(question.right):
+        return right.origin
+    return OfficeId("")
+
+
+def _compare_rank(rank_day: date, rival_day: date) -> str:
+    if rank_day < rival_day:
+        return "before"
+    if rank_day > rival_day:
+        return "behind"
+    return "level"
+
+
+def _explain_rank(run: RunFacts, right: Right, claim: str, *, has_basis: bool) -> Iterator[Sentence | None]:
+    """Yield the grounds for a right's rank. `has_basis` means that its filing here names an earlier right."""
+    if has_basis:
+        for priority_claim in run.claims:
+            if priority_claim.right == right.id:
+                yield rights.days_of_claim(run, priority_claim)
+    yield from deadlines.earlier_receipts(run, right.id)
+
+    if has_basis:
+        yield rights.why_lost(run, right)
+        for step in run.steps_on(right.id):
+            if step.verb in {"register", "restore"}:
+                yield from (ground_of(run, grounds) for grounds in grounds_of(run, step).values())
+
+    if claim != "counts":
+        yield question_clause("ranks-by-filing")
+    elif not has_basis:
+        yield question_clause("ranks-by-origin")
+
+
+def _rivals(run: RunFacts, right: Right, office: OfficeId) -> Iterator[tuple[str, date]]:
+    """Yield the id and rank date of each live mark of other owners with the same words and a class in common."""
+    if not right.words:
+        return
+    for candidate in run.namesakes[normalise_mark(right.words)]:
+        if candidate.kind != right.kind or set(candidate.scope).isdisjoint(right.scope):
+            continue
+        if set(candidate.title.owners()) == set(right.title.owners()):
+            continue
+        part = candidate.part(office, run.day)
+        if part is not None and part.is_live:
+            yield candidate.id, candidate.ranks_from(part)
+
+
+# ---- when the right is safe from opposition --------------------------------------------------------
+
+
+def settles(run: RunFacts, question: Question) -> Reply:
+    """Answer when the right became safe from opposition.
+
+    The value maps each office to the day since which nobody can oppose, or to open, ended or unknown.
+    """
+    question_text = _format_question(run, question)
+    right = run.law.rights.get(question.right)
+    if right is None:
+        return _reply_without_right(run, question, question_text)
+
+    first_parts = {office: parts[0] for office, parts in _group_parts_by_office(run, right.id).items()}
+    lives: list[LifeShown] = []
+    offices_of_unknown_law = []
+    for office, (right_at_office, _) in first_parts.items():
+        if run.files[office].legal.is_known:
+            lives += [life for life in run.law.lives(right_at_office.id) if life.office == office]
+        else:
+            offices_of_unknown_law.append(office)
+    lives.sort(key=lambda life: (life.settled_on or "9999", life.office))  # those still open come last
+
+    value: dict[OfficeId, str] = {}
+    answers: dict[OfficeId, _OfficeAnswer] = {}
+    grounds = [rights.when_opposed(run, right.id)] if lives else []
+    for life in lives:
+        value[life.office], clause = _describe_opposition_period(life)
+        answers[life.office] = (clause, life.confidence == "unverified")
+        law = office_law(run.files[life.office].legal)
+        if right.kind in law.kinds and life.mode != "none":
+            _, part = first_parts[life.office]
+            grounds.append(ground_of(run, periods.to_oppose(right.kind, part, law)))
+
+    for office in sorted(offices_of_unknown_law):
+        value[office] = "unknown"
+        answers[office] = (question_clause("unknown"), False)
+        grounds.append(question_clause("law-unknown", office=run.names.office(office)))
+
+    answer = _join_by_office(run, answers, "at-what")
+    return Reply(question_text, value, answer, tuple(grounds), _find_steps_that_changed(run, right.id, _list_states))
+
+
+def _describe_opposition_period(life: LifeShown) -> tuple[str, Sentence]:
+    """Describe, as data and as text, when the right became safe from opposition in one register."""
+    last_state, last_state_since = life.stays[-1]
+    if not life.settled_on:
+        return "open", question_clause("still-open")
+    if rights.has_ended(last_state) and last_state_since <= life.settled_on:
+        days = max(0, _count_days(life.filed_on, last_state_since))
+        return "ended", question_clause("never-safe", state=last_state, days=days)
+
+    days = _count_days(life.filed_on, life.settled_on)
+    return life.settled_on, question_clause("safe-after" if days else "safe-at-once", days=days)
+
+
+def _count_days(first_day: str, last_day: str) -> int:
+    return (date.fromisoformat(last_day) - date.fromisoformat(first_day)).days
+
+
+def _list_states(right: Right, day: date) -> object:
+    return [(part.office, part.state) for part in right.parts_on(day)]
+
+
+# ---- where an act has legal effect -----------------------------------------------------------------
+
+
+def legal_effect(run: RunFacts, question: Question) -> Reply:
+    """Answer where an act binds third parties or, for an extension, gives protection.
+
+    The value maps each office to in-effect, no-effect, ended, contested or unknown.
+    """
+    step = run.steps[question.of]
+    at_office = question.at_office
+    question_text = _format_effect_question(run, step, at_office)
+
+    recognitions = [
+        later_step
+        for later_step in run.steps_naming(step.id)
+        if isinstance(later_step.act, Recognise) and later_step.act.entry_of == step.id
+    ]
+    related_steps = (step, *recognitions)
+    effect_by_office = {
+        effect.office: effect for related in related_steps for effect in run.effects.get(related.id, ())
+    }
+    office_effects = _filter_effects(effect_by_office.values(), at_office)
+
+    refusals = [clause for related in related_steps for clause in _explain_refusal(run, related)]
+    if run.parts:
+        unfinished = [recognition for recognition in recognitions if run.outcome(recognition.id) != "final"]
+        refusals += [moves.of_crossing(run, recognition).first for recognition in unfinished]
+
+    is_pledge_at_wipo = step.verb == "pledge" and step.office == INTERNATIONAL_BUREAU
+    if not office_effects and is_pledge_at_wipo and run.ruling(step.id) == "final":
+        ground = question_clause("pledge-at-wipo")
+        return Reply(question_text, "unknown", question_clause("unknown"), (ground,), (step.id,))
+
+    unanswered_offices = [
+        office for office in _list_unanswered_designations(run, step, at_office) if office not in effect_by_office
+    ]
+    unknown_effects = dict.fromkeys(unanswered_offices, "unknown")
+    caveats = []
+    if unknown_effects:
+        caveats.append(question_clause("sold-unanswered", offices=run.names.offices(unknown_effects)))
+    if unknown_effects and not office_effects:
+        return Reply(question_text, unknown_effects, question_clause("unknown"), tuple(caveats), (step.id,))
+
+    if not office_effects:
+        answer = _describe_absent_effect(run, step, at_office)
+        if not run.law.is_known:
+            return Reply(question_text, "unknown", answer, (answer_clause("law-not-known"),))
+        return Reply(question_text, None, answer, tuple(refusals))
+
+    value = {effect.office: effects.standing(effect) for effect in office_effects} | unknown_effects
+    if at_office:
+        (office_effect,) = office_effects
+        answer = _describe_effect_at_office(run, office_effect, value[office_effect.office])
+    else:
+        answer = _describe_effects_by_office(run, office_effects, value, unknown_effects)
+
+    effect_grounds = (*effects.grounds_of_effect(run, office_effects), *_describe_conflicts(office_effects), *caveats)
+    refusal_decides = run.outcome(step.id) == "refused" and "in-effect" not in value.values()
+    grounds = (*refusals, *effect_grounds) if refusal_decides else (*effect_grounds, *refusals)
+
+    recordals = _list_recordals(run, step, office_effects)
+    step_ids = tuple(related.id for related in (*related_steps, *recordals) if run.ruling(related.id))
+    return Reply(question_text, value, answer, grounds, step_ids)
+
+
+def _format_effect_question(run: RunFacts, step: Step, at_office: str) -> Sentence:
+    facts = {"act": run.names.act(step), "day": format_date(run.day)}
+    key = "protects" if step.verb == "extend" else "binds"
+    if at_office:
+        return question_clause(f"{key}-at", office=run.names.office(at_office), **facts)
+    return question_clause(f"{key}-where", **facts)
+
+
+def _list_unanswered_designations(run: RunFacts, step: Step, at_office: str) -> list[OfficeId]:
+    """List the offices that were designated before an assignment of the whole right, and accepted on a later day."""
+    right = run.law.rights.get(step.right)
+    assigned_on = run.results[step.id].decided_on
+    if right is None or assigned_on is None:
+        return []
+    if not isinstance(step.act, Assign) or step.act.territory or run.outcome(step.id) != "final":
+        return []
+
+    parts = (part for part in _list_territorial_parts(right, run.day, at_office) if part.office != INTERNATIONAL_BUREAU)
+    return [part.office for part in parts if part.is_live and part.filed_on <= assigned_on < part.stays[0].since]
+
+
+def _describe_absent_effect(run: RunFacts, step: Step, at_office: str) -> Sentence:
+    """Word the answer for an act of which no office in question reports an effect."""
+    if run.results[step.id].due_us is None:
+        return question_clause("no-such-act")
+    is_known = run.law.is_known and run.ruling(step.id) and step.right in run.law.rights
+    if not is_known:
+        return question_clause("unknown")
+    return question_clause("not-concerned" if at_office else "nowhere")
+
+
+def _describe_effect_at_office(run: RunFacts, effect: EffectShown, standing: str) -> Sentence:
+    since = effect.since or dict(effect.facts).get("on", "")
+    day = date.fromisoformat(since) if since else run.day
+    answer = question_clause(f"effect-{standing}", day=format_date(day))
+    return answer_clause("unverified", what=answer) if effect_is_unverified(effect) else answer
+
+
+def _describe_effects_by_office(
+    run: RunFacts,
+    office_effects: Sequence[EffectShown],
+    standing_by_office: Mapping[OfficeId, str],
+    unanswered_offices: Iterable[OfficeId],
+) -> Sentence:
+    """List the offices, grouped by whether the act has effect there."""
+    names_by_standing: dict[str, list[Sentence]] = {
+        standing: [] for standing in ("in-effect", "no-effect", "ended", "contested", "unknown")
+    }
+    for effect in office_effects:
+        office_name = run.names.marked(effect.office, unverified=effect_is_unverified(effect))
+        names_by_standing[standing_by_office[effect.office]].append(office_name)
+    names_by_standing["unknown"] += map(run.names.office, unanswered_offices)
+
+    answer = join_clauses(
+        question_clause(f"where-{standing}", offices=join_with_and(office_names))
+        for standing, office_names in names_by_standing.items()
+        if office_names
+    )
+    has_effect_nowhere = set(standing_by_office.values()) <= {"no-effect", "ended"}
+    return question_clause("nowhere-for", what=answer) if has_effect_nowhere else answer
+
+
+def _describe_conflicts(office_effects: Sequence[EffectShown]) -> Iterator[Sentence]:
+    """Yield one clause naming the earlier licences of record with which a licence conflicts, if there are any."""
+    licences = dict.fromkeys(make_literal_clause(step_id) for effect in office_effects for step_id in effect.conflicts)
+    if licences:
+        yield question_clause("conflicting", steps=join_with_and(licences))
+
+
+def _list_recordals(run: RunFacts, step: Step, office_effects: Sequence[EffectShown]) -> list[Step]:
+    """List the `record` steps on an assigned right at the offices that have recorded the assignment themselves."""
+    if step.verb != "assign":
+        return []
+    recording_offices = {effect.office for effect in office_effects if effect.office == effect.recorded_at}
+    recordals = (candidate for candidate in run.steps_on(step.right) if candidate.verb == "record")
+    return [recordal for recordal in recordals if recordal.office in recording_offices]
+
+
+# ---- what a party owes -----------------------------------------------------------------------------
+
+
+def owed(run: RunFacts, question: Question) -> Reply:
+    """Answer which fees and royalties a party owes, on one right or on all.
+
+    In the value, `owes` lists creditor, amount (null if unknown) and currency; `overpaid` lists amount and currency.
+    """
+    question_text = question_clause(
+        "owed" if question.right else "owed-all",
+        party=run.names.party(question.by),
+        right=run.names.right(question.right),
+        day=format_date(run.day),
+    )
+    requested_ids = [question.right] if question.right else list(run.law.rights)
+    if not run.law.is_known or any(right_id not in run.law.rights for right_id in requested_ids):
+        return _reply_without_right(run, question, question_text)
+
+    right_ids = dict.fromkeys(right.id for right_id in requested_ids for right in _family(run, right_id))
+    accounts = [
+        account for right_id in right_ids for account in run.law.accounts(right_id) if question.by in account.debtors
+    ]
+    debts = [
+        (creditor, amount, account.currency) for account in accounts for creditor, amount in account.owed if amount != 0
+    ]
+    overpayments = [(account.overpaid, account.currency) for account in accounts if account.overpaid]
+    value = {"owes": list(map(list, debts)), "overpaid": list(map(list, overpayments))}
+
+    if debts:
+        clauses = [join_with_and(_describe_debt(run, *debt) for debt in debts)]
+    else:
+        clauses = [question_clause("nothing" if accounts else "nothing-played")]
+    clauses += [question_clause("overpaid", amount=in_currency(amount, currency)) for amount, currency in overpayments]
+
+    step_ids = [account.reference for account in accounts if account.reference in run.steps]
+    for right_id in right_ids:
+        changing_ids = _find_steps_that_changed(run, right_id, _get_payments_and_royalty_ends)
+        step_ids += [step_id for step_id in changing_ids if run.steps[step_id].verb != "register"]
+
+    grounds = tuple(duties.explain_debt(run, accounts))
+    return Reply(question_text, value, join_clauses(clauses), grounds, tuple(dict.fromkeys(step_ids)))
+
+
+def _describe_debt(run: RunFacts, creditor: str, amount: int | None, currency: str) -> Sentence:
+    creditor_name = run.names.office(creditor) if creditor in run.files else run.names.party(creditor)
+    key = "debt" if amount else "debt-unknown"
+    return question_clause(key, amount=in_currency(amount or 0, currency), to=creditor_name)
+
+
+def _get_payments_and_royalty_ends(right: Right, _day: date) -> object:
+    royalty_licences = {duty.royalty.licence for duty in right.items.duties if duty.royalty}
+    royalty_ends = [licence.until for licence in with_ends(right.licences) if licence.entry in royalty_licences]
+    return right.items.payments, royalty_ends
+
+
+# ---- shared helpers --------------------------------------------------------------------------------
+
+
+def _format_question(run: RunFacts, question: Question, office: str = "") -> Sentence:
+    """Word the question. `office` overrides the office that it names."""
+    office = office or question.at_office
+    if office:
+        right_name = run.names.right(question.right)
+        where: str = question_clause("at", office=run.names.office(office))
+    else:
+        right_name = run.names.right_alone(question.right)
+        where = ""
+    return question_clause(question.kind, right=right_name, where=where, day=format_date(run.day))
+
+
+def _reply_without_right(run: RunFacts, question: Question, question_text: Sentence) -> Reply:
+    """Reply that the right does not exist, citing any refused filing, or that the run cannot tell."""
+    if not run.law.is_known:
+        return Reply(question_text, "unknown", question_clause("unknown"), (answer_clause("law-not-known"),))
+
+    filings = [step for step in run.steps_on(question.right) if step.verb == "register"]
+    grounds = tuple(clause for step in filings for clause in _explain_refusal(run, step))
+    return Reply(question_text, None, question_clause("no-such-right"), grounds, tuple(step.id for step in filings))
+
+
+def _explain_refusal(run: RunFacts, step: Step, at_office: str = "") -> Iterator[Sentence]:
+    """Yield who refused a step, and under which rule. Yield nothing if `at_office` is given and did not refuse it."""
     if run.outcome(step.id) in {"refused", "partly"} and at_office in {"", *rights.refusers(run, step)}:
         yield rights.refusal(run, step)
         yield from rights.grounds_of_refusal(run, step)
 
 
-# ---- from when it ranks, and when it is safe -------------------------------------------------------
+def _family(run: RunFacts, right_id: str) -> list[Right]:
+    """List the right and the divisions that were split off it."""
+    parent_id = right_id.partition("/")[0]
+    relatives = run.families.get(parent_id, ())
+    return [right for right in relatives if right.id == right_id or right.id.startswith(f"{right_id}/")]
 
 
-def ranks_from(run: RunFacts, question: Question) -> Reply:
-    """The value has the `day`, what became of a `claim`, and its place among the `rivals` with the same words."""
-    right, filing = run.law.rights.get(question.right), run.names.filings.get(question.right)
-    office = OfficeId(question.at_office or (filing.at_office if filing else right.origin if right else ""))
-    asked = _asked(run, question, office)
-    if right is None:
-        return _without_right(run, question, asked)
-    if not (held := _held(run, right.id, office)):
-        return Reply(asked, None, question_clause("no-rank"))
-    right, part = held[office][0]
-    if not run.files[office].legal.is_known:
-        return Reply(
-            asked,
-            "unknown",
-            question_clause("unknown"),
-            (question_clause("law-unknown", office=run.names.office(office)),),
-        )
-    # The claim of a filing counts at its own office. A designation has a priority if it ranks before its own day.
-    since, basis = right.ranks_from(part), right.basis if office == right.origin else None
-    claim = "lost" if basis and basis.lost else "counts" if basis or since < part.filed_on else ""
-    rivals = {
-        other: "before" if since < on else "behind" if since > on else "level"
-        for other, on in _rivals(run, right, office)
-    }
-    places = (
-        question_clause(f"rank-{place}", owners=owners_of(run, run.law.rights[other].title.owners()))
-        for other, place in rivals.items()
-    )
-    is_priority = basis is None or basis.route == "priority" or basis.lost
-    key = "from-day" if not claim else f"from-day-{claim}" if is_priority else "from-day-earlier"
-    filings = [step for step in run.steps_on(right.id) if step.verb in {"register", "restore"}]
-    because = (
-        *(rights.days_of_claim(run, one) for one in run.claims if basis and one.right == right.id),
-        *deadlines.earlier_receipts(run, right.id),
-        rights.why_lost(run, right) if basis else None,
-        *(ground_of(run, one) for step in filings if basis for one in grounds_of(run, step).values()),
-        question_clause("ranks-by-filing")
-        if claim != "counts"
-        else None
-        if basis
-        else question_clause("ranks-by-origin"),
-    )
-    steps = _changed_by(run, right.id, lambda one, on: (there := one.part(office, on)) and one.ranks_from(there))
-    value = {"day": since.isoformat(), "claim": claim, "rivals": rivals}
-    said = join_clauses(
-        (question_clause(key, day=format_date(since)), *places, None if part.is_live else question_clause("has-ended"))
-    )
-    return Reply(asked, value, said, _present(because), steps)
+def _group_parts_by_office(
+    run: RunFacts, right_id: str, at_office: str = ""
+) -> dict[OfficeId, list[tuple[Right, RegisterPart]]]:
+    """Group the parts of a right and its divisions by office. Keep the International Bureau only if it is alone."""
+    parts_by_office: dict[OfficeId, list[tuple[Right, RegisterPart]]] = {}
+    for right in _family(run, right_id):
+        for part in _list_territorial_parts(right, run.day, at_office):
+            parts_by_office.setdefault(part.office, []).append((right, part))
+
+    territorial_parts = {office: parts for office, parts in parts_by_office.items() if office != INTERNATIONAL_BUREAU}
+    return territorial_parts or parts_by_office
 
 
-def _rivals(run: RunFacts, right: Right, office: OfficeId) -> Iterator[tuple[str, date]]:
-    """The living marks of other owners with the same words and a common class, each with the day of its rank."""
-    for other in run.namesakes[normalise_mark(right.words)] if right.words else ():
-        is_alike = other.kind == right.kind and set(other.scope) & set(right.scope)
-        is_rival = is_alike and set(other.title.owners()) != set(right.title.owners())
-        if is_rival and (part := other.part(office, run.day)) and part.is_live:
-            yield other.id, other.ranks_from(part)
+def _list_territorial_parts(right: Right, day: date, at_office: str = "") -> list[RegisterPart]:
+    """List the right's part at `at_office`, or without an office all parts that cover a territory.
 
-
-def settles(run: RunFacts, question: Question) -> Reply:
-    """The value has, by office, the day since which nobody can oppose; or open, ended, unknown."""
-    asked, right = _asked(run, question), run.law.rights.get(question.right)
-    if right is None:
-        return _without_right(run, question, asked)
-    value, words, because = {}, {}, []
-    held = {office: pairs[0] for office, pairs in _held(run, right.id).items()}
-    known = {office: one for office, (one, _) in held.items() if run.files[office].legal.is_known}
-    lives = [life for office, one in known.items() for life in run.law.lives(one.id) if life.office == office]
-    for life in sorted(lives, key=lambda life: (life.settled_on or "9999", life.office)):
-        office, (state, since) = life.office, life.stays[-1]
-        if not life.settled_on:
-            value[office], said = "open", question_clause("still-open")
-        elif rights.has_ended(state) and since <= life.settled_on:
-            value[office], said = (
-                "ended",
-                question_clause("never-safe", state=state, days=max(0, _days(life.filed_on, since))),
-            )
-        else:
-            days = _days(life.filed_on, life.settled_on)
-            value[office], said = life.settled_on, question_clause("safe-after" if days else "safe-at-once", days=days)
-        words[office] = (said, life.confidence == "unverified")
-        rules, part = office_law(run.files[office].legal), held[office][1]
-        if right.kind in rules.kinds and life.mode != "none":
-            because.append(ground_of(run, periods.to_oppose(right.kind, part, rules)))
-    for office in sorted(held.keys() - known.keys()):
-        value[office], words[office] = "unknown", (question_clause("unknown"), False)
-        because.append(question_clause("law-unknown", office=run.names.office(office)))
-    order = (rights.when_opposed(run, right.id),) if lives else ()
-    said = _by_office(run, words, "at-what")
-    return Reply(asked, value, said, (*order, *because), _changed_by(run, right.id, _states))
-
-
-def _days(first: str, last: str) -> int:
-    return (date.fromisoformat(last) - date.fromisoformat(first)).days
-
-
-def _states(right: Right, on: date) -> object:
-    return [(part.office, part.state) for part in right.parts_on(on)]
-
-
-# ---- where an act binds, and what is owed ----------------------------------------------------------
-
-
-def legal_effect(run: RunFacts, question: Question) -> Reply:
-    """The value has, by office: in-effect, no-effect, ended, contested or unknown."""
-    step, office = run.steps[question.of], question.at_office
-    facts = {"act": run.names.act(step), "day": format_date(run.day)}
-    key = "protects" if step.verb == "extend" else "binds"
-    asked = (
-        question_clause(f"{key}-at", office=run.names.office(office), **facts)
-        if office
-        else question_clause(f"{key}-where", **facts)
-    )
-    heirs = [one for one in run.steps_naming(step.id) if isinstance(one.act, Recognise) and one.act.entry_of == step.id]
-    shown = {row.office: row for one in (step, *heirs) for row in run.effects.get(one.id, ())}
-    rows = _at(shown.values(), office)
-    refusals = [clause for one in (step, *heirs) for clause in _refused(run, one)]
-    refusals += [moves.of_crossing(run, one).first for one in heirs if run.parts and run.outcome(one.id) != "final"]
-    if not rows and (step.verb, step.office, run.ruling(step.id)) == ("pledge", INTERNATIONAL_BUREAU, "final"):
-        return Reply(asked, "unknown", question_clause("unknown"), (question_clause("pledge-at-wipo"),), (step.id,))
-    silent = dict.fromkeys((one for one in _unanswered_at_sale(run, step, office) if one not in shown), "unknown")
-    doubts = [question_clause("sold-unanswered", offices=run.names.offices(silent))] if silent else []
-    if silent and not rows:
-        return Reply(asked, silent, question_clause("unknown"), tuple(doubts), (step.id,))
-    if not rows:
-        is_known = run.law.is_known and run.ruling(step.id) and step.right in run.law.rights
-        said = question_clause(("not-concerned" if office else "nowhere") if is_known else "unknown")
-        said = question_clause("no-such-act") if run.results[step.id].due_us is None else said
-        because = tuple(refusals) if run.law.is_known else (answer_clause("law-not-known"),)
-        return Reply(asked, None if run.law.is_known else "unknown", said, because)
-    value = {row.office: effects.standing(row) for row in rows} | silent
-    if office:
-        (row,) = rows
-        since = row.since or dict(row.facts).get("on", "")
-        said = question_clause(
-            f"effect-{value[row.office]}", day=format_date(date.fromisoformat(since) if since else run.day)
-        )
-        said = answer_clause("unverified", what=said) if effect_is_unverified(row) else said
-    else:
-        groups: dict[str, list[Sentence]] = {
-            word: [] for word in ("in-effect", "no-effect", "ended", "contested", "unknown")
-        }
-        for row in rows:
-            groups[value[row.office]].append(run.names.marked(row.office, unverified=effect_is_unverified(row)))
-        groups["unknown"] += map(run.names.office, silent)
-        is_nowhere = set(value.values()) <= {"no-effect", "ended"}
-        told = join_clauses(
-            question_clause(f"where-{word}", offices=join_with_and(some)) for word, some in groups.items() if some
-        )
-        said = question_clause("nowhere-for", what=told) if is_nowhere else told
-    records = (one for one in run.steps_on(step.right) if step.verb == "assign" and one.verb == "record")
-    entered = (one for one in records if any(row.office == row.recorded_at == one.office for row in rows))
-    steps = tuple(one.id for one in (step, *heirs, *entered) if run.ruling(one.id))
-    rivals = tuple(dict.fromkeys(make_literal_clause(other) for row in rows for other in row.conflicts))
-    conflict = [question_clause("conflicting", steps=join_with_and(rivals))] if rivals else []
-    grounds = (*effects.grounds_of_effect(run, rows), *conflict, *doubts)
-    refusal_decides = run.outcome(step.id) == "refused" and "in-effect" not in value.values()
-    because = (*refusals, *grounds) if refusal_decides else (*grounds, *refusals)
-    return Reply(asked, value, said, because, steps)
-
-
-def _unanswered_at_sale(run: RunFacts, step: Step, at_office: str) -> list[OfficeId]:
-    """The offices that were designated before a sale of the whole right, and took it only on a later day."""
-    right, sold_on = run.law.rights.get(step.right), run.results[step.id].decided_on
-    if (
-        not (right and sold_on and isinstance(step.act, Assign))
-        or step.act.territory
-        or run.outcome(step.id) != "final"
-    ):
-        return []
-    parts = (part for part in _territorial(right, run.day, at_office) if part.office != INTERNATIONAL_BUREAU)
-    return [part.office for part in parts if part.is_live and part.filed_on <= sold_on < part.stays[0].since]
-
-
-def owed(run: RunFacts, question: Question) -> Reply:
-    """The value lists what the party `owes`, as creditor, amount (null: unknown) and currency, and has `overpaid`."""
-    party, names = run.names.party(question.by), [question.right] if question.right else list(run.law.rights)
-    asked = question_clause(
-        "owed" if question.right else "owed-all",
-        party=party,
-        right=run.names.right(question.right),
-        day=format_date(run.day),
-    )
-    if not run.law.is_known or any(name not in run.law.rights for name in names):
-        return _without_right(run, question, asked)
-    names = list(dict.fromkeys(one.id for name in names for one in _family(run, name)))
-    accounts = [one for name in names for one in run.law.accounts(name) if question.by in one.debtors]
-    owes = [(to, amount, one.currency) for one in accounts for to, amount in one.owed if amount != 0]
-    overpaid = [(one.overpaid, one.currency) for one in accounts if one.overpaid]
-    debts = [
-        question_clause(
-            "debt" if amount else "debt-unknown", amount=in_currency(amount or 0, currency), to=_creditor(run, to)
-        )
-        for to, amount, currency in owes
-    ]
-    too_much = [question_clause("overpaid", amount=in_currency(*one)) for one in overpaid]
-    said = join_clauses(
-        (join_with_and(debts) if debts else question_clause("nothing" if accounts else "nothing-played"), *too_much)
-    )
-    value = {"owes": list(map(list, owes)), "overpaid": list(map(list, overpaid))}
-    steps = [step for name in names for step in _changed_by(run, name, _debts) if run.steps[step].verb != "register"]
-    steps = [one.reference for one in accounts if one.reference in run.steps] + steps
-    return Reply(asked, value, said, tuple(duties.explain_debt(run, accounts)), tuple(dict.fromkeys(steps)))
-
-
-def _debts(right: Right, _: date) -> object:
-    royalties = {one.royalty.licence for one in right.items.duties if one.royalty}
-    return right.items.payments, [one.until for one in with_ends(right.licences) if one.entry in royalties]
-
-
-def _creditor(run: RunFacts, name: str) -> Sentence:
-    return run.names.office(name) if name in run.files else run.names.party(name)
-
-
-# ---- what they share -------------------------------------------------------------------------------
-
-
-def _asked(run: RunFacts, question: Question, office: str = "") -> Sentence:
-    office = office or question.at_office
-    where = question_clause("at", office=run.names.office(office)) if office else ""
-    name = run.names.right if office else run.names.right_alone
-    return question_clause(question.kind, right=name(question.right), where=where, day=format_date(run.day))
-
-
-def _without_right(run: RunFacts, question: Question, asked: Sentence) -> Reply:
-    if not run.law.is_known:
-        return Reply(asked, "unknown", question_clause("unknown"), (answer_clause("law-not-known"),))
-    filings = [step for step in run.steps_on(question.right) if step.verb == "register"]
-    because = tuple(clause for step in filings for clause in _refused(run, step))
-    return Reply(asked, None, question_clause("no-such-right"), because, tuple(step.id for step in filings))
-
-
-def _family(run: RunFacts, name: str) -> list[Right]:
-    """The right, and what was sold of it as rights of their own."""
-    return [
-        one for one in run.families.get(name.partition("/")[0], ()) if one.id == name or one.id.startswith(f"{name}/")
-    ]
-
-
-def _held(run: RunFacts, name: str, office: str = "") -> dict[OfficeId, list[tuple[Right, RegisterPart]]]:
-    """By office: the parts of a right and of its divisions."""
-    held: dict[OfficeId, list[tuple[Right, RegisterPart]]] = {}
-    for right in _family(run, name):
-        for part in _territorial(right, run.day, office):
-            held.setdefault(part.office, []).append((right, part))
-    return {at: pairs for at, pairs in held.items() if at != INTERNATIONAL_BUREAU} or held
-
-
-def _territorial(right: Right, on: date, office: str = "") -> list[RegisterPart]:
-    """The part at this office. Without one, all that have a territory, or else that at the International Bureau."""
-    parts = list(right.parts_on(on))
-    if office:
-        return [part for part in parts if part.office == office]
+    The International Bureau has no territory, so its part is listed only if there is no other.
+    """
+    parts = list(right.parts_on(day))
+    if at_office:
+        return [part for part in parts if part.office == at_office]
     return [part for part in parts if part.office != INTERNATIONAL_BUREAU] or parts
 
 
-def _at(rows: Iterable[EffectShown], office: str) -> list[EffectShown]:
-    return [row for row in rows if office in {"", row.office}]
+def _filter_effects(office_effects: Iterable[EffectShown], at_office: str) -> list[EffectShown]:
+    """Keep the effects at this office, or all if it is empty."""
+    return [effect for effect in office_effects if at_office in {"", effect.office}]
 
 
-def _by_office(run: RunFacts, words: Mapping[OfficeId, _Said], key: str, *, is_named: bool = False) -> Sentence:
-    """Offices with the same words stand together. One that `is_named` in the question is not named again."""
-    if is_named:
-        said, is_unverified = next(iter(words.values()))
-        return answer_clause("unverified", what=said) if is_unverified else said
-    groups: dict[Sentence, list[Sentence]] = {}
-    for office, (said, is_unverified) in words.items():
-        groups.setdefault(said, []).append(run.names.marked(office, unverified=is_unverified))
-    return question_clause(
-        f"{key}-all",
-        clauses=tuple(question_clause(key, what=said, offices=join_with_and(some)) for said, some in groups.items()),
+def _join_by_office(
+    run: RunFacts, answers: Mapping[OfficeId, _OfficeAnswer], key: str, *, omit_offices: bool = False
+) -> Sentence:
+    """Join the offices' answers, grouping those that are equal. With `omit_offices`, give the first answer alone."""
+    if omit_offices:
+        answer, is_unverified = next(iter(answers.values()))
+        return answer_clause("unverified", what=answer) if is_unverified else answer
+
+    names_by_answer: dict[Sentence, list[Sentence]] = {}
+    for office, (answer, is_unverified) in answers.items():
+        names_by_answer.setdefault(answer, []).append(run.names.marked(office, unverified=is_unverified))
+    clauses = tuple(
+        question_clause(key, what=answer, offices=join_with_and(office_names))
+        for answer, office_names in names_by_answer.items()
     )
+    return question_clause(f"{key}-all", clauses=clauses)
 
 
-def _changed_by(run: RunFacts, name: str, facet: Callable[[Right, date], object]) -> tuple[str, ...]:
-    """The steps whose entries changed this facet of a right."""
-    changes = (one for one in run.law.changes.get(name, ()) if one.entry.reference in run.steps)
-    found = (one for one in changes if one.before is None or facet(one.before, one.day) != facet(one.after, one.day))
-    return tuple(dict.fromkeys(one.entry.reference for one in found))
+def _find_steps_that_changed(
+    run: RunFacts, right_id: str, get_aspect: Callable[[Right, date], object]
+) -> tuple[str, ...]:
+    """Find the ids of the steps whose entries created the right, or changed what `get_aspect` returns for it."""
+    step_ids = []
+    for change in run.law.changes.get(right_id, ()):
+        if change.entry.reference not in run.steps:
+            continue
+        if change.before is None or get_aspect(change.before, change.day) != get_aspect(change.after, change.day):
+            step_ids.append(change.entry.reference)
+    return tuple(dict.fromkeys(step_ids))
 
 
-def _present(clauses: Iterable[Sentence | None]) -> tuple[Sentence, ...]:
+def _drop_empty(clauses: Iterable[Sentence | None]) -> tuple[Sentence, ...]:
     return tuple(filter(None, clauses))

@@ -1,14 +1,14 @@
-"""The lawyer's test of causation: play the story again with one change, and compare the answers.
+"""The but-for test of causation: run the scenario again with one change, and compare the answers to a question.
 
-A different answer is not yet a cause:
+A different answer does not yet prove a cause:
 
-- Without a fault, a jump of the calendar may come sooner and give a later step another day. Such jumps are held at
-  their moment. If a day still moves, the replay shows nothing.
-- Any change shifts all later timings, and so may turn a race. A difference must hold under other seeds.
-- Of two faults that each suffice, neither decides alone. Those that change nothing are left out together.
+- Without a fault, a calendar jump may come sooner and move a later step to another legal day. Such jumps are pinned
+  to their original time. If a day still moves, the replay is inconclusive.
+- Any change shifts all later timings, and so may flip a race. A difference must also hold under other seeds.
+- Of two faults that each suffice, neither is decisive alone. Those that change nothing are also removed together.
 
 A replay writes no file, and runs only the check that its answer needs.
-Not here: which changes are worth a try (`suspects`), and the sentences (`ipchain.answers.causes`).
+`ipchain.answers.suspects` chooses the changes to try, and `ipchain.answers.causes` words the results.
 """
 
 from collections.abc import Callable, Mapping, Sequence
@@ -40,11 +40,12 @@ from ipchain.trace import CalendarJumped, Requested
 
 SEEDS: Final = 3
 SEEDS_OF_A_RACE: Final = 10
-"""Where two steps on the right overlap, three seeds agree too often by luck."""
+"""Where two steps on the right overlap in time, three seeds agree too often by luck."""
 
-_APART: Final = 0.9
-"""Two ranges of a figure differ if one ends below this share of where the other begins."""
-_CALM_US: Final[Micros] = 3 * SECOND
+_DIFFERENCE_RATIO: Final = 0.9
+"""Two ranges of a metric differ if the maximum of one is below this fraction of the other's minimum."""
+_QUIET_MARGIN_US: Final[Micros] = 3 * SECOND
+"""How long a shortened replay must go on after its last step and fault."""
 _SETTLED_BY_STEPS: Final = frozenset({"owner", "status", "ranks_from", "settles", "legal_effect", "owed", "outcome"})
 
 Finding = Literal["decides", "same", "chance", "no-subject", "not-known", "days-move", "out-of-time", "no-code"]
@@ -55,24 +56,28 @@ class HasValue(Protocol):
 
     @property
     def value(self) -> Any:
-        """What two answers are compared by."""
+        """The data by which two answers are compared."""
 
 
-A = TypeVar("A", bound=HasValue)
+AnswerT = TypeVar("AnswerT", bound=HasValue)
 
 
-class Tried(NamedTuple, Generic[A]):
-    """What one change showed. `answer` is that under the run's own seed; None if there is none to tell."""
+class Tried(NamedTuple, Generic[AnswerT]):
+    """The result of testing one change. `answer` is that under the original seed, or None if it was inconclusive."""
 
     change: Change
     finding: Finding
-    answer: A | None = None
+    answer: AnswerT | None = None
 
 
-class _Played(NamedTuple, Generic[A]):
-    """What stays of a run. `moments` says when each step and fault began, and `calm_us` when the last was over."""
+class _RunSummary(NamedTuple, Generic[AnswerT]):
+    """What is kept of a run, to compare it with others.
 
-    answer: A
+    `day` is the legal day of the answer. `moments` has the time at which each step and fault began, and `calm_us`
+    the time at which the last was over. `handed_in` and `decided` have the legal days of the steps.
+    """
+
+    answer: AnswerT
     day: date
     moments: Mapping[str, Micros]
     handed_in: Mapping[str, date]
@@ -82,221 +87,338 @@ class _Played(NamedTuple, Generic[A]):
 
 
 class _Inconclusive(Exception):
+    """A replay cannot show whether the change matters. `finding` says why."""
+
     def __init__(self, finding: Finding) -> None:
         self.finding = finding
 
 
 def can_replay(facts: RunFacts) -> bool:
-    """True for a whole simulated run that stands by itself and reached its end."""
-    result, scenario = facts.result, facts.scenario
+    """Return whether the run was simulated to its end, and is neither a comparison's cell nor one ledger of several."""
+    result = facts.result
+    scenario = facts.scenario
     return result.complete and bool(result.digest) and not scenario.cell and scenario.part_of is None
 
 
 def deadline_of(facts: RunFacts) -> int | None:
-    """When the run's budget is used up, on the monotonic clock. A stored run has its whole budget again."""
+    """Compute when the run's time budget ends, on the monotonic clock. A stored run gets its whole budget again."""
     left_us = facts.scenario.budget.wall_time_us if facts.result.left_us is None else facts.result.left_us
     return compute_deadline(left_us)
 
 
-class Replays(Generic[A]):
-    """The replays for one question on one run. `read` answers it. Ctrl-C raises KeyboardInterrupt."""
+class Replays(Generic[AnswerT]):
+    """Tests changes to one run against one question.
+
+    `answer` is the original run's answer, and `answer_question` gets that of a replay. `until_ns` is the deadline on
+    the monotonic clock. `story` is the scenario with its random faults drawn. Ctrl-C raises KeyboardInterrupt.
+    """
 
     def __init__(
         self,
         facts: RunFacts,
         question: Question,
-        answer: A,
-        read: Callable[[RunFacts, Question], A],
+        answer: AnswerT,
+        answer_question: Callable[[RunFacts, Question], AnswerT],
         until_ns: int | None,
     ) -> None:
         self._question = structs.replace(question, but_for=())
-        self._read = read
+        self._answer_question = answer_question
         self.until_ns = until_ns
-        self._measures = question.kind == "metric" and bool(facts.scenario.warm_up_us and facts.result.measurements)
-        """Only a measurement leaves the warm-up out."""
+        self._is_measured = question.kind == "metric" and bool(facts.scenario.warm_up_us and facts.result.measurements)
+        """Only a measured run excludes the warm-up from its metrics."""
         self.story: Final = with_chaos(facts.scenario)
-        self._unchanged = {0: self._kept(facts, answer)}
-        """By the distance of its seed from that of the run."""
+        self._unchanged = {0: self._summarise(facts, answer)}
+        """The runs without any change, by the offset of their seed from the original seed."""
 
     def change(self, text: str) -> Change:
-        """The change that a text means. Raises Unplayable."""
+        """Parse a change as `but_for` writes it. Raise `Unplayable` if it cannot be applied."""
         return change_of(text, self.story, self._question, reread)
 
-    def test(self, change: Change) -> Tried[A]:
-        """One replay; more, with other seeds, only if the answer differs."""
+    def test(self, change: Change) -> Tried[AnswerT]:
+        """Replay the run with this change. Try further seeds only if the answer differs."""
         try:
-            played = self._with(change, 0)
-            return Tried(change, self._finding(change, played), played.answer)
-        except _Inconclusive as stopped:
-            return Tried(change, stopped.finding)
+            replay = self._replay_with_change(change, 0)
+            return Tried(change, self._judge(change, replay), replay.answer)
+        except _Inconclusive as inconclusive:
+            return Tried(change, inconclusive.finding)
 
-    def together(self, tried: Sequence[Tried[A]]) -> Tried[A] | None:
-        """Of the steps and faults that decide nothing alone, the fewest that do when all of them are left out."""
-        idle = [one.change.text for one in tried if (one.finding, one.change.kind) == ("same", "without")]
-        faults = [name for name in idle if name not in {step.id for step in self.story.steps}]
-        for names in (faults, idle) if faults != idle else (idle,):
-            if self._matter(names):
-                needed = names
-                for name in names if names[2:] else ():
-                    if self._matter(fewer := [one for one in needed if one != name]):
-                        needed = fewer
-                found = self.test(self.change("+".join(needed)))
-                return found if found.finding == "decides" else None
+    def together(self, results: Sequence[Tried[AnswerT]]) -> Tried[AnswerT] | None:
+        """Find steps and faults whose removal changes the answer together, though that of each alone does not.
+
+        The faults are tried by themselves first. Return None if no such set is decisive.
+        """
+        removals = [result for result in results if result.change.kind == "without"]
+        candidates = [result.change.text for result in removals if result.finding == "same"]
+        step_ids = {step.id for step in self.story.steps}
+        faults = [name for name in candidates if name not in step_ids]
+
+        groups = [candidates] if faults == candidates else [faults, candidates]
+        for names in groups:
+            if self._matter_together(names):
+                joint_result = self.test(self.change("+".join(self._minimise(names))))
+                return joint_result if joint_result.finding == "decides" else None
         return None
 
-    def _matter(self, names: Sequence[str]) -> bool:
+    def _minimise(self, names: Sequence[str]) -> Sequence[str]:
+        """Drop, in turn, each step or fault whose removal is not needed to change the answer."""
+        if len(names) <= 2:
+            return names
+        needed_names = names
+        for name in names:
+            remaining_names = [needed for needed in needed_names if needed != name]
+            if self._matter_together(remaining_names):
+                needed_names = remaining_names
+        return needed_names
+
+    def _matter_together(self, names: Sequence[str]) -> bool:
+        """Return whether removing these two or more steps and faults changes the answer, under the original seed."""
+        if len(names) < 2:
+            return False
         try:
-            value = self._with(self.change("+".join(names)), 0).answer.value if names[1:] else None
+            value = self._replay_with_change(self.change("+".join(names)), 0).answer.value
         except (Unplayable, _Inconclusive):
             return False
         return value not in (None, "unknown") and differ([self._unchanged[0].answer.value], [value])
 
-    def _finding(self, change: Change, first: _Played[A]) -> Finding:
-        before, after = [self._unchanged[0]], [first]
-
-        def are_apart() -> bool:
-            return differ([one.answer.value for one in before], [one.answer.value for one in after])
-
-        if not are_apart():
+    def _judge(self, change: Change, first_replay: _RunSummary[AnswerT]) -> Finding:
+        """Decide whether the change causes a different answer, replaying under further seeds to rule out chance."""
+        baselines = [self._unchanged[0]]
+        replays = [first_replay]
+        if not _answers_differ(baselines, replays):
             return "same"
-        if first.answer.value in (None, "unknown"):
-            return "no-subject" if first.answer.value is None else "not-known"
-        while len(after) < (SEEDS_OF_A_RACE if any(one.has_race for one in (*before, *after)) else SEEDS):
-            before.append(self._without_change(len(after)))
-            if are_apart():
-                after.append(self._with(change, len(after)))
-            if not are_apart():
+        if first_replay.answer.value is None:
+            return "no-subject"
+        if first_replay.answer.value == "unknown":
+            return "not-known"
+
+        while len(replays) < _count_seeds_needed((*baselines, *replays)):
+            seed_offset = len(replays)
+            baselines.append(self._replay_unchanged(seed_offset))
+            if not _answers_differ(baselines, replays):
+                return "chance"
+            replays.append(self._replay_with_change(change, seed_offset))
+            if not _answers_differ(baselines, replays):
                 return "chance"
         return "decides"
 
-    def _without_change(self, seed: int) -> _Played[A]:
-        if seed not in self._unchanged:
-            self._unchanged[seed] = self._play(self.story, seed, self._unchanged[0], keeps_day=True)
-        return self._unchanged[seed]
+    def _replay_unchanged(self, seed_offset: int) -> _RunSummary[AnswerT]:
+        if seed_offset not in self._unchanged:
+            self._unchanged[seed_offset] = self._play(self.story, seed_offset, self._unchanged[0], keeps_day=True)
+        return self._unchanged[seed_offset]
 
-    def _with(self, change: Change, seed: int) -> _Played[A]:
-        like = self._without_change(seed)
-        story = changed(self.story, change, like.moments)
-        played = self._play(story, seed, like, keeps_day=not change.moves_steps)
+    def _replay_with_change(self, change: Change, seed_offset: int) -> _RunSummary[AnswerT]:
+        """Replay with the change. Raise `_Inconclusive` if it moves a step to another legal day as a side effect."""
+        baseline = self._replay_unchanged(seed_offset)
+        scenario = changed(self.story, change, baseline.moments)
+        replay = self._play(scenario, seed_offset, baseline, keeps_day=not change.moves_steps)
         if change.moves_steps:
-            return played
-        later = any(on > like.decided.get(step, on) for step, on in played.decided.items())
-        jumps = (step.id for step in story.steps if step.verb == "jump")
-        early = {name for name in jumps if played.moments.get(name, story.duration_us) < like.moments.get(name, 0)}
-        if early and (later or _days_move(like, played)):
-            held = (
-                structs.replace(one, after=None, at_us=like.moments[one.id]) if one.id in early else one
-                for one in story.steps
+            return replay
+
+        early_jumps = _find_early_jumps(scenario, baseline, replay)
+        has_later_decision = any(day > baseline.decided.get(step_id, day) for step_id, day in replay.decided.items())
+        if early_jumps and (has_later_decision or _submission_days_differ(baseline, replay)):
+            pinned_steps = tuple(
+                structs.replace(step, after=None, at_us=baseline.moments[step.id]) if step.id in early_jumps else step
+                for step in scenario.steps
             )
-            played = self._play(replace(story, steps=tuple(held)), seed, like, keeps_day=True)
-        if _days_move(like, played):
+            replay = self._play(replace(scenario, steps=pinned_steps), seed_offset, baseline, keeps_day=True)
+
+        if _submission_days_differ(baseline, replay):
             raise _Inconclusive("days-move")
-        return played
+        return replay
 
-    def _play(self, story: Scenario, seed: int, like: _Played[A], *, keeps_day: bool) -> _Played[A]:
-        """A story whose answer is settled by its steps is played only until these and its faults are over."""
+    def _play(
+        self, scenario: Scenario, seed_offset: int, baseline: _RunSummary[AnswerT], *, keeps_day: bool
+    ) -> _RunSummary[AnswerT]:
+        """Run the scenario and answer the question. With `keeps_day`, answer it as of the baseline's legal day."""
         question = self._question
-        story = replace(story, seed=story.seed + seed, ask=(question,), expect=self._checks(), built_in=False)
-        facts = None
-        if like.calm_us is not None and _is_settled_by_steps(story, question):
-            enough_us = like.calm_us + 2 * _CALM_US
-            if enough_us < story.duration_us * 3 // 4:
-                short = self._run(replace(story, duration_us=enough_us))
-                facts = short if (_calm_us(short) or enough_us) + _CALM_US <= enough_us else None
-        facts = facts or self._run(story)
-        if keeps_day and question.as_of is None and "as_of" in SLOTS[question.kind] and facts.day != like.day:
-            question = structs.replace(question, as_of=like.day)
-        return self._kept(facts, self._read(facts, question), question.as_of)
+        seed = scenario.seed + seed_offset
+        scenario = replace(scenario, seed=seed, ask=(question,), expect=self._select_checks(), built_in=False)
+        facts = self._run_shortened(scenario, baseline) or self._run(scenario)
 
-    def _run(self, story: Scenario) -> RunFacts:
+        has_open_day = question.as_of is None and "as_of" in SLOTS[question.kind]
+        if keeps_day and has_open_day and facts.day != baseline.day:
+            question = structs.replace(question, as_of=baseline.day)
+        return self._summarise(facts, self._answer_question(facts, question), question.as_of)
+
+    def _run_shortened(self, scenario: Scenario, baseline: _RunSummary[AnswerT]) -> RunFacts | None:
+        """Run only until the steps and faults are over. Return None if that saves little or may change the answer."""
+        if baseline.calm_us is None or not _is_settled_by_steps(scenario, self._question):
+            return None
+        duration_us = baseline.calm_us + 2 * _QUIET_MARGIN_US
+        if duration_us >= scenario.duration_us * 3 // 4:
+            return None
+
+        facts = self._run(replace(scenario, duration_us=duration_us))
+        quiet_from_us = _find_end_of_activity(facts) or duration_us
+        return facts if quiet_from_us + _QUIET_MARGIN_US <= duration_us else None
+
+    def _run(self, scenario: Scenario) -> RunFacts:
+        """Run the scenario before the deadline, or raise `_Inconclusive`."""
         left_us = compute_time_left(self.until_ns)
         if left_us == 0:
             raise _Inconclusive("out-of-time")
+
         try:
-            keeps = _needs_messages(story, self._question)
-            result = run(story, keep_messages=keeps, measured=self._measures, wall_time_us=left_us)
+            keep_messages = _needs_messages(scenario, self._question)
+            result = run(scenario, keep_messages=keep_messages, measured=self._is_measured, wall_time_us=left_us)
         except CodeNotAllowed:
             raise _Inconclusive("no-code") from None
+
         if result.interrupted:
             raise KeyboardInterrupt
         if not result.complete:
             raise _Inconclusive("out-of-time")
         return RunFacts(result)
 
-    def _checks(self) -> tuple[Expectation, ...]:
-        """The guarantee that is asked for; or the check that makes the offices of all ledgers try a text."""
-        question, written = self._question, self.story.expect
+    def _select_checks(self) -> tuple[Expectation, ...]:
+        """Select the only checks that the question needs.
+
+        That is the guarantee in question, or the check that makes the offices of all ledgers try to read a text.
+        """
+        question = self._question
         if question.kind == "always":
             check = Always(question.guarantee)
-            own = (one for one in written if (one.kind, one.check, one.ledger) == ("always", check, ""))
-            plain = Expectation("asked", "always", check, "should", "", "", "", 0)
-            return (next((one for one in own if when_of(one).is_always), plain),)
+            for expectation in self.story.expect:
+                is_same_guarantee = expectation.kind == "always" and expectation.check == check
+                if is_same_guarantee and not expectation.ledger and when_of(expectation).is_always:
+                    return (expectation,)
+            return (Expectation("asked", "always", check, "should", "", "", "", 0),)
+
         if question.kind == "confidential":
-            return tuple(one for one in written if isinstance(one.check, ReadBy) and one.check.step == question.of)
+            return tuple(
+                expectation
+                for expectation in self.story.expect
+                if isinstance(expectation.check, ReadBy) and expectation.check.step == question.of
+            )
         return ()
 
-    def _kept(self, facts: RunFacts, answer: A, day: date | None = None) -> _Played[A]:
-        results, question = facts.results, self._question
-        moments = {name: one.due_us for name, one in results.items() if one.due_us is not None}
-        moments |= {span.fault.id: span.from_us for one in (facts, *facts.parts.values()) for span in one.faults}
-        asked = {question.step, *(steps_named_by(facts.steps[question.step]) if question.step else ())}
-        counts = {name for name, step in facts.steps.items() if step.verb not in ENTERS_NOTHING or name in asked}
-        spans = [
-            (due_us, facts.end_us if one.decided_us is None else one.decided_us)
-            for step in steps_on_subject(facts, question)
-            if step.id in counts and (due_us := (one := results[step.id]).due_us) is not None
-        ]
-        return _Played(
-            answer,
-            day or facts.day,
-            moments,
-            {name: on for name, on in days_handed_in(facts).items() if name in counts},
-            {name: one.decided_on for name, one in results.items() if one.decided_on and name in counts},
-            _calm_us(facts),
-            any(one[0] < other[1] and other[0] < one[1] for one, other in combinations(spans, 2)),
+    def _summarise(self, facts: RunFacts, answer: AnswerT, as_of: date | None = None) -> _RunSummary[AnswerT]:
+        results = facts.results
+        moments = {step_id: result.due_us for step_id, result in results.items() if result.due_us is not None}
+        for ledger in (facts, *facts.parts.values()):
+            moments |= {span.fault.id: span.from_us for span in ledger.faults}
+
+        relevant_ids = _find_relevant_steps(facts, self._question)
+        submission_days = {step_id: day for step_id, day in days_handed_in(facts).items() if step_id in relevant_ids}
+        decision_days = {
+            step_id: result.decided_on
+            for step_id, result in results.items()
+            if result.decided_on and step_id in relevant_ids
+        }
+        return _RunSummary(
+            answer=answer,
+            day=as_of or facts.day,
+            moments=moments,
+            handed_in=submission_days,
+            decided=decision_days,
+            calm_us=_find_end_of_activity(facts),
+            has_race=_has_race(facts, self._question, relevant_ids),
         )
 
 
 def differ(before: Sequence[Any], after: Sequence[Any]) -> bool:
-    """True if no value with a change is one without it. Figures must lie a tenth apart."""
-    if all(isinstance(one, float) for one in (*before, *after)):
-        return bool(max(after) < _APART * min(before) or max(before) < _APART * min(after))
-    return not any(one in before for one in after)
+    """Return whether no value with the change equals one without it. Ranges of a metric must be 10 % apart."""
+    if all(isinstance(value, float) for value in (*before, *after)):
+        return bool(max(after) < _DIFFERENCE_RATIO * min(before) or max(before) < _DIFFERENCE_RATIO * min(after))
+    return not any(value in before for value in after)
 
 
-def _days_move(like: _Played[A], played: _Played[A]) -> bool:
-    return any(on != like.handed_in.get(step, on) for step, on in played.handed_in.items())
+def _answers_differ(baselines: Sequence[_RunSummary[AnswerT]], replays: Sequence[_RunSummary[AnswerT]]) -> bool:
+    return differ([baseline.answer.value for baseline in baselines], [replay.answer.value for replay in replays])
+
+
+def _submission_days_differ(baseline: _RunSummary[AnswerT], replay: _RunSummary[AnswerT]) -> bool:
+    return any(day != baseline.handed_in.get(step_id, day) for step_id, day in replay.handed_in.items())
+
+
+def _count_seeds_needed(summaries: Sequence[_RunSummary[AnswerT]]) -> int:
+    return SEEDS_OF_A_RACE if any(summary.has_race for summary in summaries) else SEEDS
+
+
+def _find_early_jumps(scenario: Scenario, baseline: _RunSummary[AnswerT], replay: _RunSummary[AnswerT]) -> set[str]:
+    """Find the calendar jumps that came sooner in the replay than in the baseline."""
+    jump_ids = (step.id for step in scenario.steps if step.verb == "jump")
+    return {
+        jump_id
+        for jump_id in jump_ids
+        if replay.moments.get(jump_id, scenario.duration_us) < baseline.moments.get(jump_id, 0)
+    }
+
+
+def _find_relevant_steps(facts: RunFacts, question: Question) -> set[str]:
+    """Find the steps whose timing can matter: those that make an entry, the one in question, and those it names."""
+    ids_in_question = {question.step}
+    if question.step:
+        ids_in_question.update(steps_named_by(facts.steps[question.step]))
+    return {
+        step_id
+        for step_id, step in facts.steps.items()
+        if step.verb not in ENTERS_NOTHING or step_id in ids_in_question
+    }
+
+
+def _has_race(facts: RunFacts, question: Question, relevant_ids: set[str]) -> bool:
+    """Return whether two relevant steps on the question's subject were pending at the same time."""
+    spans = []
+    for step in steps_on_subject(facts, question):
+        if step.id not in relevant_ids:
+            continue
+        result = facts.results[step.id]
+        if result.due_us is not None:
+            end_us = facts.end_us if result.decided_us is None else result.decided_us
+            spans.append((result.due_us, end_us))
+
+    return any(
+        first_start < second_end and second_start < first_end
+        for (first_start, first_end), (second_start, second_end) in combinations(spans, 2)
+    )
 
 
 def days_handed_in(facts: RunFacts) -> dict[str, date]:
-    """The legal day of each request. A jump and the steps around it share one moment, so the trace's order counts."""
+    """Find the legal day on which each step was submitted.
+
+    A calendar jump and the steps around it share one timestamp, so the order in the trace decides.
+    """
     days: dict[str, date] = {}
     marks = iter(facts.calendar.marks)
     calendar = LegalCalendar((next(marks),))
-    for at, event in facts.trace.only(CalendarJumped, Requested):
+    for time_us, event in facts.trace.only(CalendarJumped, Requested):
         if type(event) is CalendarJumped:
             calendar = LegalCalendar((next(marks),))
         elif type(event) is Requested and event.step:
-            days.setdefault(event.request, calendar.on(at))
+            days.setdefault(event.request, calendar.on(time_us))
     return days
 
 
-def _calm_us(facts: RunFacts) -> Micros | None:
-    """When the last step was decided and the last fault was over; None if one is not."""
-    ends = [*(one.decided_us for one in facts.results.values()), *(span.ended_us for span in facts.faults)]
-    known = [one for one in ends if one is not None]
-    return max(known, default=0) if len(known) == len(facts.steps) + len(facts.scenario.faults) else None
+def _find_end_of_activity(facts: RunFacts) -> Micros | None:
+    """Find when the last step was decided and the last fault was over. Return None if any is still open."""
+    end_times = [result.decided_us for result in facts.results.values()]
+    end_times += [span.ended_us for span in facts.faults]
+    known_end_times = [end_us for end_us in end_times if end_us is not None]
+    if len(known_end_times) != len(facts.steps) + len(facts.scenario.faults):
+        return None
+    return max(known_end_times, default=0)
 
 
-def _is_settled_by_steps(story: Scenario, question: Question) -> bool:
-    """True if only steps enter anything on the rights that the story names, and only jumps move the calendar."""
-    has_more = any((story.ledgers, story.holdings, story.voting, story.plugins, byzantine_offices(story)))
-    has_more = has_more or any(load.acts for load in story.load) or any(one.kind == "disk" for one in story.faults)
-    has_motions = any(step.verb in {"propose", "refound"} for step in story.steps)
-    return question.kind in _SETTLED_BY_STEPS and story.duration_us < DAY and not has_more and not has_motions
+def _is_settled_by_steps(scenario: Scenario, question: Question) -> bool:
+    """Return whether the answer is final once the steps are over.
+
+    That holds if only steps make entries on the rights that the scenario names, and only jumps move the calendar.
+    """
+    if any((scenario.ledgers, scenario.holdings, scenario.voting, scenario.plugins, byzantine_offices(scenario))):
+        return False
+    if any(load.acts for load in scenario.load):
+        return False
+    if any(fault.kind == "disk" for fault in scenario.faults):
+        return False
+    if any(step.verb in {"propose", "refound"} for step in scenario.steps):
+        return False
+    return question.kind in _SETTLED_BY_STEPS and scenario.duration_us < DAY
 
 
-def _needs_messages(story: Scenario, question: Question) -> bool:
-    if story.plugin(question.name or question.guarantee) is not None:
+def _needs_messages(scenario: Scenario, question: Question) -> bool:
+    """Return whether the trace must keep messages: for a plugin, or for a metric of bytes or messages."""
+    if scenario.plugin(question.name or question.guarantee) is not None:
         return True
     return question.kind == "metric" and (ANY_METRIC[question.name].unit == "bytes" or "messages" in question.name)

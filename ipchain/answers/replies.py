@@ -1,4 +1,4 @@
-"""Puts a question to a run."""
+"""Answers a question about a finished run, by passing it to the function for its kind."""
 
 from collections.abc import Callable, Mapping
 from typing import Final
@@ -29,13 +29,13 @@ _READERS: Final[Mapping[QuestionKind, Callable[[RunFacts, Question], Reply]]] = 
 
 
 def reply_to(run: RunFacts, question: Question) -> Reply:
-    """The answer and its grounds, each once. The run must have the steps that the question names."""
+    """Answer the question, without repeating any ground. The run must have the steps that the question names."""
     reply = _READERS[question.kind](run.as_of(question.as_of), question)
     return replace(reply, because=tuple(dict.fromkeys(reply.because)))
 
 
 def asked(question: Question, reply: Reply, but_for: tuple[Cause, ...] = ()) -> Asked:
-    """The reply in every language."""
+    """Turn a reply into its stored form, with finished sentences in every language."""
     return Asked(
         kind=question.kind,
         slots=slots_of(question),

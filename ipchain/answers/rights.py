@@ -1,4 +1,4 @@
-"""Tells what became of the rights that steps name: refusals, priority, opposition, secrets."""
+"""Builds the clauses about a run's rights: refusals, priority, opposition, confidentiality, identical marks."""
 
 from collections.abc import Iterator
 
@@ -22,80 +22,110 @@ from ipchain.trace import EntryExecuted, LifeShown
 
 
 def has_ended(state: str) -> bool:
-    """True for a state in which a right is refused, cancelled or otherwise over."""
+    """Return whether a right in this state is refused, cancelled or otherwise ended."""
     return bool(state) and PHASE[State(state)] is Phase.ENDED
 
 
+# ---- refusals --------------------------------------------------------------------------------------
+
+
 def of_late_refusals(run: RunFacts, step: Step) -> Sentence | None:
-    """The offices whose refusal of an extension came after their time, and the rule that sets it."""
-    late = [entry.register for entry in _answers(run, step) if entry.reason == "refusal-too-late"]
-    if not late:
+    """Name the offices that refused an extension after their time limit, and cite the limit. None if there are none."""
+    late_offices = [
+        entry.register for entry in _find_designation_answers(run, step) if entry.reason == "refusal-too-late"
+    ]
+    if not late_offices:
         return None
-    said = answer_clause(
-        "refusal-late", right=run.names.right(step.right), offices=run.names.offices(late), count=len(late)
+
+    clause = answer_clause(
+        "refusal-late",
+        right=run.names.right(step.right),
+        offices=run.names.offices(late_offices),
+        count=len(late_offices),
     )
-    return join_clauses(
-        (said, *(ground_of(run, one) for office, one in grounds_of(run, step).items() if office == late[0]))
-    )
+    grounds = grounds_of(run, step).get(late_offices[0])
+    rule = None if grounds is None else ground_of(run, grounds)
+    return join_clauses((clause, rule))
 
 
-def _answers(run: RunFacts, step: Step) -> Iterator[EntryExecuted]:
-    """The entries with which the designated offices answered an extension, before they were designated again."""
+def _find_designation_answers(run: RunFacts, step: Step) -> Iterator[EntryExecuted]:
+    """Yield the entry with which each designated office first answered this extension."""
     if not isinstance(step.act, Extend):
         return
-    awaited: set[str] = set()
+    awaited_offices: set[str] = set()
     for entry in run.entries_by_right.get(step.right, ()):
         if entry.reference == step.id:
-            awaited = set(step.act.to)
-        elif entry.verb == "answer" and entry.register in awaited:
-            awaited.remove(entry.register)
+            awaited_offices = set(step.act.to)
+        elif entry.verb == "answer" and entry.register in awaited_offices:
+            awaited_offices.remove(entry.register)
             yield entry
 
 
-def _reason_of(answer: EntryExecuted) -> str:
-    """Why an office declined. Only an earlier mark turns an acceptance into a refusal."""
-    content = transaction_of(answer.body)
-    act = decode_action(content.kind, content.payload)
-    return answer.reason or (act.reason if isinstance(act, Answer) and not act.accept else "earlier-mark")
+def _read_refusal_code(answer: EntryExecuted) -> str:
+    """Read why an office declined a designation."""
+    transaction = transaction_of(answer.body)
+    act = decode_action(transaction.kind, transaction.payload)
+    if answer.reason:
+        return answer.reason
+    if isinstance(act, Answer) and not act.accept:
+        return act.reason
+    return "earlier-mark"  # nothing else turns an acceptance into a refusal
 
 
 def refusers(run: RunFacts, step: Step) -> dict[OfficeId, str]:
-    """The offices that refused a step or their part of an extension, each with the code of its reason."""
+    """Map each office that refused a step, or its own designation in an extension, to the code of its reason."""
     result = run.results[step.id]
-    abroad = {one.sent.to_office: one.reason for one in run.journeys if one.reason and one.step == step.id}
+    codes_from_other_ledgers = {
+        journey.sent.to_office: journey.reason for journey in run.journeys if journey.reason and journey.step == step.id
+    }
+
     if step.verb == "extend" and result.by_office:
-        codes = {row.office: dict(row.facts).get("refusal") for row in run.effects.get(step.id, ())} | abroad
-        # The effects show only the newest designation of an office.
-        said = {entry.register: _reason_of(entry) for entry in _answers(run, step)}
-        declined = (office for office, word in result.by_office if word != "accepted")
-        return {office: codes.get(office) or said.get(office) or result.reason or "refused" for office in declined}
-    if result.reason in abroad.values():
-        return abroad
-    return {step.act.at_office: result.reason} if hasattr(step.act, "at_office") else {}
+        codes = {effect.office: dict(effect.facts).get("refusal") for effect in run.effects.get(step.id, ())}
+        codes |= codes_from_other_ledgers
+        # The effects show only an office's latest designation, so the code for an earlier one comes from its answer.
+        answer_codes = {entry.register: _read_refusal_code(entry) for entry in _find_designation_answers(run, step)}
+        declining_offices = (office for office, outcome in result.by_office if outcome != "accepted")
+        default_code = result.reason or "refused"
+        return {office: codes.get(office) or answer_codes.get(office) or default_code for office in declining_offices}
+
+    if result.reason in codes_from_other_ledgers.values():
+        return codes_from_other_ledgers
+    if hasattr(step.act, "at_office"):
+        return {step.act.at_office: result.reason}
+    return {}
 
 
 def refusal(run: RunFacts, step: Step) -> Sentence:
-    """Who refused a step, or a part of it, and why."""
-    act, codes = asked_while(run, step.id), refusers(run, step)
-    if not codes:
+    """Describe who refused a step, in whole or in part, and why."""
+    act = asked_while(run, step.id)
+    code_by_office = refusers(run, step)
+    if not code_by_office:
         return answer_clause("step-refused", act=act, reason=reason(run.results[step.id].reason, step.verb))
-    offices = join_with_and(
-        run.names.marked(one, unverified=refusal_is_unverified(run, step, one, codes[one])) for one in codes
-    )
-    told = {code: why(code, step.verb, grounds_at(run, step, office, code)) for office, code in codes.items()}
-    reasons = join_clauses(told.values())
-    return answer_clause("step-refused-at", act=act, offices=offices, reason=reasons)
+
+    office_names = []
+    reason_by_code = {}
+    for office, code in code_by_office.items():
+        office_names.append(run.names.marked(office, unverified=refusal_is_unverified(run, step, office, code)))
+        reason_by_code[code] = why(code, step.verb, grounds_at(run, step, office, code))
+
+    reasons = join_clauses(reason_by_code.values())
+    return answer_clause("step-refused-at", act=act, offices=join_with_and(office_names), reason=reasons)
 
 
 def grounds_of_refusal(run: RunFacts, step: Step) -> Iterator[Sentence]:
-    """The rule of each office that refused a step, or its part of it."""
-    for office, code in refusers(run, step).items() if run.outcome(step.id) in {"refused", "partly"} else ():
+    """Cite the rule under which each office refused a step, in whole or in part."""
+    if run.outcome(step.id) not in {"refused", "partly"}:
+        return
+    for office, code in refusers(run, step).items():
         if grounds := grounds_at(run, step, office, code):
             yield ground_of(run, grounds, is_of_act=is_period(grounds, code))
 
 
+# ---- priority and opposition -----------------------------------------------------------------------
+
+
 def days_of_claim(run: RunFacts, claim: PriorityClaim) -> Sentence:
-    """The last day for a claim of priority, when it was handed in, and how the ledger dates it."""
+    """Give the last day for a priority claim, the day it was submitted, and the day that the ledger gives it."""
     days = {
         "last": format_date(claim.last_day),
         "asked": format_date(claim.asked_on),
@@ -105,68 +135,84 @@ def days_of_claim(run: RunFacts, claim: PriorityClaim) -> Sentence:
 
 
 def why_lost(run: RunFacts, right: Right) -> Sentence | None:
-    """Why the claim of a filing failed, unless its days tell that."""
-    lost = right.basis.lost if right.basis else ""
+    """Explain why a filing's priority claim failed. Return None if it did not, or if its dates already explain it."""
+    failure_code = right.basis.lost if right.basis else ""
     is_late = any(claim.right == right.id and not claim.taken for claim in run.claims)
-    return (
-        legal_clause("priority-failed", right=run.names.right(right.id), reason=reason(lost))
-        if lost and not is_late
-        else None
-    )
+    if not failure_code or is_late:
+        return None
+    return legal_clause("priority-failed", right=run.names.right(right.id), reason=reason(failure_code))
 
 
 def lives(run: RunFacts, right: str) -> list[LifeShown]:
-    """The right in each register that has a territory; at the International Bureau only if it is nowhere else."""
-    shown = run.law.lives(right)
-    return [one for one in shown if one.office != INTERNATIONAL_BUREAU] or shown
+    """List the right's life cycle in each register. Include the International Bureau's only if there is no other."""
+    all_lives = run.law.lives(right)
+    return [life for life in all_lives if life.office != INTERNATIONAL_BUREAU] or all_lives
 
 
 def when_opposed(run: RunFacts, right: str) -> Sentence:
-    """Whether opposition comes before or after registration at each office."""
-    modes: dict[str, list[Sentence]] = {}
+    """Describe which offices allow opposition before registration, which after it, and which not at all."""
+    names_by_mode: dict[str, list[Sentence]] = {}
     for life in lives(run, right):
-        modes.setdefault(life.mode, []).append(
-            run.names.marked(life.office, unverified=life.confidence == "unverified")
-        )
-    order = (mode for mode in ("pre", "post", "none") if mode in modes)
-    return legal_clause(
-        "law-opposition",
-        modes=tuple(legal_clause(f"oppose-{mode}", offices=join_with_and(modes[mode])) for mode in order),
+        office_name = run.names.marked(life.office, unverified=life.confidence == "unverified")
+        names_by_mode.setdefault(life.mode, []).append(office_name)
+
+    clauses = tuple(
+        legal_clause(f"oppose-{mode}", offices=join_with_and(names_by_mode[mode]))
+        for mode in ("pre", "post", "none")
+        if mode in names_by_mode
     )
+    return legal_clause("law-opposition", modes=clauses)
+
+
+# ---- confidential texts and identical marks --------------------------------------------------------
 
 
 def of_secret(run: RunFacts, step: Step) -> Statement | None:
-    """Who holds an entry with a confidential text, who can read the text, and to whom it was shown."""
+    """Describe who holds an entry with a confidential text, who can read the text, and to whom it was disclosed.
+
+    Return None if no office tried to read it.
+    """
     if step.is_deposit:
         return of_deposit(run, step)
-    tried = run.tried.get(step.id)
-    if not tried:
+    attempts = run.tried.get(step.id)
+    if not attempts:
         return None
-    readers = [event.office for event in tried if event.came_of_it == "read"]
-    key = "secret-unread" if not readers else "secret-open" if len(readers) == len(tried) else "secret"
-    first = answer_clause(
-        key, act=run.names.act(step), count=len(tried), total=len(run.profiles), readers=run.names.offices(readers)
+
+    readers = [attempt.office for attempt in attempts if attempt.came_of_it == "read"]
+    if not readers:
+        key = "secret-unread"
+    elif len(readers) == len(attempts):
+        key = "secret-open"
+    else:
+        key = "secret"
+    summary = answer_clause(
+        key, act=run.names.act(step), count=len(attempts), total=len(run.profiles), readers=run.names.offices(readers)
     )
-    shown = [
-        answer_clause("secret-shown", office=run.names.office(one.act.at_office), offices=run.names.offices(one.act.to))
-        for one in run.scenario.steps
-        if isinstance(one.act, Disclose) and one.act.contents_of == step.id and run.outcome(one.id) == "valid"
-    ]
-    at = run.results[step.id].decided_us
-    return Statement(
-        "secret", first, join_clauses(shown[:2]) if shown else None, f"ContentsTried {step.id}", step.id, at
-    )
+
+    disclosures = list(_describe_disclosures(run, step))
+    detail = join_clauses(disclosures[:2]) if disclosures else None
+    return Statement("secret", summary, detail, f"ContentsTried {step.id}", step.id, run.results[step.id].decided_us)
+
+
+def _describe_disclosures(run: RunFacts, confidential_step: Step) -> Iterator[Sentence]:
+    for step in run.scenario.steps:
+        act = step.act
+        if isinstance(act, Disclose) and act.contents_of == confidential_step.id and run.outcome(step.id) == "valid":
+            office_name = run.names.office(act.at_office)
+            yield answer_clause("secret-shown", office=office_name, offices=run.names.offices(act.to))
 
 
 def identical_marks(run: RunFacts) -> Iterator[Sentence]:
-    """Marks of two owners with the same words and a common class at one office: a clause for each office."""
+    """Yield a clause for each office where two owners hold marks with the same words and a class in common."""
     for office in run.profiles:
-        here = [pair for pair in run.identical_marks if pair.office == office]
-        if not here:
+        pairs = [pair for pair in run.identical_marks if pair.office == office]
+        if not pairs:
             continue
-        pair = here[0]
+
+        pair, *further_pairs = pairs
         facts = {"words": " ".join(pair.words.split()), "later": pair.later, "earlier": pair.earlier}
-        said = answer_clause(
+        example = answer_clause(
             "identical", office=run.names.office(office), classes=pair.classes, count=len(pair.classes), **facts
         )
-        yield join_clauses((said, answer_clause("identical-more", count=len(here) - 1) if here[1:] else None))
+        remainder = answer_clause("identical-more", count=len(further_pairs)) if further_pairs else None
+        yield join_clauses((example, remainder))

@@ -1,6 +1,6 @@
-"""A story as rows: the settings that differ from their default, then steps, faults and loads in order of time.
+"""Lists a scenario as the rows of a table: first its non-default settings, then steps, faults and loads by time.
 
-Each row has a switch (`ipchain.scenario.switches`). One that is off keeps its place.
+The user can switch each row off (`ipchain.scenario.switches`). A row that is off keeps its position.
 """
 
 import re
@@ -39,179 +39,258 @@ from ipchain.sentences.sentence import Section, Sentence
 
 _say: Final = Section("rows")
 _REASON_CODE: Final = re.compile(r"(?:(?<=: )|(?<=\uff1a))[a-z]+(?:-[a-z]+)*")
-_OF_EVERY_STORY: Final = ("law", "dated_by", "model")
+_ALWAYS_RELEVANT_SETTINGS: Final = ("law", "dated_by", "model")
 """The settings that bear on any question."""
-_OF_THE_RULE: Final = frozenset({"rule", "first-day", "last-day", "right-last-day"})
-"""A row says what happened; the rule stands under "Because"."""
-_PLAIN: Final = frozenset({"final", "jumped", "issued", "accepted", "upgraded", "restarted"})
+_RULE_CLAUSE_KEYS: Final = frozenset({"rule", "first-day", "last-day", "right-last-day"})
+"""Clauses that cite a rule. A row says only what happened; the rule is shown under "Because"."""
+_SUCCESS_OUTCOMES: Final = frozenset({"final", "jumped", "issued", "accepted", "upgraded", "restarted"})
 
 Kind = Literal["setting", "step", "fault", "load"]
+_SwitchState = Literal["on", "off", "with"]
 
 
 class Row(Struct, frozen=True, kw_only=True, rename="camel"):
-    """One setting, step, fault or load."""
+    """One setting, step, fault or load. `said` is its caption, and `name` a noun phrase for it."""
 
     switch: str
     kind: Kind
     path: Path = ()
-    """Where the file has it; empty if that is the file which it extends."""
+    """Its position in the scenario file; empty if it comes from a file that this one extends."""
     number: int = 0
     said: LocalizedText
     name: LocalizedText
-    state: Literal["on", "off", "with"] = "on"
+    state: _SwitchState = "on"
+    """`with` means that it is off because another switch is."""
     off_with: str = ""
-    """The switch that took it off."""
+    """That other switch."""
     day: LocalizedText | None = None
-    """The clock, in a story within one day."""
+    """The legal day; the time of the run instead, if the scenario stays within one day."""
     date: str = ""
     at_s: float | None = None
     outcome: LocalizedText | None = None
     """None for plain success."""
     tone: Tone = "done"
     touches: bool = False
-    """True if it concerns what the first question asks about."""
+    """True if it concerns the subject of the first question."""
 
 
-def written_rows(story: Scenario) -> tuple[Row, ...]:
-    """The rows without a run, as a comparison has them."""
-    paths = row_paths(story)
-    return (*_settings(story, paths), *_in_order(story, _events(story, paths), {}))
+def written_rows(scenario: Scenario) -> tuple[Row, ...]:
+    """List the rows without times or outcomes, as for a comparison, which has no single run."""
+    paths = row_paths(scenario)
+    return (*_build_setting_rows(scenario, paths), *_sort_by_time(scenario, _build_event_rows(scenario, paths), {}))
 
 
-def rows_of(run: RunFacts, story: Scenario | None = None, *, with_paths: bool = True) -> tuple[Row, ...]:
-    """`story` is the scenario before its random faults were drawn. Paths cost another reading of the file."""
-    story = story or run.scenario
-    paths = row_paths(story) if with_paths else {}
-    spans = [span for one in (run, *run.parts.values()) for span in one.faults]
-    moments = {name: one.due_us for name, one in run.results.items() if one.due_us is not None}
-    moments |= {span.fault.id: span.from_us for span in spans} | {one.id: one.from_us for one in story.load}
-    days = {name: run.calendar.on(moment) for name, moment in moments.items()} | days_handed_in(run)
-    is_one_day, of_registry = run.day == story.calendar, dict(registry_lines(run) if run.parts else ())
-    question = questions_of(run.scenario)[0]
-    near = {step.id for step in steps_on_subject(run, question)}
-    rows, year = [], story.calendar.year if run.day.year == story.calendar.year else 0
-    for row in _in_order(story, _events(story, paths), moments):
-        name, step = row.switch, run.steps.get(row.switch) if row.kind == "step" else None
-        shown = replace(row, touches=row.touches or name in near or (step is not None and not near))
-        if name in moments:
-            shown = replace(shown, at_s=moments[name] / SECOND)
-        if name in moments and not (step and step.verb == "jump"):
-            on = days[name]
-            when = make_literal_clause(format_run_time(moments[name])) if is_one_day else _short_day(on, year)
-            shown, year = replace(shown, day=when.stored(), date=on.isoformat()), on.year
+def rows_of(run: RunFacts, scenario: Scenario | None = None, *, with_paths: bool = True) -> tuple[Row, ...]:
+    """List the rows with their times and outcomes in this run.
+
+    `scenario` is the run's scenario before its random faults were drawn. `with_paths` costs another parse of the file.
+    """
+    scenario = scenario or run.scenario
+    paths = row_paths(scenario) if with_paths else {}
+    start_times = _find_start_times(run, scenario)
+    days = {name: run.calendar.on(time_us) for name, time_us in start_times.items()} | days_handed_in(run)
+    registry_outcomes = dict(registry_lines(run)) if run.parts else {}
+    first_question = questions_of(run.scenario)[0]
+    subject_step_ids = {step.id for step in steps_on_subject(run, first_question)}
+
+    is_single_day = run.day == scenario.calendar
+    # A date shows its year only where that changes. In a run that spans years, the first date shows it too.
+    previous_year = scenario.calendar.year if run.day.year == scenario.calendar.year else 0
+
+    rows = []
+    for written_row in _sort_by_time(scenario, _build_event_rows(scenario, paths), start_times):
+        name = written_row.switch
+        step = run.steps.get(name) if written_row.kind == "step" else None
+        is_on_subject = name in subject_step_ids if subject_step_ids else step is not None
+        row = replace(written_row, touches=written_row.touches or is_on_subject)
+
+        if name in start_times:
+            row = replace(row, at_s=start_times[name] / SECOND)
+
+        is_jump = step is not None and step.verb == "jump"
+        if name in start_times and not is_jump:
+            day = days[name]
+            if is_single_day:
+                time_label = make_literal_clause(format_run_time(start_times[name]))
+            else:
+                time_label = _format_short_day(day, previous_year)
+            row = replace(row, day=time_label.stored(), date=day.isoformat())
+            previous_year = day.year
+
         if step is not None:
-            line, tone = of_registry.get(name) or line_of(run, step)
-            outcome = _outcome(run, step, line, days.get(name), is_done=tone == "done")
-            shown = replace(shown, outcome=outcome, tone=tone)
-        rows.append(shown)
-    return (*_settings(story, paths), *rows)
+            description, tone = registry_outcomes.get(name) or line_of(run, step)
+            outcome = _format_outcome(run, step, description, days.get(name), is_done=tone == "done")
+            row = replace(row, outcome=outcome, tone=tone)
+        rows.append(row)
+
+    return (*_build_setting_rows(scenario, paths), *rows)
 
 
-def with_reasons(became: LocalizedText) -> LocalizedText:
-    """The line of a step with the sentence of each reason in place of its code."""
-
-    def written(language: Language) -> str:
-        return _REASON_CODE.sub(lambda code: reason(code[0]).text(language), became.in_language(language))
-
-    return in_every_language(written)
-
-
-def _short_day(on: date, year: int) -> Sentence:
-    return _say("day" if on.year == year else "day-of-year", day=on.day, month=on.month, year=on.year)
+def _find_start_times(run: RunFacts, scenario: Scenario) -> dict[str, Micros]:
+    """Find when each step, fault and load began. Steps and faults that never did are missing."""
+    start_times = {step_id: result.due_us for step_id, result in run.results.items() if result.due_us is not None}
+    for ledger in (run, *run.parts.values()):
+        start_times |= {span.fault.id: span.from_us for span in ledger.faults}
+    start_times |= {load.id: load.from_us for load in scenario.load}
+    return start_times
 
 
-def _outcome(
-    run: RunFacts, step: Step, line: Sentence, handed_in: date | None, *, is_done: bool
+def with_reasons(description: LocalizedText) -> LocalizedText:
+    """Replace each reason code in the description of a step's outcome by that reason's text."""
+
+    def expand_codes(language: Language) -> str:
+        return _REASON_CODE.sub(lambda match: reason(match[0]).text(language), description.in_language(language))
+
+    return in_every_language(expand_codes)
+
+
+def _format_short_day(day: date, previous_year: int) -> Sentence:
+    return _say("day" if day.year == previous_year else "day-of-year", day=day.day, month=day.month, year=day.year)
+
+
+def _format_outcome(
+    run: RunFacts, step: Step, description: Sentence, submitted_on: date | None, *, is_done: bool
 ) -> LocalizedText | None:
-    result, clauses = run.results[step.id], list(_clauses(line))
-    if result.decided_on and handed_in and result.decided_on > handed_in and step.verb != "jump":
-        late = _say(
-            "entered-on" if clauses[0].key == "line-entered" else "decided-on", day=format_date(result.decided_on)
-        )
-        clauses = [late, *clauses[1:]] if late.key == "entered-on" else [*clauses, late]
-    elif is_done and result.outcome in _PLAIN and [one.key for one in clauses] in (["line-entered"], ["line-ended"]):
-        return None
-    return heading(make_literal_clause(with_reasons(join_clauses(clauses).stored())))
+    """Format a step's outcome, with the day of the decision if that came later. Return None for plain success."""
+    result = run.results[step.id]
+    clauses = list(_flatten_without_rules(description))
+
+    if result.decided_on and submitted_on and result.decided_on > submitted_on and step.verb != "jump":
+        decision_day = format_date(result.decided_on)
+        if clauses[0].key == "line-entered":
+            clauses[0] = _say("entered-on", day=decision_day)
+        else:
+            clauses.append(_say("decided-on", day=decision_day))
+    elif is_done and result.outcome in _SUCCESS_OUTCOMES:
+        says_nothing_else = len(clauses) == 1 and clauses[0].key in {"line-entered", "line-ended"}
+        if says_nothing_else:
+            return None
+
+    text = with_reasons(join_clauses(clauses).stored())
+    return heading(make_literal_clause(text))
 
 
-def _clauses(line: Sentence) -> Iterator[Sentence]:
-    if line.key == "clauses" and isinstance(parts := line.facts["clauses"], tuple):
-        yield from (one for part in parts for one in _clauses(part))
-    elif line.key not in _OF_THE_RULE:
-        yield line
+def _flatten_without_rules(sentence: Sentence) -> Iterator[Sentence]:
+    """Yield the single clauses of a sentence, except those that cite a rule."""
+    clauses = sentence.facts["clauses"] if sentence.key == "clauses" else None
+    if isinstance(clauses, tuple):
+        for clause in clauses:
+            yield from _flatten_without_rules(clause)
+    elif sentence.key not in _RULE_CLAUSE_KEYS:
+        yield sentence
 
 
-def _settings(story: Scenario, paths: Mapping[str, Path]) -> Iterator[Row]:
-    question = questions_of(story)[0]
-    listed = {text.partition("=")[0].strip() for text in question.but_for}
-    for setting, said, noun in settings_of(story):
-        name, needs = setting.name, setting.needs if setting.needs in story.switched_off else ""
-        is_asked = bool(question.proposal) and "governance" in setting.path
+def _build_setting_rows(scenario: Scenario, paths: Mapping[str, Path]) -> Iterator[Row]:
+    question = questions_of(scenario)[0]
+    but_for_names = {change.partition("=")[0].strip() for change in question.but_for}
+
+    for setting, caption, noun in settings_of(scenario):
+        is_off = setting.name in scenario.switched_off
+        off_with = setting.needs if setting.needs in scenario.switched_off else ""
+        state: _SwitchState
+        if is_off:
+            state = "off"
+        elif off_with:
+            state = "with"
+        else:
+            state = "on"
+
+        governs_motion = bool(question.proposal) and "governance" in setting.path
+        is_relevant = governs_motion or setting.key.key in _ALWAYS_RELEVANT_SETTINGS or setting.name in but_for_names
         yield Row(
-            switch=name,
+            switch=setting.name,
             kind="setting",
-            path=paths.get(name, ()),
-            said=as_sentence(said),
+            path=paths.get(setting.name, ()),
+            said=as_sentence(caption),
             name=noun.stored(),
-            state="off" if name in story.switched_off else "with" if needs else "on",
-            off_with=needs,
-            touches=is_asked or setting.key.key in _OF_EVERY_STORY or name in listed or name in story.switched_off,
+            state=state,
+            off_with=off_with,
+            touches=is_relevant or is_off,
         )
 
 
-def _events(story: Scenario, paths: Mapping[str, Path]) -> Iterator[Row]:
-    written = story.written or story
-    names, played = RunNames(written), set(row_ids(story))
-    noun_of = row_names(written, names)
-    causes = {one: name for name in reversed(story.switched_off) for one in with_dependants(written, [name])}
+def _build_event_rows(scenario: Scenario, paths: Mapping[str, Path]) -> Iterator[Row]:
+    """Build the rows of steps, faults and loads, including those switched off, but not those a comparison varies."""
+    full_scenario = scenario.written or scenario
+    names = RunNames(full_scenario)
+    active_ids = set(row_ids(scenario))
+    get_noun = row_names(full_scenario, names)
+    switch_by_dependant = {
+        dependant: switch
+        for switch in reversed(scenario.switched_off)
+        for dependant in with_dependants(full_scenario, [switch])
+    }
 
-    def row(name: str, kind: Kind, said: LocalizedText | None, number: int = 0) -> Row:
-        noun, is_named = noun_of(name), name in story.switched_off
+    def find_state(name: str) -> tuple[_SwitchState, str]:
+        if name in active_ids:
+            return "on", ""
+        if name in scenario.switched_off:
+            return "off", ""
+        return "with", switch_by_dependant.get(name, scenario.switched_off[0])
+
+    def build_row(name: str, kind: Kind, caption: LocalizedText | None, number: int = 0) -> Row:
+        noun = get_noun(name)
+        state, off_with = find_state(name)
         return Row(
             switch=name,
             kind=kind,
             path=paths.get(name, ()),
             number=number,
-            said=said or heading(noun),
+            said=caption or heading(noun),
             name=noun.stored(),
-            state="on" if name in played else "off" if is_named else "with",
-            off_with="" if name in played or is_named else causes.get(name, story.switched_off[0]),
-            touches=kind == "fault" or name not in played,
+            state=state,
+            off_with=off_with,
+            touches=kind == "fault" or name not in active_ids,
         )
 
-    def caption(own: str, generated: LocalizedText) -> LocalizedText:
-        return generated if generated.en == own else with_translations(own)
+    axes = scenario.compare.axes if scenario.compare else ()
+    varied_keys = {key for axis in axes for key in (axis.key, *axis.sets)}
 
-    axes = story.compare.axes if story.compare else ()
-    varied = {key for axis in axes for key in (axis.key, *axis.sets)}
-    for number, step in enumerate(() if "steps" in varied else written.steps, 1):
-        said = names.written(partial(step_caption, step.verb, step.act, readers=step.readers))
-        yield row(step.id, "step", caption(step.say, said), number)
-    if "faults" not in varied:
-        for fault in written_faults(written):
-            yield row(fault.id, "fault", caption(fault.say, names.written(partial(fault_caption, fault))))
-        yield from (row(one.id, "fault", None) for one in written.chaos)
-    for load in () if "load" in varied else written.load:
-        offices = names.offices(load.at_offices)
-        yield row(load.id, "load", heading(_say("load", kind=load.kind.value, offices=offices)))
+    if "steps" not in varied_keys:
+        for number, step in enumerate(full_scenario.steps, 1):
+            generated_caption = names.written(partial(step_caption, step.verb, step.act, readers=step.readers))
+            yield build_row(step.id, "step", _choose_caption(step.say, generated_caption), number)
+
+    if "faults" not in varied_keys:
+        for fault in written_faults(full_scenario):
+            generated_caption = names.written(partial(fault_caption, fault))
+            yield build_row(fault.id, "fault", _choose_caption(fault.say, generated_caption))
+        for random_faults in full_scenario.chaos:
+            yield build_row(random_faults.id, "fault", None)
+
+    if "load" not in varied_keys:
+        for load in full_scenario.load:
+            offices = names.offices(load.at_offices)
+            yield build_row(load.id, "load", heading(_say("load", kind=load.kind.value, offices=offices)))
 
 
-def _in_order(story: Scenario, rows: Iterator[Row], moments: Mapping[str, Micros]) -> list[Row]:
-    """By moment. One that was never due stands behind the step that it waits for."""
-    written = story.written or story
-    places = {step.id: place for place, step in enumerate(written.steps)}
-    events: dict[str, Step | Fault] = {one.id: one for group in (written.steps, written.faults) for one in group}
-    starts = {one.id: one.from_us for one in written.load}
+def _choose_caption(caption: str, generated_caption: LocalizedText) -> LocalizedText:
+    """Use the generated caption, which has every language, unless the scenario's author wrote another."""
+    return generated_caption if generated_caption.en == caption else with_translations(caption)
 
-    def moment(name: str) -> Micros:
-        while name not in moments and name in events and (after := events[name].after):
-            name = after
-        event = events.get(name)
-        own = starts.get(name) if event is None else event.at_us if isinstance(event, Step) else event.from_us
-        return moments.get(name, own or 0)
 
-    def order(row: Row) -> tuple[Micros, int, bool]:
-        after = events[row.switch].after if row.switch in events else None
-        return moment(row.switch), places.get(row.switch, places.get(after or "", -1)), row.kind != "step"
+def _sort_by_time(scenario: Scenario, rows: Iterator[Row], start_times: Mapping[str, Micros]) -> list[Row]:
+    """Sort the rows by start time. One that never became due follows the step that it waits for."""
+    full_scenario = scenario.written or scenario
+    step_indexes = {step.id: index for index, step in enumerate(full_scenario.steps)}
+    events: dict[str, Step | Fault] = {step.id: step for step in full_scenario.steps}
+    events |= {fault.id: fault for fault in full_scenario.faults}
+    load_start_times = {load.id: load.from_us for load in full_scenario.load}
 
-    return sorted(rows, key=order)
+    def find_start_time(name: str) -> Micros:
+        while name not in start_times:
+            event = events.get(name)
+            if event is None:
+                return load_start_times.get(name) or 0
+            if not event.after:
+                planned_us = event.at_us if isinstance(event, Step) else event.from_us
+                return planned_us or 0
+            name = event.after
+        return start_times[name]
+
+    def build_sort_key(row: Row) -> tuple[Micros, int, bool]:
+        predecessor = events[row.switch].after if row.switch in events else None
+        predecessor_index = step_indexes.get(predecessor or "", -1)
+        return find_start_time(row.switch), step_indexes.get(row.switch, predecessor_index), row.kind != "step"
+
+    return sorted(rows, key=build_sort_key)
