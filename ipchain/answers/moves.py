@@ -1,4 +1,7 @@
-"""What the answer says of steps that go to another ledger, of titles that move, and of links that were lied to."""
+"""Describes what happened between ledgers: steps sent over a link, titles that moved, and forged proofs.
+
+A `Journey` follows one packet from the sending ledger to the receiving one, and its acknowledgement back.
+"""
 
 from collections.abc import Iterator
 
@@ -9,7 +12,7 @@ from ipchain.answers.standstill import remarks_on_standstills
 from ipchain.answers.unverified import refusal_is_unverified
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.metrics.packets import Journey
-from ipchain.names import Micros
+from ipchain.names import Micros, OfficeId
 from ipchain.rights.acts import kind_of
 from ipchain.scenario.parts import offices_abroad
 from ipchain.scenario.sections.steps import Move, Recognise, Step
@@ -17,136 +20,186 @@ from ipchain.sentences.clauses import answer_clause, join_with_and, reason, roun
 from ipchain.sentences.sentence import Section, Sentence
 from ipchain.trace import OnLedger, PacketSettled, PacketTaken, ProofCarried, ProofRefused
 
-_TWO_TITLES = frozenset({"one-title.lock", "one-title.released", "one-title.false", "one-title.two"})
-_FALSE_LISTS = frozenset({"too-few-keys", "former-keys", "non-members"})
+_DUPLICATE_TITLE_KEYS = frozenset({"one-title.lock", "one-title.released", "one-title.false", "one-title.two"})
+_FORGERIES_WITHOUT_VALID_KEYS = frozenset({"too-few-keys", "former-keys", "non-members"})
 
 
 def of_crossing(run: RunFacts, step: Step) -> Statement:
-    """What became of a step that goes to another ledger."""
-    act, journeys = step.act, [one for one in run.journeys if one.step == step.id]
-    if isinstance(act, Recognise) and act.decision_of:
+    """Describe the outcome of a step that goes to another ledger."""
+    journeys = [journey for journey in run.journeys if journey.step == step.id]
+    if isinstance(step.act, Recognise) and step.act.decision_of:
         return of_decision(run, step)
-    if isinstance(act, Move) and journeys:
-        return _of_move(run, step, journeys[0])
-    source = run.steps[act.entry_of] if isinstance(act, Recognise) else step
-    what = {"act": run.names.act(source), "ledger": source.ledger}
-    abroad = offices_abroad(step, run.scenario)
-    decided = run.results[step.id]
-    due, at = decided.due_us, decided.decided_us
-    refused = next((one for one in journeys if one.reason), None)
-    if due is None:
-        first = answer_clause("link-never-due", offices=run.names.offices(abroad), **what)
-    elif at is None:
-        waited = round_duration(run.end_us - due)
-        first = answer_clause("link-waiting", offices=run.names.offices(abroad), waited=waited, **what)
-    elif refused is not None and refused.reason == "too-late":
-        first = answer_clause("link-late", office=run.names.office(refused.sent.to_office), **what)
-    elif refused is not None:
-        office = refused.sent.to_office
-        marked = run.names.marked(office, unverified=refusal_is_unverified(run, source, office, refused.reason))
-        first = answer_clause("link-refused", office=marked, reason=reason(refused.reason), **what)
-    elif not journeys:
-        cause = run.results[source.id] if run.outcome(source.id) == "refused" else decided
-        first = answer_clause("link-not-sent", reason=reason(cause.reason), **what)
-    else:
-        offices = run.names.offices(one.sent.to_office for one in journeys)
-        first = answer_clause("link-entered", offices=offices, took=round_duration(at - due), **what)
-    return Statement("crossing", first, None, f"OnLedger and StepDecided of {step.id}", step.id, at)
+    if isinstance(step.act, Move) and journeys:
+        return _describe_move(run, step, journeys[0])
+
+    summary = _describe_delivery(run, step, journeys)
+    decided_us = run.results[step.id].decided_us
+    return Statement("crossing", summary, None, f"OnLedger and StepDecided of {step.id}", step.id, decided_us)
 
 
-def _of_move(run: RunFacts, step: Step, one: Journey) -> Statement:
-    """Where the title of a move that was sent is, and how long nobody could deal in it."""
-    link = next(link for link in run.scenario.links if link.id == one.sent.link)
-    office, took = one.sent.to_office, round_duration((one.arrived_at or run.end_us) - one.sent_at)
+def _describe_delivery(run: RunFacts, step: Step, journeys: list[Journey]) -> Sentence:
+    """Describe whether the act was sent to the other ledgers, and whether they entered it."""
+    original_step = run.steps[step.act.entry_of] if isinstance(step.act, Recognise) else step
+    facts = {"act": run.names.act(original_step), "ledger": original_step.ledger}
+    destinations = offices_abroad(step, run.scenario)
+    result = run.results[step.id]
+    if result.due_us is None:
+        return answer_clause("link-never-due", offices=run.names.offices(destinations), **facts)
+    if result.decided_us is None:
+        waited_us = round_duration(run.end_us - result.due_us)
+        return answer_clause("link-waiting", offices=run.names.offices(destinations), waited=waited_us, **facts)
+
+    refused_journey = next((journey for journey in journeys if journey.reason), None)
+    if refused_journey is not None:
+        office = refused_journey.sent.to_office
+        code = refused_journey.reason
+        if code == "too-late":
+            return answer_clause("link-late", office=run.names.office(office), **facts)
+        office_name = run.names.marked(office, unverified=refusal_is_unverified(run, original_step, office, code))
+        return answer_clause("link-refused", office=office_name, reason=reason(code), **facts)
+
+    if not journeys:
+        failed_result = run.results[original_step.id] if run.outcome(original_step.id) == "refused" else result
+        return answer_clause("link-not-sent", reason=reason(failed_result.reason), **facts)
+
+    offices = run.names.offices(journey.sent.to_office for journey in journeys)
+    latency_us = round_duration(result.decided_us - result.due_us)
+    return answer_clause("link-entered", offices=offices, took=latency_us, **facts)
+
+
+def _describe_move(run: RunFacts, step: Step, journey: Journey) -> Statement:
+    """Describe where a title that was sent ended up, and for how long nobody could deal in it."""
+    link = next(link for link in run.scenario.links if link.id == journey.sent.link)
+    office = journey.sent.to_office
     facts = {
-        "right": run.names.right(one.sent.right),
-        "sender": one.sender,
+        "right": run.names.right(journey.sent.right),
+        "sender": journey.sender,
         "office": run.names.office(office),
-        "took": took,
+        "took": round_duration((journey.arrived_at or run.end_us) - journey.sent_at),
     }
-    more: Sentence | None = answer_clause("move-no-dealing")
-    if one.arrived_at is None:
-        first, more = answer_clause("move-on-its-way", **facts), answer_clause("move-waits")
-    elif one.has_effect:
-        first = answer_clause("move-arrived", receiver=link.peer_of(one.sender), **facts)
-        heard = round_duration((one.settled_at or run.end_us) - one.sent_at)
-        more = answer_clause("move-unheard" if one.settled_at is None else "move-heard", sender=one.sender, took=heard)
-    elif one.settled_as == "released":
-        first = answer_clause("move-released", **facts)
-    elif (cause := run.results[step.id].reason if run.outcome(step.id) else one.settled_as) == "too-late":
-        first = answer_clause("move-lapsed" if link.proof == "hash-lock" else "move-late", **facts)
+    refusal_code = run.results[step.id].reason if run.outcome(step.id) else journey.settled_as
+
+    detail = answer_clause("move-no-dealing")
+    if journey.arrived_at is None:
+        summary = answer_clause("move-on-its-way", **facts)
+        detail = answer_clause("move-waits")
+    elif journey.has_effect:
+        summary = answer_clause("move-arrived", receiver=link.peer_of(journey.sender), **facts)
+        round_trip_us = round_duration((journey.settled_at or run.end_us) - journey.sent_at)
+        key = "move-unheard" if journey.settled_at is None else "move-heard"
+        detail = answer_clause(key, sender=journey.sender, took=round_trip_us)
+    elif journey.settled_as == "released":
+        summary = answer_clause("move-released", **facts)
+    elif refusal_code == "too-late":
+        summary = answer_clause("move-lapsed" if link.proof == "hash-lock" else "move-late", **facts)
     else:
-        facts["office"] = run.names.marked(office, unverified=refusal_is_unverified(run, step, office, cause))
-        first = answer_clause("move-refused", reason=reason(cause), **facts)
-    return Statement("crossing", first, more, f"OnLedger of {step.id}", step.id, one.arrived_at)
+        facts["office"] = run.names.marked(office, unverified=refusal_is_unverified(run, step, office, refusal_code))
+        summary = answer_clause("move-refused", reason=reason(refusal_code), **facts)
+    return Statement("crossing", summary, detail, f"OnLedger of {step.id}", step.id, journey.arrived_at)
 
 
 def lies_entered(run: RunFacts) -> Iterator[tuple[Micros, str, PacketTaken | PacketSettled]]:
-    """The false lists that were believed, each with its moment and ledger."""
-    lies = {(one.ledger, one.reference) for _, one in run.events(ProofCarried) if one.how == "second-story"}
-    for at, event in run.events(OnLedger) if lies else ():
-        if isinstance(event.seen, PacketTaken | PacketSettled) and (event.ledger, event.seen.reference) in lies:
-            yield at, event.ledger, event.seen
+    """Yield the time, ledger and event of each forged proof that a ledger accepted.
+
+    A "second story" is a false list of what left a ledger, signed with real keys: Byzantine or stolen ones.
+    """
+    forgeries = {
+        (proof.ledger, proof.reference) for _, proof in run.events(ProofCarried) if proof.how == "second-story"
+    }
+    if not forgeries:
+        return
+    for time_us, event in run.events(OnLedger):
+        if isinstance(event.seen, PacketTaken | PacketSettled) and (event.ledger, event.seen.reference) in forgeries:
+            yield time_us, event.ledger, event.seen
 
 
 def dealings_in_transit(run: RunFacts) -> Iterator[Sentence]:
-    """The dealings that other ledgers entered while a title was on its way."""
-    for one in (one for one in run.journeys if one.sent.kind == "title"):
-        entered = [
-            step
-            for step in run.steps.values()
-            if step.right == one.sent.right and kind_of(step.verb).is_dealing and run.outcome(step.id) == "final"
-            if one.sent_at < (run.results[step.id].decided_us or 0) < (one.arrived_at or run.end_us + 1)
-        ]
-        if entered:
-            acts = join_with_and(map(run.names.act, entered))
-            yield answer_clause(
-                "move-dealt-meanwhile", right=run.names.right(one.sent.right), sender=one.sender, acts=acts
-            )
+    """Describe the dealings that other ledgers entered while a title was in transit."""
+    for journey in run.journeys:
+        if journey.sent.kind != "title":
+            continue
+        dealings = [step for step in run.steps.values() if _is_dealing_in_transit(run, step, journey)]
+        if dealings:
+            right_name = run.names.right(journey.sent.right)
+            acts = join_with_and(map(run.names.act, dealings))
+            yield answer_clause("move-dealt-meanwhile", right=right_name, sender=journey.sender, acts=acts)
+
+
+def _is_dealing_in_transit(run: RunFacts, step: Step, journey: Journey) -> bool:
+    if step.right != journey.sent.right or not kind_of(step.verb).is_dealing or run.outcome(step.id) != "final":
+        return False
+    decided_us = run.results[step.id].decided_us or 0
+    arrival_us = journey.arrived_at or run.end_us + 1
+    return journey.sent_at < decided_us < arrival_us
 
 
 def titles_in_transit(run: RunFacts) -> Iterator[Sentence]:
-    """The titles that are still on their way at the end."""
-    for one in run.journeys:
-        if one.sent.kind == "title" and one.arrived_at is None and one.step in run.steps:
-            yield _of_move(run, run.steps[one.step], one).first
+    """Describe the titles that are still in transit at the end of the run."""
+    for journey in run.journeys:
+        if journey.sent.kind == "title" and journey.arrived_at is None and journey.step in run.steps:
+            yield _describe_move(run, run.steps[journey.step], journey).first
 
 
-def of_two_titles(run: RunFacts, broken: Statement) -> Statement:
-    """The break in plain words, if it is a second title that a hash lock, a release or a lie has made."""
+def of_two_titles(run: RunFacts, failure: Statement) -> Statement:
+    """Describe a second title that arose from a hash lock, a release or a forged proof. Otherwise return `failure`."""
     for guarantee, verdict in breaks(run):
-        found = verdict.observed
-        if guarantee == "one-title" and isinstance(found, Sentence) and found.key in _TWO_TITLES:
-            lie = next((one for one in lies_entered(run) if one[0] == verdict.first_bad_at), None)
-            if lie is None and found.key == "one-title.two":
-                continue
-            right = run.names.right(str(found.facts["right"]))
-            at = round_duration(verdict.first_bad_at or 0)
-            how = Section(found.section)(found.key, **{**found.facts, "right": right, "at": at})
-            if lie is not None:
-                how = answer_clause(
-                    "move-lied", at=round_duration(lie[0]), ledger=lie[1], offices=run.names.offices(lie[2].signers)
-                )
-            first = answer_clause("move-doubled", right=right)
-            return Statement("break", first, how, f"the evidence of the check {verdict.id}", at_us=verdict.first_bad_at)
-    return broken
+        finding = verdict.observed
+        if guarantee != "one-title" or not isinstance(finding, Sentence) or finding.key not in _DUPLICATE_TITLE_KEYS:
+            continue
+        forgery = _find_forgery_accepted_at(run, verdict.first_bad_at)
+        if forgery is None and finding.key == "one-title.two":
+            continue
+
+        right_name = run.names.right(str(finding.facts["right"]))
+        violation_us = round_duration(verdict.first_bad_at or 0)
+        if forgery is None:
+            cause = Section(finding.section)(finding.key, **{**finding.facts, "right": right_name, "at": violation_us})
+        else:
+            ledger, signers = forgery
+            cause = answer_clause("move-lied", at=violation_us, ledger=ledger, offices=run.names.offices(signers))
+
+        summary = answer_clause("move-doubled", right=right_name)
+        return Statement("break", summary, cause, f"the evidence of the check {verdict.id}", at_us=verdict.first_bad_at)
+    return failure
+
+
+def _find_forgery_accepted_at(run: RunFacts, time_us: Micros | None) -> tuple[str, tuple[OfficeId, ...]] | None:
+    """Find the ledger that accepted a forged proof at this time, and the proof's signers."""
+    for accepted_us, ledger, packet in lies_entered(run):
+        if accepted_us == time_us:
+            return ledger, packet.signers
+    return None
 
 
 def remarks_on_links(run: RunFacts) -> Iterator[Sentence]:
-    """What a reader must know although the register may be whole."""
+    """Yield warnings about the links that matter even if no guarantee broke."""
     links = {link.id: link for link in run.scenario.links}
-    if released := [one for one in run.journeys if one.settled_as == "released" and one.sent.kind == "title"]:
-        first = released[0]
-        receiver = links[first.sent.link].peer_of(first.sender)
-        yield answer_clause(
-            "move-danger", right=run.names.right(first.sent.right), receiver=receiver, count=len(released)
-        )
-    false = {(one.ledger, one.reference) for _, one in run.events(ProofCarried) if one.how in _FALSE_LISTS}
-    refused = sum(
-        type(one.seen) is ProofRefused and (one.ledger, one.seen.reference) in false for _, one in run.events(OnLedger)
-    )
-    if gaps := [one for one in run.journeys if one.is_legal_gap]:
-        yield answer_clause("link-gap", count=len(gaps), offices=run.names.offices(one.sent.to_office for one in gaps))
+    releases = [
+        journey for journey in run.journeys if journey.settled_as == "released" and journey.sent.kind == "title"
+    ]
+    if releases:
+        first_release = releases[0]
+        receiver = links[first_release.sent.link].peer_of(first_release.sender)
+        right_name = run.names.right(first_release.sent.right)
+        yield answer_clause("move-danger", right=right_name, receiver=receiver, count=len(releases))
+
+    if legal_gaps := [journey for journey in run.journeys if journey.is_legal_gap]:
+        offices = run.names.offices(journey.sent.to_office for journey in legal_gaps)
+        yield answer_clause("link-gap", count=len(legal_gaps), offices=offices)
+
     yield from remarks_on_standstills(run)
-    if refused:
-        yield answer_clause("false-lists-refused", count=refused)
+    if refused_count := _count_refused_forgeries(run):
+        yield answer_clause("false-lists-refused", count=refused_count)
+
+
+def _count_refused_forgeries(run: RunFacts) -> int:
+    """Count the refusals of forged proofs that lacked enough valid keys."""
+    forgeries = {
+        (proof.ledger, proof.reference)
+        for _, proof in run.events(ProofCarried)
+        if proof.how in _FORGERIES_WITHOUT_VALID_KEYS
+    }
+    return sum(
+        type(event.seen) is ProofRefused and (event.ledger, event.seen.reference) in forgeries
+        for _, event in run.events(OnLedger)
+    )

@@ -1,6 +1,10 @@
-"""Answers the six questions on what happened: to a step, a text, a motion, a guarantee and a figure."""
+"""Answers the six questions that a scenario can ask about what happened in a run.
 
-from collections.abc import Iterator
+They are: how a step ended, who can read a confidential text, whether a motion passed, who can block it, whether a
+guarantee held, and what value a metric had. `ipchain.answers.on_rights` answers the legal questions.
+"""
+
+from collections.abc import Iterator, Sequence
 from fractions import Fraction
 from functools import partial
 from typing import Final
@@ -53,319 +57,396 @@ from ipchain.sentences.clauses import (
 from ipchain.sentences.localized import LocalizedText, in_every_language
 from ipchain.sentences.sentence import Count, Sentence
 
-_FAILED: Final = frozenset({"refused", "invalid", "outdated"})
-_SHARES: Final = {"median": 50, "p50": 50, "p90": 90, "p95": 95, "p99": 99}
+_FAILED_OUTCOMES: Final = frozenset({"refused", "invalid", "outdated"})
+_PERCENTILES: Final = {"median": 50, "p50": 50, "p90": 90, "p95": 95, "p99": 99}
+_EXPLAINED_BY_DELAYS: Final = frozenset({"technical_pass_rate", "divergence", "staleness", "deadlines_met"})
+"""The interoperability metrics that a fault or a late upgrade can explain."""
 
 
 # ---- how a step ended ------------------------------------------------------------------------------
 
 
 def outcome(run: RunFacts, question: Question) -> Reply:
-    """The value is yes, no, in-part, waits, outdated or lost; what a query showed; the parts of a deal."""
+    """Answer whether a step or a deal went through.
+
+    The value is yes, no, in-part, waits, outdated or lost. For a query it is the response, and for a deal the number
+    of its steps that were entered.
+    """
     if question.deal:
-        return _of_deal(run, question.deal)
-    step, result = run.steps[question.step], run.results[question.step]
-    asked, line = _question_on(run, step), queries.line_of(run, step)
-    because, steps = tuple(filter(None, _grounds(run, step))), (step.id,)
+        return _answer_deal_outcome(run, question.deal)
+
+    step = run.steps[question.step]
+    result = run.results[question.step]
+    question_text = _format_step_question(run, step)
+    response, tone = queries.line_of(run, step) or (None, None)
+    grounds = tuple(filter(None, _explain_outcome(run, step)))
+    step_ids = (step.id,)
+
+    if not result.outcome and result.due_us is None:
+        return Reply(question_text, None, question_clause("never-due"), grounds, step_ids)
     if not result.outcome:
-        said = question_clause("never-due" if result.due_us is None else "waits")
-        return Reply(asked, None if result.due_us is None else "waits", said, because, steps)
-    if step.verb == "query" and line:
-        return Reply(asked, queries.shown_as_data(run, step), line[0], because, steps)
+        return Reply(question_text, "waits", question_clause("waits"), grounds, step_ids)
+    if step.verb == "query" and response is not None:
+        return Reply(question_text, queries.shown_as_data(run, step), response, grounds, step_ids)
     if rewrites.certified_against(run, step):
         value = "no" if result.outcome == "invalid" else "outdated"
-        return Reply(
-            asked,
-            value,
-            question_clause(f"evidence-{value}"),
-            (question_clause("evidence", office=run.names.office(step.office)),),
-            steps,
-        )
-    if result.outcome in _FAILED:
-        value, said = (
-            "no",
-            question_clause("no-answer" if step.verb == "query" else "no-because", why=_why_not(run, step)),
-        )
-    elif result.outcome == "partly":
-        accepted = [office for office, word in result.by_office if word == "accepted"]
-        value, said = "in-part", question_clause("in-part", offices=run.names.offices(accepted))
-    elif step.id in run.lost:
-        value, said = "lost", question_clause("yes-but-lost")
-    elif rewrites.taken_back_at(run, step) is not None:
-        value, said = "lost", question_clause("yes-but-taken-back")
-    elif line and line[1] == "doubt":
-        value, said = "outdated", question_clause("yes-but-outdated")
-    else:
-        waited = (result.decided_us or 0) - (result.due_us or 0)
-        value, said = (
-            "yes",
-            question_clause("yes-after", waited=round_duration(waited)) if waited > 0 else question_clause("yes"),
-        )
-    return Reply(asked, value, said, because, steps)
+        evidence = question_clause("evidence", office=run.names.office(step.office))
+        return Reply(question_text, value, question_clause(f"evidence-{value}"), (evidence,), step_ids)
+
+    value, answer = _describe_decided_step(run, step, is_stale=tone == "doubt")
+    return Reply(question_text, value, answer, grounds, step_ids)
 
 
-def _question_on(run: RunFacts, step: Step) -> Sentence:
-    names, act = run.names, step.act
-    abroad = offices_abroad(step, run.scenario) if run.parts and step.verb in {"recognise", "move"} else ()
-    offices = abroad or getattr(act, "to", ()) if step.verb in {"recognise", "move", "extend", "disclose"} else ()
-    facts = {"office": names.offices(offices or (step.office,)), "act": names.act(step)}
-    match act:
-        case Verify():
-            return question_clause("did-verify", right=names.right(run.steps[act.certificate_of].right), **facts)
-        case Prove() | Disclose():
-            return question_clause(f"did-{step.verb}", contents=act.contents_of, **facts)
-        case Recognise() if act.decision_of:
-            return question_clause("did-follow", purpose=_purpose(run, act.decision_of), **facts)
-        case _ if not offices and not step.office:
-            return question_clause("did-happen", **facts)
-        case _:
-            key = (
-                f"did-{step.verb}"
-                if f"did-{step.verb}" in question_clause
-                else "did-thief"
-                if step.by_thief
-                else "did-enter"
-            )
-            return question_clause(key, right=names.right(step.right), **facts)
+def _describe_decided_step(run: RunFacts, step: Step, *, is_stale: bool) -> tuple[str, Sentence]:
+    """Describe whether a decided step went through, as a value and as text."""
+    result = run.results[step.id]
+    if result.outcome in _FAILED_OUTCOMES:
+        key = "no-answer" if step.verb == "query" else "no-because"
+        return "no", question_clause(key, why=_describe_failure_reason(run, step))
+    if result.outcome == "partly":
+        accepting_offices = [office for office, response in result.by_office if response == "accepted"]
+        return "in-part", question_clause("in-part", offices=run.names.offices(accepting_offices))
+    if step.id in run.lost:
+        return "lost", question_clause("yes-but-lost")
+    if rewrites.taken_back_at(run, step) is not None:
+        return "lost", question_clause("yes-but-taken-back")
+    if is_stale:
+        return "outdated", question_clause("yes-but-outdated")
+
+    latency_us = (result.decided_us or 0) - (result.due_us or 0)
+    if latency_us > 0:
+        return "yes", question_clause("yes-after", waited=round_duration(latency_us))
+    return "yes", question_clause("yes")
 
 
-def _why_not(run: RunFacts, step: Step) -> Sentence:
-    result, refusers = run.results[step.id], rights.refusers(run, step)
-    if not refusers or not result.reason:
+def _format_step_question(run: RunFacts, step: Step) -> Sentence:
+    names = run.names
+    act = step.act
+    addressees = _list_addressed_offices(run, step)
+    facts = {"office": names.offices(addressees or (step.office,)), "act": names.act(step)}
+
+    if isinstance(act, Verify):
+        return question_clause("did-verify", right=names.right(run.steps[act.certificate_of].right), **facts)
+    if isinstance(act, Prove | Disclose):
+        return question_clause(f"did-{step.verb}", contents=act.contents_of, **facts)
+    if isinstance(act, Recognise) and act.decision_of:
+        return question_clause("did-follow", purpose=_describe_purpose(run, act.decision_of), **facts)
+    if not addressees and not step.office:
+        return question_clause("did-happen", **facts)
+
+    key = f"did-{step.verb}"
+    if key not in question_clause:
+        key = "did-thief" if step.by_thief else "did-enter"
+    return question_clause(key, right=names.right(step.right), **facts)
+
+
+def _list_addressed_offices(run: RunFacts, step: Step) -> Sequence[str]:
+    """List the offices to which a step is sent. Empty for a step that concerns only its own office."""
+    if step.verb not in {"recognise", "move", "extend", "disclose"}:
+        return ()
+    may_cross_ledgers = run.parts and step.verb in {"recognise", "move"}
+    offices_on_other_ledgers = offices_abroad(step, run.scenario) if may_cross_ledgers else ()
+    return offices_on_other_ledgers or getattr(step.act, "to", ())
+
+
+def _describe_failure_reason(run: RunFacts, step: Step) -> Sentence:
+    result = run.results[step.id]
+    code_by_office = rights.refusers(run, step)
+    if not code_by_office or not result.reason:
         return reason(result.reason or result.outcome, step.verb)
-    said = join_clauses(
-        dict.fromkeys(why(code, step.verb, grounds_at(run, step, one, code)) for one, code in refusers.items())
-    )
-    is_unverified = any(refusal_is_unverified(run, step, *refuser) for refuser in refusers.items())
-    return answer_clause("unverified", what=said) if is_unverified else said
+
+    reasons = (why(code, step.verb, grounds_at(run, step, office, code)) for office, code in code_by_office.items())
+    clause = join_clauses(dict.fromkeys(reasons))
+    is_unverified = any(refusal_is_unverified(run, step, office, code) for office, code in code_by_office.items())
+    return answer_clause("unverified", what=clause) if is_unverified else clause
 
 
-def _grounds(run: RunFacts, step: Step) -> Iterator[Sentence | None]:
-    ledger, request = run.ledger_of(step), run.requests.get(step.id)
+def _explain_outcome(run: RunFacts, step: Step) -> Iterator[Sentence | None]:
+    """Yield the grounds for a step's outcome, with None for each that does not apply."""
     if step.id in run.crossed:
         yield window.crossing_of(run, run.crossed[step.id])
     yield from (rights.days_of_claim(run, claim) for claim in run.claims if claim.reference == step.id)
     yield states.consent_lacking(run, step)
-    told = (
-        settings.of_setting(run, step)
-        or deposits.of_step(run, step)
-        or (queries.of_query(run, step) if step.verb != "query" else None)
-        or members.of_new_key(ledger, step)
-        or (moves.of_crossing(run, step) if run.parts and offices_abroad(step, run.scenario) else None)
-        or (members.of_motion(ledger, run.steps[step.act.proposal]) if isinstance(step.act, Vote) else None)
-    )
-    yield from _clauses(told)
+
+    statement = _find_statement_on_step(run, step)
+    yield from _list_clauses(statement)
     yield from rights.grounds_of_refusal(run, step)
     yield queries.source_of(run, step)
     yield rights.of_late_refusals(run, step)
-    yield from deadlines.earlier_receipts(run, step.right) if step.received_on else ()
-    line, tone = line_of(run, step)
-    if told is None and run.outcome(step.id) not in {"", "refused", "partly"}:
-        yield question_clause("became", act=run.names.act(step), line=line) if tone == "doubt" and request else None
-        yield faults.wait_of(run, request) if request else None
-        stands = rewrites.taken_back_at(run, step) is None
-        yield question_clause("in-block", height=request.entry.height) if request and request.entry and stands else None
+    if step.received_on:
+        yield from deadlines.earlier_receipts(run, step.right)
+
+    description, tone = line_of(run, step)
+    request = run.requests.get(step.id)
+    if statement is not None or request is None or run.outcome(step.id) in {"", "refused", "partly"}:
+        return
+    if tone == "doubt":
+        yield question_clause("became", act=run.names.act(step), line=description)
+    yield faults.wait_of(run, request)
+    if request.entry and rewrites.taken_back_at(run, step) is None:
+        yield question_clause("in-block", height=request.entry.height)
 
 
-def _clauses(told: Statement | None) -> tuple[Sentence, ...]:
-    return () if told is None else tuple(filter(None, (told.first, told.more)))
+def _find_statement_on_step(run: RunFacts, step: Step) -> Statement | None:
+    """Find the statement that is specific to this kind of step. Return None for an ordinary step."""
+    ledger = run.ledger_of(step)
+    statement = settings.of_setting(run, step) or deposits.of_step(run, step)
+    if statement is None and step.verb != "query":
+        statement = queries.of_query(run, step)
+    if statement is None:
+        statement = members.of_new_key(ledger, step)
+    if statement is None and run.parts and offices_abroad(step, run.scenario):
+        statement = moves.of_crossing(run, step)
+    if statement is None and isinstance(step.act, Vote):
+        statement = members.of_motion(ledger, run.steps[step.act.proposal])
+    return statement
 
 
-def _of_deal(run: RunFacts, deal: str) -> Reply:
+def _list_clauses(statement: Statement | None) -> tuple[Sentence, ...]:
+    if statement is None:
+        return ()
+    return tuple(filter(None, (statement.first, statement.more)))
+
+
+def _answer_deal_outcome(run: RunFacts, deal: str) -> Reply:
     steps = [step for step in run.steps.values() if step.deal == deal]
-    done = [step for step in steps if run.outcome(step.id) == "final"]
-    refused = [step for step in steps if run.outcome(step.id) == "refused"]
-    key = "deal-whole" if done == steps else "deal-waits" if not refused else "deal-part" if done else "deal-none"
-    said = question_clause(
-        key, count=len(done), total=len(steps), offices=run.names.offices(step.office for step in done)
-    )
-    because = (
-        clause for step in refused for clause in (rights.refusal(run, step), *rights.grounds_of_refusal(run, step))
-    )
-    value = {"entered": len(done), "of": len(steps)}
-    return Reply(question_clause("deal", deal=deal), value, said, tuple(because), tuple(step.id for step in steps))
+    entered_steps = [step for step in steps if run.outcome(step.id) == "final"]
+    refused_steps = [step for step in steps if run.outcome(step.id) == "refused"]
+    if entered_steps == steps:
+        key = "deal-whole"
+    elif not refused_steps:
+        key = "deal-waits"
+    elif entered_steps:
+        key = "deal-part"
+    else:
+        key = "deal-none"
+    offices = run.names.offices(step.office for step in entered_steps)
+    answer = question_clause(key, count=len(entered_steps), total=len(steps), offices=offices)
+
+    grounds = []
+    for step in refused_steps:
+        grounds.append(rights.refusal(run, step))
+        grounds.extend(rights.grounds_of_refusal(run, step))
+
+    value = {"entered": len(entered_steps), "of": len(steps)}
+    return Reply(question_clause("deal", deal=deal), value, answer, tuple(grounds), tuple(step.id for step in steps))
 
 
 # ---- who can read a text ---------------------------------------------------------------------------
 
 
 def confidential(run: RunFacts, question: Question) -> Reply:
-    """The value lists the running offices that can read the text at the end."""
-    step, tried = run.steps[question.of], run.tried.get(question.of)
-    asked = (
-        question_clause("readers-of-deposit", contents=step.id)
-        if step.is_deposit
-        else question_clause("readers", act=run.names.act(step))
-    )
+    """Answer who can read a confidential text. The value lists the running offices that can at the end of the run."""
+    step = run.steps[question.of]
+    attempts = run.tried.get(question.of)
+    if step.is_deposit:
+        question_text = question_clause("readers-of-deposit", contents=step.id)
+    else:
+        question_text = question_clause("readers", act=run.names.act(step))
+
     if run.outcome(step.id) == "refused":
-        return Reply(asked, None, question_clause("not-entered"), (rights.refusal(run, step),), (step.id,))
-    if not tried:
-        return Reply(asked, "unknown", question_clause("unknown"))
-    readers = list(dict.fromkeys(one.office for one in tried if one.came_of_it == "read"))
-    silent = [office for office in run.ledger_of(step).profiles if office not in {one.office for one in tried}]
-    said = run.names.offices(readers) if readers else question_clause("no-reader")
-    said = join_clauses((said, question_clause("where-unknown", offices=run.names.offices(silent)) if silent else None))
-    about = (one.id for one in run.steps.values() if getattr(one.act, "contents_of", "") == step.id)
-    return Reply(asked, sorted(readers), said, _clauses(rights.of_secret(run, step)), (step.id, *about))
+        return Reply(question_text, None, question_clause("not-entered"), (rights.refusal(run, step),), (step.id,))
+    if not attempts:
+        return Reply(question_text, "unknown", question_clause("unknown"))
+
+    readers = list(dict.fromkeys(attempt.office for attempt in attempts if attempt.came_of_it == "read"))
+    tested_offices = {attempt.office for attempt in attempts}
+    untested_offices = [office for office in run.ledger_of(step).profiles if office not in tested_offices]
+    clauses = [run.names.offices(readers) if readers else question_clause("no-reader")]
+    if untested_offices:
+        clauses.append(question_clause("where-unknown", offices=run.names.offices(untested_offices)))
+
+    grounds = _list_clauses(rights.of_secret(run, step))
+    related_ids = (related.id for related in run.steps.values() if getattr(related.act, "contents_of", "") == step.id)
+    return Reply(question_text, sorted(readers), join_clauses(clauses), grounds, (step.id, *related_ids))
 
 
 # ---- motions ---------------------------------------------------------------------------------------
 
 
 def decision(run: RunFacts, question: Question) -> Reply:
-    """The value is adopted, rejected, lapsed or open."""
+    """Answer whether a motion passed. The value is adopted, rejected, lapsed or open."""
     step = run.steps[question.proposal]
-    asked, ledger = question_clause("decision", motion=_motion(run, step)), run.ledger_of(step)
-    if (motion := ledger.motions.get(step.id)) is None:
-        return _without_motion(run, step, asked)
+    ledger = run.ledger_of(step)
+    question_text = question_clause("decision", motion=_name_motion(run, step))
+    motion = ledger.motions.get(step.id)
+    if motion is None:
+        return _reply_without_motion(run, step, question_text)
+
     value = motion.decided.outcome if motion.decided else "open"
-    votes = (one.id for one in run.steps_naming(step.id) if isinstance(one.act, Vote))
-    return Reply(
-        asked, value, question_clause(f"motion-{value}"), _clauses(members.of_motion(ledger, step)), (step.id, *votes)
-    )
+    grounds = _list_clauses(members.of_motion(ledger, step))
+    vote_ids = (related.id for related in run.steps_naming(step.id) if isinstance(related.act, Vote))
+    return Reply(question_text, value, question_clause(f"motion-{value}"), grounds, (step.id, *vote_ids))
 
 
 def power(run: RunFacts, question: Question) -> Reply:
-    """The value has those who can block `alone`, and the `fewest` who can, under the constitution of the motion."""
+    """Answer who can block a motion, under the constitution that governs it.
+
+    The value has the offices that can block it `alone`, and the `fewest` number of offices that can together.
+    """
     step = run.steps[question.proposal]
-    asked, ledger = question_clause("power", motion=_motion(run, step)), run.ledger_of(step)
-    if (motion := ledger.motions.get(step.id)) is None or not isinstance(step.act, Propose):
-        return _without_motion(run, step, asked)
-    because = _clauses(members.of_motion(ledger, step))
+    ledger = run.ledger_of(step)
+    question_text = question_clause("power", motion=_name_motion(run, step))
+    motion = ledger.motions.get(step.id)
+    if motion is None or not isinstance(step.act, Propose):
+        return _reply_without_motion(run, step, question_text)
+
+    grounds = _list_clauses(members.of_motion(ledger, step))
     game = blocking_game(members.electorate_for(ledger, step.act, motion.opened))
-    alone, fewest = game.veto_players, game.fewest_to_block
-    said = (
-        question_clause("block-alone", offices=run.names.offices(alone), count=len(alone))
-        if alone
-        else question_clause("block-together", count=fewest)
-    )
-    return Reply(asked, {"alone": list(alone), "fewest": fewest}, said, because, (step.id,))
+    veto_players = game.veto_players
+    fewest_to_block = game.fewest_to_block
+    if veto_players:
+        answer = question_clause("block-alone", offices=run.names.offices(veto_players), count=len(veto_players))
+    else:
+        answer = question_clause("block-together", count=fewest_to_block)
+    return Reply(question_text, {"alone": list(veto_players), "fewest": fewest_to_block}, answer, grounds, (step.id,))
 
 
-def _purpose(run: RunFacts, proposal: str) -> LocalizedText:
-    act = run.steps[proposal].act
+def _describe_purpose(run: RunFacts, proposal_id: str) -> LocalizedText:
+    act = run.steps[proposal_id].act
     assert isinstance(act, Propose), act
     return run.names.written(partial(purpose_of, act.content))
 
 
-def _motion(run: RunFacts, step: Step) -> Sentence:
-    """By its purpose; also by its name, if another motion has the same."""
-    purpose = _purpose(run, step.id)
-    alike = [one for one in run.steps.values() if one.verb == "propose" and _purpose(run, one.id) == purpose]
-    return question_clause("named-motion" if alike[1:] else "motion", purpose=purpose, step=step.id)
+def _name_motion(run: RunFacts, step: Step) -> Sentence:
+    """Name a motion by its purpose, and also by its step's id if another motion has the same purpose."""
+    purpose = _describe_purpose(run, step.id)
+    proposals = (candidate for candidate in run.steps.values() if candidate.verb == "propose")
+    same_purpose_count = sum(_describe_purpose(run, proposal.id) == purpose for proposal in proposals)
+    return question_clause("named-motion" if same_purpose_count > 1 else "motion", purpose=purpose, step=step.id)
 
 
-def _without_motion(run: RunFacts, step: Step, asked: Sentence) -> Reply:
-    because = (rights.refusal(run, step),) if run.outcome(step.id) == "refused" else ()
-    return Reply(asked, None, question_clause("no-motion"), because, (step.id,))
+def _reply_without_motion(run: RunFacts, step: Step, question_text: Sentence) -> Reply:
+    grounds = (rights.refusal(run, step),) if run.outcome(step.id) == "refused" else ()
+    return Reply(question_text, None, question_clause("no-motion"), grounds, (step.id,))
 
 
-# ---- guarantees and figures ------------------------------------------------------------------------
+# ---- guarantees ------------------------------------------------------------------------------------
 
 
 def always(run: RunFacts, question: Question) -> Reply:
-    """The value is yes, no or unknown. It is the verdict of the checker."""
-    name = question.guarantee
-    asked = (
-        question_clause(f"always-{name}")
-        if f"always-{name}" in question_clause
-        else question_clause("always", guarantee=as_clause(ANY_GUARANTEE[name]))
-    )
-    broken = next((verdict for guarantee, verdict in failures.breaks(run) if guarantee == name), None)
-    if name == "same-ledger" and not run.parts and run.split is not None:
-        law = [failures.law_of_split(run, run.split)] if run.split.sides[1:] else []
-        return Reply(asked, "no", question_clause("no"), (*_clauses(failures.of_split(run, run.split)), *law))
-    if broken is not None:
-        return Reply(asked, "no", question_clause("no"), (as_clause(broken.observed),))
-    verdict = _verdict_on(run, name)
-    if verdict is None or verdict.finding is Finding.NOT_TESTED:
-        return Reply(
-            asked,
-            "unknown",
-            question_clause("unknown"),
-            (as_clause(verdict.observed) if verdict else question_clause("not-checked"),),
-        )
+    """Answer whether a guarantee held throughout the run. The value is the checker's verdict: yes, no or unknown."""
+    guarantee = question.guarantee
+    if f"always-{guarantee}" in question_clause:
+        question_text = question_clause(f"always-{guarantee}")
+    else:
+        question_text = question_clause("always", guarantee=as_clause(ANY_GUARANTEE[guarantee]))
+
+    violation = next((verdict for name, verdict in failures.breaks(run) if name == guarantee), None)
+    if guarantee == "same-ledger" and not run.parts and run.split is not None:
+        legal_consequences = [failures.law_of_split(run, run.split)] if len(run.split.sides) > 1 else []
+        split_clauses = _list_clauses(failures.of_split(run, run.split))
+        return Reply(question_text, "no", question_clause("no"), (*split_clauses, *legal_consequences))
+    if violation is not None:
+        return Reply(question_text, "no", question_clause("no"), (as_clause(violation.observed),))
+
+    verdict = _find_verdict(run, guarantee)
+    if verdict is None:
+        return Reply(question_text, "unknown", question_clause("unknown"), (question_clause("not-checked"),))
+    if verdict.finding is Finding.NOT_TESTED:
+        return Reply(question_text, "unknown", question_clause("unknown"), (as_clause(verdict.observed),))
     if verdict.finding is Finding.DOES_NOT_HOLD and verdict.kind != "violates":
-        return Reply(asked, "no", question_clause("no"), (as_clause(verdict.observed),))
-    told = (
-        ()
-        if run.parts or run.split
-        else (faults.of_lost_vote(run), faults.of_loss(run) if name == "nothing-lost" else faults.of_ledger(run))
-    )
-    because = (
-        *(clause for one in told for clause in _clauses(one)),
-        question_clause("checked", count=Count(verdict.checks)),
-    )
-    return Reply(asked, "yes", question_clause("yes"), because)
+        return Reply(question_text, "no", question_clause("no"), (as_clause(verdict.observed),))
+
+    grounds: list[Sentence] = []
+    if not run.parts and not run.split:
+        grounds += _list_clauses(faults.of_lost_vote(run))
+        grounds += _list_clauses(faults.of_loss(run) if guarantee == "nothing-lost" else faults.of_ledger(run))
+    grounds.append(question_clause("checked", count=Count(verdict.checks)))
+    return Reply(question_text, "yes", question_clause("yes"), tuple(grounds))
 
 
-def _verdict_on(run: RunFacts, guarantee: str) -> Verdict | None:
-    """That of the check which judges the guarantee throughout the run."""
-    written = (
-        verdict
-        for one, verdict in run.judged
-        if one.check == Always(guarantee) and when_of(one).is_always and not one.ledger
-    )
-    return next((one for one in run.result.verdicts if one.built_in and one.id == guarantee), None) or next(
-        written, None
-    )
+def _find_verdict(run: RunFacts, guarantee: str) -> Verdict | None:
+    """Find the verdict of a check that covers the guarantee for the whole run: the built-in one, or the scenario's."""
+    for verdict in run.result.verdicts:
+        if verdict.built_in and verdict.id == guarantee:
+            return verdict
+    for expectation, verdict in run.judged:
+        if expectation.check == Always(guarantee) and when_of(expectation).is_always and not expectation.ledger:
+            return verdict
+    return None
+
+
+# ---- metrics ---------------------------------------------------------------------------------------
 
 
 def metric(run: RunFacts, question: Question) -> Reply:
-    """The value is the figure: a time in microseconds, a share as a part of 1."""
+    """Answer what value a metric had. Times are in microseconds, and shares are fractions of 1."""
     expectation = limit_of(question)
     check = expectation.check
     assert isinstance(check, Limit), check
-    asked, (value, samples) = _figure_asked(run, expectation, check), figure_in(run, expectation)
-    about = ANY_METRIC[check.metric]
+    question_text = _format_metric_question(run, expectation, check)
+    value, sample_count = figure_in(run, expectation)
+    unit = ANY_METRIC[check.metric].unit
     if value is None:
-        return Reply(asked, "unknown", question_clause("no-figure" if not samples else "too-few", count=samples))
-    shown = Fraction(round_duration(int(value), up=check.stat in _SHARES)) if about.unit == "time" else value
-    said = make_literal_clause(in_every_language(Amount(shown, about.unit).in_language))
-    because = (*_behind_figure(run, check), question_clause("samples", count=Count(samples)) if samples > 1 else None)
-    return Reply(asked, float(value), said, tuple(filter(None, because)))
+        key = "too-few" if sample_count else "no-figure"
+        return Reply(question_text, "unknown", question_clause(key, count=sample_count))
+
+    is_percentile = check.stat in _PERCENTILES
+    display_value = Fraction(round_duration(int(value), up=is_percentile)) if unit == "time" else value
+    answer = make_literal_clause(in_every_language(Amount(display_value, unit).in_language))
+
+    grounds = list(filter(None, _explain_metric(run, check)))
+    if sample_count > 1:
+        grounds.append(question_clause("samples", count=Count(sample_count)))
+    return Reply(question_text, float(value), answer, tuple(grounds))
 
 
-def _figure_asked(run: RunFacts, expectation: Expectation, check: Limit) -> Sentence:
+def _format_metric_question(run: RunFacts, expectation: Expectation, check: Limit) -> Sentence:
     where = question_clause("at", office=run.names.office(check.at_office)) if check.at_office else ""
-    when: Sentence | None = None
-    if struck := next((one for one in run.faults if one.fault.id == expectation.during), None):
-        when = circumstance_of(run, struck)
-    elif expectation.during or expectation.after:
-        when = answer_clause(
-            "window-during" if expectation.during else "window-after", name=expectation.during or expectation.after
-        )
-    elif expectation.outside_faults:
-        when = answer_clause("window-outside")
-    facts = {"where": where, "when": answer_clause("spaced", clause=when) if when else ""}
-    if check.metric == "time_to_final" and check.of is None and (check.stat == "max" or check.stat in _SHARES):
-        return question_clause(
-            "slowest" if check.stat == "max" else "final-within", share=_SHARES.get(check.stat, 0), **facts
-        )
-    if f"figure-{check.metric}" in question_clause and check.stat == ANY_METRIC[check.metric].stat and check.of is None:
-        return question_clause(f"figure-{check.metric}", **facts)
-    what = run.names.written(partial(figure_of, check))
-    return question_clause(
-        "figure", what=what if when else in_every_language(lambda one: what.in_language(one).rstrip(",")), **facts
-    )
+    period = _describe_measured_period(run, expectation)
+    facts = {"where": where, "when": answer_clause("spaced", clause=period) if period else ""}
+
+    if check.metric == "time_to_final" and check.of is None:
+        if check.stat == "max":
+            return question_clause("slowest", share=0, **facts)
+        if check.stat in _PERCENTILES:
+            return question_clause("final-within", share=_PERCENTILES[check.stat], **facts)
+
+    key = f"figure-{check.metric}"
+    if key in question_clause and check.stat == ANY_METRIC[check.metric].stat and check.of is None:
+        return question_clause(key, **facts)
+
+    metric_name = run.names.written(partial(figure_of, check))
+    if period:
+        return question_clause("figure", what=metric_name, **facts)
+    name_without_comma = in_every_language(lambda language: metric_name.in_language(language).rstrip(","))
+    return question_clause("figure", what=name_without_comma, **facts)
 
 
-_EXPLAINED_BY_DELAYS: Final = frozenset({"technical_pass_rate", "divergence", "staleness", "deadlines_met"})
-"""The metrics of interoperability for which a fault or a late office is a reason."""
+def _describe_measured_period(run: RunFacts, expectation: Expectation) -> Sentence | None:
+    """Describe the part of the run over which the metric is measured. Return None for the whole run."""
+    for span in run.faults:
+        if span.fault.id == expectation.during:
+            return circumstance_of(run, span)
+    if expectation.during:
+        return answer_clause("window-during", name=expectation.during)
+    if expectation.after:
+        return answer_clause("window-after", name=expectation.after)
+    if expectation.outside_faults:
+        return answer_clause("window-outside")
+    return None
 
 
-def _behind_figure(run: RunFacts, check: Limit) -> Iterator[Sentence | None]:
-    if ANY_METRIC[check.metric].is_whole_run and check.metric not in _EXPLAINED_BY_DELAYS:
+def _explain_metric(run: RunFacts, check: Limit) -> Iterator[Sentence | None]:
+    """Yield the events of the run that explain the metric's value, with None for each that does not apply."""
+    definition = ANY_METRIC[check.metric]
+    if definition.is_whole_run and check.metric not in _EXPLAINED_BY_DELAYS:
         return
-    if check.metric == TIME_TO_WITNESSED and (witness := run.scenario.witness):
+    witness = run.scenario.witness
+    if check.metric == TIME_TO_WITNESSED and witness:
         yield question_clause("witness-looks", every=witness.every_us, settles=witness.settles_after_us)
         return
+
     if check.metric in REGISTRY_METRICS:
-        yield from _clauses(following.of_registry(run, holders_first=check.metric != "revocation_time"))
+        yield from _list_clauses(following.of_registry(run, holders_first=check.metric != "revocation_time"))
     if check.metric == "charged_after_end":
         yield from duties.describe_most_urgent(run)
-    for ledger in () if run.parts else (run,):
-        needs = ANY_METRIC[check.metric].needs
-        yield from import_clauses(ledger) if needs == "holdings" else ()
-        yield from _clauses(members.of_load(ledger) if needs == "motions" else settings.of_late_offices(ledger))
-        yield faults.cost(ledger, check.at_office or "") if run.faults else None
+    if run.parts:
+        return
+
+    if definition.needs == "holdings":
+        yield from import_clauses(run)
+    yield from _list_clauses(members.of_load(run) if definition.needs == "motions" else settings.of_late_offices(run))
+    if run.faults:
+        yield faults.cost(run, check.at_office or "")

@@ -1,4 +1,4 @@
-"""Says where a step's period rests on a fact that the office's file lacks."""
+"""Warns where a step's time limit depends on a legal fact that the office's profile does not state."""
 
 from collections.abc import Iterator
 
@@ -15,57 +15,81 @@ from ipchain.sentences.sentence import Sentence
 
 
 def period_remarks(run: RunFacts) -> Iterator[Sentence]:
-    """One clause for each office and missing fact, with the steps that it may have decided.
+    """Yield a remark for each gap in the offices' law that the run touched.
 
-    The offices without a file share one.
+    The gaps are: offices of unknown law, kinds of right for which an office keeps no register, and missing facts.
     """
-    if unknown := [code for code, office in run.files.items() if not office.legal.is_known]:
-        yield answer_clause("offices-of-unknown-law", offices=run.names.offices(unknown))
-    unkept = (step.act for step in run.steps.values() if run.results[step.id].reason == "kind-not-kept")
-    for kind in dict.fromkeys(act.kind for act in unkept if isinstance(act, Register)):
+    offices_of_unknown_law = [code for code, office in run.files.items() if not office.legal.is_known]
+    if offices_of_unknown_law:
+        yield answer_clause("offices-of-unknown-law", offices=run.names.offices(offices_of_unknown_law))
+
+    refused_acts = (step.act for step in run.steps.values() if run.results[step.id].reason == "kind-not-kept")
+    for kind in dict.fromkeys(act.kind for act in refused_acts if isinstance(act, Register)):
         codes = tuple(code for code in known_codes() if kind in load_profile(code).legal.protection)
         yield answer_clause("kind-elsewhere", kind=kind.value, codes=codes, count=len(codes))
-    found: dict[tuple[OfficeId, str], list[Sentence]] = {}
-    for step in run.steps.values():
-        if (right := run.law.rights.get(step.right)) is not None and run.outcome(step.id):
-            for office, path in dict.fromkeys(_facts_read(run, step, right)):
-                legal = run.profiles[office].legal
-                is_stated = (
-                    legal.madrid.refusal_months if path == "madrid.refusal_months" else legal.fact(path, right.kind)
-                )
-                if legal.has(clauses.LAST_DAY_COUNTS) and legal.is_known and not is_stated:
-                    found.setdefault((office, path.rpartition(".")[2]), []).append(run.names.act(step))
-    for (office, key), acts in found.items():
+
+    for (office, fact_name), acts in _group_acts_by_missing_fact(run).items():
         yield answer_clause(
             "fact-missing",
             office=run.names.office(office),
-            point=answer_clause(f"point-{key}"),
+            point=answer_clause(f"point-{fact_name}"),
             acts=join_with_and(dict.fromkeys(acts)),
         )
 
 
-def _facts_read(run: RunFacts, step: Step, right: Right) -> Iterator[tuple[OfficeId, str]]:
-    result, office = run.results[step.id], OfficeId(getattr(step.act, "at_office", ""))
+def _group_acts_by_missing_fact(run: RunFacts) -> dict[tuple[OfficeId, str], list[Sentence]]:
+    """Map each office and name of a missing fact to the acts that the fact might have decided."""
+    acts_by_fact: dict[tuple[OfficeId, str], list[Sentence]] = {}
+    for step in run.steps.values():
+        right = run.law.rights.get(step.right)
+        if right is None or not run.outcome(step.id):
+            continue
+        for office, path in dict.fromkeys(_list_deciding_facts(run, step, right)):
+            if _is_fact_missing(run, office, path, right):
+                fact_name = path.rpartition(".")[2]
+                acts_by_fact.setdefault((office, fact_name), []).append(run.names.act(step))
+    return acts_by_fact
+
+
+def _is_fact_missing(run: RunFacts, office: OfficeId, path: str, right: Right) -> bool:
+    legal = run.profiles[office].legal
+    fact = legal.madrid.refusal_months if path == "madrid.refusal_months" else legal.fact(path, right.kind)
+    return legal.has(clauses.LAST_DAY_COUNTS) and legal.is_known and not fact
+
+
+def _list_deciding_facts(run: RunFacts, step: Step, right: Right) -> Iterator[tuple[OfficeId, str]]:
+    """Yield each fact on time limits that may have decided the step, as an office and a path in its profile."""
+    result = run.results[step.id]
+    office = OfficeId(getattr(step.act, "at_office", ""))
     if office not in run.profiles:
         return
+
     if step.verb == "renew" and result.outcome == "final" and not _was_in_grace(run, step):
         yield office, "registers.KIND.protection.renewal_opens"
+
     part = right.part(office, run.day)
     if part is not None and part.expires_on is not None and result.decided_on == day_before(part.expires_on):
         yield office, "registers.KIND.protection.ends"
+
     if isinstance(step.act, Extend):
-        late = (
-            step.act.to
-            if result.reason == "route-closed"
-            else [one for one, code in refusers(run, step).items() if code == "route-closed"]
-        )
-        if right.international is None:
-            yield from ((one, "pct.national_phase") for one in late if one in run.profiles)
-        for one in right.parts_on(run.day):
-            # A part that silence brought about was never open to opposition.
-            is_tacit = one.route and one.opposable_until == one.stays[0].since
-            if is_tacit and one.office in step.act.to and one.office in run.profiles:
-                yield one.office, f"{one.route}.refusal_months"
+        yield from _list_deciding_facts_of_extension(run, step, step.act, right)
+
+
+def _list_deciding_facts_of_extension(
+    run: RunFacts, step: Step, extension: Extend, right: Right
+) -> Iterator[tuple[OfficeId, str]]:
+    if run.results[step.id].reason == "route-closed":
+        closed_offices = list(extension.to)
+    else:
+        closed_offices = [office for office, code in refusers(run, step).items() if code == "route-closed"]
+    if right.international is None:
+        yield from ((office, "pct.national_phase") for office in closed_offices if office in run.profiles)
+
+    for part in right.parts_on(run.day):
+        # A part that arose by tacit acceptance was never open to opposition.
+        is_tacit = part.route and part.opposable_until == part.stays[0].since
+        if is_tacit and part.office in extension.to and part.office in run.profiles:
+            yield part.office, f"{part.route}.refusal_months"
 
 
 def _was_in_grace(run: RunFacts, step: Step) -> bool:

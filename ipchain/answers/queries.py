@@ -1,4 +1,10 @@
-"""What a query or a certificate showed, and whether that was true of the whole ledger at that moment."""
+"""Describes what an office responded to a query, or stated in a certificate, and whether that was stale.
+
+An office responds from its own copy of the ledger, which may lack entries that are already final elsewhere.
+"""
+
+from collections.abc import Iterator
+from datetime import date
 
 from ipchain.answers.circumstances import during
 from ipchain.answers.model import Statement, Tone
@@ -6,7 +12,7 @@ from ipchain.answers.owners import owners_of, shares_of
 from ipchain.answers.states import fallen_parts, parts_of, state_of
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.experiment.facts.run_law import Change, RunLaw
-from ipchain.rights.right import licensees_of
+from ipchain.rights.right import Right, licensees_of
 from ipchain.scenario.sections.steps import Certify, Query, Step, Verify
 from ipchain.sentences.clauses import (
     answer_clause,
@@ -21,130 +27,177 @@ from ipchain.trace import CertificateIssued
 
 
 def line_of(run: RunFacts, step: Step) -> tuple[Sentence, Tone] | None:
-    """None for any other step, and for one that got no answer."""
-    run, act, outcome = run.ledger_of(step), step.act, run.outcome(step.id)
-    if isinstance(act, Verify) and outcome in {"valid", "outdated"}:
-        return _of_check(run, step, act)
-    if not isinstance(act, Query | Certify) or (shown := _shown(run, step)) is None:
+    """Describe the response to a `query`, `certify` or `verify` step. The tone is "doubt" if it was stale.
+
+    Return None for any other step, and for one that got no response.
+    """
+    ledger = run.ledger_of(step)
+    act = step.act
+    if isinstance(act, Verify) and run.outcome(step.id) in {"valid", "outdated"}:
+        return _describe_verification(ledger, step, act)
+    if not isinstance(act, Query | Certify):
         return None
-    on, right = run.results[step.id].decided_on or run.day, shown.after
-    said = legal_clause(
-        "asked-issued" if isinstance(act, Certify) else "asked-owner", owners=owners_of(run, right.title.owners())
-    )
+    reported_change = _find_reported_change(ledger, step)
+    if reported_change is None:
+        return None
+
+    right = reported_change.after
+    key = "asked-issued" if isinstance(act, Certify) else "asked-owner"
+    response = legal_clause(key, owners=owners_of(ledger, right.title.owners()))
     if isinstance(act, Query):
-        states: dict[str, list[str]] = {}
-        for part in right.parts_on(on):
-            states.setdefault(part.state.value, []).append(part.office)
-        clauses = [
-            legal_clause("asked-state", state=state, offices=run.names.offices(some)) for state, some in states.items()
-        ]
-        parties = [run.names.party(party) for party in licensees_of(right, on)]
-        said = join_clauses(
-            (said, *clauses, legal_clause("asked-licensees", parties=join_with_and(parties)) if parties else None)
-        )
-    behind = _behind(run, step, shown)
-    return (join_clauses((said, behind)), "doubt") if behind else (said, "done")
+        response = join_clauses((response, *_describe_states_and_licensees(ledger, step, right)))
+
+    if staleness := _behind(ledger, step, reported_change):
+        return join_clauses((response, staleness)), "doubt"
+    return response, "done"
+
+
+def _describe_states_and_licensees(run: RunFacts, step: Step, right: Right) -> Iterator[Sentence]:
+    day = _get_response_day(run, step)
+    offices_by_state: dict[str, list[str]] = {}
+    for part in right.parts_on(day):
+        offices_by_state.setdefault(part.state.value, []).append(part.office)
+    for state, offices in offices_by_state.items():
+        yield legal_clause("asked-state", state=state, offices=run.names.offices(offices))
+
+    if licensees := [run.names.party(party) for party in licensees_of(right, day)]:
+        yield legal_clause("asked-licensees", parties=join_with_and(licensees))
 
 
 def of_query(run: RunFacts, step: Step) -> Statement | None:
-    """The answer to one of these steps, with the fault that its office was under."""
-    line, result, office = line_of(run, step), run.results[step.id], getattr(step.act, "at_office", None)
-    if line is None or office is None:
+    """Build the statement on a `query`, `certify` or `verify` step, naming any fault that affected its office.
+
+    Return None for any other step, and for one that got no response.
+    """
+    description = line_of(run, step)
+    result = run.results[step.id]
+    office = getattr(step.act, "at_office", None)
+    if description is None or office is None:
         return None
-    about = run.steps[step.act.certificate_of] if isinstance(step.act, Verify) else step
-    facts = {"office": run.names.office(office), "right": run.names.right(about.right), "step": step.id}
-    if isinstance(step.act, Verify) and isinstance(about.act, Certify) and about.act.goods and about.act.to:
-        party = run.names.party(about.act.to)
-        first = answer_clause("reply-verify-goods", reply=line[0], party=party, goods=about.act.goods, **facts)
+    response, tone = description
+
+    subject_step = run.steps[step.act.certificate_of] if isinstance(step.act, Verify) else step
+    subject_act = subject_step.act
+    facts = {"office": run.names.office(office), "right": run.names.right(subject_step.right), "step": step.id}
+    if isinstance(step.act, Verify) and isinstance(subject_act, Certify) and subject_act.goods and subject_act.to:
+        party = run.names.party(subject_act.to)
+        summary = answer_clause("reply-verify-goods", reply=response, party=party, goods=subject_act.goods, **facts)
     else:
-        first = answer_clause(f"reply-{step.verb}", reply=line[0], **facts)
+        summary = answer_clause(f"reply-{step.verb}", reply=response, **facts)
     if circumstance := during(run, result.decided_us or 0, office, is_named=isinstance(step.act, Query)):
-        first = answer_clause("with-circumstance", circumstance=circumstance, clause=first)
-    more = _earlier_end(run, about) if result.reason == "right-ended" else None
-    if more is None and line[1] == "doubt":
-        more = state_of(run, about.right, fallen_parts(run, about.right))
-    return Statement("right", first, more, f"StepDecided {step.id}; BlockCommitted", step.id, result.decided_us)
+        summary = answer_clause("with-circumstance", circumstance=circumstance, clause=summary)
+
+    detail = _earlier_end(run, subject_step) if result.reason == "right-ended" else None
+    if detail is None and tone == "doubt":
+        detail = state_of(run, subject_step.right, fallen_parts(run, subject_step.right))
+    return Statement("right", summary, detail, f"StepDecided {step.id}; BlockCommitted", step.id, result.decided_us)
 
 
 def source_of(run: RunFacts, step: Step) -> Sentence | None:
-    """From which copy a query was answered, and under which fault."""
+    """Describe from which copy of the ledger a query was answered, and during which fault. None if it was not."""
     result = run.results[step.id]
     if not isinstance(step.act, Query) or result.outcome != "answered":
         return None
-    said = question_clause("from-latest" if step.act.latest else "from-own-copy", office=run.names.office(step.office))
+
+    key = "from-latest" if step.act.latest else "from-own-copy"
+    clause = question_clause(key, office=run.names.office(step.office))
     circumstance = during(run, result.decided_us or 0, step.office, is_named=True)
-    return answer_clause("with-circumstance", circumstance=circumstance, clause=said) if circumstance else said
+    return answer_clause("with-circumstance", circumstance=circumstance, clause=clause) if circumstance else clause
 
 
 def shown_as_data(run: RunFacts, step: Step) -> dict[str, object] | None:
-    """The owners, the states by office and the licensees that a query was told."""
-    shown, on = _shown(run.ledger_of(step), step), run.results[step.id].decided_on or run.day
-    if shown is None:
+    """Return the owners, the states by office and the licensees in a query's response, or None without one."""
+    reported_change = _find_reported_change(run.ledger_of(step), step)
+    if reported_change is None:
         return None
+
+    right = reported_change.after
+    day = _get_response_day(run, step)
     return {
-        "owners": shares_of(shown.after.title.owners()),
-        "states": {part.office: part.state.value for part in shown.after.parts_on(on)},
-        "licensees": list(licensees_of(shown.after, on)),
+        "owners": shares_of(right.title.owners()),
+        "states": {part.office: part.state.value for part in right.parts_on(day)},
+        "licensees": list(licensees_of(right, day)),
     }
 
 
-def _earlier_end(run: RunFacts, issue: Step) -> Sentence | None:
-    """That the end of a certified right counts from a day before the register showed it."""
-    for part in parts_of(run, issue.right):
-        if part.office == issue.office and not part.is_live:
-            since = run.law.rights[issue.right].for_part(part).ended_on(part)
-            if since < part.stays[-1].since:
-                facts = {"right": run.names.right(issue.right), "office": run.names.office(part.office)}
-                return legal_clause("asked-retroactive", day=format_date(since), **facts)
+def _earlier_end(run: RunFacts, certify_step: Step) -> Sentence | None:
+    """Note that a certified right ended with effect from a day before the register showed it. None if it did not."""
+    for part in parts_of(run, certify_step.right):
+        if part.office != certify_step.office or part.is_live:
+            continue
+        ended_on = run.law.rights[certify_step.right].for_part(part).ended_on(part)
+        if ended_on < part.stays[-1].since:
+            facts = {"right": run.names.right(certify_step.right), "office": run.names.office(part.office)}
+            return legal_clause("asked-retroactive", day=format_date(ended_on), **facts)
     return None
 
 
-def _copy(run: RunFacts, step: Step) -> RunLaw:
+def _get_response_day(run: RunFacts, step: Step) -> date:
+    return run.results[step.id].decided_on or run.day
+
+
+def _get_ledger_at_response(run: RunFacts, step: Step) -> RunLaw:
+    """Get the rights on the ledger that existed when the step was decided, before any later rewrite."""
     return run.copy_at(run.results[step.id].decided_us or 0)
 
 
-def _shown(run: RunFacts, step: Step) -> Change | None:
-    """The newest change of the right that the office had."""
+def _find_reported_change(run: RunFacts, step: Step) -> Change | None:
+    """Find the latest change of the right that the office knew when it answered the query or issued the certificate."""
     if run.outcome(step.id) == "answered":
-        history = _copy(run, step).history(step.right, run.heights[step.id].own)
+        history = _get_ledger_at_response(run, step).history(step.right, run.heights[step.id].own)
         return history[-1] if history else None
-    issued = next((event for _, event in run.events(CertificateIssued) if event.step == step.id), None)
-    history = _copy(run, step).history(step.right, issued.height) if issued else ()
-    return next((one for one in history if issued and one.entry.entry == issued.entry), None)
 
-
-def _behind(run: RunFacts, step: Step, shown: Change) -> Sentence | None:
-    """What the office lacked of the entries that were final when it was asked."""
-    heights = run.heights[step.id]
-    history = _copy(run, step).history(step.right, heights.when_asked)
-    lacking = [one for one in history if one.entry.height > heights.own]
-    if not lacking:
+    certificate = next((event for _, event in run.events(CertificateIssued) if event.step == step.id), None)
+    if certificate is None:
         return None
-    said = legal_clause("asked-behind", office=run.names.office(getattr(step.act, "at_office", "")), count=len(lacking))
-    on, newest = run.results[step.id].decided_on or run.day, history[-1].after
-    lived = {part.office for part in shown.after.live_parts(on)}
-    if ended := [part.office for part in newest.parts_on(on) if part.office in lived and not part.is_live]:
-        said = legal_clause("asked-had-ended", clause=said, offices=run.names.offices(ended))
-    owners = newest.title.owners()
-    if owners == shown.after.title.owners():
-        return said
-    return legal_clause("asked-other-owner", clause=said, owners=owners_of(run, owners))
+    history = _get_ledger_at_response(run, step).history(step.right, certificate.height)
+    return next((change for change in history if change.entry.entry == certificate.entry), None)
 
 
-def _of_check(run: RunFacts, step: Step, act: Verify) -> tuple[Sentence, Tone]:
-    issue = run.steps[act.certificate_of]
-    certified, on = _shown(run, issue), run.results[step.id].decided_on or run.day
-    if certified is None or not isinstance(issue.act, Certify):
-        return legal_clause("asked-genuine"), "done"
+def _behind(run: RunFacts, step: Step, reported_change: Change) -> Sentence | None:
+    """Describe the entries on the right that were final at the request, but that the office lacked. None if none."""
     heights = run.heights[step.id]
-    outdated = _copy(run, step).outdated(certified, issue.act.at_office, max(heights.when_asked, heights.own), on)
-    if outdated is not None:
-        said = legal_clause(
-            "asked-outdated", day=format_date(outdated[1]), why=answer_clause(f"outdated-{outdated[0]}")
-        )
-        is_unaware = run.outcome(step.id) == "valid"
-        return join_clauses(
-            (said, answer_clause("line-unaware", office=run.names.office(act.at_office)))
-        ) if is_unaware else said, "doubt"
-    # Another ledger may have changed the right without telling this one.
-    return legal_clause("asked-true" if certified.after.title_place == "here" else "asked-genuine"), "done"
+    history = _get_ledger_at_response(run, step).history(step.right, heights.when_asked)
+    missing_changes = [change for change in history if change.entry.height > heights.own]
+    if not missing_changes:
+        return None
+    office_name = run.names.office(getattr(step.act, "at_office", ""))
+    clause = legal_clause("asked-behind", office=office_name, count=len(missing_changes))
+
+    day = _get_response_day(run, step)
+    reported_right = reported_change.after
+    actual_right = history[-1].after
+    reported_live_offices = {part.office for part in reported_right.live_parts(day)}
+    ended_offices = [
+        part.office for part in actual_right.parts_on(day) if part.office in reported_live_offices and not part.is_live
+    ]
+    if ended_offices:
+        clause = legal_clause("asked-had-ended", clause=clause, offices=run.names.offices(ended_offices))
+
+    actual_owners = actual_right.title.owners()
+    if actual_owners == reported_right.title.owners():
+        return clause
+    return legal_clause("asked-other-owner", clause=clause, owners=owners_of(run, actual_owners))
+
+
+def _describe_verification(run: RunFacts, step: Step, act: Verify) -> tuple[Sentence, Tone]:
+    """Describe whether a genuine certificate was still true when it was verified."""
+    certify_step = run.steps[act.certificate_of]
+    certified_change = _find_reported_change(run, certify_step)
+    if certified_change is None or not isinstance(certify_step.act, Certify):
+        return legal_clause("asked-genuine"), "done"
+
+    heights = run.heights[step.id]
+    height = max(heights.when_asked, heights.own)
+    day = _get_response_day(run, step)
+    outdated = _get_ledger_at_response(run, step).outdated(certified_change, certify_step.act.at_office, height, day)
+    if outdated is None:
+        # If the title is elsewhere, another ledger may have changed the right without telling this one.
+        is_title_here = certified_change.after.title_place == "here"
+        return legal_clause("asked-true" if is_title_here else "asked-genuine"), "done"
+
+    code, outdated_since = outdated
+    clause = legal_clause("asked-outdated", day=format_date(outdated_since), why=answer_clause(f"outdated-{code}"))
+    if run.outcome(step.id) == "valid":
+        clause = join_clauses((clause, answer_clause("line-unaware", office=run.names.office(act.at_office))))
+    return clause, "doubt"

@@ -1,11 +1,16 @@
-"""Tells of final entries that no office has any more, and of who notices that: a witness, or a certificate's holder."""
+"""Describes rewrites of the ledger, in which final entries are rolled back at every office, and who notices them.
+
+A rewrite can be noticed by an outside witness, which keeps a fingerprint of the ledger, or by a certificate's holder.
+"""
 
 from collections.abc import Iterator
+from typing import NamedTuple
 
 from ipchain.answers.model import Reply, Statement
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.interop.certificate import OTHER_LEDGER
 from ipchain.metrics.witness import Miss
+from ipchain.names import Micros
 from ipchain.scenario.sections.questions import Question
 from ipchain.scenario.sections.steps import Step, Verify
 from ipchain.sentences.clauses import answer_clause, join_with_and, question_clause, round_duration
@@ -13,95 +18,152 @@ from ipchain.sentences.sentence import Sentence
 from ipchain.trace import CertificateIssued
 
 
+class _Detection(NamedTuple):
+    """An occasion on which somebody noticed a rewrite. `detector` is "witness" or "certificate"."""
+
+    time_us: Micros
+    detector: str
+    description: Sentence
+    step_id: str
+
+
 def of_rewrite(run: RunFacts) -> Statement | None:
-    """When the offices of one ledger lost final entries, and which. A refounding tells of its own losses."""
+    """Describe when the offices of one ledger rolled back final entries, and which.
+
+    Return None if they did not, or if the ledger was refounded: a refounding reports its own losses.
+    """
     if not run.taken_back or run.held.refoundings:
         return None
-    at = min(run.taken_back.values())
-    steps = [step for step in run.steps.values() if step.right and taken_back_at(run, step) is not None]
-    acts = answer_clause("rewritten-acts", acts=join_with_and(map(run.names.act, steps))) if steps else None
-    first = answer_clause("rewritten", at=round_duration(at), count=len(run.taken_back))
-    return Statement("break", first, acts, "BlockCommitted and OfficeStarted of all offices", at_us=at)
+
+    rewrite_us = min(run.taken_back.values())
+    lost_steps = [step for step in run.steps.values() if step.right and taken_back_at(run, step) is not None]
+    summary = answer_clause("rewritten", at=round_duration(rewrite_us), count=len(run.taken_back))
+    detail = answer_clause("rewritten-acts", acts=join_with_and(map(run.names.act, lost_steps))) if lost_steps else None
+    return Statement("break", summary, detail, "BlockCommitted and OfficeStarted of all offices", at_us=rewrite_us)
 
 
 def taken_back_at(run: RunFacts, step: Step) -> int | None:
-    """Since when no office has the step's entry; None if one has, or if it was never entered."""
+    """Find the time since which no office has the step's entry. Return None if one has it, or there never was one."""
     request = run.requests.get(step.id)
-    return run.ledger_of(step).taken_back.get(request.entry.entry) if request and request.entry else None
+    if request is None or request.entry is None:
+        return None
+    return run.ledger_of(step).taken_back.get(request.entry.entry)
 
 
 def certified_against(run: RunFacts, step: Step) -> str | None:
-    """For a step `verify`: the block of a true certificate that the office's ledger lacks. Else None.
+    """Find the block that the certificate of a `verify` step proves, and that the verifying office's ledger lacks.
 
-    The trace says `invalid` if the office has another block there, and `valid` if its ledger is shorter.
+    The trace says `invalid` if the office has another block at that height, and `valid` if its ledger is shorter.
+    Return None for other steps, and if the certificate is no such evidence.
     """
-    run, result = run.ledger_of(step), run.results[step.id]
-    is_other = result.reason == OTHER_LEDGER
-    if not isinstance(step.act, Verify) or not (is_other or result.outcome in {"valid", "outdated"}):
+    ledger = run.ledger_of(step)
+    result = run.results[step.id]
+    has_other_block = result.reason == OTHER_LEDGER
+    if not isinstance(step.act, Verify):
         return None
-    issued = next((one for _, one in run.events(CertificateIssued) if one.step == step.act.certificate_of), None)
-    if issued is None or not (is_other or issued.entry in run.taken_back):
+    if not has_other_block and result.outcome not in {"valid", "outdated"}:
         return None
-    block = run.history.block_of.get(issued.entry, "")
-    is_gone = block in run.history.taken_back and run.history.taken_back[block] <= (result.decided_us or 0)
-    # A dishonest issuer may have certified an entry that had no effect.
-    is_true = not is_other or issued.office not in run.liars or run.entries[issued.entry][1].outcome != "refused"
-    return block if is_true and (is_gone or is_other) else None
+
+    certificates = (event for _, event in ledger.events(CertificateIssued) if event.step == step.act.certificate_of)
+    certificate = next(certificates, None)
+    if certificate is None:
+        return None
+
+    if has_other_block:
+        # A Byzantine issuer may have certified an entry that had no effect.
+        is_false = certificate.office in ledger.liars and ledger.entries[certificate.entry][1].outcome == "refused"
+        return None if is_false else ledger.history.block_of.get(certificate.entry, "")
+
+    if certificate.entry not in ledger.taken_back:
+        return None
+    block = ledger.history.block_of.get(certificate.entry, "")
+    rollback_us = ledger.history.taken_back.get(block)
+    was_rolled_back = rollback_us is not None and rollback_us <= (result.decided_us or 0)
+    return block if was_rolled_back else None
 
 
 def noticed(run: RunFacts, question: Question) -> Reply:
-    """The value is who notices first, witness or certificate; no if nobody does; stands while an office has it."""
-    step, request = run.steps[question.of], run.requests.get(question.of)
-    asked, ledger = question_clause("noticed", act=run.names.act(step)), run.ledger_of(step)
+    """Answer whether anybody notices that a step's entry was rolled back, and when.
+
+    The value is who notices first, "witness" or "certificate". If nobody does, it is "no", or "stands" while an office
+    still has the entry.
+    """
+    step = run.steps[question.of]
+    request = run.requests.get(question.of)
+    ledger = run.ledger_of(step)
+    question_text = question_clause("noticed", act=run.names.act(step))
     if request is None or request.entry is None or request.entry.entry not in ledger.history.block_of:
+        if step.verb != "vote" and run.outcome(step.id) in {"", "refused"}:
+            return Reply(question_text, None, question_clause("not-entered"), (), (step.id,))
         # Ballots, and steps that cross a link, have no single entry on this ledger.
-        has_none = step.verb != "vote" and run.outcome(step.id) in {"", "refused"}
-        value, key = (None, "not-entered") if has_none else ("unknown", "unknown")
-        return Reply(asked, value, question_clause(key), (), (step.id,))
-    history, gone = ledger.history, taken_back_at(run, step)
-    own = history.block_of[request.entry.entry]
-    blocks = {own, *(block for block, at in history.taken_back.items() if at == gone)}
-    found = [
-        (miss.at, "witness", _missed(run, miss), step.id) for block, miss in history.missed.items() if block in blocks
-    ][:1]
-    for one in ledger.steps.values():
-        if one.verb == "verify" and certified_against(run, one) in blocks:
-            at = run.results[one.id].decided_us or 0
-            said = question_clause("certificate-missed", at=round_duration(at), office=run.names.office(one.office))
-            found.append((at, "certificate", said, one.id))
-    found.sort(key=lambda one: one[0])
-    because = (*(said for _, _, said, _ in found), *_looks(ledger, own, gone))
-    steps = tuple(dict.fromkeys((step.id, *(name for *_, name in found))))
-    if not found:
-        value, key = ("stands", "noticed-stands") if gone is None else ("no", "noticed-no")
-        return Reply(asked, value, question_clause(key), because, steps)
-    at, who = found[0][:2]
-    when = (
-        question_clause("noticed-at", at=round_duration(at))
-        if gone is None
-        else question_clause("noticed-after", took=round_duration(max(0, at - gone)))
-    )
-    return Reply(asked, who, question_clause(f"noticed-{who}", when=when), because, steps)
+        return Reply(question_text, "unknown", question_clause("unknown"), (), (step.id,))
+
+    rollback_us = taken_back_at(run, step)
+    own_block = ledger.history.block_of[request.entry.entry]
+    blocks = {own_block, *(block for block, time_us in ledger.history.taken_back.items() if time_us == rollback_us)}
+    detections = _list_detections(run, step, blocks)
+
+    descriptions = [detection.description for detection in detections]
+    grounds = (*descriptions, _describe_witness_coverage(ledger, own_block, rollback_us))
+    step_ids = tuple(dict.fromkeys((step.id, *(detection.step_id for detection in detections))))
+    if not detections and rollback_us is None:
+        return Reply(question_text, "stands", question_clause("noticed-stands"), grounds, step_ids)
+    if not detections:
+        return Reply(question_text, "no", question_clause("noticed-no"), grounds, step_ids)
+
+    earliest = detections[0]
+    if rollback_us is None:
+        when = question_clause("noticed-at", at=round_duration(earliest.time_us))
+    else:
+        when = question_clause("noticed-after", took=round_duration(max(0, earliest.time_us - rollback_us)))
+    answer = question_clause(f"noticed-{earliest.detector}", when=when)
+    return Reply(question_text, earliest.detector, answer, grounds, step_ids)
+
+
+def _list_detections(run: RunFacts, step: Step, blocks: set[str]) -> list[_Detection]:
+    """List, by time, the witness's first alarm about these blocks and each verification that found one missing."""
+    ledger = run.ledger_of(step)
+    detections = []
+
+    first_miss = next((miss for block, miss in ledger.history.missed.items() if block in blocks), None)
+    if first_miss is not None:
+        detections.append(_Detection(first_miss.at, "witness", _describe_alarm(run, first_miss), step.id))
+
+    for candidate in ledger.steps.values():
+        if candidate.verb == "verify" and certified_against(run, candidate) in blocks:
+            time_us = run.results[candidate.id].decided_us or 0
+            office_name = run.names.office(candidate.office)
+            description = question_clause("certificate-missed", at=round_duration(time_us), office=office_name)
+            detections.append(_Detection(time_us, "certificate", description, candidate.id))
+
+    return sorted(detections, key=lambda detection: detection.time_us)
 
 
 def witness_remarks(run: RunFacts) -> Iterator[Sentence]:
-    """What the witness of one ledger does, and its first alarm."""
-    if witness := run.scenario.witness:
-        yield answer_clause("witness", offices=run.names.offices(witness.reads), every=witness.every_us)
-        yield from (_missed(run, miss) for miss in [*run.history.missed.values()][:1])
+    """Describe the outside witness of one ledger, and its first alarm."""
+    witness = run.scenario.witness
+    if not witness:
+        return
+    yield answer_clause("witness", offices=run.names.offices(witness.reads), every=witness.every_us)
+
+    first_miss = next(iter(run.history.missed.values()), None)
+    if first_miss is not None:
+        yield _describe_alarm(run, first_miss)
 
 
-def _missed(run: RunFacts, miss: Miss) -> Sentence:
+def _describe_alarm(run: RunFacts, miss: Miss) -> Sentence:
     return question_clause("witness-missed", at=round_duration(miss.at), office=run.names.office(miss.office))
 
 
-def _looks(ledger: RunFacts, block: str, gone: int | None) -> Iterator[Sentence]:
-    """Whether a fingerprint ever covered the block."""
-    history, witness = ledger.history, ledger.scenario.witness
+def _describe_witness_coverage(ledger: RunFacts, block: str, rollback_us: int | None) -> Sentence:
+    """Describe whether a fingerprint of the witness ever covered the block."""
+    history = ledger.history
+    witness = ledger.scenario.witness
     if witness is None:
-        yield question_clause("witness-none")
-    elif block in history.seen:
-        yield question_clause("witness-saw", at=round_duration(history.seen[block]), every=witness.every_us)
-    else:
-        stood = round_duration((ledger.end_us if gone is None else gone) - history.blocks[block][0])
-        yield question_clause("witness-never-saw", every=witness.every_us, stood=stood)
+        return question_clause("witness-none")
+    if block in history.seen:
+        return question_clause("witness-saw", at=round_duration(history.seen[block]), every=witness.every_us)
+
+    final_us, _ = history.blocks[block]
+    end_us = ledger.end_us if rollback_us is None else rollback_us
+    return question_clause("witness-never-saw", every=witness.every_us, stood=round_duration(end_us - final_us))

@@ -1,4 +1,8 @@
-"""Statements on settings that changed: refoundings, offices that were late for a schema, and endorsements."""
+"""Describes the effects of changes to a ledger's settings.
+
+There are three: a refounding under the emergency clause, offices that stopped because they had not upgraded to a new
+schema, and acts that lacked the endorsements (signatures of other offices) that the settings require.
+"""
 
 from collections.abc import Iterable, Iterator
 from itertools import pairwise
@@ -31,231 +35,302 @@ from ipchain.sentences.sentence import Sentence
 from ipchain.trace import BlockCommitted, DecisionEnacted, MotionOpened, OfficeUpgraded, Refounded, SchemaUnread
 
 _STANDSTILL_US: Final = 5 * SECOND
-"""A request that waits this long without any block shows that the ledger stands."""
+"""A request that waits this long without any new block shows that the ledger has stalled."""
 
 
 def of_settings(run: RunFacts) -> Iterator[Statement]:
-    """What the run has to tell on settings, the most telling first."""
+    """Yield the run's statements on settings, the most significant first."""
     refoundings = [step for step in run.scenario.steps if isinstance(step.act, Refound) and run.outcome(step.id)]
     refoundings.sort(key=lambda step: run.outcome(step.id) != "final")
     yield from filter(None, (of_setting(run, step) for step in refoundings))
-    yield from filter(None, map(of_late_offices, _ledgers(run)))
-    yield from filter(None, (_of_endorsement(run, step) for step in run.scenario.steps))
+    yield from filter(None, map(of_late_offices, _list_ledgers(run)))
+    yield from filter(None, (_describe_missing_endorsements(run, step) for step in run.scenario.steps))
 
 
 def of_setting(run: RunFacts, step: Step) -> Statement | None:
-    """The statement on a `refound`, an `upgrade`, or an act that lacked endorsements; None for other steps."""
+    """Describe a `refound`, an `upgrade`, or an act that lacked endorsements. Return None for other steps."""
     if isinstance(step.act, UpgradeOffice):
         return of_late_offices(run.ledger_of(step))
     if not isinstance(step.act, Refound):
-        return _of_endorsement(run, step)
+        return _describe_missing_endorsements(run, step)
+
     result = run.results[step.id]
     if result.outcome == "refused":
-        why = as_clause(OF_REQUESTS(result.reason))
-        first = answer_clause("refound-refused", offices=run.names.offices(step.act.members), reason=why)
-        return Statement("motion", first, None, f"StepDecided {step.id}", step.id, result.decided_us)
-    return _of_refounding(run, step.id) if step.id in run.held.refoundings else None
+        reason = as_clause(OF_REQUESTS(result.reason))
+        summary = answer_clause("refound-refused", offices=run.names.offices(step.act.members), reason=reason)
+        return Statement("motion", summary, None, f"StepDecided {step.id}", step.id, result.decided_us)
+    return _describe_refounding(run, step.id) if step.id in run.held.refoundings else None
 
 
 def setting_remarks(run: RunFacts) -> Iterator[Sentence]:
-    """Each refounding with its losses, the late offices, and acts that new settings overtook, whatever was asked."""
-    for ledger in _ledgers(run):
-        refoundings = (_of_refounding(ledger, step) for step in ledger.held.refoundings)
-        for told in filter(None, (*refoundings, of_late_offices(ledger))):
-            yield from filter(None, (told.first, told.more))
-        if (late := _late(ledger)) and _standstill(ledger, late):
-            yield join_clauses(_missed(ledger, one) for one in late)
-    refused = (_of_endorsement(run, step) for step in run.scenario.steps)
-    yield from (told.first for told in refused if told and told.first.key == "endorsed-too-early")
+    """Yield the remarks on settings that are shown whatever the question.
+
+    They cover each refounding and its losses, offices that upgraded late, and acts overtaken by new settings.
+    """
+    for ledger in _list_ledgers(run):
+        refoundings = (_describe_refounding(ledger, step_id) for step_id in ledger.held.refoundings)
+        for statement in filter(None, (*refoundings, of_late_offices(ledger))):
+            yield from filter(None, (statement.first, statement.more))
+
+        # After a standstill, the statement above does not say what each office missed.
+        stops = _list_schema_stops(ledger)
+        if stops and _describe_standstill(ledger, stops):
+            yield join_clauses(_describe_missed_entries(ledger, stop) for stop in stops)
+
+    for step in run.scenario.steps:
+        refusal = _describe_missing_endorsements(run, step)
+        if refusal and refusal.first.key == "endorsed-too-early":
+            yield refusal.first
 
 
-def _ledgers(run: RunFacts) -> Iterable[RunFacts]:
+def with_its_cause(run: RunFacts, failure: Statement) -> Statement:
+    """Add to a failure of the register the refounding, late upgrade or missing endorsement that explains it."""
+    failure_us = failure.at_us or 0
+    earlier_refoundings = [refounding for time_us, refounding in run.held.refoundings.values() if time_us <= failure_us]
+    if failure.topic == "split" and earlier_refoundings:
+        cause = answer_clause("split-refounded", offices=run.names.offices(earlier_refoundings[-1].members))
+        return replace(failure, first=join_clauses((failure.first, cause)))
+
+    if failure.topic == "break" and run.lost:
+        broken_guarantees = {guarantee for guarantee, _ in breaks(run)}
+        if broken_guarantees == {"nothing-lost"}:
+            refounding_step_id = next(iter(run.lost.values()))
+            return replace(_describe_refounding(run, refounding_step_id), topic="break")
+
+    if failure.topic == "stall":
+        for statement in of_settings(run):
+            if statement.topic != "right":
+                return replace(failure, more=join_clauses((failure.more, statement.first)))
+        if requirement := next(_describe_pending_endorsements(run), None):
+            return replace(failure, more=join_clauses((requirement, failure.more)))
+    return failure
+
+
+def _list_ledgers(run: RunFacts) -> Iterable[RunFacts]:
     return run.parts.values() or (run,)
 
 
 # ---- refoundings ----------------------------------------------------------------------------------
 
 
-def _of_refounding(run: RunFacts, step: str) -> Statement:
-    at, began = run.held.refoundings[step]
-    first = answer_clause(
+def _describe_refounding(run: RunFacts, step_id: str) -> Statement:
+    """Describe who refounded the ledger, which final entries that lost, and how the ledger went on."""
+    refounded_us, refounding = run.held.refoundings[step_id]
+    source = f"Refounded {step_id}"
+    summary = answer_clause(
         "refounded",
-        offices=run.names.offices(began.members),
-        count=len(began.members),
+        offices=run.names.offices(refounding.members),
+        count=len(refounding.members),
         total=len(run.profiles),
-        at=round_duration(at),
+        at=round_duration(refounded_us),
     )
-    references = sorted((entry.reference for entry in run.held.lost(step)), key=lambda name: name not in run.steps)
-    lost = [make_literal_clause(name) for name in references]
-    losses = (
-        answer_clause("refounded-lost", count=len(lost), entries=join_with_and(lost))
-        if lost
-        else answer_clause("refounded-no-loss")
-    )
+
+    references = [entry.reference for entry in run.held.lost(step_id)]
+    references.sort(key=lambda reference: reference not in run.steps)  # the scenario's steps first
+    if references:
+        lost_entries = join_with_and(map(make_literal_clause, references))
+        losses = answer_clause("refounded-lost", count=len(references), entries=lost_entries)
+    else:
+        losses = answer_clause("refounded-no-loss")
     if run.split is not None:
-        return Statement("motion", first, losses if lost else None, f"Refounded {step}", step, at)
-    count = sum(
-        then >= at and entry.outcome in TAKES_EFFECT and entry.verb != REFOUND for then, entry in run.entries.values()
-    )
-    since = answer_clause("went-on", count=count) if count else answer_clause("nothing-after")
-    outside = run.left_out and answer_clause("refounded-without", offices=run.names.offices(sorted(run.left_out)))
-    return Statement(
-        "motion", join_clauses((first, since)), join_clauses((losses, outside or None)), f"Refounded {step}", step, at
-    )
+        return Statement("motion", summary, losses if references else None, source, step_id, refounded_us)
 
-
-def with_its_cause(run: RunFacts, failure: Statement) -> Statement:
-    """A failure of the register, with the refounding or the late offices that explain it."""
-    before = [began for at, began in run.held.refoundings.values() if at <= (failure.at_us or 0)]
-    if failure.topic == "split" and before:
-        cause = answer_clause("split-refounded", offices=run.names.offices(before[-1].members))
-        return replace(failure, first=join_clauses((failure.first, cause)))
-    if failure.topic == "break" and run.lost and {name for name, _ in breaks(run)} == {"nothing-lost"}:
-        return replace(_of_refounding(run, next(iter(run.lost.values()))), topic="break")
-    if failure.topic == "stall" and (told := next((one for one in of_settings(run) if one.topic != "right"), None)):
-        return replace(failure, more=join_clauses((failure.more, told.first)))
-    if failure.topic == "stall" and (needs := next(_unendorsed(run), None)):
-        return replace(failure, more=join_clauses((needs, failure.more)))
-    return failure
+    later_entry_count = sum(
+        time_us >= refounded_us and entry.outcome in TAKES_EFFECT and entry.verb != REFOUND
+        for time_us, entry in run.entries.values()
+    )
+    progress = (
+        answer_clause("went-on", count=later_entry_count) if later_entry_count else answer_clause("nothing-after")
+    )
+    details = [losses]
+    if run.left_out:
+        details.append(answer_clause("refounded-without", offices=run.names.offices(sorted(run.left_out))))
+    return Statement("motion", join_clauses((summary, progress)), join_clauses(details), source, step_id, refounded_us)
 
 
 # ---- schemas --------------------------------------------------------------------------------------
 
 
-class _Late(NamedTuple):
-    """`until_us` is the upgrade that let the office go on; None if there was none."""
+class _SchemaStop(NamedTuple):
+    """A time in which an office was stopped because it could not read a new schema.
+
+    `until_us` is the time of the upgrade that let it go on, or None if there was none. `stop` is the trace event.
+    """
 
     since_us: Micros
     until_us: Micros | None
     stop: SchemaUnread
 
 
-def _late(run: RunFacts) -> list[_Late]:
-    stops: dict[tuple[OfficeId, int], _Late] = {}
-    for at, stop in run.events(SchemaUnread):
-        upgrades = (
-            then
-            for then, one in run.events(OfficeUpgraded)
-            if one.office == stop.office and one.version >= stop.version
+def _list_schema_stops(run: RunFacts) -> list[_SchemaStop]:
+    """List the first stop of each office at each block height."""
+    stops: dict[tuple[OfficeId, int], _SchemaStop] = {}
+    for stopped_us, event in run.events(SchemaUnread):
+        upgrade_times = (
+            upgraded_us
+            for upgraded_us, upgrade in run.events(OfficeUpgraded)
+            if upgrade.office == event.office and upgrade.version >= event.version
         )
-        stops.setdefault((stop.office, stop.height), _Late(at, next(upgrades, None), stop))
+        stops.setdefault((event.office, event.height), _SchemaStop(stopped_us, next(upgrade_times, None), event))
     return list(stops.values())
 
 
 def of_late_offices(run: RunFacts) -> Statement | None:
-    """Who stopped for a schema, for how long, and what it missed; or that the ledger stood. None if nobody stopped."""
-    late = _late(run)
-    if not late:
+    """Describe the offices that stopped at a schema they could not read, or the standstill that this caused.
+
+    Return None if no office stopped.
+    """
+    stops = _list_schema_stops(run)
+    if not stops:
         return None
-    first = _standstill(run, late) or join_clauses(_missed(run, one) for one in late)
+
+    summary = _describe_standstill(run, stops) or join_clauses(_describe_missed_entries(run, stop) for stop in stops)
     source = "SchemaUnread, OfficeUpgraded, BlockCommitted"
-    return Statement("fault", first, _caught_up(run, late), source, at_us=late[0].since_us)
+    return Statement("fault", summary, _describe_catch_up(run, stops), source, at_us=stops[0].since_us)
 
 
-def _missed(run: RunFacts, late: _Late) -> Sentence:
-    until_us, stop = run.end_us if late.until_us is None else late.until_us, late.stop
-    count = sum(
-        at <= until_us and entry.height >= stop.height and entry.outcome in TAKES_EFFECT
-        for at, entry in run.entries.values()
+def _describe_missed_entries(run: RunFacts, stop: _SchemaStop) -> Sentence:
+    until_us = run.end_us if stop.until_us is None else stop.until_us
+    event = stop.stop
+    missed_count = sum(
+        time_us <= until_us and entry.height >= event.height and entry.outcome in TAKES_EFFECT
+        for time_us, entry in run.entries.values()
     )
     facts = {
-        "office": run.names.office(stop.office),
-        "version": stop.version,
-        "time": round_duration(until_us - late.since_us),
+        "office": run.names.office(event.office),
+        "version": event.version,
+        "time": round_duration(until_us - stop.since_us),
     }
-    return answer_clause("late-still" if late.until_us is None else "late", count=count, **facts)
+    return answer_clause("late-still" if stop.until_us is None else "late", count=missed_count, **facts)
 
 
-def _standstill(run: RunFacts, late: list[_Late]) -> Sentence | None:
-    """The longest time without a block while offices were late, if a request waited in it that needed none of them."""
-    blocks = sorted({event.height: at for at, event in reversed(run.events(BlockCommitted))}.values())
-    gaps = [(max(since, late[0].since_us), until) for since, until in pairwise((*blocks, run.end_us))]
-    for since, until in sorted(gaps, key=lambda gap: gap[0] - gap[1]):
-        moment = until - _STANDSTILL_US
-        if moment < since:
+def _describe_standstill(run: RunFacts, stops: list[_SchemaStop]) -> Sentence | None:
+    """Describe the longest gap between blocks in which offices were stopped and a request waited. None if none."""
+    first_commit_by_height = {event.height: time_us for time_us, event in reversed(run.events(BlockCommitted))}
+    commit_times = sorted(first_commit_by_height.values())
+    first_stop_us = stops[0].since_us
+    gaps = [(max(start_us, first_stop_us), end_us) for start_us, end_us in pairwise((*commit_times, run.end_us))]
+    gaps.sort(key=lambda gap: gap[0] - gap[1])  # the longest first
+
+    for start_us, end_us in gaps:
+        stalled_from_us = end_us - _STANDSTILL_US
+        if stalled_from_us < start_us:
             break
-        stops = [one.stop for one in late if one.since_us <= moment < (one.until_us or run.end_us)]
-        stopped = {one.office for one in stops}
-        asked = (one for one in run.requests.values() if one.office not in stopped or stopped == run.profiles.keys())
-        if stops and any(one.due_us <= moment and (one.decided_us or until) >= until for one in asked):
-            facts = {"offices": run.names.offices(sorted(stopped)), "count": len(stopped), "total": len(run.profiles)}
+        events = [stop.stop for stop in stops if stop.since_us <= stalled_from_us < (stop.until_us or run.end_us)]
+        stopped_offices = {event.office for event in events}
+        if events and _has_waiting_request(run, stopped_offices, stalled_from_us, end_us):
             return answer_clause(
-                "late-standstill", time=round_duration(until - since), version=stops[0].version, **facts
+                "late-standstill",
+                time=round_duration(end_us - start_us),
+                version=events[0].version,
+                offices=run.names.offices(sorted(stopped_offices)),
+                count=len(stopped_offices),
+                total=len(run.profiles),
             )
     return None
 
 
-def _caught_up(run: RunFacts, late: list[_Late]) -> Sentence:
-    """How soon after its upgrade the slowest office had every block that was final then."""
-    blocks, took = run.events(BlockCommitted), []
-    for one in late:
-        if one.until_us is None:
-            return answer_clause("late-behind", office=run.names.office(one.stop.office))
-        final = max(block.height for at, block in blocks if at <= one.until_us)
-        had = next((at for at, block in blocks if block.office == one.stop.office and block.height >= final), None)
-        if had is None:
-            return answer_clause("late-behind", office=run.names.office(one.stop.office))
-        took.append(had - one.until_us)
-    return (
-        answer_clause("late-caught-up", time=round_duration(max(took), up=True))
-        if max(took) > 0
-        else went_on(run, late[0].since_us)
-    )
+def _has_waiting_request(run: RunFacts, stopped_offices: set[OfficeId], start_us: Micros, end_us: Micros) -> bool:
+    """Return whether a request waited throughout this time at a running office, or at any office if all had stopped."""
+    have_all_stopped = stopped_offices == run.profiles.keys()
+    for request in run.requests.values():
+        if request.office in stopped_offices and not have_all_stopped:
+            continue
+        if request.due_us <= start_us and (request.decided_us or end_us) >= end_us:
+            return True
+    return False
+
+
+def _describe_catch_up(run: RunFacts, stops: list[_SchemaStop]) -> Sentence:
+    """Describe how long after its upgrade the slowest office had every block that was final at the upgrade."""
+    commits = run.events(BlockCommitted)
+    catch_up_durations = []
+    for _, upgraded_us, event in stops:
+        if upgraded_us is None:
+            return answer_clause("late-behind", office=run.names.office(event.office))
+
+        final_height = max(block.height for time_us, block in commits if time_us <= upgraded_us)
+        own_commit_times = (
+            time_us for time_us, block in commits if block.office == event.office and block.height >= final_height
+        )
+        caught_up_us = next(own_commit_times, None)
+        if caught_up_us is None:
+            return answer_clause("late-behind", office=run.names.office(event.office))
+        catch_up_durations.append(caught_up_us - upgraded_us)
+
+    longest_us = max(catch_up_durations)
+    if longest_us > 0:
+        return answer_clause("late-caught-up", time=round_duration(longest_us, up=True))
+    return went_on(run, stops[0].since_us)
 
 
 # ---- endorsements ---------------------------------------------------------------------------------
 
 
-def _of_endorsement(run: RunFacts, step: Step) -> Statement | None:
-    result, ledger = run.results[step.id], run.ledger_of(step)
+def _describe_missing_endorsements(run: RunFacts, step: Step) -> Statement | None:
+    """Describe why a step was refused for lack of endorsements. Return None if it was not."""
+    result = run.results[step.id]
     if result.reason != NOT_ENDORSED:
         return None
-    refused = (entry for _, entry in run.entries.values() if entry.reason == NOT_ENDORSED)
-    entry = next((one for one in refused if one.reference.partition("/to/")[0] == step.id), None)
+    refused_entries = (entry for _, entry in run.entries.values() if entry.reason == NOT_ENDORSED)
+    entry = next((refused for refused in refused_entries if refused.reference.partition("/to/")[0] == step.id), None)
     if entry is None:
         return None
-    settings = _settings_at(ledger, entry.office, entry.height)
-    content = transaction_of(entry.body)
-    act, signed = act_named(content.kind, content.payload), 1 + len(endorsements_of(content))
-    needed, since = settings.signatures(act, entry.height)
-    before, _ = settings.signatures(act, since - 1)
-    facts = {"act": asked_while(run, step.id), "signed": signed, "needed": needed}
-    if since and before <= signed < needed and not step.by_thief:
-        first, more = (
-            answer_clause("endorsed-too-early", **facts),
-            answer_clause("endorsed-blocks", since=since, height=entry.height),
-        )
-    elif len(settings.may_sign) < needed:
-        first, more = answer_clause("endorsed-impossible", count=len(settings.may_sign), **facts), None
+
+    settings = _rebuild_settings(run.ledger_of(step), entry.office, entry.height)
+    transaction = transaction_of(entry.body)
+    act = act_named(transaction.kind, transaction.payload)
+    signature_count = 1 + len(endorsements_of(transaction))
+    required_count, rule_height = settings.signatures(act, entry.height)
+    previously_required_count, _ = settings.signatures(act, rule_height - 1)
+    met_only_previous_rule = previously_required_count <= signature_count < required_count
+
+    facts = {"act": asked_while(run, step.id), "signed": signature_count, "needed": required_count}
+    detail = None
+    if rule_height and met_only_previous_rule and not step.by_thief:
+        summary = answer_clause("endorsed-too-early", **facts)
+        detail = answer_clause("endorsed-blocks", since=rule_height, height=entry.height)
+    elif len(settings.may_sign) < required_count:
+        summary = answer_clause("endorsed-impossible", count=len(settings.may_sign), **facts)
+    elif signature_count < required_count:
+        summary = answer_clause("endorsed-too-few", **facts)
     else:
-        first, more = answer_clause("endorsed-too-few" if signed < needed else "endorsed-void", **facts), None
-    return Statement("right", first, more, f"EntryExecuted of {step.id}; DecisionEnacted", step.id, result.decided_us)
+        summary = answer_clause("endorsed-void", **facts)
+    source = f"EntryExecuted of {step.id}; DecisionEnacted"
+    return Statement("right", summary, detail, source, step.id, result.decided_us)
 
 
-def _unendorsed(run: RunFacts) -> Iterator[Sentence]:
-    """How many must sign each undecided step that needs endorsements."""
-    acts = endorsed_acts(run.scenario)
+def _describe_pending_endorsements(run: RunFacts) -> Iterator[Sentence]:
+    """Yield, for each undecided step that needs endorsements, how many offices must sign it."""
+    endorsed_verbs = endorsed_acts(run.scenario)
     for step in run.scenario.steps:
-        if step.verb in acts and (request := run.requests.get(step.id)) and request.decided_us is None:
-            ledger = run.ledger_of(step)
-            height = 1 + max((block.height for _, block in ledger.events(BlockCommitted)), default=0)
-            needed, _ = _settings_at(ledger, request.office, height).signatures(step.verb, height)
-            if needed > 1 and request.entry is None:
-                yield answer_clause("endorsed-needs", act=run.names.act(step), needed=needed)
+        if step.verb not in endorsed_verbs:
+            continue
+        request = run.requests.get(step.id)
+        if request is None or request.decided_us is not None:
+            continue
+
+        ledger = run.ledger_of(step)
+        next_height = 1 + max((block.height for _, block in ledger.events(BlockCommitted)), default=0)
+        settings = _rebuild_settings(ledger, request.office, next_height)
+        required_count, _ = settings.signatures(step.verb, next_height)
+        if required_count > 1 and request.entry is None:
+            yield answer_clause("endorsed-needs", act=run.names.act(step), needed=required_count)
 
 
-def _settings_at(ledger: RunFacts, office: OfficeId, height: Height) -> SettingsByBlock:
-    """As this office had them for the block at this height."""
+def _rebuild_settings(ledger: RunFacts, office: OfficeId, height: Height) -> SettingsByBlock:
+    """Rebuild from the trace the settings that this office applied to the block at this height."""
     settings = SettingsByBlock(ledger.scenario)
-    for _, opened in ledger.events(MotionOpened):
-        settings.observe(opened)
+    for _, motion in ledger.events(MotionOpened):
+        settings.observe(motion)
+
     changes: list[tuple[Micros, DecisionEnacted | Refounded]] = [
         *ledger.events(DecisionEnacted),
         *ledger.events(Refounded),
     ]
-    for _, one in sorted(changes, key=lambda change: change[0]):
-        if isinstance(one, Refounded) and one.office == office and one.last_block < height:
-            settings.refound(one.members)
-        elif isinstance(one, DecisionEnacted) and one.height <= height:
-            settings.observe(one)
+    for _, event in sorted(changes, key=lambda change: change[0]):
+        if isinstance(event, Refounded) and event.office == office and event.last_block < height:
+            settings.refound(event.members)
+        elif isinstance(event, DecisionEnacted) and event.height <= height:
+            settings.observe(event)
     return settings

@@ -1,4 +1,4 @@
-"""An answer in two parts: the word, name or day that it comes to, and the rest of it."""
+"""Splits an answer into a headline, such as "Yes", a name or a day, and the rest, which explains it."""
 
 import re
 from typing import Final, NamedTuple
@@ -8,52 +8,64 @@ from ipchain.sentences.clauses import answer_clause, as_sentence, join_clauses, 
 from ipchain.sentences.localized import LocalizedText, in_every_language
 from ipchain.sentences.sentence import Section, Sentence
 
-_short: Final = Section("short")
+_short_clause: Final = Section("short")
 _COLON: Final = re.compile(": |\N{FULLWIDTH COLON}")
-_STOP: Final = re.compile("[.\N{IDEOGRAPHIC FULL STOP}]$")
-_OF_A_PART: Final = frozenset({"for-classes", "at-offices"})
-"""These hold for a part of the right, and say nothing without the other parts."""
+_FULL_STOP: Final = re.compile("[.\N{IDEOGRAPHIC FULL STOP}]$")
+_PARTIAL_ANSWER_KEYS: Final = frozenset({"for-classes", "at-offices"})
+"""Clauses that cover only some classes or offices of a right, and so cannot stand alone as a headline."""
 
 
 class Short(NamedTuple):
-    """`answer` has a capital and no full stop. `reason` is a sentence; None if the answer says no more."""
+    """`answer` is the headline, without a full stop. `reason` is a sentence, or None if there is no more to say."""
 
     answer: LocalizedText
     reason: LocalizedText | None
 
 
 def short_of(answer: Sentence) -> Short:
-    """The parts of the clause that a `Reply` has as its answer."""
-    head, *rest = _parts(answer)
-    return Short(heading(head), as_sentence(join_clauses(rest)) if rest else None)
+    """Split the `answer` of a `Reply` into its headline and the rest."""
+    headline, *rest = _split(answer)
+    return Short(heading(headline), as_sentence(join_clauses(rest)) if rest else None)
 
 
 def heading(clause: Sentence) -> LocalizedText:
-    """The clause with a capital, and without a full stop."""
-    said = as_sentence(clause)
-    return in_every_language(lambda language: _STOP.sub("", said.in_language(language)))
+    """Format a clause as a heading: capitalised, and without a full stop."""
+    sentence = as_sentence(clause)
+    return in_every_language(lambda language: _FULL_STOP.sub("", sentence.in_language(language)))
 
 
-def _parts(said: Sentence) -> tuple[Sentence, ...]:
-    facts, what = said.facts, said.facts.get("what")
-    if said.key == "clauses" and isinstance(clauses := facts["clauses"], tuple) and clauses:
-        return (said,) if clauses[0].key in _OF_A_PART else (*_parts(clauses[0]), *clauses[1:])
-    if said.key == "owner-apart" and facts["in_law"] == answer_clause("unverified", what=facts["owners"]):
-        return _parts(answer_clause("unverified", what=question_clause("owner-alike", owners=facts["owners"])))
-    if said.key == "unverified" and isinstance(what, Sentence):
-        head, *rest = _parts(what)
-        return answer_clause("unverified", what=head), *rest
-    if said.section != question_clause.name or said.key in _OF_A_PART:
-        return (said,)
-    if said.key in _short:
-        return _short(said.key, **facts), _short(f"{said.key}-rest", **facts)
-    if not _COLON.search(template(ENGLISH, said.section, said.key)):
-        return (said,)
+def _split(answer: Sentence) -> tuple[Sentence, ...]:
+    """Return the headline, followed by the remaining clauses. An answer that cannot be split is its own headline."""
+    facts = answer.facts
 
-    def side(place: int) -> Sentence:
-        def write(language: Language) -> str:
-            return _COLON.split(said.text(language), maxsplit=1)[place]
+    clauses = facts["clauses"] if answer.key == "clauses" else None
+    if isinstance(clauses, tuple) and clauses:
+        if clauses[0].key in _PARTIAL_ANSWER_KEYS:
+            return (answer,)
+        return (*_split(clauses[0]), *clauses[1:])
 
-        return make_literal_clause(in_every_language(write))
+    if answer.key == "owner-apart" and facts["in_law"] == answer_clause("unverified", what=facts["owners"]):
+        # The owners of record and in law are the same; only the law is unverified.
+        return _split(answer_clause("unverified", what=question_clause("owner-alike", owners=facts["owners"])))
 
-    return side(0), side(-1)
+    inner_clause = facts.get("what")
+    if answer.key == "unverified" and isinstance(inner_clause, Sentence):
+        headline, *rest = _split(inner_clause)
+        return answer_clause("unverified", what=headline), *rest
+
+    if answer.section != question_clause.name or answer.key in _PARTIAL_ANSWER_KEYS:
+        return (answer,)
+    if answer.key in _short_clause:
+        return _short_clause(answer.key, **facts), _short_clause(f"{answer.key}-rest", **facts)
+    if _COLON.search(template(ENGLISH, answer.section, answer.key)):
+        return _split_at_colon(answer)
+    return (answer,)
+
+
+def _split_at_colon(answer: Sentence) -> tuple[Sentence, Sentence]:
+    def split_text(language: Language) -> list[str]:
+        return _COLON.split(answer.text(language), maxsplit=1)
+
+    before_colon = in_every_language(lambda language: split_text(language)[0])
+    after_colon = in_every_language(lambda language: split_text(language)[-1])
+    return make_literal_clause(before_colon), make_literal_clause(after_colon)

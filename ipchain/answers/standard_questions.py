@@ -1,7 +1,4 @@
-"""The questions that fit a run whatever its file asks, and which steps of two stories are the same.
-
-Not here: the answers (`ipchain.answers`).
-"""
+"""Lists the questions that can be put to any run, and matches the steps of two versions of a scenario."""
 
 import re
 from collections import defaultdict, deque
@@ -21,74 +18,88 @@ from ipchain.scenario.sections.steps import ENTERS_NOTHING, Step
 
 ON_RIGHTS: Final[tuple[QuestionKind, ...]] = ("owner", "status", "ranks_from")
 
-_GENERATED: Final = re.compile(r"step-\d+(-x)*(-part-\d+)?")
-"""An id that follows the position. A stored scenario writes every id, so only its form tells."""
-_FROM_OTHER_STEPS: Final = frozenset({"awaits", "homes", "together"})
-"""Fields of an act that the loader fills in."""
+_GENERATED_ID: Final = re.compile(r"step-\d+(-x)*(-part-\d+)?")
+"""An id derived from the step's position. A stored scenario spells out every id, so only this form gives it away."""
+_DERIVED_FIELDS: Final = frozenset({"awaits", "homes", "together"})
+"""Fields of an act that the loader fills in from other steps."""
 
 
 def standard_questions(run: RunFacts) -> Iterator[Question]:
-    """The most important first: guarantees; owner, status and rank of each right; debts; effects; motions; steps."""
+    """Yield the questions that fit the run, whatever its scenario asks, the most important first."""
     steps = [step for step in run.scenario.steps if step.verb != "jump"]
     rights = rights_of(run)
     yield from (Question("always", guarantee=name) for name in checked_guarantees(run.scenario) if name != ON_STRIKES)
     yield from (Question(kind, right=right) for kind in ON_RIGHTS for right in rights)
+
     for right in run.law.rights:
         debtors = dict.fromkeys(party for account in run.law.accounts(right) for party in account.debtors)
         yield from (Question("owed", by=party, right=right) for party in debtors)
+
     yield from (Question("legal_effect", of=step.id) for step in steps if kind_of(step.verb).has_legal_effect)
     yield from (Question("decision", proposal=step.id) for step in steps if step.verb == "propose")
     yield from (Question("outcome", step=step.id) for step in steps)
 
 
 def further_questions(run: RunFacts) -> Iterator[Question]:
-    """One question on each subject that the standard questions leave out."""
+    """Yield one question on each subject that the standard questions leave out."""
     steps = run.scenario.steps
     yield from (Question("settles", right=right) for right in rights_of(run))
-    yield from (Question("outcome", deal=deal) for deal in dict.fromkeys(step.deal for step in steps) if deal)
+
+    deals = dict.fromkeys(step.deal for step in steps if step.deal)
+    yield from (Question("outcome", deal=deal) for deal in deals)
     yield from (Question("confidential", of=step.id) for step in steps if step.confidential)
     yield from (Question("power", proposal=step.id) for step in steps if step.verb == "propose")
+
     for step in steps:
-        if step.verb not in {"jump", *ENTERS_NOTHING} and (run.scenario.witness or run.ledger_of(step).taken_back):
+        makes_entry = step.verb not in {"jump", *ENTERS_NOTHING}
+        if makes_entry and (run.scenario.witness or run.ledger_of(step).taken_back):
             yield Question("noticed", of=step.id)
-    measured = (one for part in (run, *run.parts.values()) for one in part.result.measurements if one.samples)
-    yield from (
-        Question("metric", name=name) for name in dict.fromkeys(one.name for one in measured) if name in ANY_METRIC
-    )
+
+    measurements = (measurement for ledger in (run, *run.parts.values()) for measurement in ledger.result.measurements)
+    metric_names = dict.fromkeys(measurement.name for measurement in measurements if measurement.samples)
+    yield from (Question("metric", name=name) for name in metric_names if name in ANY_METRIC)
 
 
 def rights_of(run: RunFacts) -> tuple[str, ...]:
-    """The rights that the story files or names among the existing ones. A division belongs to its right."""
+    """List the rights that the scenario files, and the existing rights that it names. Divisions are not listed."""
     return tuple(dict.fromkeys((*run.names.filings, *run.names.held)))
 
 
-def same_steps(old: Sequence[Step], new: Sequence[Step]) -> dict[str, str]:
-    """For each step of the old story that the new one has too, its id there.
+def same_steps(old_steps: Sequence[Step], new_steps: Sequence[Step]) -> dict[str, str]:
+    """Map the id of each old step that the new scenario also has to its new id.
 
-    A written id names one step for as long as its verb and right stay. Other steps are known by what they do; of
-    several that do the same, those belong together that have the same neighbours.
+    An id that the author wrote identifies a step as long as its verb and right are unchanged. Other steps are matched
+    by what they do. Of several that do the same, those with the same neighbours are matched first.
     """
-    named = {step.id: (step.verb, step.right) for step in new if not _GENERATED.fullmatch(step.id)}
-    same = {step.id: step.id for step in old if named.get(step.id) == (step.verb, step.right)}
-    before, after = _contents(old, same), _contents(new, same)
+    named_steps = {step.id: (step.verb, step.right) for step in new_steps if not _GENERATED_ID.fullmatch(step.id)}
+    matches = {step.id: step.id for step in old_steps if named_steps.get(step.id) == (step.verb, step.right)}
+    old_keys = _build_content_keys(old_steps, matches)
+    new_keys = _build_content_keys(new_steps, matches)
+
+    # Compare each step with both neighbours, then with one, then alone.
     for offsets in ((-1, 0, 1), (-1, 0), (0, 1), (0,)):
-        taken = set(same.values())
-        waiting: dict[tuple[str, ...], deque[str]] = defaultdict(deque)
-        for place, step in enumerate(new, 1):
-            if step.id not in taken:
-                waiting[tuple(after[place + offset] for offset in offsets)].append(step.id)
-        for place, step in enumerate(old, 1):
-            if step.id not in same and (alike := waiting.get(tuple(before[place + offset] for offset in offsets))):
-                same[step.id] = alike.popleft()
-    return same
+        matched_new_ids = set(matches.values())
+        candidates_by_context: dict[tuple[str, ...], deque[str]] = defaultdict(deque)
+        for index, step in enumerate(new_steps, 1):
+            if step.id not in matched_new_ids:
+                context = tuple(new_keys[index + offset] for offset in offsets)
+                candidates_by_context[context].append(step.id)
+
+        for index, step in enumerate(old_steps, 1):
+            if step.id in matches:
+                continue
+            context = tuple(old_keys[index + offset] for offset in offsets)
+            if candidates := candidates_by_context.get(context):
+                matches[step.id] = candidates.popleft()
+    return matches
 
 
-def _contents(steps: Sequence[Step], kept: Mapping[str, str]) -> list[str]:
-    """What each step does, without a generated id, between two empty texts for the ends of the story."""
-    found: dict[str, str] = {}
+def _build_content_keys(steps: Sequence[Step], matches: Mapping[str, str]) -> list[str]:
+    """Build a key for each step from what it does, free of generated ids. An empty key pads each end of the list."""
+    key_by_id: dict[str, str] = {}
     for step in steps:
-        named = {name: found.get(name, name) for name in steps_named_by(step)}
-        fields = (value for key, value in asdict(step.act).items() if key not in _FROM_OTHER_STEPS)
-        act = [named.get(value, value) if isinstance(value, str) else value for value in fields]
-        found[step.id] = kept.get(step.id) or repr((step.verb, act, step.by_thief, step.ledger))
-    return ["", *found.values(), ""]
+        referenced_keys = {step_id: key_by_id.get(step_id, step_id) for step_id in steps_named_by(step)}
+        values = (value for field, value in asdict(step.act).items() if field not in _DERIVED_FIELDS)
+        act = [referenced_keys.get(value, value) if isinstance(value, str) else value for value in values]
+        key_by_id[step.id] = matches.get(step.id) or repr((step.verb, act, step.by_thief, step.ledger))
+    return ["", *key_by_id.values(), ""]
