@@ -1,4 +1,7 @@
-"""Puts a user's question to a finished run, or lists those that it can answer: `ipchain ask` and `Result.ask`."""
+"""Answers a user's question about a finished run, or lists the questions that the run can answer.
+
+This is the code behind `ipchain ask` and `Result.ask`. A question has a kind and named arguments, called slots.
+"""
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Annotated, Final
@@ -26,7 +29,7 @@ from ipchain.sentences.visible_text import escape_controls
 from ipchain.suggestions import did_you_mean
 
 Spelling = Callable[[str, str, dict[str, str], tuple[str, ...]], str]
-"""Writes the command or call for a kind, the value of its first slot, its other slots and its changes."""
+"""Formats the command or call that asks a question, from its kind, first slot, other slots and `but_for` changes."""
 
 _say: Final = Section("asking")
 
@@ -54,29 +57,43 @@ class Offers(Struct, frozen=True):
         return self.text()
 
     def text(self, language: Language = ENGLISH) -> str:
-        """Each question, and below it how it is asked. Raises UsageError for an unknown language."""
-        lines = (line for one in self for line in (one.question.in_language(language_of(language)), f"  {one.how}"))
+        """Format each question, with the way to ask it on the next line. Raises UsageError for an unknown language."""
+        lines: list[str] = []
+        for offer in self:
+            lines += (offer.question.in_language(language_of(language)), f"  {offer.how}")
         return "\n".join(map(escape_controls, lines))
 
 
-def offers_of(run: RunFacts, spell: Spelling, kind: str = "") -> Offers:
-    """The questions whose subject the run has, of one kind or of all."""
-    others = sorted((*standard_questions(run), *further_questions(run)), key=lambda one: [*SLOTS].index(one.kind))
-    found: dict[Question, Offer] = {}
-    for question in (*(replace(one, like=None) for one in questions_of(run.scenario)), *others):
-        if kind not in {"", question.kind} or (bare := replace(question, but_for=())) in found:
+def offers_of(run: RunFacts, format_usage: Spelling, kind: str = "") -> Offers:
+    """List the questions whose subject occurs in the run. An empty `kind` means questions of all kinds."""
+    kinds = list(SLOTS)
+    suggested_questions = [*standard_questions(run), *further_questions(run)]
+    suggested_questions.sort(key=lambda question: kinds.index(question.kind))
+    scenario_questions = [replace(question, like=None) for question in questions_of(run.scenario)]
+
+    offers: dict[Question, Offer] = {}
+    for question in (*scenario_questions, *suggested_questions):
+        if kind not in {"", question.kind}:
             continue
-        told = asked(question, reply_to(run, question))
-        if told.value is None or (told.value == "unknown" and question.kind in {"always", "metric"}):
+        plain_question = replace(question, but_for=())
+        if plain_question in offers:
             continue
-        rest = dict(told.slots)
-        how = spell(told.kind, rest.pop(SLOTS[question.kind][0], ""), rest, question.but_for)
-        found[bare] = Offer(kind=told.kind, slots=told.slots, but_for=question.but_for, question=told.question, how=how)
-    return Offers(tuple(found.values()))
+
+        answered = asked(question, reply_to(run, question))
+        if answered.value is None or (answered.value == "unknown" and question.kind in {"always", "metric"}):
+            continue
+
+        other_slots = dict(answered.slots)
+        first_value = other_slots.pop(SLOTS[question.kind][0], "")
+        usage = format_usage(answered.kind, first_value, other_slots, question.but_for)
+        offers[plain_question] = Offer(
+            kind=answered.kind, slots=answered.slots, but_for=question.but_for, question=answered.question, how=usage
+        )
+    return Offers(tuple(offers.values()))
 
 
 def kind_of(word: str) -> QuestionKind:
-    """The kind with this name, which may have a hyphen. Raises UsageError."""
+    """Parse the name of a question kind, in which hyphens may stand for underscores. Raises UsageError."""
     for kind in SLOTS:
         if kind == word.replace("-", "_"):
             return kind
@@ -87,36 +104,47 @@ def kind_of(word: str) -> QuestionKind:
 def question_from(
     scenario: Scenario, kind: QuestionKind, value: object, slots: Mapping[str, object], but_for: Sequence[str]
 ) -> Question:
-    """The question with this value in its first slot. None stands for no value. Raises UsageError."""
-    first = SLOTS[kind][0]
-    if value is not None and slots.get(first) is not None:
-        raise UsageError(f"the question names its {first} twice; name it once")
+    """Build and validate a question. `value` fills its first slot, unless it is None. Raises UsageError."""
+    first_slot = SLOTS[kind][0]
+    all_slots = dict(slots)
+    if value is not None:
+        if slots.get(first_slot) is not None:
+            raise UsageError(f"the question names its {first_slot} twice; name it once")
+        all_slots[first_slot] = value
+
     try:
-        data = {kind: {**slots, **({} if value is None else {first: value})}, "but_for": [*but_for] or None}
-        return question_of(data, scenario)
+        return question_of({kind: all_slots, "but_for": list(but_for) or None}, scenario)
     except ScenarioError as error:
-        problem = next(one for one in error.problems if one.severity == "error")
-        said = "; ".join(filter(None, (problem.message, problem.note)))
-        stop = "." if problem.advice and not said.endswith("?") else ""
-        raise UsageError(" ".join((said + stop, *problem.advice))) from None
+        raise UsageError(_format_first_error(error)) from None
+
+
+def _format_first_error(error: ScenarioError) -> str:
+    first_error = next(problem for problem in error.problems if problem.severity == "error")
+    message = "; ".join(filter(None, (first_error.message, first_error.note)))
+    if first_error.advice and not message.endswith("?"):
+        message += "."
+    return " ".join((message, *first_error.advice))
 
 
 def answer_to(run: RunFacts, question: Question, *, searches: bool = False) -> Asked:
-    """The answer with its grounds and the changes that the question lists; if it `searches`, also with others.
+    """Answer the question with its grounds, and test the changes that it lists. With `searches`, try others too.
 
-    Raises UsageError if changes are asked for and the run cannot be played again.
+    Raises UsageError if changes are to be tested and the run cannot be replayed.
     """
     reply = reply_to(run, question)
     if not (question.but_for or searches):
         return asked(question, reply)
     if not can_replay(run):
-        why = "it is one variant of a comparison" if run.scenario.cell else "it was live, or stopped before its end"
+        reason = "it is one variant of a comparison" if run.scenario.cell else "it was live, or stopped before its end"
         remedy = "ask without changes, or run this story by itself, simulated and to its end"
-        raise UsageError(f"this run cannot be played again with a change: {why}; {remedy}")
-    found = (causes.why if searches else causes.but_for)(run, question, reply)
-    idle = (
-        Cause(change=text, finding="same", value=reply.value, said=as_sentence(_say("no-change", change=text)))
-        for text in question.but_for
-        if all(one.change != text for one in found)
+        raise UsageError(f"this run cannot be played again with a change: {reason}; {remedy}")
+
+    find_causes = causes.why if searches else causes.but_for
+    tested_causes = find_causes(run, question, reply)
+    tested_changes = {cause.change for cause in tested_causes}
+    empty_changes = (
+        Cause(change=change, finding="same", value=reply.value, said=as_sentence(_say("no-change", change=change)))
+        for change in question.but_for
+        if change not in tested_changes
     )
-    return asked(question, reply, (*found, *idle))
+    return asked(question, reply, (*tested_causes, *empty_changes))

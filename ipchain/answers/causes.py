@@ -1,4 +1,7 @@
-"""Says what the answer would be but for a step, a fault or a setting. `ipchain.answers.replays` finds it out."""
+"""The but-for test: says what an answer would have been without a step or fault, or with another setting.
+
+This module chooses the changes and words the results. `ipchain.answers.replays` reruns the scenario with each change.
+"""
 
 import re
 from collections.abc import Iterable, Iterator
@@ -21,98 +24,122 @@ from ipchain.sentences.localized import in_every_language
 from ipchain.sentences.sentence import Section, Sentence
 
 Causes = tuple[tuple[Cause, ...], ...]
-"""Those of each question of a run."""
+"""The causes for each question of a run, in the order of the questions."""
 
 _say: Final = Section("but-for")
-_WITH_A_REASON: Final = re.compile(r"(?!at |for )[^:;()]+: [^;()]+")
+_VALUE_WITH_REASON: Final = re.compile(r"(?!at |for )[^:;()]+: [^;()]+")
 
 
 def causes_of(run: RunFacts, *, searches: bool = False) -> Causes:
-    """The listed changes of every question. With `searches`, the first question also gets what the search finds."""
-    until_ns = deadline_of(run)
+    """Test the changes that each question lists. With `searches`, also search for causes of the first answer."""
+    deadline_ns = deadline_of(run)
     return tuple(
-        _causes(run, question, None, until_ns, searches=searches and not place)
-        for place, question in enumerate(questions_of(run.scenario))
+        _find_causes(run, question, None, deadline_ns, searches=searches and index == 0)
+        for index, question in enumerate(questions_of(run.scenario))
     )
 
 
 def but_for(run: RunFacts, question: Question, reply: Reply) -> tuple[Cause, ...]:
-    """The changes that the question lists, played. None for a live run, a run cut short, a cell or one of several."""
-    return _causes(run, question, reply, deadline_of(run), searches=False)
+    """Test the changes that the question lists.
+
+    The result is empty if the run cannot be replayed: it was live, ended early, or is part of a larger run.
+    """
+    return _find_causes(run, question, reply, deadline_of(run), searches=False)
 
 
 def why(run: RunFacts, question: Question, reply: Reply) -> tuple[Cause, ...]:
-    """The listed changes, then the others that were tried and show something. None of them need decide."""
-    return _causes(run, question, reply, deadline_of(run), searches=True)
+    """Test the listed changes, then search for other informative ones. It may be that none of them is decisive."""
+    return _find_causes(run, question, reply, deadline_of(run), searches=True)
 
 
-def _causes(
-    run: RunFacts, question: Question, reply: Reply | None, until_ns: int | None, *, searches: bool
+def _find_causes(
+    run: RunFacts, question: Question, reply: Reply | None, deadline_ns: int | None, *, searches: bool
 ) -> tuple[Cause, ...]:
     if not (question.but_for or searches) or not can_replay(run):
         return ()
     reply = reply or reply_to(run, question)
-    replays = Replays(run, question, reply, reply_to, until_ns)
-    tried, unplayable = [], []
-    for text in dict.fromkeys(question.but_for):
+    replays = Replays(run, question, reply, reply_to, deadline_ns)
+
+    trials: list[Tried[Reply]] = []
+    invalid_changes: list[Cause] = []
+    for change_text in dict.fromkeys(question.but_for):
         try:
-            if not (change := replays.change(text)).is_empty:
-                tried.append(replays.test(change))
-        except Unplayable:  # `answers.central` is not checked with the file
-            said = as_sentence(_say("unplayable", change=text))
-            unplayable.append(Cause(change=text, finding="unknown", value=None, said=said))
+            change = replays.change(change_text)
+            if not change.is_empty:
+                trials.append(replays.test(change))
+        except Unplayable:  # `answers.central` is not validated when the scenario is loaded
+            sentence = as_sentence(_say("unplayable", change=change_text))
+            invalid_changes.append(Cause(change=change_text, finding="unknown", value=None, said=sentence))
+
     if searches:
-        tried += _found(replays, suspects(run, question, replays.story), [one.change for one in tried], reply)
-    if (joint := replays.together(tried)) and all(joint.change.gone != one.change.gone for one in tried):
-        tried.append(joint)
-    return (*(_cause(run, one, reply) for one in tried), *unplayable)
+        candidates = suspects(run, question, replays.story)
+        listed_changes = [trial.change for trial in trials]
+        trials += _try_candidates(replays, candidates, listed_changes, reply)
+
+    joint_trial = replays.together(trials)
+    if joint_trial and all(joint_trial.change.gone != trial.change.gone for trial in trials):
+        trials.append(joint_trial)
+    return (*(_build_cause(run, trial, reply) for trial in trials), *invalid_changes)
 
 
-def _found(replays: Replays[Reply], texts: Iterable[str], known: list[Change], reply: Reply) -> Iterator[Tried[Reply]]:
-    for text in texts:
+def _try_candidates(
+    replays: Replays[Reply], candidates: Iterable[str], listed_changes: list[Change], reply: Reply
+) -> Iterator[Tried[Reply]]:
+    """Replay with each candidate change that is not listed already, and yield the informative trials."""
+    for change_text in candidates:
         with suppress(Unplayable):
-            change = replays.change(text)
-            if change.is_empty or any((one.gone, one.altered) == (change.gone, change.altered) for one in known):
+            change = replays.change(change_text)
+            if change.is_empty or any(_is_same_change(change, listed) for listed in listed_changes):
                 continue
-            one = replays.test(change)
-            if one.finding in {"out-of-time", "no-code"}:
-                yield one
+
+            trial = replays.test(change)
+            if trial.finding in {"out-of-time", "no-code"}:
+                yield trial
                 return
-            is_aside = one.answer and one.finding != "same" and _owners(one.answer.value) == _owners(reply.value)
-            if one.finding in {"decides", "chance", "same"} and not is_aside:
-                yield one
+            if trial.finding in {"decides", "chance", "same"} and not _changes_only_burdens(trial, reply):
+                yield trial
 
 
-def _owners(value: Any) -> Any:
-    """A value without the burdens that `owner` tells: a licence is no cause of who owns a right."""
+def _is_same_change(first: Change, second: Change) -> bool:
+    return first.gone == second.gone and first.altered == second.altered
+
+
+def _changes_only_burdens(trial: Tried[Reply], reply: Reply) -> bool:
+    """Return whether the answers differ in encumbrances alone. A licence is no cause of who owns a right."""
+    if not trial.answer or trial.finding == "same":
+        return False
+    return bool(_strip_burdens(trial.answer.value) == _strip_burdens(reply.value))
+
+
+def _strip_burdens(value: Any) -> Any:
+    """Remove, at any depth, the encumbrances that the answer to an `owner` question includes."""
     if not isinstance(value, dict):
         return value
-    return {key: _owners(one) for key, one in value.items() if key != "burdens"}
+    return {key: _strip_burdens(inner_value) for key, inner_value in value.items() if key != "burdens"}
 
 
-def _cause(run: RunFacts, tried: Tried[Reply], reply: Reply) -> Cause:
-    change, finding, other = tried
-    key: str = finding
-    if other and isinstance(other.value, float) and other.value != reply.value and finding != "decides":
-        key = f"{finding}-figure"
-    said = _say(
+def _build_cause(run: RunFacts, trial: Tried[Reply], reply: Reply) -> Cause:
+    change, finding, new_reply = trial
+    has_metric_changed = new_reply and isinstance(new_reply.value, float) and new_reply.value != reply.value
+    key = f"{finding}-figure" if has_metric_changed and finding != "decides" else finding
+    clause = _say(
         key,
         change=change_name(change, with_chaos(run.scenario), run.names),
-        answer=inset(other.answer) if other else "",
+        answer=inset(new_reply.answer) if new_reply else "",
     )
     return Cause(
         change=change.text,
         finding=finding if finding in ("decides", "same", "chance") else "unknown",
-        value=other.value if other else None,
-        said=as_sentence(said),
+        value=new_reply.value if new_reply else None,
+        said=as_sentence(clause),
     )
 
 
 def inset(answer: Sentence) -> Sentence:
-    """An answer that stands after a colon has its own reason in brackets: `no (the right has ended)`."""
+    """Rewrite `no: the right has ended` as `no (the right has ended)`, so that the answer can follow a colon."""
 
     def write(language: Language) -> str:
         value, *reason = re.split(": |\N{FULLWIDTH COLON}", answer.text(language), maxsplit=1)
         return _say("because", value=value, reason=reason[0]).text(language) if reason else value
 
-    return make_literal_clause(in_every_language(write)) if _WITH_A_REASON.fullmatch(answer) else answer
+    return make_literal_clause(in_every_language(write)) if _VALUE_WITH_REASON.fullmatch(answer) else answer

@@ -1,4 +1,4 @@
-"""Faults as clauses of time: `while IP Australia was cut off`."""
+"""Describes an injected fault as the circumstance of an event, such as `while IP Australia was cut off`."""
 
 from ipchain.experiment.facts.run_facts import FaultSpan, RunFacts
 from ipchain.names import Micros, OfficeId
@@ -7,23 +7,33 @@ from ipchain.sentences.clauses import answer_clause
 from ipchain.sentences.sentence import Sentence
 
 
-def during(run: RunFacts, moment: Micros, office: OfficeId | None, *, is_named: bool = False) -> Sentence | None:
-    """A fault in force at this moment that hit the office; None means any. One that `is_named` already is `it`."""
+def during(run: RunFacts, at_us: Micros, office: OfficeId | None, *, is_named: bool = False) -> Sentence | None:
+    """Describe the first fault that affected the office at this time, or return None if there was none.
+
+    An `office` of None means any office. `is_named` says that the sentence already names the office, so that the
+    clause can call it `it`.
+    """
     for span in run.faults:
-        is_hit = office is None or office in span.offices or isinstance(span.fault.what, Broker)
-        if is_hit and span.from_us <= moment < span.until_us:
+        is_affected = office is None or office in span.offices or isinstance(span.fault.what, Broker)
+        if is_affected and span.from_us <= at_us < span.until_us:
             return circumstance_of(run, span, is_named=is_named and span.offices == (office,))
     return None
 
 
 def circumstance_of(run: RunFacts, span: FaultSpan, *, is_named: bool = False) -> Sentence:
-    """One fault."""
-    what, kind = span.fault.what, span.fault.kind
-    if isinstance(what, Broker) and what.state == "down":
+    """Describe a fault by what it did to the offices, or by its id if it has no simple description."""
+    fault = span.fault
+    details = fault.what
+    if isinstance(details, Broker) and details.state == "down":
         return answer_clause("while-broker")
-    is_cut = isinstance(what, Partition) and (what.groups or what.isolate is not None) and not what.every_us
-    is_stopped = kind in ("crash", "pause") and not span.fault.can_miss
-    if span.offices and (is_cut or is_stopped or isinstance(what, FullDisk) or kind == "slow"):
-        key = f"while-own-{kind}" if is_named else f"while-{kind}"
+
+    is_cut_off = False
+    if isinstance(details, Partition) and not details.every_us:
+        is_cut_off = bool(details.groups) or details.isolate is not None
+    is_stopped = fault.kind in ("crash", "pause") and not fault.can_miss
+    has_simple_description = is_cut_off or is_stopped or isinstance(details, FullDisk) or fault.kind == "slow"
+
+    if span.offices and has_simple_description:
+        key = f"while-own-{fault.kind}" if is_named else f"while-{fault.kind}"
         return answer_clause(key, offices=run.names.offices(span.offices), count=len(span.offices))
-    return answer_clause("while-fault", fault=span.fault.id)
+    return answer_clause("while-fault", fault=fault.id)

@@ -1,38 +1,33 @@
-"""Puts together what a run says: a failure of the register first, then each question with its answer.
+"""Builds the answer that opens every report of a run.
 
-Below them stand a line for each step, and the remarks that no reader should miss whatever was asked.
+It gives a failure of the register first, if there was one, and then each question of the scenario with its reply.
+The outcome of each step and the general remarks follow. A `Draft` holds these as clauses that can still be inspected;
+an `Answer` holds them as finished sentences in every language.
 """
 
-from collections.abc import Iterator
-from typing import Final
+from typing import Final, NamedTuple
 
 from msgspec.structs import replace
 
-from ipchain.answers import deadlines, deposits, duties, failures, faults, items, members, moves, rights, window
+from ipchain.answers import deadlines, failures, faults
 from ipchain.answers.causes import Causes, causes_of
-from ipchain.answers.entitlement import describe_unknown_entitlement
+from ipchain.answers.diagnosis import diagnose_register
 from ipchain.answers.expected import expected_of
 from ipchain.answers.following import registry_lines
-from ipchain.answers.imports import import_clauses
-from ipchain.answers.model import Answer, Draft, RegisterState, Reply, Statement, StepLine, Topic
-from ipchain.answers.open_periods import period_remarks
+from ipchain.answers.model import Answer, Asked, Draft, Reply, Statement, StepLine, Tone, Topic
+from ipchain.answers.remarks import collect_remarks
 from ipchain.answers.replies import asked, reply_to
-from ipchain.answers.rewrites import of_rewrite, witness_remarks
-from ipchain.answers.settings import setting_remarks, with_its_cause
-from ipchain.answers.steps import line_of, refused_load, rules_of, when_decided
+from ipchain.answers.steps import line_of, rules_of, when_decided
 from ipchain.experiment.facts.run_facts import RunFacts
-from ipchain.experiment.facts.stalls import has_stalled, undecided
+from ipchain.experiment.facts.stalls import undecided
 from ipchain.scenario.checking.left_out import left_out
 from ipchain.scenario.completing.questions import questions_of
-from ipchain.scenario.sections.expectations import AGREE_AFTER_FAULTS, LINK_GUARANTEES
 from ipchain.scenario.sections.questions import Question, QuestionKind
 from ipchain.sentences.clauses import answer_clause, as_sentence, dated, round_duration
 from ipchain.sentences.localized import LocalizedText
-from ipchain.sentences.sentence import Count, Sentence
+from ipchain.sentences.sentence import Sentence
 
-_STATES: Final[dict[str, RegisterState]] = {"split": "split", "break": "broken", "stall": "stalled"}
-
-_TOPICS: Final[dict[QuestionKind, Topic]] = {
+_TOPIC_BY_QUESTION_KIND: Final[dict[QuestionKind, Topic]] = {
     "ranks_from": "priority",
     "settles": "status",
     "legal_effect": "effect",
@@ -42,156 +37,155 @@ _TOPICS: Final[dict[QuestionKind, Topic]] = {
     "metric": "figure",
     "noticed": "fault",
 }
-"""The words that `summary.json` has for them. The other questions on steps and rights are "right"."""
+"""The topic that `summary.json` stores. Other questions on steps and rights have the topic "right"."""
+
+
+class _Subject(NamedTuple):
+    """What the first sentence of an answer is about. The fields mean the same as in `Answer`."""
+
+    topic: Topic
+    step: str
+    at_us: int | None
+    source: str
 
 
 def answer_of(run: RunFacts, causes: Causes | None = None, draft: Draft | None = None) -> Answer:
-    """The answer of a run in every language. Without `causes`, the changes under `but_for` are played now."""
+    """Build the answer of a run in every language.
+
+    Without `causes`, the scenario is replayed now with each change that its questions list under `but_for`.
+    """
     draft = draft or draft_of(run)
     questions = questions_of(run.scenario)
-    stored = tuple(map(asked, questions, draft.replies, causes or causes_of(run)))
-    failure, steps = draft.failure, draft.replies[0].steps
+    causes = causes or causes_of(run)
+    answered_questions = tuple(map(asked, questions, draft.replies, causes))
+
     grounds = (ground for reply in draft.replies for ground in reply.because)
-    entered = {step: entry.reason for step, one in run.requests.items() if one.is_step and (entry := one.entry)}
-    decided = {step: one.reason or entered.get(step, "") for step, one in run.results.items() if one.outcome}
-    step = (
-        failure.step if failure else questions[0].step or questions[0].of or questions[0].proposal or ("", *steps)[-1]
-    )
+    first_ground = next(grounds, answer_clause("no-ground"))
+    step_lines = tuple(_build_step_line(run, step_id, line, tone) for step_id, (line, tone) in draft.steps.items())
+    subject = _find_subject(run, draft, questions[0])
+    model_limits = left_out(run.scenario, _collect_step_reasons(run), dict(deadlines.days_late(run)))
+
     return Answer(
-        sentences=(
-            *(as_sentence(clause) for clause in ((failure.first, failure.more) if failure else ()) if clause),
-            *(sentence for one in stored for sentence in (one.question, one.answer)),
-            *([as_sentence(draft.caveat)] if draft.caveat else []),
-        ),
-        questions=stored,
+        sentences=_list_opening_sentences(draft, answered_questions),
+        questions=answered_questions,
         register=draft.register,
-        law=as_sentence(next(grounds, answer_clause("no-ground"))),
+        law=as_sentence(first_ground),
         remarks=tuple(map(as_sentence, draft.remarks)),
         expected=expected_of(run, draft.register).stored(),
-        steps=tuple(
-            StepLine(
-                step=name,
-                when=when_decided(run, name),
-                became=line.stored(),
-                tone=tone,
-                rules=tuple(map(as_sentence, rules_of(run, run.steps[name]))),
-            )
-            for name, (line, tone) in draft.steps.items()
-        ),
-        topic=failure.topic if failure else _topic_of(run, questions[0]),
-        step=step,
-        at_us=failure.at_us if failure else run.results[step].decided_us if step else None,
-        source=failure.source if failure else f"StepDecided {', '.join(steps)}" if steps else "the whole trace",
-        left_out=tuple(map(as_sentence, left_out(run.scenario, decided, dict(deadlines.days_late(run))))),
+        steps=step_lines,
+        topic=subject.topic,
+        step=subject.step,
+        at_us=subject.at_us,
+        source=subject.source,
+        left_out=tuple(map(as_sentence, model_limits)),
     )
 
 
 def draft_of(run: RunFacts) -> Draft:
-    """What a run says. Every legal claim names its day, or stands under a question that does."""
-    register, failure = _failure_of_ledgers(run) if run.parts else _failure_of(run)
-    said = " ".join(filter(None, (failure.first, failure.more))) if failure else ""
-    replies = tuple(_without(reply_to(run, question), said) for question in questions_of(run.scenario))
-    said = " ".join((said, *(one for reply in replies for one in reply.because[:1])))
-    lines = {step.id: line_of(run, step) for step in run.scenario.steps} | dict(
-        registry_lines(run) if run.parts else ()
+    """Build the clauses of the answer. Every legal claim states its date, or stands under a question that does."""
+    register_state, failure = diagnose_register(run)
+    failure_text = " ".join(filter(None, (failure.first, failure.more))) if failure else ""
+    replies = tuple(
+        _drop_repeated_grounds(reply_to(run, question), failure_text) for question in questions_of(run.scenario)
     )
+
+    step_lines = {step.id: line_of(run, step) for step in run.scenario.steps}
+    if run.parts:
+        step_lines.update(registry_lines(run))
+    caveat = _find_caveat(run, failure)
+
+    deciding_grounds = [reply.because[0] for reply in replies if reply.because]
+    text_so_far = " ".join((failure_text, *deciding_grounds))
+    remarks = tuple(dated(remark, run.day) for remark in collect_remarks(run) if remark not in text_so_far)
+
     return Draft(
         failure=failure,
         replies=replies,
-        caveat=_caveat(run, failure),
-        register=register,
-        remarks=tuple(dated(clause, run.day) for clause in _remarks(run) if clause not in said),
-        steps={step: (dated(line, run.day, "line-as-of"), tone) for step, (line, tone) in lines.items()},
+        caveat=caveat,
+        register=register_state,
+        remarks=remarks,
+        steps={step_id: (dated(line, run.day, "line-as-of"), tone) for step_id, (line, tone) in step_lines.items()},
     )
 
 
 def warnings_of(run: RunFacts) -> tuple[LocalizedText, ...]:
-    """What stands before any answer: a failure of the register, and that the run was cut short."""
-    register, failure = _failure_of_ledgers(run) if run.parts else _failure_of(run)
-    told = failure.first if failure and register != "whole" else None
-    return tuple(map(as_sentence, filter(None, (told, None if run.result.complete else _caveat(run, failure)))))
+    """List the warnings that precede any answer: that the register failed, and that the run ended early."""
+    register_state, failure = diagnose_register(run)
+    warnings: list[Sentence | None] = []
+    if failure and register_state != "whole":
+        warnings.append(failure.first)
+    if not run.result.complete:
+        warnings.append(_find_caveat(run, failure))
+    return tuple(as_sentence(warning) for warning in warnings if warning)
 
 
-def _without(reply: Reply, said: str) -> Reply:
-    return replace(reply, because=tuple(one for one in reply.because if one not in said))
+def _list_opening_sentences(draft: Draft, answered_questions: tuple[Asked, ...]) -> tuple[LocalizedText, ...]:
+    """List the failure, each question with its answer, and the caveat. `ipchain.answers.layout` needs this order."""
+    sentences: list[LocalizedText] = []
+    if draft.failure:
+        sentences += (as_sentence(clause) for clause in (draft.failure.first, draft.failure.more) if clause)
+    for answered in answered_questions:
+        sentences += (answered.question, answered.answer)
+    if draft.caveat:
+        sentences.append(as_sentence(draft.caveat))
+    return tuple(sentences)
 
 
-def _topic_of(run: RunFacts, question: Question) -> Topic:
+def _build_step_line(run: RunFacts, step_id: str, line: Sentence, tone: Tone) -> StepLine:
+    return StepLine(
+        step=step_id,
+        when=when_decided(run, step_id),
+        became=line.stored(),
+        tone=tone,
+        rules=tuple(map(as_sentence, rules_of(run, run.steps[step_id]))),
+    )
+
+
+def _find_subject(run: RunFacts, draft: Draft, first_question: Question) -> _Subject:
+    """Take the subject from the failure of the register, or else from the first question."""
+    if failure := draft.failure:
+        return _Subject(failure.topic, failure.step, failure.at_us, failure.source)
+
+    supporting_steps = draft.replies[0].steps
+    step_id = first_question.step or first_question.of or first_question.proposal
+    if not step_id:
+        step_id = supporting_steps[-1] if supporting_steps else ""
+
+    decided_us = run.results[step_id].decided_us if step_id else None
+    source = f"StepDecided {', '.join(supporting_steps)}" if supporting_steps else "the whole trace"
+    return _Subject(_classify_question(run, first_question), step_id, decided_us, source)
+
+
+def _classify_question(run: RunFacts, question: Question) -> Topic:
     if question.kind == "always":
         return "fault" if run.faults and not run.liars else "requests"
-    return "deal" if question.deal else _TOPICS.get(question.kind, "right")
+    if question.deal:
+        return "deal"
+    return _TOPIC_BY_QUESTION_KIND.get(question.kind, "right")
 
 
-def _failure_of(run: RunFacts) -> tuple[RegisterState, Statement | None]:
-    """What went wrong with the register of one ledger, if anything did."""
-    split = run.split
-    if not split and (rewrite := of_rewrite(run)):
-        return "broken", rewrite
-    failure = failures.of_split(run, split) if split else failures.of_break(run) or failures.of_stall(run)
-    register = _STATES.get(failure.topic, "whole") if failure else "whole"
-    # Offices that go on deciding, and only fail to catch up in time, are better explained by an overload.
-    is_only_late = not split and all(name == AGREE_AFTER_FAULTS for name, _ in failures.breaks(run))
-    overload = failures.of_overload(run) if is_only_late else None
-    if overload and failure and has_stalled(run):
-        return register, replace(failure, more=overload.first)
-    return register, overload or (failure and with_its_cause(run, failure))
+def _collect_step_reasons(run: RunFacts) -> dict[str, str]:
+    """Map each decided step to the reason code of its result, or else to that of its ledger entry."""
+    entry_reasons = {
+        step_id: request.entry.reason for step_id, request in run.requests.items() if request.is_step and request.entry
+    }
+    return {
+        step_id: result.reason or entry_reasons.get(step_id, "")
+        for step_id, result in run.results.items()
+        if result.outcome
+    }
 
 
-def _failure_of_ledgers(run: RunFacts) -> tuple[RegisterState, Statement | None]:
-    """What went wrong between the ledgers, else on one of them."""
-    if any(name in LINK_GUARANTEES for name, _ in failures.breaks(run)) and (broken := failures.of_break(run)):
-        return "broken", moves.of_two_titles(run, broken)
-    found = {ledger: _failure_of(part) for ledger, part in run.parts.items()}
-    # An overloaded ledger is still whole, and comes after one that is not.
-    for ledger, (register, told) in sorted(found.items(), key=lambda one: one[1][0] == "whole"):
-        if told is not None:
-            return register, replace(told, first=_on(ledger, told.first), source=f"ledgers/{ledger}: {told.source}")
-    return "whole", None
+def _drop_repeated_grounds(reply: Reply, earlier_text: str) -> Reply:
+    return replace(reply, because=tuple(ground for ground in reply.because if ground not in earlier_text))
 
 
-def _on(ledger: str, clause: Sentence) -> Sentence:
-    return answer_clause("link-on-ledger", ledger=ledger, clause=clause)
-
-
-def _caveat(run: RunFacts, failure: Statement | None) -> Sentence | None:
-    """Why the answers may not be the whole story."""
+def _find_caveat(run: RunFacts, failure: Statement | None) -> Sentence | None:
+    """Say why the answers may be incomplete: the run ended early, requests still wait, or a fault hit nothing."""
     if run.result.ended != "completed":
         return answer_clause("cut-short", at=round_duration(run.end_us), planned=run.scenario.duration_us)
     if failure is not None or run.parts:
         return None
-    return failures.left_waiting(run, waiting) if (waiting := undecided(run)) else faults.missed(run)
-
-
-def _remarks(run: RunFacts) -> Iterator[Sentence]:
-    yield from setting_remarks(run)
-    if sizes := run.scenario.signature_sizes:
-        yield answer_clause("signature-sizes", signature=Count(sizes.signature), frame=Count(sizes.frame_signature))
-    yield from items.item_remarks(run)
-    yield from duties.describe_most_urgent(run)
-    yield from deposits.erasures(run)
-    yield from deposits.without_filing(run)
-    yield from () if run.parts else members.fewer_liars(run)
-    yield from period_remarks(run)
-    yield from deadlines.unverified_weekends(run)
-    yield from deadlines.open_to_absolute_grounds(run)
-    yield from deadlines.earlier_receipts(run)
-    yield from deadlines.awaiting_grant(run)
-    yield from deadlines.terms_run_out(run)
-    yield from describe_unknown_entitlement(run)
-    yield from rights.identical_marks(run)
-    if run.split is not None and run.split.sides[1:]:
-        yield failures.law_of_split(run, run.split)
-    if not run.parts:
-        told = (members.of_theft(run), members.of_membership(run), faults.of_lost_vote(run))
-        yield from (one.first for one in told if one)
-        yield from (*refused_load(run), *import_clauses(run), *witness_remarks(run))
-        return
-    yield from window.crossings(run)
-    yield from (clause for _, clause in window.disagreements(run))
-    yield from moves.titles_in_transit(run)
-    yield from moves.dealings_in_transit(run)
-    yield from moves.remarks_on_links(run)
-    for name, part in run.parts.items():
-        yield from (
-            _on(name, clause) for clause in (*refused_load(part), *import_clauses(part), *witness_remarks(part))
-        )
+    if waiting_requests := undecided(run):
+        return failures.left_waiting(run, waiting_requests)
+    return faults.missed(run)

@@ -1,4 +1,4 @@
-"""The last day for a step that had to come in time, and the days of a term that was renewed or ran out."""
+"""Finds the time limits that steps had to meet, and words the remarks on time limits and expired terms."""
 
 from collections.abc import Iterator
 from datetime import date
@@ -19,96 +19,111 @@ from ipchain.scenario.sections.steps import Challenge, License, Step
 from ipchain.sentences.clauses import answer_clause, format_date, join_with_and, legal_clause
 from ipchain.sentences.sentence import Sentence
 
-_RUN_OUT: Final = frozenset({State.IN_GRACE, State.EXPIRED})
+_STATES_AFTER_TERM: Final = frozenset({State.IN_GRACE, State.EXPIRED})
+_SUCCESSFUL_OUTCOMES: Final = frozenset({*TAKES_EFFECT, "accepted", "partly"})
 
 
 def deadlines(run: RunFacts, step: Step) -> list[Grounds]:
-    """The periods that the step had to keep, as each office found them."""
-    code = run.results[step.id].reason
-    found = grounds_of(run, step).values()
-    return [one for one in found if one.last_day and is_period(one, code)]
+    """List the time limits that the step had to meet, as each office computed them."""
+    reason_code = run.results[step.id].reason
+    all_grounds = grounds_of(run, step).values()
+    return [grounds for grounds in all_grounds if grounds.last_day and is_period(grounds, reason_code)]
 
 
 def open_to_absolute_grounds(run: RunFacts) -> Iterator[Sentence]:
-    """The offices that refused an invalidity as late, and set absolute grounds no limit."""
+    """Point out each invalidity request that was refused as late, where absolute grounds have no time limit."""
     for step in run.steps.values():
-        act, right = step.act, run.law.rights.get(step.right)
-        if isinstance(act, Challenge) and right and run.results[step.id].reason == "challenge-too-late":
-            path = f"registers.KIND.challenges.{act.ground}.absolute_within"
-            limit = run.files[act.at_office].legal.fact(path, right.kind)
-            if limit is not None and not isinstance(limit.value, Term):
-                yield answer_clause("absolute-open", office=run.names.office(act.at_office), act=run.names.act(step))
+        act = step.act
+        right = run.law.rights.get(step.right)
+        if not isinstance(act, Challenge) or not right or run.results[step.id].reason != "challenge-too-late":
+            continue
+
+        fact_path = f"registers.KIND.challenges.{act.ground}.absolute_within"
+        limit = run.files[act.at_office].legal.fact(fact_path, right.kind)
+        if limit is not None and not isinstance(limit.value, Term):
+            yield answer_clause("absolute-open", office=run.names.office(act.at_office), act=run.names.act(step))
 
 
 def days_late(run: RunFacts) -> Iterator[tuple[str, int]]:
-    """The steps that had a last day, each with the days by which it missed the latest."""
+    """Yield each step that had a time limit, with the days by which it missed the latest; 0 or less is in time."""
     for step in run.steps.values():
-        if last_days := [one.last_day for one in deadlines(run, step) if one.last_day]:
-            yield step.id, ((run.results[step.id].decided_on or run.day) - max(last_days)).days
+        if last_days := [limit.last_day for limit in deadlines(run, step) if limit.last_day]:
+            decided_on = run.results[step.id].decided_on or run.day
+            yield step.id, (decided_on - max(last_days)).days
 
 
 def unverified_weekends(run: RunFacts) -> Iterator[Sentence]:
-    """The steps that were in time only because of a weekend for which the office's file has no source."""
+    """Point out the steps that were in time only thanks to a weekend for which the legal profile has no source."""
     for step in run.steps.values():
         result = run.results[step.id]
-        for one in deadlines(run, step) if result.outcome in {*TAKES_EFFECT, "accepted", "partly"} else ():
-            weekend, on = dict(one.facts).get("calendar.weekend"), result.decided_on or run.day
-            is_unverified = weekend is not None and weekend.confidence is Confidence.UNVERIFIED
-            if is_unverified and one.office and one.unmoved and one.last_day and one.unmoved < on <= one.last_day:
-                office = run.names.marked(one.office, unverified=True)
-                yield answer_clause(
-                    "moved-by-weekend", act=run.names.act(step), office=office, day=format_date(one.last_day)
-                )
+        if result.outcome not in _SUCCESSFUL_OUTCOMES:
+            continue
+
+        for limit in deadlines(run, step):
+            weekend = dict(limit.facts).get("calendar.weekend")
+            if weekend is None or weekend.confidence is not Confidence.UNVERIFIED:
+                continue
+            decided_on = result.decided_on or run.day
+            if limit.office and limit.unmoved and limit.last_day and limit.unmoved < decided_on <= limit.last_day:
+                office = run.names.marked(limit.office, unverified=True)
+                last_day = format_date(limit.last_day)
+                yield answer_clause("moved-by-weekend", act=run.names.act(step), office=office, day=last_day)
 
 
 def earlier_receipts(run: RunFacts, right: str = "") -> Iterator[Sentence]:
-    """The acts, on this right or on any, whose office states a day of receipt before they were handed in."""
-    for step in run.steps_on(right) if right else run.steps.values():
+    """Point out the acts whose stated date of receipt precedes their submission. An empty `right` means all rights."""
+    steps = run.steps_on(right) if right else run.steps.values()
+    for step in steps:
         request = run.requests.get(step.id)
-        if step.received_on and request and step.received_on < (handed := run.calendar.on(request.due_us)):
+        if not step.received_on or not request:
+            continue
+
+        submitted_on = run.calendar.on(request.due_us)
+        if step.received_on < submitted_on:
             facts = {"office": run.names.office(request.office), "act": run.names.act(step)}
             yield answer_clause(
-                "received-earlier", stated=format_date(step.received_on), day=format_date(handed), **facts
+                "received-earlier", stated=format_date(step.received_on), day=format_date(submitted_on), **facts
             )
 
 
 def awaiting_grant(run: RunFacts) -> Iterator[Sentence]:
-    """The applications that earn a royalty, and that no period will turn into a right."""
-    earning = (step.right for step in run.steps.values() if isinstance(step.act, License) and step.act.royalty)
-    for name in dict.fromkeys(earning):
-        for part in parts_of(run, name):
+    """Point out the applications that are licensed for a royalty, and stay pending until a step decides them."""
+    licensed_rights = (step.right for step in run.steps.values() if isinstance(step.act, License) and step.act.royalty)
+    for right_id in dict.fromkeys(licensed_rights):
+        for part in parts_of(run, right_id):
             if part.phase is Phase.PENDING and part.opposable_until is None and run.files[part.office].legal.is_known:
-                yield answer_clause("awaits-grant", right=run.names.right(name), office=run.names.office(part.office))
+                office = run.names.office(part.office)
+                yield answer_clause("awaits-grant", right=run.names.right(right_id), office=office)
 
 
 def terms_run_out(run: RunFacts) -> Iterator[Sentence]:
-    """The terms that ended without a renewal, with the last day of their grace period."""
-    for name in run.names.filings:
-        offices: dict[tuple[str, date, date], list[Sentence]] = {}
-        for part in parts_of(run, name):
-            if (
-                part.expires_on
-                and part.grace_until
-                and part.state in _RUN_OUT
-                and part.expires_on <= part.stays[-1].since
-            ):
-                key = "term-in-grace" if part.is_live else "term-not-renewed"
-                days = day_before(part.expires_on), day_before(part.grace_until)
-                offices.setdefault((key, *days), []).append(_office(run, name, part))
-        for (key, end, last), some in offices.items():
+    """Describe the terms that ended without a renewal, with the last day of their grace period."""
+    for right_id in run.names.filings:
+        offices_by_expiry: dict[tuple[str, date, date], list[Sentence]] = {}
+        for part in parts_of(run, right_id):
+            if not part.expires_on or not part.grace_until or part.state not in _STATES_AFTER_TERM:
+                continue
+            if part.expires_on > part.stays[-1].since:  # the part reached this state before its term ended
+                continue
+            key = "term-in-grace" if part.is_live else "term-not-renewed"
+            expiry = (key, day_before(part.expires_on), day_before(part.grace_until))
+            offices_by_expiry.setdefault(expiry, []).append(_name_office(run, right_id, part))
+
+        for (key, last_day_of_term, last_day_of_grace), offices in offices_by_expiry.items():
             yield legal_clause(
                 key,
-                right=run.names.right(name),
-                offices=join_with_and(some),
-                day=format_date(end),
-                last=format_date(last),
+                right=run.names.right(right_id),
+                offices=join_with_and(offices),
+                day=format_date(last_day_of_term),
+                last=format_date(last_day_of_grace),
             )
 
 
-def _office(run: RunFacts, name: str, part: RegisterPart) -> Sentence:
-    kind, rules = run.law.rights[name].kind, office_law(run.files[part.office].legal)
-    has_grace = part.state in _RUN_OUT and not part.shares_term and kind in rules.kinds
-    grounds = (periods.to_renew if has_grace else periods.of_term)(kind, part, rules)
-    return run.names.marked(
-        part.office, unverified=any(one.confidence is Confidence.UNVERIFIED for one in grounds.stated)
-    )
+def _name_office(run: RunFacts, right_id: str, part: RegisterPart) -> Sentence:
+    """Name the office of this part, with a mark if its dates rest on an unverified legal fact."""
+    kind = run.law.rights[right_id].kind
+    law = office_law(run.files[part.office].legal)
+    has_grace = part.state in _STATES_AFTER_TERM and not part.shares_term and kind in law.kinds
+    grounds = periods.to_renew(kind, part, law) if has_grace else periods.of_term(kind, part, law)
+    is_unverified = any(fact.confidence is Confidence.UNVERIFIED for fact in grounds.stated)
+    return run.names.marked(part.office, unverified=is_unverified)

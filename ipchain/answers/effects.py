@@ -1,4 +1,7 @@
-"""Every clause on the legal effect of an act. All say what `legal_effect.effect_of` found."""
+"""Describes the legal effect of an act under the law of each office.
+
+The effect is decided by `ipchain.rights.legal_effect`. Each `EffectShown` row holds its result for one act and office.
+"""
 
 from collections.abc import Iterator, Sequence
 from datetime import date
@@ -31,106 +34,125 @@ from ipchain.trace import EffectShown
 
 _REASONS: Final = Section("legal")
 
-_MOST_NAMED: Final = 3
-"""A step's line counts more offices than these."""
+_MAX_NAMED_OFFICES: Final = 3
+"""A larger group of offices is counted instead of named in a step's line, and its sources are not cited."""
 
 _Rows = Sequence[EffectShown]
 
 
 def standing(row: EffectShown) -> Standing:
-    """In effect, ended, no effect, contested or unknown."""
+    """Classify an act as in effect, ended, without effect, contested or unknown."""
     return standing_of(row.has_effect, row.reason)
 
 
 def is_told(run: RunFacts, step: str) -> bool:
-    """True if the act was entered, or counts in law although it was not."""
+    """Return whether the act was recorded, or counts in law although it was not."""
     rows = run.effects.get(step, ())
     is_entered = run.ruling(step) not in ("", "refused")
     return any(is_entered or row.has_effect == "yes" or row.reason == "crossed" for row in rows)
 
 
 def is_undone(run: RunFacts, step: Step) -> bool:
-    """True for a sale that a decision on the title has undone."""
+    """Return whether the step is an assignment that a decision on the title has undone."""
     return any(row.reason == "sale-undone" for row in run.effects.get(step.id, ()))
 
 
 def grounds_of_effect(run: RunFacts, rows: _Rows, step: Step | None = None) -> Iterator[Sentence]:
-    """Why an act has effect or not, first where it has none. Offices with one reason stand together.
+    """Explain why an act has effect or not, beginning with the offices where it has none.
 
-    The act is named if its `step` is given.
+    Offices with the same reason share a clause. The act is named if its `step` is given.
     """
     groups: dict[tuple[str, object], list[EffectShown]] = {}
     for row in sorted(rows, key=lambda row: (row.has_effect == "yes", row.reason != "not-made-without-entry")):
         groups.setdefault((row.reason, row.facts), []).append(row)
-    for some in groups.values():
-        facts: dict[str, object] = dict(some[0].facts)
-        for name, text in some[0].facts:
-            facts[name] = (
-                reason(text)
-                if name == "refusal"
-                else format_date(date.fromisoformat(text))
-                if name == "on"
-                else _term(text)
-            )
-        why = as_clause(_REASONS(some[0].reason, **facts))
-        said = question_clause(
+
+    for group in groups.values():
+        facts = {name: _format_fact(name, text) for name, text in group[0].facts}
+        explanation = as_clause(_REASONS(group[0].reason, **facts))
+        clause = question_clause(
             "ground-of-act" if step else "ground-at",
-            act=step and run.names.act(step),
-            offices=_offices(run, some),
-            why=why,
+            act=run.names.act(step) if step else None,
+            offices=_name_offices(run, group),
+            why=explanation,
         )
-        sources = (
-            dict.fromkeys(source for row in some for source in _sources(run, row)) if len(some) <= _MOST_NAMED else ()
-        )
-        yield answer_clause("by-sources", clause=said, sources=join_clauses(sources)) if sources else said
+        if len(group) > _MAX_NAMED_OFFICES:
+            yield clause
+            continue
+
+        sources = dict.fromkeys(source for row in group for source in _cite_deciding_fact(run, row))
+        yield answer_clause("by-sources", clause=clause, sources=join_clauses(sources)) if sources else clause
 
 
-def _term(text: str) -> LocalizedText:
+def _format_fact(name: str, text: str) -> Sentence | LocalizedText:
+    """Turn a fact as the trace stores it (a refusal code, a date or a period) into translatable text."""
+    if name == "refusal":
+        return reason(text)
+    if name == "on":
+        return format_date(date.fromisoformat(text))
     term = legal_term(text)
-    return in_every_language(partial(translate_units, term_text(term) if isinstance(term, Term) else text))
+    english_text = term_text(term) if isinstance(term, Term) else text
+    return in_every_language(partial(translate_units, english_text))
 
 
-def _sources(run: RunFacts, row: EffectShown) -> Iterator[Sentence]:
-    """That of the deciding fact. A trace has no articles, so they come from the office's file."""
+def _cite_deciding_fact(run: RunFacts, row: EffectShown) -> Iterator[Sentence]:
+    """Cite the source of the row's first ground. The trace has no articles, so they come from the legal profile."""
+    if not row.grounds:
+        return
+    fact_path, _, source, *_ = row.grounds[0]
     kind = run.law.rights[row.right].kind if row.right in run.law.rights else None
-    for leaf, _, source, *_ in row.grounds[:1]:
-        fact = run.files[row.office].legal.fact(leaf, kind)
-        yield answer_clause("source", text=cited(fact) if fact and fact.source == source else source)
+    fact = run.files[row.office].legal.fact(fact_path, kind)
+    yield answer_clause("source", text=cited(fact) if fact and fact.source == source else source)
 
 
 def on_step_line(run: RunFacts, step: Step) -> Iterator[Sentence]:
-    """What a reader would not expect from the step's outcome: no effect of an entry, or effect without one."""
-    rows = run.effects.get(step.id, ()) if is_told(run, step.id) else ()
+    """Describe what the step's outcome does not suggest, such as a recordal without effect, or effect without one."""
+    if not is_told(run, step.id):
+        return
+    rows = run.effects.get(step.id, ())
     is_entered = run.outcome(step.id) not in ("", "refused")
-    if conflicts := tuple(dict.fromkeys(other for row in rows for other in row.conflicts)):
-        yield legal_clause("line-conflicts", steps=join_with_and(map(make_literal_clause, conflicts)))
-    for (state, why, on), some in _grouped(rows).items():
+
+    conflicting_steps = dict.fromkeys(step_id for row in rows for step_id in row.conflicts)
+    if conflicting_steps:
+        yield legal_clause("line-conflicts", steps=join_with_and(map(make_literal_clause, conflicting_steps)))
+
+    for (state, reason_code, day), group in _group_by_standing(rows).items():
         if state == "contested":
-            yield from () if step.id in run.crossed else (legal_clause("line-contested", why=legal_clause(why)),)
+            if step.id not in run.crossed:
+                yield legal_clause("line-contested", why=legal_clause(reason_code))
         elif state == "ended":
-            key = "line-right-ended" if why in {"ended-with-right", "ended-with-goods"} else "line-act-ended"
-            yield legal_clause(key, offices=_offices(run, some), day=format_date(on or run.day))
-        elif state == "in-effect" and not is_entered and step.verb != "extend":
-            yield legal_clause("line-effect-yes", offices=_offices(run, some))
-        elif state == "in-effect" or step.verb == "extend" or not is_entered:
+            key = "line-right-ended" if reason_code in {"ended-with-right", "ended-with-goods"} else "line-act-ended"
+            yield legal_clause(key, offices=_name_offices(run, group), day=format_date(day or run.day))
+        elif step.verb == "extend":
             continue
-        elif len(some) > _MOST_NAMED:
-            said = legal_clause(f"line-effect-{some[0].has_effect}-many", count=len(some), total=len(rows))
-            yield answer_clause("partly-unverified", what=said) if any(map(effect_is_unverified, some)) else said
-        else:
-            yield legal_clause(f"line-effect-{some[0].has_effect}", offices=_offices(run, some))
+        elif state == "in-effect" and not is_entered:
+            yield legal_clause("line-effect-yes", offices=_name_offices(run, group))
+        elif state != "in-effect" and is_entered:
+            yield _describe_missing_effect(run, group, len(rows))
 
 
-def _grouped(rows: _Rows) -> dict[tuple[Standing, str, date | None], list[EffectShown]]:
-    """The rows with one standing. Ends and contests also differ by their reason and day."""
+def _describe_missing_effect(run: RunFacts, rows: _Rows, total_offices: int) -> Sentence:
+    """Say at which offices a recorded act has no effect, or an unknown one."""
+    key = f"line-effect-{rows[0].has_effect}"
+    if len(rows) <= _MAX_NAMED_OFFICES:
+        return legal_clause(key, offices=_name_offices(run, rows))
+    clause = legal_clause(f"{key}-many", count=len(rows), total=total_offices)
+    return answer_clause("partly-unverified", what=clause) if any(map(effect_is_unverified, rows)) else clause
+
+
+def _group_by_standing(rows: _Rows) -> dict[tuple[Standing, str, date | None], list[EffectShown]]:
+    """Group the rows by standing and date. Ended acts, and those contested for a flaw, are also grouped by reason."""
     groups: dict[tuple[Standing, str, date | None], list[EffectShown]] = {}
     for row in sorted(rows, key=lambda row: (row.has_effect == "unknown", row.since)):
-        state, on = standing(row), dict(row.facts).get("on")
-        why = row.reason if state == "ended" or (state == "contested" and row.reason in FLAWS) else ""
-        groups.setdefault((state, why, date.fromisoformat(on) if on else None), []).append(row)
+        state = standing(row)
+        shows_reason = state == "ended" or (state == "contested" and row.reason in FLAWS)
+        reason_code = row.reason if shows_reason else ""
+        iso_day = dict(row.facts).get("on")
+        day = date.fromisoformat(iso_day) if iso_day else None
+        groups.setdefault((state, reason_code, day), []).append(row)
     return groups
 
 
-def _offices(run: RunFacts, rows: _Rows) -> Sentence:
-    marks = {row.office: effect_is_unverified(row) for row in rows}
-    return join_with_and(run.names.marked(office, unverified=mark) for office, mark in marks.items())
+def _name_offices(run: RunFacts, rows: _Rows) -> Sentence:
+    """List the offices of the rows, marking those where the effect rests on an unverified legal fact."""
+    is_unverified = {row.office: effect_is_unverified(row) for row in rows}
+    return join_with_and(run.names.marked(office, unverified=is_unverified[office]) for office in is_unverified)

@@ -1,8 +1,10 @@
-"""Says whether the file expected what happened. A failure of the register is never just "as expected"."""
+"""Says whether a run met its scenario's expectations. A failure of the register is never just "as expected"."""
+
+from collections.abc import Iterable, Iterator
 
 from ipchain.answers.failures import breaks
 from ipchain.answers.model import RegisterState
-from ipchain.checkers.verdict import Finding
+from ipchain.checkers.verdict import Finding, Verdict
 from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.scenario.sections.expectations import is_needed
 from ipchain.sentences.clauses import answer_clause, join_clauses, join_with_and, make_literal_clause
@@ -10,53 +12,64 @@ from ipchain.sentences.sentence import Sentence
 
 
 def expected_of(run: RunFacts, register: RegisterState) -> Sentence:
-    """A few words on the verdict, and the count behind them."""
-    written = [one for one in run.result.verdicts if not (one.built_in or run.scenario.switched_off)]
-    judged = written or [one for one in run.result.verdicts if one.checks or one.finding is not Finding.NOT_TESTED]
-    holding = sum(one.finding is Finding.HOLDS for one in judged)
-    counts = [answer_clause("count-expectations" if written else "count-guarantees", count=holding, total=len(judged))]
-    others = [one for one in written if one.finding is not Finding.HOLDS]
-    if others and not any(is_needed(one.severity, strict=run.result.strict) for one in others):
-        counts.append(answer_clause("count-optional", count=len(others)))
-    if broken := [
-        make_literal_clause(one.id)
-        for one in run.result.verdicts
-        if one.built_in and one.finding is Finding.DOES_NOT_HOLD
-    ]:
-        counts.append(answer_clause("count-built-in", checks=join_with_and(broken), count=len(broken)))
-    untested = [one for one in run.result.verdicts if one.built_in and one.checks and one.finding is Finding.NOT_TESTED]
-    if untested and not others and run.result.ended == "completed":
-        counts.append(
-            answer_clause("count-untested", checks=join_with_and(make_literal_clause(one.id) for one in untested))
-        )
-    if held := run.result.held_before:
-        counts.append(
-            answer_clause(
-                "count-held-before",
-                checks=join_with_and(map(make_literal_clause, held)),
-                count=len(held),
-                law=run.result.held_under,
-            )
-        )
-    if off := run.scenario.switched_off:
-        return answer_clause(
-            "expected-rest",
-            switches=join_with_and(map(make_literal_clause, off)),
-            count=len(off),
-            counts=join_clauses(counts),
-        )
-    if not run.result.verdicts:
+    """Give the overall verdict in a few words, followed by the counts of checks behind it."""
+    result = run.result
+    switched_off = run.scenario.switched_off
+    # The scenario's own expectations are suspended while anything is switched off.
+    expectations = [] if switched_off else [verdict for verdict in result.verdicts if not verdict.built_in]
+    counts = join_clauses(_describe_counts(run, expectations))
+
+    if switched_off:
+        switches = join_with_and(map(make_literal_clause, switched_off))
+        return answer_clause("expected-rest", switches=switches, count=len(switched_off), counts=counts)
+    if not result.verdicts:
         return answer_clause("expected-nothing")
-    return answer_clause(
-        f"expected-{_word(run, register, has_expectations=bool(written))}", counts=join_clauses(counts)
-    )
+    outcome = _classify_outcome(run, register, has_expectations=bool(expectations))
+    return answer_clause(f"expected-{outcome}", counts=counts)
 
 
-def _word(run: RunFacts, register: RegisterState, *, has_expectations: bool) -> str:
+def _describe_counts(run: RunFacts, expectations: list[Verdict]) -> Iterator[Sentence]:
+    """Count the expectations that hold, or the built-in guarantees if there are none, and name the exceptions."""
+    result = run.result
+    if expectations:
+        key = "count-expectations"
+        counted = expectations
+    else:
+        key = "count-guarantees"
+        counted = [
+            verdict for verdict in result.verdicts if verdict.checks or verdict.finding is not Finding.NOT_TESTED
+        ]
+    yield answer_clause(key, count=sum(verdict.finding is Finding.HOLDS for verdict in counted), total=len(counted))
+
+    unmet = [verdict for verdict in expectations if verdict.finding is not Finding.HOLDS]
+    if unmet and not any(is_needed(verdict.severity, strict=result.strict) for verdict in unmet):
+        yield answer_clause("count-optional", count=len(unmet))
+
+    guarantees = [verdict for verdict in result.verdicts if verdict.built_in]
+    violated_ids = [verdict.id for verdict in guarantees if verdict.finding is Finding.DOES_NOT_HOLD]
+    if violated_ids:
+        yield answer_clause("count-built-in", checks=_name_checks(violated_ids), count=len(violated_ids))
+
+    untested_ids = [verdict.id for verdict in guarantees if verdict.checks and verdict.finding is Finding.NOT_TESTED]
+    if untested_ids and not unmet and result.ended == "completed":
+        yield answer_clause("count-untested", checks=_name_checks(untested_ids))
+
+    if result.held_before:  # these checks hold under an earlier edition of the law
+        checks = _name_checks(result.held_before)
+        yield answer_clause("count-held-before", checks=checks, count=len(result.held_before), law=result.held_under)
+
+
+def _name_checks(check_ids: Iterable[str]) -> Sentence:
+    return join_with_and(map(make_literal_clause, check_ids))
+
+
+def _classify_outcome(run: RunFacts, register: RegisterState, *, has_expectations: bool) -> str:
+    """Choose the ending of the sentence key `expected-...`."""
     if run.result.finding is Finding.DOES_NOT_HOLD:
         return "not"
     if register != "whole":
-        return "failure" if any(verdict.kind == "violates" for _, verdict in breaks(run)) else "unasked"
+        was_failure_expected = any(verdict.kind == "violates" for _, verdict in breaks(run))
+        return "failure" if was_failure_expected else "unasked"
     if run.result.finding is Finding.NOT_TESTED or run.result.ended != "completed":
         return "untested"
     return "yes" if has_expectations else "unwritten"

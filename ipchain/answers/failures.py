@@ -1,6 +1,6 @@
-"""Tells of a register that failed: it split, another guarantee broke, requests stay undecided, or it is overloaded.
+"""Describes how a register failed: its ledger split, it violated another guarantee, it stalled, or it was overloaded.
 
-This comes before every other topic, whatever the file expected.
+A failure is reported before every other topic, whatever the scenario expected.
 """
 
 from collections.abc import Iterator, Sequence
@@ -31,135 +31,170 @@ from ipchain.trace import EntryExecuted, RegisterShown
 
 
 def breaks(run: RunFacts) -> Iterator[tuple[str, Verdict]]:
-    """The guarantees that broke, each with the check that saw it."""
-    written = {one.id: one.check.guarantee for one in run.scenario.expect if isinstance(one.check, Always)}
+    """Yield each guarantee that was violated, with the verdict of the check that detected it."""
+    guarantee_by_check = {
+        expectation.id: expectation.check.guarantee
+        for expectation in run.scenario.expect
+        if isinstance(expectation.check, Always)
+    }
     for verdict in run.result.verdicts:
-        guarantee = verdict.id if verdict.built_in else written.get(verdict.id, "")
-        has_broken = verdict.finding is (Finding.HOLDS if verdict.kind == "violates" else Finding.DOES_NOT_HOLD)
-        if has_broken and guarantee in ANY_GUARANTEE and guarantee != ON_STRIKES:
+        guarantee = verdict.id if verdict.built_in else guarantee_by_check.get(verdict.id, "")
+        # A check of the kind "violates" expects the violation, so it holds when the guarantee does not.
+        finding_if_violated = Finding.HOLDS if verdict.kind == "violates" else Finding.DOES_NOT_HOLD
+        if verdict.finding is finding_if_violated and guarantee in ANY_GUARANTEE and guarantee != ON_STRIKES:
             yield guarantee, verdict
 
 
 def of_split(run: RunFacts, split: Split) -> Statement:
-    """When the register split, who holds which ledger, and what they lack."""
-    at = round_duration(split.at_us)
+    """Say when the ledger split, which offices hold each branch, and which entries they lack."""
+    split_us = round_duration(split.at_us)
     source = f"BlockCommitted of {' and '.join(split.offices)} at height {split.height}; LedgerShown"
     if len(split.sides) < 2:
-        first = answer_clause("split-ended", at=at, offices=run.names.offices(split.offices), height=split.height)
-        return Statement("split", first, answer_clause("split-one-left"), source, at_us=split.at_us)
-    large, small = split.sides[0], split.sides[-1]
+        offices = run.names.offices(split.offices)
+        summary = answer_clause("split-ended", at=split_us, offices=offices, height=split.height)
+        return Statement("split", summary, answer_clause("split-one-left"), source, at_us=split.at_us)
+
+    largest = split.sides[0]
+    smallest = split.sides[-1]
     if len(split.sides) == 2:
         facts = {
-            "few": run.names.offices(small.offices),
-            "count": len(small.offices),
-            "many": run.names.offices(large.offices),
+            "few": run.names.offices(smallest.offices),
+            "count": len(smallest.offices),
+            "many": run.names.offices(largest.offices),
         }
-        first = answer_clause("split", at=at, **facts)
+        summary = answer_clause("split", at=split_us, **facts)
     else:
         groups = tuple(run.names.offices(side.offices) for side in split.sides)
-        first = answer_clause("split-several", at=at, count=len(groups), groups=groups)
-    lacks = [_lacks(run, one, other) for one, other in ((small, large), (large, small)) if other.entries - one.entries]
-    return Statement(
-        "split", first, join_clauses(lacks) if lacks else answer_clause("split-order"), source, at_us=split.at_us
-    )
+        summary = answer_clause("split-several", at=split_us, count=len(groups), groups=groups)
+
+    differences = [
+        _describe_missing_entries(run, side, other_side)
+        for side, other_side in ((smallest, largest), (largest, smallest))
+        if other_side.entries - side.entries
+    ]
+    detail = join_clauses(differences) if differences else answer_clause("split-order")
+    return Statement("split", summary, detail, source, at_us=split.at_us)
 
 
-def _lacks(run: RunFacts, one: Side, other: Side) -> Sentence:
-    """The entries that only the other side has: by name if they are acts of steps on rights, else their number."""
-    facts = {"office": run.names.office(one.holder), "other": run.names.office(other.holder)}
-    lacking = other.entries - one.entries
+def _describe_missing_entries(run: RunFacts, side: Side, other_side: Side) -> Sentence:
+    """Name the entries that only the other side has if all are acts on rights; otherwise count them."""
+    facts = {"office": run.names.office(side.holder), "other": run.names.office(other_side.holder)}
+    missing_digests = other_side.entries - side.entries
     entries = {
         entry.entry: entry
         for _, entry in run.events(EntryExecuted)
-        if entry.office == other.holder and entry.entry in lacking and entry.verb != REFOUND
+        if entry.office == other_side.holder and entry.entry in missing_digests and entry.verb != REFOUND
     }
-    steps = [run.steps.get(entry.reference) if entry.outcome in TAKES_EFFECT else None for entry in entries.values()]
+
+    steps = [run.steps.get(entry.reference) for entry in entries.values() if entry.outcome in TAKES_EFFECT]
     acts = [run.names.act(step) for step in steps if step and step.right]
-    if acts and len(acts) == len(steps):
+    if acts and len(acts) == len(entries):
         return answer_clause("split-lacks-acts", acts=join_with_and(acts), **facts)
-    return answer_clause("split-lacks", count=len(lacking), **facts)
+    return answer_clause("split-lacks", count=len(missing_digests), **facts)
 
 
 def law_of_split(run: RunFacts, split: Split) -> Sentence:
-    """A right with two owners, else the entries that not every ledger has."""
-    sides = {office: side for side in split.sides for office in side.offices}
-    first: dict[str, RegisterShown] = {}
-    for _, shown in run.events(RegisterShown):
-        if shown.office in sides and shown.owners:
-            other = first.setdefault(shown.right, shown)
-            if other.owners != shown.owners and sides[other.office] is not sides[shown.office]:
-                owners = (
-                    answer_clause("right-at", right=owners_of(run, one.owners), office=run.names.office(one.office))
-                    for one in (other, shown)
-                )
-                return legal_clause("law-two-owners", right=run.names.right(shown.right), owners=join_with_and(owners))
-    ledgers = [side.entries for side in split.sides]
-    disputed = frozenset.union(*ledgers) - frozenset.intersection(*ledgers)
-    signers = {run.entries[entry][1].signer for entry in disputed if entry in run.entries}
+    """Name a right whose owner differs between the branches, or else count the entries that some branch lacks."""
+    side_by_office = {office: side for side in split.sides for office in side.offices}
+    first_record_by_right: dict[str, RegisterShown] = {}
+    for _, record in run.events(RegisterShown):
+        if record.office not in side_by_office or not record.owners:
+            continue
+        first_record = first_record_by_right.setdefault(record.right, record)
+        is_other_side = side_by_office[first_record.office] is not side_by_office[record.office]
+        if is_other_side and first_record.owners != record.owners:
+            owners = join_with_and((_describe_owners(run, first_record), _describe_owners(run, record)))
+            return legal_clause("law-two-owners", right=run.names.right(record.right), owners=owners)
+
+    branches = [side.entries for side in split.sides]
+    disputed_entries = frozenset.union(*branches) - frozenset.intersection(*branches)
+    signers = {run.entries[entry][1].signer for entry in disputed_entries if entry in run.entries}
     if not signers:
         return legal_clause("law-split-order")
-    return legal_clause(
-        "law-split", count=len(disputed), offices=run.names.offices(one for one in run.profiles if one in signers)
-    )
+    offices = run.names.offices(office for office in run.profiles if office in signers)
+    return legal_clause("law-split", count=len(disputed_entries), offices=offices)
+
+
+def _describe_owners(run: RunFacts, record: RegisterShown) -> Sentence:
+    return answer_clause("right-at", right=owners_of(run, record.owners), office=run.names.office(record.office))
 
 
 def of_break(run: RunFacts) -> Statement | None:
-    """The first guarantee that broke. Late agreement comes last: a stall explains it better."""
-    broken = sorted(breaks(run), key=lambda one: (one[0] == AGREE_AFTER_FAULTS, one[1].first_bad_at or 0))
-    if not broken or (broken[0][0] == AGREE_AFTER_FAULTS and undecided(run)):
+    """Describe the first guarantee that was violated, or return None.
+
+    Late agreement after faults comes last, and is left out while requests are undecided: a stall explains it better.
+    """
+    violations = list(breaks(run))
+    if not violations:
         return None
-    guarantee, verdict = broken[0]
-    if guarantee == AGREE_AFTER_FAULTS:
-        first = answer_clause("broke-agreement")
+    guarantee, verdict = min(violations, key=_rank_violation)
+
+    if guarantee != AGREE_AFTER_FAULTS:
+        summary = answer_clause("broke", guarantee=as_clause(ANY_GUARANTEE[guarantee]))
+    elif undecided(run):
+        return None
     else:
-        first = answer_clause("broke", guarantee=as_clause(ANY_GUARANTEE[guarantee]))
+        summary = answer_clause("broke-agreement")
     source = f"the evidence of the check {verdict.id}"
-    return Statement("break", first, as_clause(verdict.observed), source, at_us=verdict.first_bad_at)
+    return Statement("break", summary, as_clause(verdict.observed), source, at_us=verdict.first_bad_at)
+
+
+def _rank_violation(violation: tuple[str, Verdict]) -> tuple[bool, int]:
+    guarantee, verdict = violation
+    return guarantee == AGREE_AFTER_FAULTS, verdict.first_bad_at or 0
 
 
 def left_waiting(run: RunFacts, waiting: Sequence[Request]) -> Sentence:
-    """How many requests are undecided, where, and for how long."""
-    offices = run.names.offices(one.office for one in waiting)
-    return answer_clause(
-        "left-waiting", count=len(waiting), offices=offices, waited=round_duration(run.waited(waiting[0]))
-    )
+    """Say how many requests are undecided, at which offices, and how long the first has waited."""
+    offices = run.names.offices(request.office for request in waiting)
+    waited_us = round_duration(run.waited(waiting[0]))
+    return answer_clause("left-waiting", count=len(waiting), offices=offices, waited=waited_us)
 
 
 def of_overload(run: RunFacts) -> Statement | None:
-    """What the register was offered, what it finished, and how its queue grew."""
-    found = overload_of(run, run.timings) if run.scenario.load else None
-    if found is None:
+    """Give the offered load, the throughput and the growth of the queue. None if the register was not overloaded."""
+    overload = overload_of(run, run.timings) if run.scenario.load else None
+    if overload is None:
         return None
-    offered, finished = (rate_figure(found.per_second(count)) for count in (found.offered, found.finished))
-    span = {"since": round_duration(found.since_us), "until": round_duration(found.until_us)}
-    first = answer_clause("overload", offered=offered, finished=finished, queued=f"{found.queued:,}", **span)
-    source = "Requested and EntryExecuted"
-    return Statement(
-        "overload", first, answer_clause("overload-left", left=f"{found.left:,}"), source, at_us=found.until_us
+
+    summary = answer_clause(
+        "overload",
+        offered=rate_figure(overload.per_second(overload.offered)),
+        finished=rate_figure(overload.per_second(overload.finished)),
+        queued=f"{overload.queued:,}",
+        since=round_duration(overload.since_us),
+        until=round_duration(overload.until_us),
     )
+    detail = answer_clause("overload-left", left=f"{overload.left:,}")
+    return Statement("overload", summary, detail, "Requested and EntryExecuted", at_us=overload.until_us)
 
 
 def of_stall(run: RunFacts) -> Statement | None:
-    """Requests stay undecided, and either no office goes on or the faults were over long before."""
+    """Describe a stall, or return None if there was none.
+
+    In a stall, requests stay undecided, and either no office makes progress or the faults ended long before.
+    """
     waiting = undecided(run)
     if not waiting:
         return None
-    last = max((at for at, _ in run.entries.values()), default=None)
     is_overdue = any(guarantee == AGREE_AFTER_FAULTS for guarantee, _ in breaks(run))
     if not is_overdue and not has_stalled(run):
         return None
-    if last is None:
-        more = answer_clause("stall-nothing")
+
+    last_entry_us = max((at_us for at_us, _ in run.entries.values()), default=None)
+    if last_entry_us is None:
+        detail = answer_clause("stall-nothing")
+    elif has_stopped(run, waiting):
+        detail = answer_clause("stall-since", at=round_duration(last_entry_us, up=True))
     else:
-        is_still = has_stopped(run, waiting)
-        more = (
-            answer_clause("stall-since", at=round_duration(last, up=True))
-            if is_still
-            else answer_clause("stall-others", at=round_duration(last))
-        )
-    oldest = waiting[0]
-    if cause := during(run, run.end_us - 1, oldest.office) or during(run, run.end_us - 1, None):
-        more = join_clauses((more, answer_clause("stall-ended", circumstance=cause)))
-    first = answer_clause("stall", waiting=left_waiting(run, waiting))
-    source = f"Requested {oldest.id} without EntryExecuted"
-    return Statement("stall", first, more, source, oldest.id if oldest.is_step else "", oldest.due_us)
+        detail = answer_clause("stall-others", at=round_duration(last_entry_us))
+
+    oldest_request = waiting[0]
+    active_fault = during(run, run.end_us - 1, oldest_request.office) or during(run, run.end_us - 1, None)
+    if active_fault:
+        detail = join_clauses((detail, answer_clause("stall-ended", circumstance=active_fault)))
+
+    summary = answer_clause("stall", waiting=left_waiting(run, waiting))
+    source = f"Requested {oldest_request.id} without EntryExecuted"
+    step_id = oldest_request.id if oldest_request.is_step else ""
+    return Statement("stall", summary, detail, source, step_id, oldest_request.due_us)

@@ -1,4 +1,4 @@
-"""Tells what a register that stayed whole went through: what was lost, who waited, who fell behind."""
+"""Describes what faults did to a register that did not fail: lost blocks, delayed requests and lagging offices."""
 
 from collections.abc import Iterator
 from itertools import islice
@@ -19,155 +19,200 @@ from ipchain.trace.events import EvidenceHeld, Lied
 
 
 def of_ledger(run: RunFacts) -> Statement:
-    """That the offices held one ledger, and how much it has. Every run without a split can say this."""
-    count = run.entered_after(-1)
-    if not count:
-        first = answer_clause("nothing-entered" if run.requests else "nothing-asked")
+    """Say that the offices agreed on one ledger, and how many entries it has. This fits any run without a split."""
+    entry_count = run.entered_after(-1)
+    if not entry_count:
+        summary = answer_clause("nothing-entered" if run.requests else "nothing-asked")
     elif len(run.profiles) == 1:
-        first = answer_clause("one-office", office=run.names.offices(run.profiles), count=count)
+        summary = answer_clause("one-office", office=run.names.offices(run.profiles), count=entry_count)
     else:
-        first = answer_clause("one-ledger-honest" if run.liars else "one-ledger", offices=len(run.honest), count=count)
-    return Statement("requests", first, cost(run), "BlockCommitted and EntryExecuted of every office")
+        key = "one-ledger-honest" if run.liars else "one-ledger"
+        summary = answer_clause(key, offices=len(run.honest), count=entry_count)
+    return Statement("requests", summary, cost(run), "BlockCommitted and EntryExecuted of every office")
 
 
 def of_loss(run: RunFacts) -> Statement:
-    """Whether every block that was made final is still there at the end."""
-    blocks = [event for _, event in run.events(BlockCommitted)]
-    final = max((block.height for block in blocks), default=0)
-    last_entry = max((block.height for block in blocks if block.entries), default=0)
-    heights = [event.height for _, event in run.events(LedgerShown)]
-    count = run.entered_after(-1)
-    if not heights or not count:
+    """Say whether every committed block still exists at the end of the run."""
+    end_heights = [event.height for _, event in run.events(LedgerShown)]
+    entry_count = run.entered_after(-1)
+    if not end_heights or not entry_count:
         return of_ledger(run)
-    if max(heights) < final:
-        first = answer_clause("blocks-gone", held=max(heights), final=final)
+
+    blocks = [event for _, event in run.events(BlockCommitted)]
+    committed_height = max((block.height for block in blocks), default=0)
+    if max(end_heights) < committed_height:
+        summary = answer_clause("blocks-gone", held=max(end_heights), final=committed_height)
     else:
-        holders = sum(height >= last_entry for height in heights)
-        first = answer_clause("nothing-lost", count=count, holders=holders, offices=len(run.honest))
-    at = run.faults[0].from_us if run.faults else None
-    return Statement("fault", first, cost(run), "BlockCommitted, LedgerShown; LeaderChosen, Requested", at_us=at)
+        last_entry_height = max((block.height for block in blocks if block.entries), default=0)
+        complete_copies = sum(height >= last_entry_height for height in end_heights)
+        summary = answer_clause("nothing-lost", count=entry_count, holders=complete_copies, offices=len(run.honest))
+
+    first_fault_us = run.faults[0].from_us if run.faults else None
+    source = "BlockCommitted, LedgerShown; LeaderChosen, Requested"
+    return Statement("fault", summary, cost(run), source, at_us=first_fault_us)
 
 
 def of_lost_vote(run: RunFacts) -> Statement | None:
-    """An office that may have forgotten its votes, and whether the others went on."""
+    """Name an office that may have forgotten its votes, and say whether the others made progress. None if none did."""
     if not run.lost_votes:
         return None
-    one = min(run.lost_votes, key=lambda one: (one.until_us is not None, one.since_us))
-    office, since = run.names.office(one.office), round_duration(one.since_us)
-    if one.until_us is None:
-        first = answer_clause("vote-lost", office=office, since=since)
+    # Prefer an office that never regained its vote, then the earliest loss.
+    loss = min(run.lost_votes, key=lambda lost_vote: (lost_vote.until_us is not None, lost_vote.since_us))
+
+    office = run.names.office(loss.office)
+    since_us = round_duration(loss.since_us)
+    if loss.until_us is None:
+        summary = answer_clause("vote-lost", office=office, since=since_us)
     else:
-        first = answer_clause("vote-regained", office=office, since=since, until=round_duration(one.until_us))
-    return Statement("fault", first, went_on(run, one.since_us), f"StoreOpened of {one.office}", at_us=one.since_us)
+        summary = answer_clause("vote-regained", office=office, since=since_us, until=round_duration(loss.until_us))
+    return Statement(
+        "fault", summary, went_on(run, loss.since_us), f"StoreOpened of {loss.office}", at_us=loss.since_us
+    )
 
 
 def missed(run: RunFacts) -> Sentence | None:
-    """That a fault hit nothing, so that the run does not show what the register makes of it."""
-    verdict = next((one for one in run.result.verdicts if one.built_in and one.id == ON_STRIKES), None)
+    """Warn that a fault hit nothing, so that the run does not show how the register copes with it. Otherwise None."""
+    verdict = next((check for check in run.result.verdicts if check.built_in and check.id == ON_STRIKES), None)
     if verdict is None or not verdict.checks or verdict.finding is not Finding.NOT_TESTED or not run.result.complete:
         return None
     return answer_clause("fault-missed", what=as_clause(verdict.observed))
 
 
-def went_on(run: RunFacts, since: Micros) -> Sentence:
-    """What the register entered after this moment."""
-    count = run.entered_after(since)
-    return answer_clause("went-on", count=count) if count else answer_clause("nothing-after")
+def went_on(run: RunFacts, since_us: Micros) -> Sentence:
+    """Say how many entries the register made after this time."""
+    entry_count = run.entered_after(since_us)
+    return answer_clause("went-on", count=entry_count) if entry_count else answer_clause("nothing-after")
 
 
 def cost(run: RunFacts, office: str = "") -> Sentence | None:
-    """The two most telling consequences of the faults; without any, the longest wait, at `office` if one is given."""
-    clauses = list(islice(_consequences(run), 2))
-    asked = [one for one in run.requests.values() if one.decided_us is not None or one.office in run.honest]
-    asked = [one for one in asked if office in {"", one.office}]
-    if len(clauses) < 2 and asked and not undecided(run):
-        slowest = max(asked, key=run.waited)
-        if slowest.decided_us is None:
-            clauses.append(left_waiting(run, [one for one in asked if one.decided_us is None]))
-        elif not (slowest.is_step and run.waited(slowest) >= IN_TIME_US):
-            clauses.append(
-                answer_clause(
-                    "slowest", office=run.names.office(slowest.office), waited=round_duration(run.waited(slowest))
-                )
-            )
+    """Give the two most important consequences of the faults, or None if there is nothing to report.
+
+    If there are fewer than two, add the longest wait: at `office` if one is given, else at any.
+    """
+    clauses = list(islice(_describe_consequences(run), 2))
+    if len(clauses) < 2 and (longest_wait := _describe_longest_wait(run, office)) is not None:
+        clauses.append(longest_wait)
     return join_clauses(clauses) if clauses else None
 
 
-def asked_while(run: RunFacts, step: str) -> Sentence:
-    """A step as a noun, with the fault that its office was under when it was asked for."""
-    act, request = run.names.act(run.steps[step]), run.requests.get(step)
+def _describe_longest_wait(run: RunFacts, office: str) -> Sentence | None:
+    """Describe the slowest request. Return None if there is none, or if waits are among the consequences already."""
+    requests = [
+        request
+        for request in run.requests.values()
+        if office in {"", request.office} and (request.decided_us is not None or request.office in run.honest)
+    ]
+    if not requests or undecided(run):
+        return None
+
+    slowest = max(requests, key=run.waited)
+    if slowest.decided_us is None:
+        return left_waiting(run, [request for request in requests if request.decided_us is None])
+    if slowest.is_step and run.waited(slowest) >= IN_TIME_US:
+        return None
+    return answer_clause("slowest", office=run.names.office(slowest.office), waited=round_duration(run.waited(slowest)))
+
+
+def asked_while(run: RunFacts, step_id: str) -> Sentence:
+    """Name the act of a step, with the fault that affected its office when it was submitted, if any."""
+    act = run.names.act(run.steps[step_id])
+    request = run.requests.get(step_id)
     circumstance = during(run, request.due_us, request.office) if request else None
     return answer_clause("asked-while", act=act, circumstance=circumstance) if circumstance else act
 
 
 def wait_of(run: RunFacts, request: Request) -> Sentence | None:
-    """How long a step waited, and how many later requests stand before it on the ledger; None unless that was long."""
+    """Say how long a step waited and how many later requests overtook it. None if it was in time or has no entry."""
     if request.entry is None or run.waited(request) < IN_TIME_US:
         return None
-    waited = answer_clause("step-waited", act=asked_while(run, request.id), waited=round_duration(run.waited(request)))
-    return join_clauses((waited, _overtaken(run, request, request.entry)))
+    return join_clauses((_describe_step_wait(run, request), _describe_overtaking(run, request, request.entry)))
 
 
-def _overtaken(run: RunFacts, request: Request, entry: EntryExecuted) -> Sentence:
-    place = (entry.height, entry.index)
-    before = [
-        one.office
-        for one in run.requests.values()
-        if one.entry and one.due_us > request.due_us and (one.entry.height, one.entry.index) < place
+def _describe_step_wait(run: RunFacts, request: Request) -> Sentence:
+    return answer_clause("step-waited", act=asked_while(run, request.id), waited=round_duration(run.waited(request)))
+
+
+def _describe_overtaking(run: RunFacts, request: Request, entry: EntryExecuted) -> Sentence:
+    """Count the requests that were submitted after this one and precede it on the ledger."""
+    position = (entry.height, entry.index)
+    overtaking_offices = [
+        rival.office
+        for rival in run.requests.values()
+        if rival.entry and rival.due_us > request.due_us and (rival.entry.height, rival.entry.index) < position
     ]
-    if not before:
+    if not overtaking_offices:
         return answer_clause("kept-place")
-    own, office = before.count(request.office), run.names.office(request.office)
-    if own:
-        return answer_clause("overtaken-by-own", count=len(before), own=own, office=office)
-    return answer_clause("overtaken", count=len(before), office=office)
+
+    office = run.names.office(request.office)
+    from_same_office = overtaking_offices.count(request.office)
+    if from_same_office:
+        return answer_clause("overtaken-by-own", count=len(overtaking_offices), own=from_same_office, office=office)
+    return answer_clause("overtaken", count=len(overtaking_offices), office=office)
 
 
-def _consequences(run: RunFacts) -> Iterator[Sentence]:
+def _describe_consequences(run: RunFacts) -> Iterator[Sentence]:
+    """Yield the consequences of the faults, the most important first."""
     if waiting := undecided(run):
         yield left_waiting(run, waiting)
-    if lies := run.events(Lied):
-        holders = {event.office for _, event in run.events(EvidenceHeld)}
-        liars = run.names.offices(event.office for _, event in lies)
-        yield (
-            answer_clause("lied-proven", liars=liars, count=len(holders))
-            if holders
-            else answer_clause("lied", liars=liars)
-        )
-    steps = [one for one in run.requests.values() if one.is_step and one.decided_us is not None]
-    if steps and run.waited(slowest := max(steps, key=run.waited)) >= IN_TIME_US:
-        yield answer_clause("step-waited", act=asked_while(run, slowest.id), waited=round_duration(run.waited(slowest)))
-    yield from _lag(run)
-    yield from _vacancy(run)
+
+    if misbehaviour := run.events(Lied):
+        byzantine_offices = run.names.offices(event.office for _, event in misbehaviour)
+        evidence_holders = {event.office for _, event in run.events(EvidenceHeld)}
+        if evidence_holders:
+            yield answer_clause("lied-proven", liars=byzantine_offices, count=len(evidence_holders))
+        else:
+            yield answer_clause("lied", liars=byzantine_offices)
+
+    decided_steps = [request for request in run.requests.values() if request.is_step and request.decided_us is not None]
+    if decided_steps:
+        slowest = max(decided_steps, key=run.waited)
+        if run.waited(slowest) >= IN_TIME_US:
+            yield _describe_step_wait(run, slowest)
+
+    yield from _describe_longest_lag(run)
+    yield from _describe_leaderless_time(run)
 
 
-def _lag(run: RunFacts) -> Iterator[Sentence]:
-    """The office that lacked a block with entries for the longest time."""
-    final: dict[Height, Micros] = {}
-    reached: dict[OfficeId, dict[Height, Micros]] = {office: {} for office in run.honest}
-    blocks = [(at, event.office, event.height) for at, event in run.events(BlockCommitted)]
-    starts = [(at, event.office, event.height) for at, event in run.events(OfficeStarted)]
-    for at, office, height in sorted(blocks + starts):
-        own = reached.setdefault(office, {})
-        own.update(dict.fromkeys(range(len(own) + 1, height + 1), at))
-    for at, event in run.events(BlockCommitted):
+def _describe_longest_lag(run: RunFacts) -> Iterator[Sentence]:
+    """Name the office that lacked a non-empty committed block for the longest time, if that was long."""
+    first_commit_times: dict[Height, Micros] = {}
+    for at_us, event in run.events(BlockCommitted):
         if event.entries:
-            final.setdefault(event.height, at)
+            first_commit_times.setdefault(event.height, at_us)
+
     lags = (
-        (own.get(height, run.end_us) - at, at, office, height in own)
-        for office, own in reached.items()
-        for height, at in final.items()
+        (arrival_times.get(height, run.end_us) - committed_us, committed_us, office, height in arrival_times)
+        for office, arrival_times in _find_block_arrival_times(run).items()
+        for height, committed_us in first_commit_times.items()
     )
-    lag, since, office, has_caught_up = max(lags, default=(0, 0, OfficeId(""), True))
-    if lag >= IN_TIME_US:
-        key = "fell-behind" if has_caught_up else "stayed-behind"
-        cause = during(run, since, office, is_named=True) or during(run, since + lag // 2, office, is_named=True)
-        circumstance = answer_clause("spaced", clause=cause) if cause else ""
-        yield answer_clause(key, office=run.names.office(office), lag=round_duration(lag), circumstance=circumstance)
+    lag_us, since_us, office, has_caught_up = max(lags, default=(0, 0, OfficeId(""), True))
+    if lag_us < IN_TIME_US:
+        return
+
+    halfway_us = since_us + lag_us // 2
+    cause = during(run, since_us, office, is_named=True) or during(run, halfway_us, office, is_named=True)
+    circumstance = answer_clause("spaced", clause=cause) if cause else ""
+    key = "fell-behind" if has_caught_up else "stayed-behind"
+    yield answer_clause(key, office=run.names.office(office), lag=round_duration(lag_us), circumstance=circumstance)
 
 
-def _vacancy(run: RunFacts) -> Iterator[Sentence]:
-    """The longest time without a leader that began under a fault."""
-    gaps = [last - first for first, last in run.leadership.vacancies(run.end_us) if first and during(run, first, None)]
-    if max(gaps, default=0) >= SECOND // 2:
-        yield answer_clause("nobody-led", length=round_duration(max(gaps)))
+def _find_block_arrival_times(run: RunFacts) -> dict[OfficeId, dict[Height, Micros]]:
+    """Find when each office first had each height, whether it committed the block or started with it."""
+    commits = [(at_us, event.office, event.height) for at_us, event in run.events(BlockCommitted)]
+    starts = [(at_us, event.office, event.height) for at_us, event in run.events(OfficeStarted)]
+
+    times_by_office: dict[OfficeId, dict[Height, Micros]] = {office: {} for office in run.honest}
+    for at_us, office, height in sorted(commits + starts):
+        arrival_times = times_by_office.setdefault(office, {})
+        new_heights = range(len(arrival_times) + 1, height + 1)
+        arrival_times.update(dict.fromkeys(new_heights, at_us))
+    return times_by_office
+
+
+def _describe_leaderless_time(run: RunFacts) -> Iterator[Sentence]:
+    """Give the longest time without a leader that began during a fault, if it lasted at least half a second."""
+    vacancies = run.leadership.vacancies(run.end_us)
+    durations = [end_us - start_us for start_us, end_us in vacancies if start_us and during(run, start_us, None)]
+    longest_us = max(durations, default=0)
+    if longest_us >= SECOND // 2:
+        yield answer_clause("nobody-led", length=round_duration(longest_us))

@@ -1,4 +1,4 @@
-"""Reads one figure off a finished run: from its measurements if they have it, else from its trace."""
+"""Reads the value of one metric from a finished run: from its measurements if they have it, else from its trace."""
 
 from fractions import Fraction
 
@@ -20,16 +20,16 @@ from ipchain.scenario.sections.questions import Question
 from ipchain.sentences.amounts import Amount
 
 Figure = tuple[Fraction | None, int]
-"""A value and the number of its samples. None: the run has too few, or did not keep what it takes."""
+"""A value and its number of samples. The value is None if the run has too few, or did not keep the data."""
 
 
 def limit_of(question: Question) -> Expectation:
-    """The question on a metric as a check that every figure passes."""
+    """Turn a question on a metric into a limit that every value meets, so that a checker can compute the metric."""
     office = OfficeId(question.at_office) or None
-    like = question.like or Expectation("asked", "limit", Limit(question.name, ""), "should", "", "", "", 0)
-    verb = like.check.of if isinstance(like.check, Limit) else None
+    template = question.like or Expectation("asked", "limit", Limit(question.name, ""), "should", "", "", "", 0)
+    verb = template.check.of if isinstance(template.check, Limit) else None
     check = Limit(question.name, question.stat or ANY_METRIC[question.name].stat, verb, office, low=Fraction(0))
-    return replace(like, check=check)
+    return replace(template, check=check)
 
 
 def interoperability_of(result: Result) -> Interoperability:
@@ -38,30 +38,41 @@ def interoperability_of(result: Result) -> Interoperability:
 
 
 def figure_in(run: RunFacts, limit: Expectation) -> Figure:
-    """Of several ledgers, a figure of each ledger is that of the worst."""
+    """Read the metric that the limit names. With several ledgers, a per-ledger metric is that of the worst ledger."""
     check = limit.check
     assert isinstance(check, Limit), check
     if run.parts and check.metric not in LINK_METRICS:
-        parts = (part for name, part in run.parts.items() if limit.ledger in {"", name})
-        figures = [figure_in(part, limit) for part in parts if check.at_office in {None, *part.profiles}]
-        known = [(value, samples) for value, samples in figures if value is not None]
-        return (min if ANY_METRIC[check.metric].more_is_better else max)(known) if known else (None, 0)
-    measured = next((one for one in run.result.measurements if one.name == check.metric), None)
-    if (
-        measured
-        and check.stat in measured.stats
-        and (check.of, check.at_office) == (None, None)
-        and when_of(limit).is_always
-    ):
-        return measured.stats[check.stat], measured.samples
+        return _read_worst_ledger(run, limit, check)
+
+    measurement = next((candidate for candidate in run.result.measurements if candidate.name == check.metric), None)
+    is_unfiltered = check.of is None and check.at_office is None
+    if measurement and check.stat in measurement.stats and is_unfiltered and when_of(limit).is_always:
+        return measurement.stats[check.stat], measurement.samples
+    return _compute_from_trace(run, limit)
+
+
+def _read_worst_ledger(run: RunFacts, limit: Expectation, check: Limit) -> Figure:
+    readings: list[tuple[Fraction, int]] = []
+    for ledger, ledger_run in run.parts.items():
+        if limit.ledger in {"", ledger} and check.at_office in {None, *ledger_run.profiles}:
+            value, samples = figure_in(ledger_run, limit)
+            if value is not None:
+                readings.append((value, samples))
+
+    if not readings:
+        return None, 0
+    return min(readings) if ANY_METRIC[check.metric].more_is_better else max(readings)
+
+
+def _compute_from_trace(run: RunFacts, limit: Expectation) -> Figure:
+    """Feed the trace to a checker of the limit, and take the value that it observed."""
     folds = Folds(run.scenario)
     folds.of(InteropSource).measures = interoperability_of(run.result)
     checker = checker_over_ledgers(limit, run.scenario) if run.parts else limit_checker(limit, run.scenario, folds)
     show_events([checker], run.trace.compact, metered(folds, run.trace))
+
     verdict = checker.verdict(run.end_us)
     facts = getattr(verdict.observed, "facts", {})
-    return (
-        (facts["value"].value, verdict.checks)
-        if isinstance(facts.get("value"), Amount)
-        else (None, facts.get("samples", 0))
-    )
+    if isinstance(facts.get("value"), Amount):
+        return facts["value"].value, verdict.checks
+    return None, facts.get("samples", 0)

@@ -1,4 +1,8 @@
-"""The answer on decisions that one ledger shows another, and on a registry. It reads the trace of the ecosystem."""
+"""Describes governance and identity across several ledgers.
+
+One ledger can present a decision to another, which follows it if the votes pass its own test. A ledger that serves as
+the registry revokes keys for all ledgers, and gives the spellings of a holder's name one identifier.
+"""
 
 from collections.abc import Iterator
 from functools import partial
@@ -31,150 +35,185 @@ from ipchain.trace import BallotTaken, HolderNamed, MotionOpened, OnLedger
 
 
 def of_decision(run: RunFacts, step: Step) -> Statement:
-    """Whether the receiver followed. After a refusal for too few votes, `more` says what would have helped."""
+    """Say whether the receiving ledger followed the decision, and what would have helped if it had too few votes."""
     assert isinstance(step.act, Recognise), step
-    source = run.steps[step.act.source]
-    assert isinstance(source.act, Propose), source
-    content = source.act.content
-    purpose = run.names.written(partial(purpose_of, content))
-    what = {"receiver": step.ledger, "sender": source.ledger, "purpose": purpose}
-    decided = run.results[step.id]
-    journey = next((one for one in run.journeys if one.step == step.id), None)
-    more = None
-    if not decided.outcome:
-        first = answer_clause("follows-waiting", **what)
-    elif journey is None or decided.reason not in {"", "votes-not-enough-here"}:
-        first = answer_clause("follows-refused", reason=reason(decided.reason), **what)
+    proposal = run.steps[step.act.source]
+    assert isinstance(proposal.act, Propose), proposal
+    purpose = run.names.written(partial(purpose_of, proposal.act.content))
+    facts = {"receiver": step.ledger, "sender": proposal.ledger, "purpose": purpose}
+    result = run.results[step.id]
+    journey = next((candidate for candidate in run.journeys if candidate.step == step.id), None)
+
+    remedy = None
+    if not result.outcome:
+        summary = answer_clause("follows-waiting", **facts)
+    elif journey is None or result.reason not in {"", "votes-not-enough-here"}:
+        summary = answer_clause("follows-refused", reason=reason(result.reason), **facts)
     else:
-        counts = _counts(run, journey, step.ledger)
-        key = "follows-yes" if not decided.reason else "follows-no-quorum" if "voted" in counts else "follows-too-few"
-        first = answer_clause(key, **what, **counts)
-        more = _remedy(run, journey, step) if key == "follows-too-few" else None
-    return Statement("crossing", first, more, f"OnLedger and StepDecided of {step.id}", step.id, decided.decided_us)
+        counts = _count_votes(run, journey, step.ledger)
+        if not result.reason:
+            summary = answer_clause("follows-yes", **facts, **counts)
+        elif "voted" in counts:
+            summary = answer_clause("follows-no-quorum", **facts, **counts)
+        else:
+            summary = answer_clause("follows-too-few", **facts, **counts)
+            remedy = _describe_remedy(run, journey, step)
+    return Statement("crossing", summary, remedy, f"OnLedger and StepDecided of {step.id}", step.id, result.decided_us)
 
 
-def _before(run: RunFacts, moment: int | None) -> Constitutions:
-    return Constitutions(run.scenario, (one for one in run.events(OnLedger) if one[0] < (moment or 0)))
+def _find_constitutions_before(run: RunFacts, until_us: int | None) -> Constitutions:
+    earlier_events = ((at_us, event) for at_us, event in run.events(OnLedger) if at_us < (until_us or 0))
+    return Constitutions(run.scenario, earlier_events)
 
 
-def _counts(run: RunFacts, journey: Journey, receiver: str) -> dict[str, int]:
-    """The offices that said yes; or those that `voted` at all, if they miss the receiver's quorum."""
+def _count_votes(run: RunFacts, journey: Journey, receiver: str) -> dict[str, int]:
+    """Count the `yes` votes, the sender's `members`, and the votes `needed` by the receiver.
+
+    If the turnout misses the receiver's quorum, give it as `voted` in place of `yes`; `needed` is then the quorum.
+    """
     motion = journey.sent.right
-    events = [(at, event.seen) for at, event in run.events(OnLedger) if at <= journey.sent_at]
-    ballots = [seen.choice for _, seen in events if type(seen) is BallotTaken and seen.motion == motion]
-    opened_at = next((at for at, seen in events if type(seen) is MotionOpened and seen.motion == motion), 0)
-    members, then = len(_before(run, opened_at).of[journey.sender].members), _before(run, journey.taken_at)
-    kind = KIND_OF[type(then.contents[motion])]
+    events = [(at_us, event.seen) for at_us, event in run.events(OnLedger) if at_us <= journey.sent_at]
+    ballots = [event.choice for _, event in events if type(event) is BallotTaken and event.motion == motion]
+    turnout = len(ballots) - ballots.count("abstain")
+    opened_us = next((at_us for at_us, event in events if type(event) is MotionOpened and event.motion == motion), 0)
+    member_count = len(_find_constitutions_before(run, opened_us).of[journey.sender].members)
+
+    constitutions = _find_constitutions_before(run, journey.taken_at)
+    kind = KIND_OF[type(constitutions.contents[motion])]
     test = tests_of(run.scenario, journey.sender, receiver).get(kind, DEFAULT_TEST)
-    rule, voted = then.of[receiver].rule_for(kind), len(ballots) - ballots.count("abstain")
-    if test == "own-quota" and voted < (quorum := quorum_asked(rule, members)):
-        return {"voted": voted, "members": members, "needed": quorum}
-    return {"yes": ballots.count("yes"), "members": members, "needed": offices_needed(test, rule, members, voted)}
+    rule = constitutions.of[receiver].rule_for(kind)
+
+    if test == "own-quota":
+        quorum = quorum_asked(rule, member_count)
+        if turnout < quorum:
+            return {"voted": turnout, "members": member_count, "needed": quorum}
+    needed = offices_needed(test, rule, member_count, turnout)
+    return {"yes": ballots.count("yes"), "members": member_count, "needed": needed}
 
 
-def _remedy(run: RunFacts, journey: Journey, step: Step) -> Sentence | None:
-    """The fit at the time of the refusal, the smallest change, and the next decision that was followed."""
-    then = _before(run, journey.taken_at)
-    kind = KIND_OF[type(then.contents[journey.sent.right])]
-    pair = (
-        then.of[journey.sender],
-        then.of[step.ledger],
-        kind,
-        tests_of(run.scenario, journey.sender, step.ledger)[kind],
-    )
+def _describe_remedy(run: RunFacts, journey: Journey, step: Step) -> Sentence | None:
+    """Say how well the two constitutions fitted at the refusal, and which change of a quota would make them fit.
+
+    Add how many later decisions were followed. Return None if the fit or the change cannot be computed.
+    """
+    constitutions = _find_constitutions_before(run, journey.taken_at)
+    kind = KIND_OF[type(constitutions.contents[journey.sent.right])]
+    sender = constitutions.of[journey.sender]
+    receiver = constitutions.of[step.ledger]
+    test = tests_of(run.scenario, journey.sender, step.ledger)[kind]
     try:
-        fit, remedies = fit_text(fit_of(*pair).share), smallest_change(*pair)
+        fit = fit_text(fit_of(sender, receiver, kind, test).share)
+        quotas = smallest_change(sender, receiver, kind, test)
     except GameTooLarge:
         return None
-    if remedies is None:
+    if quotas is None:
         return None
-    quota, ledger = (remedies.raised, journey.sender) if remedies.raised else (remedies.lowered, step.ledger)
-    remedy = (
-        answer_clause("follows-remedy", fit=fit, quota=share_text(quota), ledger=ledger)
-        if quota
-        else answer_clause("follows-no-remedy", fit=fit)
+
+    if quotas.raised:
+        remedy = answer_clause("follows-remedy", fit=fit, quota=share_text(quotas.raised), ledger=journey.sender)
+    elif quotas.lowered:
+        remedy = answer_clause("follows-remedy", fit=fit, quota=share_text(quotas.lowered), ledger=step.ledger)
+    else:
+        remedy = answer_clause("follows-no-remedy", fit=fit)
+
+    followed_later = sum(
+        later.sent.kind == "decision" and later.has_effect and later.sent_at > journey.sent_at
+        for later in run.journeys
+        if later.sent.link == journey.sent.link and later.sender == journey.sender
     )
-    later = sum(
-        one.sent.kind == "decision" and one.has_effect and one.sent_at > journey.sent_at
-        for one in run.journeys
-        if (one.sent.link, one.sender) == (journey.sent.link, journey.sender)
-    )
-    return join_clauses((remedy, answer_clause("follows-later", count=later) if later else None))
+    return join_clauses((remedy, answer_clause("follows-later", count=followed_later) if followed_later else None))
 
 
 def of_registry(run: RunFacts, *, holders_first: bool = False) -> Statement | None:
-    """The slowest revocation, and how the spellings were resolved. None if the registry did neither."""
-    fold = Identities(run.scenario, run.trace.compact)
-    slowest = max(fold.revocations.values(), key=lambda one: (one.took_us is None, one.took_us), default=None)
-    clauses = [slowest and _of_revocation(run, slowest), _of_holders(run, fold)]
-    told = [one for one in (clauses[::-1] if holders_first else clauses) if one]
-    if not told:
-        return None
-    more = told[1] if len(told) > 1 else None
-    return Statement(
-        "key",
-        told[0],
-        more,
-        "OnLedger: KeyChanged, MembersBelieved, HolderNamed",
-        at_us=slowest.at if slowest else None,
+    """Describe the slowest key revocation, and how holders' names were resolved. None if the registry did neither."""
+    identities = Identities(run.scenario, run.trace.compact)
+    # A revocation that is still incomplete counts as the slowest.
+    slowest = max(
+        identities.revocations.values(),
+        key=lambda revocation: (revocation.took_us is None, revocation.took_us),
+        default=None,
     )
 
+    clauses = []
+    if slowest:
+        clauses.append(_describe_revocation(run, slowest))
+    if holders_clause := _describe_holders(run, identities):
+        clauses.append(holders_clause)
+    if not clauses:
+        return None
+    if holders_first:
+        clauses.reverse()
 
-def _of_revocation(run: RunFacts, one: Revocation) -> Sentence:
-    office = run.names.office(one.office)
-    if one.took_us is None:
-        ledgers = join_with_and(make_literal_clause(f'"{name}"') for name in one.counts_on)
-        first = answer_clause(
-            "revoked-not-yet", office=office, ledgers=ledgers, waited=round_duration(run.end_us - one.at)
-        )
+    detail = clauses[1] if len(clauses) > 1 else None
+    source = "OnLedger: KeyChanged, MembersBelieved, HolderNamed"
+    return Statement("key", clauses[0], detail, source, at_us=slowest.at if slowest else None)
+
+
+def _describe_revocation(run: RunFacts, revocation: Revocation) -> Sentence:
+    """Say how long the revoked key stayed valid, and how many entries that its thief made meanwhile still stand."""
+    office = run.names.office(revocation.office)
+    if revocation.took_us is None:
+        ledgers = join_with_and(make_literal_clause(f'"{ledger}"') for ledger in revocation.counts_on)
+        waited_us = round_duration(run.end_us - revocation.at)
+        clause = answer_clause("revoked-not-yet", office=office, ledgers=ledgers, waited=waited_us)
     else:
-        first = answer_clause(
+        clause = answer_clause(
             "revoked-everywhere",
             office=office,
-            count=len({*one.for_entries, *one.for_proofs}),
-            took=round_duration(one.took_us, up=True),
+            count=len({*revocation.for_entries, *revocation.for_proofs}),
+            took=round_duration(revocation.took_us, up=True),
         )
-    stands = sum(not is_undone(run, step) for step in _entered_by_thief(run, one))
-    return answer_clause("revoked-but", clause=first, count=stands) if stands else first
+
+    standing_entries = sum(not is_undone(run, step) for step in _find_steps_by_thief(run, revocation))
+    return answer_clause("revoked-but", clause=clause, count=standing_entries) if standing_entries else clause
 
 
-def _entered_by_thief(run: RunFacts, one: Revocation) -> Iterator[Step]:
+def _find_steps_by_thief(run: RunFacts, revocation: Revocation) -> Iterator[Step]:
+    """Yield the thief's steps that took effect after the revocation, but before it reached their ledger."""
     for step in run.scenario.steps:
-        is_theirs = step.by_thief and getattr(step.act, "at_office", None) == one.office
-        stands = is_theirs and run.outcome(step.id) in TAKES_EFFECT
-        if stands and one.at <= (run.results[step.id].decided_us or 0) <= (
-            one.for_entries.get(step.ledger) or run.end_us
-        ):
+        uses_revoked_key = step.by_thief and getattr(step.act, "at_office", None) == revocation.office
+        if not uses_revoked_key or run.outcome(step.id) not in TAKES_EFFECT:
+            continue
+        decided_us = run.results[step.id].decided_us or 0
+        valid_until_us = revocation.for_entries.get(step.ledger) or run.end_us
+        if revocation.at <= decided_us <= valid_until_us:
             yield step
 
 
-def _corrected(run: RunFacts) -> Iterator[HolderNamed]:
+def _find_corrections(run: RunFacts) -> Iterator[HolderNamed]:
     for _, event in run.events(OnLedger):
         if type(event.seen) is HolderNamed and event.seen.version and event.ledger == run.scenario.registry:
             yield event.seen
 
 
 def registry_lines(run: RunFacts) -> Iterator[tuple[str, tuple[Sentence, Tone]]]:
-    """Say `followed` of a decision, and the identifier that an enrolment or a correction gave."""
-    seen = (event.seen for _, event in run.events(OnLedger) if event.ledger == run.scenario.registry)
-    holders = {one.reference: one.holder for one in seen if type(one) is HolderNamed}
+    """Yield, by step id, the lines that replace the usual ones.
+
+    An enrolment or correction shows the holder's identifier, and a recognised decision shows `followed`.
+    """
+    registry_events = (event.seen for _, event in run.events(OnLedger) if event.ledger == run.scenario.registry)
+    holder_by_step = {event.reference: event.holder for event in registry_events if type(event) is HolderNamed}
     for step in run.scenario.steps:
-        if step.id in holders:
-            yield step.id, (answer_clause("line-holder", number=str(holders[step.id])), "done")
+        if step.id in holder_by_step:
+            yield step.id, (answer_clause("line-holder", number=str(holder_by_step[step.id])), "done")
         elif isinstance(step.act, Recognise) and step.act.decision_of and run.outcome(step.id) == "final":
             yield step.id, (answer_clause("line-followed"), "done")
 
 
-def _of_holders(run: RunFacts, fold: Identities) -> Sentence | None:
-    named, pairs = fold.named.get(run.scenario.registry, {}).values(), fold.pairs
-    if not named:
+def _describe_holders(run: RunFacts, identities: Identities) -> Sentence | None:
+    """Say whether the registry linked every spelling to its true holder. None if no name was enrolled."""
+    records = identities.named.get(run.scenario.registry, {}).values()
+    if not records:
         return None
-    facts = {"count": len(named), "holders": len({one.party for one in named})}
-    if pairs.joined == pairs.true == pairs.right:
-        corrections = len({one.reference for one in _corrected(run)})
-        return (
-            answer_clause("holders-corrected", corrections=corrections, **facts)
-            if corrections
-            else answer_clause("holders-right", **facts)
-        )
-    return answer_clause("holders-wrong", wrong=pairs.joined - pairs.right, missed=pairs.true - pairs.right, **facts)
+    facts = {"count": len(records), "holders": len({record.party for record in records})}
+
+    pairs = identities.pairs
+    false_matches = pairs.joined - pairs.right
+    missed_matches = pairs.true - pairs.right
+    if false_matches or missed_matches:
+        return answer_clause("holders-wrong", wrong=false_matches, missed=missed_matches, **facts)
+
+    correction_count = len({correction.reference for correction in _find_corrections(run)})
+    if correction_count:
+        return answer_clause("holders-corrected", corrections=correction_count, **facts)
+    return answer_clause("holders-right", **facts)

@@ -1,4 +1,4 @@
-"""Finds the grounds on which an office decided a step, and tells them: the rule, its articles and its day."""
+"""Finds the legal grounds on which an office decided a step, and words them: the rule, its sources and its dates."""
 
 from dataclasses import replace
 from typing import Final
@@ -23,87 +23,126 @@ from ipchain.sentences.clauses import (
 )
 from ipchain.sentences.sentence import Section, Sentence
 
-_WORDS: Final = Section("clauses")
-_OF_AN_ACT: Final = (clauses.RENEWAL, clauses.DUTIES, clauses.INTERNATIONAL_TERM)
-"""The clauses under which an act can be too late although only the right's state refuses it."""
+_CLAUSE_TEXTS: Final = Section("clauses")
+_CLAUSES_WITH_TIME_LIMIT: Final = (clauses.RENEWAL, clauses.DUTIES, clauses.INTERNATIONAL_TERM)
+"""The clauses under which an act that is refused for the right's state has in fact missed a time limit."""
 
 
 def grounds_of(run: RunFacts, step: Step) -> dict[OfficeId, Grounds]:
-    """By office: the grounds of the step's own entry, and of the answers of the offices that it asked."""
-    journeys = [one for one in run.journeys if one.step == step.id]
-    asked = {one.sent.to_office for one in journeys}
-    asked.update(step.act.to if isinstance(step.act, Extend) else ())
-    found: dict[OfficeId, Grounds] = {}
-    awaited: set[OfficeId] = set()
+    """Find, by office, the grounds of the step's own entry and of the responses of the offices that it addressed."""
+    if not run.law.is_known:
+        return {}
+
+    journeys = [journey for journey in run.journeys if journey.step == step.id]
+    addressed_offices = {journey.sent.to_office for journey in journeys}
+    if isinstance(step.act, Extend):
+        addressed_offices.update(step.act.to)
     # A recognition names no right and has no entry of its own on it: the entry that took its packet decides.
-    taken = {(one.taken_at, one.sent.to_office) for one in journeys if not step.right}
-    right = step.right or next((one.sent.right for one in journeys), step.id)
-    for entry, receipt in run.law.receipts.get(right, ()) if run.law.is_known else ():
-        office = receipt.changed[0] if receipt.changed else receipt.grounds.office if receipt.grounds else None
-        is_answer = entry.verb in {"answer", "take"} and office in awaited
-        if entry.reference == step.id and entry.verb not in {"answer", "take"}:
-            awaited = set() if entry.outcome == "refused" else set(asked)
-        elif is_answer and office is not None:
-            awaited.remove(office)
-        elif not (taken and entry.verb == "take" and (run.entries[entry.entry][0], office) in taken):
+    deliveries = {(journey.taken_at, journey.sent.to_office) for journey in journeys if not step.right}
+    right_id = step.right or next((journey.sent.right for journey in journeys), step.id)
+
+    grounds_by_office: dict[OfficeId, Grounds] = {}
+    awaited_offices: set[OfficeId] = set()
+    for entry, receipt in run.law.receipts.get(right_id, ()):
+        office = receipt.grounds.office if receipt.grounds else None
+        if receipt.changed:
+            office = receipt.changed[0]
+        is_response = entry.verb in {"answer", "take"}
+        is_awaited_response = is_response and office in awaited_offices
+
+        if entry.reference == step.id and not is_response:
+            awaited_offices = set() if entry.outcome == "refused" else set(addressed_offices)
+        elif is_awaited_response and office is not None:
+            awaited_offices.remove(office)
+        elif not (deliveries and entry.verb == "take" and (run.entries[entry.entry][0], office) in deliveries):
             continue
+
         if receipt.grounds is not None and office is not None:
-            found[office if is_answer else getattr(step.act, "at_office", office)] = receipt.grounds
-    return found
+            deciding_office = office if is_awaited_response else getattr(step.act, "at_office", office)
+            grounds_by_office[deciding_office] = receipt.grounds
+    return grounds_by_office
 
 
 def grounds_at(run: RunFacts, step: Step, office: OfficeId, code: str) -> Grounds | None:
-    """The grounds of this office's refusal. Where the run cannot find them again, the clause of its reason."""
-    return grounds_of(run, step).get(office) or (Grounds(CLAUSE_OF[code]) if code in CLAUSE_OF else None)
+    """Find the grounds of this office's refusal. If the run lacks them, use the clause of the reason `code`, if any."""
+    if grounds := grounds_of(run, step).get(office):
+        return grounds
+    return Grounds(CLAUSE_OF[code]) if code in CLAUSE_OF else None
 
 
 def is_period(grounds: Grounds, code: str) -> bool:
-    """True if their last day is that of an act. Else it is that of the right."""
-    is_of_end = code in {"life-cycle", "nothing-to-restore"} and grounds.clause not in _OF_AN_ACT
-    return not is_of_end and grounds.clause not in (clauses.TERM, clauses.DEPENDENCY, clauses.SURRENDER)
+    """Return whether `grounds.last_day` is the time limit for an act, rather than the last day of the right."""
+    if grounds.clause in (clauses.TERM, clauses.DEPENDENCY, clauses.SURRENDER):
+        return False
+    if code in {"life-cycle", "nothing-to-restore"}:
+        return grounds.clause in _CLAUSES_WITH_TIME_LIMIT
+    return True
 
 
 def why(code: str, verb: str, grounds: Grounds | None) -> Sentence:
-    """The reason of a refusal. Where only the right's state stands in the way, its grounds say more."""
+    """Word the reason for a refusal. For the generic code "life-cycle", the grounds give a more specific one."""
     if code != "life-cycle" or grounds is None or grounds.clause == clauses.LIFE_CYCLE:
         return reason(code, verb)
     return answer_clause("came-too-late" if is_period(grounds, code) else "right-has-ended")
 
 
 def rule_of(grounds: Grounds, code: str) -> Sentence:
-    """The words of the clause, its articles, and the day that decides."""
-    last = "last-day" if is_period(grounds, code) else "right-last-day"
-    days = (("first-day", grounds.first_day), (last, grounds.last_day))
-    rule = answer_clause("rule", words=_WORDS(grounds.clause.name), sources=sources_of(grounds))
-    return join_clauses((rule, *(answer_clause(key, day=format_date(on)) for key, on in days if on is not None)))
+    """State the rule with its sources and the decisive dates."""
+    rule = answer_clause("rule", words=_CLAUSE_TEXTS(grounds.clause.name), sources=sources_of(grounds))
+    return _add_dates(rule, grounds, is_time_limit_of_act=is_period(grounds, code))
 
 
 def ground_of(run: RunFacts, grounds: Grounds, *, is_of_act: bool = True) -> Sentence:
-    """The rule, the office's periods with their sources, and the day that decides: of an act, or of the right."""
-    stated = ((path.rpartition(".")[2], fact.value) for path, fact in grounds.facts if fact is not None)
-    terms = [
-        question_clause(f"fact-{key}", term=term_text(value))
-        for key, value in stated
-        if isinstance(value, Term) and f"fact-{key}" in question_clause
-    ]
-    words = _WORDS(grounds.clause.name)
-    said = question_clause("rule-with", words=words, facts=join_with_and(terms)) if terms else words
+    """State the rule with the office's own periods, their sources and the decisive dates.
+
+    `is_of_act` says that the last day is the time limit for an act, rather than the last day of the right.
+    """
+    periods = []
+    for fact_path, fact in grounds.facts:
+        key = f"fact-{fact_path.rpartition('.')[2]}"
+        if fact is not None and isinstance(fact.value, Term) and key in question_clause:
+            periods.append(question_clause(key, term=term_text(fact.value)))
+
+    rule = _CLAUSE_TEXTS(grounds.clause.name)
+    if periods:
+        rule = question_clause("rule-with", words=rule, facts=join_with_and(periods))
     if grounds.office and grounds.facts:
         office = run.names.marked(grounds.office, unverified=grounds.is_unverified)
-        said = question_clause("rule-at", office=office, rule=said)
-    days = (("first-day", grounds.first_day), ("last-day" if is_of_act else "right-last-day", grounds.last_day))
-    rule = answer_clause("by-sources", clause=said, sources=sources_of(grounds))
-    return join_clauses((rule, *(answer_clause(key, day=format_date(on)) for key, on in days if on is not None)))
+        rule = question_clause("rule-at", office=office, rule=rule)
+    rule = answer_clause("by-sources", clause=rule, sources=sources_of(grounds))
+    return _add_dates(rule, grounds, is_time_limit_of_act=is_of_act)
+
+
+def _add_dates(rule: Sentence, grounds: Grounds, *, is_time_limit_of_act: bool) -> Sentence:
+    dates = []
+    if grounds.first_day is not None:
+        dates.append(answer_clause("first-day", day=format_date(grounds.first_day)))
+    if grounds.last_day is not None:
+        key = "last-day" if is_time_limit_of_act else "right-last-day"
+        dates.append(answer_clause(key, day=format_date(grounds.last_day)))
+    return join_clauses((rule, *dates))
 
 
 def sources_of(grounds: Grounds) -> Sentence:
-    """The article of the treaty, and those of the office's facts, each source once."""
-    by_source = {(fact.source, fact.borrowed_from): fact for fact in grounds.stated}
-    sources = [make_literal_clause(grounds.article)] if grounds.article else []
-    for key, fact in by_source.items():
-        articles = dict.fromkeys(one.article for one in grounds.stated if (one.source, one.borrowed_from) == key)
-        finest = (one for one in articles if one and not any(other.startswith(f"{one}(") for other in articles))
-        sources.append(answer_clause("source", text=cited(replace(fact, article=", ".join(finest)))))
+    """Cite the article of the treaty and the sources of the office's legal facts, each source once."""
+    citations = [make_literal_clause(grounds.article)] if grounds.article else []
+
+    fact_by_source = {(fact.source, fact.borrowed_from): fact for fact in grounds.stated}
+    for source, last_fact in fact_by_source.items():
+        articles = [fact.article for fact in grounds.stated if (fact.source, fact.borrowed_from) == source]
+        combined_fact = replace(last_fact, article=", ".join(_keep_most_specific(articles)))
+        citations.append(answer_clause("source", text=cited(combined_fact)))
+
     if grounds.missing:
-        sources.append(answer_clause("file-is-silent", office=grounds.office))
-    return join_clauses(sources) if sources else answer_clause("rule-of-the-model")
+        citations.append(answer_clause("file-is-silent", office=grounds.office))
+    return join_clauses(citations) if citations else answer_clause("rule-of-the-model")
+
+
+def _keep_most_specific(articles: list[str]) -> list[str]:
+    """Drop empty and repeated articles, and any whose paragraph is cited too: `Art. 53` beside `Art. 53(3)`."""
+    specific_articles = []
+    for article in dict.fromkeys(articles):
+        is_paragraph_cited = any(candidate.startswith(f"{article}(") for candidate in articles)
+        if article and not is_paragraph_cited:
+            specific_articles.append(article)
+    return specific_articles

@@ -1,4 +1,4 @@
-"""Tells what became of the existing rights that offices brought along."""
+"""Describes how far each office got in importing its existing rights into the ledger."""
 
 from collections.abc import Iterator
 
@@ -9,31 +9,35 @@ from ipchain.sentences.sentence import Count, Sentence
 
 
 def import_clauses(run: RunFacts) -> Iterator[Sentence]:
-    """One clause for each office with holdings."""
+    """Yield one clause for each office that has existing rights to import."""
     if not run.scenario.holdings:
         return
     imports = run.folded(Imports())
     for holdings in run.scenario.holdings:
-        one = imports.by_office.get(holdings.office)
-        yield (
-            answer_clause("import-not-begun", office=run.names.office(holdings.office))
-            if one is None
-            else _clause(run, one)
-        )
+        progress = imports.by_office.get(holdings.office)
+        if progress is None:
+            yield answer_clause("import-not-begun", office=run.names.office(holdings.office))
+        else:
+            yield _describe_progress(run, progress)
 
 
-def _clause(run: RunFacts, one: OfficeImport) -> Sentence:
-    facts = {"office": run.names.office(one.office), "entered": Count(one.entered), "total": Count(one.records)}
-    took = one.catch_up_us
-    waiting = sum(one.waiting.values())
-    clauses = (
-        answer_clause("import-part", **facts)
-        if took is None
-        else answer_clause("import-done", took=round_duration(took, up=True), **facts),
-        answer_clause("import-unreadable", count=Count(one.unreadable)) if one.unreadable else None,
-        answer_clause("import-refused", count=Count(one.refused), reason=join_clauses(map(reason, one.reasons)))
-        if one.refused
-        else None,
-        answer_clause("import-waiting", count=Count(waiting)) if waiting else None,
-    )
+def _describe_progress(run: RunFacts, progress: OfficeImport) -> Sentence:
+    facts = {
+        "office": run.names.office(progress.office),
+        "entered": Count(progress.entered),
+        "total": Count(progress.records),
+    }
+    duration_us = progress.catch_up_us
+    if duration_us is None:
+        clauses = [answer_clause("import-part", **facts)]
+    else:
+        clauses = [answer_clause("import-done", took=round_duration(duration_us, up=True), **facts)]
+
+    if progress.unreadable:
+        clauses.append(answer_clause("import-unreadable", count=Count(progress.unreadable)))
+    if progress.refused:
+        reasons = join_clauses(map(reason, progress.reasons))
+        clauses.append(answer_clause("import-refused", count=Count(progress.refused), reason=reasons))
+    if waiting_records := sum(progress.waiting.values()):
+        clauses.append(answer_clause("import-waiting", count=Count(waiting_records)))
     return join_clauses(clauses)

@@ -1,7 +1,13 @@
-"""Tells what the registers keep besides owners and licences: owners in law, challenges, lost classes, interests."""
+"""Describes the items of a right: what the registers hold on it besides its owners of record and its licences.
 
+These are owners in law who differ from the record, challenges, lost classes, partial assignments, interests such as
+pledges, the claims of refused deals, and evidence of use. `ItemsShown` documents the rows that are read here.
+"""
+
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from datetime import date
+from typing import Final
 
 from msgspec.structs import replace
 
@@ -25,183 +31,251 @@ from ipchain.sentences.clauses import (
 from ipchain.sentences.sentence import Sentence
 from ipchain.trace import ItemsShown
 
+_GROUND_COLUMN: Final = 2  # in a row of `ItemsShown.challenges`
 
-def item_clauses(run: RunFacts, right: str) -> list[Sentence]:
-    """One clause for each item of a right, the most telling first."""
-    shown = run.items.get(right)
-    tellers = (_owners_in_law, _challenges, _lost_classes, _sold_offices, _interests, _claims, _uses)
-    return [clause for tell in tellers for clause in tell(run, shown)] if shown else []
+_Owners = tuple[tuple[str, int, int], ...]
+"""Each owner with the numerator and denominator of its share."""
 
 
-def challenges(run: RunFacts, right: str, ground: str = "") -> Iterator[Sentence]:
-    """The challenges to a right on this ground; without one, those that attack the right and not its title."""
-    if shown := run.items.get(right):
-        rows = tuple(row for row in shown.challenges if (row[2] == ground if ground else row[2] != "title"))
-        yield from _challenges(run, replace(shown, challenges=rows))
+def item_clauses(run: RunFacts, right_id: str) -> list[Sentence]:
+    """Describe each item of a right in one clause, the most important first."""
+    items = run.items.get(right_id)
+    if not items:
+        return []
+    return [
+        *_describe_owners_in_law(run, items),
+        *_describe_challenge_results(run, items),
+        *_describe_lost_classes(run, items),
+        *_describe_assigned_territories(run, items),
+        *_describe_interests(run, items),
+        *_describe_claims(run, items),
+        *_describe_uses(run, items),
+    ]
 
 
-def uses(run: RunFacts, right: str) -> Iterator[Sentence]:
-    """The use on record of a right that was challenged for non-use."""
-    held = run.law.rights[right].items.challenges
-    if (shown := run.items.get(right)) and any(one.ground == "non-use" for one in held):
-        yield from _uses(run, shown)
+def challenges(run: RunFacts, right_id: str, ground: str = "") -> Iterator[Sentence]:
+    """Describe the challenges to a right on this ground. Without a ground, describe all but those to its title."""
+    items = run.items.get(right_id)
+    if not items:
+        return
+    if ground:
+        rows = tuple(row for row in items.challenges if row[_GROUND_COLUMN] == ground)
+    else:
+        rows = tuple(row for row in items.challenges if row[_GROUND_COLUMN] != "title")
+    yield from _describe_challenge_results(run, replace(items, challenges=rows))
+
+
+def uses(run: RunFacts, right_id: str) -> Iterator[Sentence]:
+    """Describe the recorded use of a right, if it was challenged for non-use."""
+    right = run.law.rights[right_id]
+    items = run.items.get(right_id)
+    if items and any(challenge.ground == "non-use" for challenge in right.items.challenges):
+        yield from _describe_uses(run, items)
 
 
 def item_remarks(run: RunFacts) -> Iterator[Sentence]:
-    """What a reader of the record must not miss: another owner in law, what a right has lost, missing facts."""
-    marks: dict[str, list[Right]] = {}
+    """Point out, for every right, an owner in law who is not on record, what the right lost, and gaps in the law."""
+    rights_by_mark: dict[str, list[Right]] = {}
     for right in run.law.rights.values():
-        marks.setdefault(normalise_mark(right.words), []).append(right)
-    for shown in run.items.values():
-        yield from _owners_in_law(run, shown)
-        yield from _lost_classes(run, shown)
-        yield from _sold_offices(run, shown)
-        yield from _sold_apart(run, shown, marks[normalise_mark(run.law.rights[shown.right].words)])
-        missing: dict[tuple[OfficeId, str], list[str]] = {}
-        for office, step, path in shown.missing_facts:
-            if run.files[office].legal.is_known:
-                missing.setdefault((office, path), []).append(step)
-        for (office, path), steps in list(missing.items())[:MOST_LISTED]:
-            *_, group, about, key = path.split(".")
-            if "duties" in path or about == "royalties":
-                point = answer_clause(f"point-duty-{key}", duty=about)
-            elif about == "restoration":
-                point = answer_clause("point-restoration-of-priority" if "priority" in key else "point-restoration")
-            else:
-                point = answer_clause(f"point-{key}" if group == "challenges" else f"point-consent-{key}", ground=about)
-            acts = join_with_and(
-                dict.fromkeys(
-                    run.names.act(run.steps[step]) if step in run.steps else make_literal_clause(step) for step in steps
-                )
-            )
-            yield answer_clause("fact-missing", office=run.names.office(office), point=point, acts=acts)
+        rights_by_mark.setdefault(normalise_mark(right.words), []).append(right)
+
+    for items in run.items.values():
+        mark = normalise_mark(run.law.rights[items.right].words)
+        yield from _describe_owners_in_law(run, items)
+        yield from _describe_lost_classes(run, items)
+        yield from _describe_assigned_territories(run, items)
+        yield from _describe_separate_assignments(run, items, rights_by_mark[mark])
+        yield from _describe_missing_facts(run, items)
 
 
-def _owners_in_law(run: RunFacts, shown: ItemsShown) -> Iterator[Sentence]:
-    """The registers under whose law another party owns the right, or a rival deal leaves that unknown."""
-    right, contested = run.law.rights[shown.right], {office for office, *_ in shown.rival_deals}
-    record, live = right.title.owners(), {part.office for part in right.live_parts(run.day)}
-    sales = (step.id for step in run.steps_on(shown.right) if step.verb == "assign")
-    is_flawed = any(sale in run.flaws for sale in sales)
-    by_owners: dict[tuple[tuple[str, int, int], ...], list[OfficeId]] = {}
-    for office, owners in shown.owners_in_law:
-        if office in live and sorted(owners) != sorted(record) and (owners or office in contested):
-            by_owners.setdefault(() if is_flawed else owners, []).append(office)
-    for owners, offices in by_owners.items():
+def _describe_missing_facts(run: RunFacts, items: ItemsShown) -> Iterator[Sentence]:
+    """Name the points of law that acts depended on, and on which the office's legal profile is silent."""
+    steps_by_fact: dict[tuple[OfficeId, str], list[str]] = {}
+    for office, step_id, fact_path in items.missing_facts:
+        if run.files[office].legal.is_known:
+            steps_by_fact.setdefault((office, fact_path), []).append(step_id)
+
+    for (office, fact_path), step_ids in list(steps_by_fact.items())[:MOST_LISTED]:
+        point = _name_point_of_law(fact_path)
+        acts = dict.fromkeys(_name_act(run, step_id) for step_id in step_ids)
+        yield answer_clause("fact-missing", office=run.names.office(office), point=point, acts=join_with_and(acts))
+
+
+def _name_point_of_law(fact_path: str) -> Sentence:
+    """Put into words the dotted path of a fact in a legal profile."""
+    *_, group, subject, key = fact_path.split(".")
+    if "duties" in fact_path or subject == "royalties":
+        return answer_clause(f"point-duty-{key}", duty=subject)
+    if subject == "restoration":
+        return answer_clause("point-restoration-of-priority" if "priority" in key else "point-restoration")
+    if group == "challenges":
+        return answer_clause(f"point-{key}", ground=subject)
+    return answer_clause(f"point-consent-{key}", ground=subject)
+
+
+def _name_act(run: RunFacts, reference: str) -> Sentence:
+    """Name the act of a step. An entry that belongs to no step is named by its reference."""
+    if reference in run.steps:
+        return run.names.act(run.steps[reference])
+    return make_literal_clause(reference)
+
+
+def _describe_owners_in_law(run: RunFacts, items: ItemsShown) -> Iterator[Sentence]:
+    """Name the registers under whose law someone other than the owner of record owns the right, or may own it."""
+    right = run.law.rights[items.right]
+    owners_of_record = right.title.owners()
+    for owners, offices in _group_offices_by_owners_in_law(run, right, items).items():
+        office_names = [
+            run.names.marked(office, unverified=owner_is_unverified(run, office, items.right)) for office in offices
+        ]
         facts = {
-            "right": run.names.right(shown.right),
-            "record": owners_of(run, record),
-            "offices": join_with_and(
-                run.names.marked(one, unverified=owner_is_unverified(run, one, shown.right)) for one in offices
-            ),
+            "right": run.names.right(items.right),
+            "record": owners_of(run, owners_of_record),
+            "offices": join_with_and(office_names),
         }
-        yield (
-            legal_clause("in-law", owners=owners_of(run, owners), **facts)
-            if owners
-            else legal_clause("in-law-unknown", **facts)
+        if owners:
+            yield legal_clause("in-law", owners=owners_of(run, owners), **facts)
+        else:
+            yield legal_clause("in-law-unknown", **facts)
+
+
+def _group_offices_by_owners_in_law(run: RunFacts, right: Right, items: ItemsShown) -> dict[_Owners, list[OfficeId]]:
+    """Group the offices where the right is in force and its owners in law differ from the record.
+
+    An empty key means that the owners are unknown, because of a rival deal or a flawed assignment.
+    """
+    owners_of_record = sorted(right.title.owners())
+    live_offices = {part.office for part in right.live_parts(run.day)}
+    contested_offices = {office for office, *_ in items.rival_deals}
+    has_flawed_assignment = any(step.verb == "assign" and step.id in run.flaws for step in run.steps_on(items.right))
+
+    offices_by_owners: dict[_Owners, list[OfficeId]] = {}
+    for office, owners in items.owners_in_law:
+        if office not in live_offices or sorted(owners) == owners_of_record:
+            continue
+        if owners or office in contested_offices:
+            known_owners = () if has_flawed_assignment else owners
+            offices_by_owners.setdefault(known_owners, []).append(office)
+    return offices_by_owners
+
+
+def _describe_challenge_results(run: RunFacts, items: ItemsShown) -> Iterator[Sentence]:
+    """Give the result of each challenge, the last first, with the date from which it takes effect."""
+    for office, _, ground, challenger, _, _, result, lost_classes, effective_on in reversed(items.challenges):
+        challenge = answer_clause(
+            f"challenge-of-{ground}",
+            party=run.names.party(challenger),
+            right=run.names.right(items.right),
+            office=run.names.office(office),
         )
+        clause = legal_clause(f"challenge-{result}", challenge=challenge, classes=lost_classes, count=len(lost_classes))
+
+        if effective_on:
+            clause = legal_clause("counts-from", clause=clause, day=format_date(date.fromisoformat(effective_on)))
+            is_unverified = fact_is_unverified(run, office, items.right, f"challenges.{ground}.counts_from")
+            yield answer_clause("unverified", what=clause) if is_unverified else clause
+        elif challenger:
+            yield legal_clause("counts-from-unknown", clause=clause) if result.endswith("upheld") else clause
 
 
-def _challenges(run: RunFacts, shown: ItemsShown) -> Iterator[Sentence]:
-    for office, _, ground, by, _, _, result, lost, counts_from in reversed(shown.challenges):
-        facts = {
-            "party": run.names.party(by),
-            "right": run.names.right(shown.right),
-            "office": run.names.office(office),
-        }
-        said = legal_clause(
-            f"challenge-{result}",
-            challenge=answer_clause(f"challenge-of-{ground}", **facts),
-            classes=lost,
-            count=len(lost),
-        )
-        if counts_from:
-            said = legal_clause("counts-from", clause=said, day=format_date(date.fromisoformat(counts_from)))
-            is_unverified = fact_is_unverified(run, office, shown.right, f"challenges.{ground}.counts_from")
-            yield answer_clause("unverified", what=said) if is_unverified else said
-        elif by:
-            yield legal_clause("counts-from-unknown", clause=said) if result.endswith("upheld") else said
+def _describe_lost_classes(run: RunFacts, items: ItemsShown) -> Iterator[Sentence]:
+    """List the remaining Nice classes in each register where the right lost some, other than by assignment."""
+    filing = run.names.filings.get(items.right)
+    if filing is None:
+        return
+    expected_classes = set(filing.nice_classes)
+    for assignment in _find_recorded_assignments(run, items):
+        if not assignment.territory:
+            expected_classes.difference_update(assignment.part_of)
 
-
-def _lost_classes(run: RunFacts, shown: ItemsShown) -> Iterator[Sentence]:
-    filing = run.names.filings.get(shown.right)
-    sold = {number for act in _sales(run, shown) if not act.territory for number in act.part_of}
-    for office, classes in shown.classes:
-        if filing is not None and classes and set(filing.nice_classes) - sold - set(classes):
-            facts = {"right": run.names.right(shown.right), "office": run.names.office(office)}
+    for office, classes in items.classes:
+        if classes and not expected_classes.issubset(classes):
+            facts = {"right": run.names.right(items.right), "office": run.names.office(office)}
             yield legal_clause("keeps-classes", classes=classes, count=len(classes), **facts)
 
 
-def _sold_offices(run: RunFacts, shown: ItemsShown) -> Iterator[Sentence]:
-    for act in _sales(run, shown):
-        if gone := [office for office in act.territory if office not in dict(shown.classes)]:
-            facts = {"right": run.names.right(shown.right), "to": run.names.party(act.assignee)}
-            yield answer_clause("offices-sold", offices=run.names.offices(gone), **facts)
+def _describe_assigned_territories(run: RunFacts, items: ItemsShown) -> Iterator[Sentence]:
+    """Name the registers that the right has left through an assignment for part of its territory."""
+    remaining_offices = {office for office, _ in items.classes}
+    for assignment in _find_recorded_assignments(run, items):
+        assigned_offices = [office for office in assignment.territory if office not in remaining_offices]
+        if assigned_offices:
+            facts = {"right": run.names.right(items.right), "to": run.names.party(assignment.assignee)}
+            yield answer_clause("offices-sold", offices=run.names.offices(assigned_offices), **facts)
 
 
-def _sold_apart(run: RunFacts, shown: ItemsShown, alike: Sequence[Right]) -> Iterator[Sentence]:
-    """A mark was sold without its seller's like mark, at an office whose file does not say whether it may be."""
-    right = run.law.rights[shown.right]
-    for act in _sales(run, shown) if right.kind is Kind.TRADE_MARK and right.words else ():
-        office = run.profiles.get(act.at_office)
-        if (
-            office is not None
-            and office.legal.is_known
-            and office.legal.fact(MOVE_TOGETHER) is None
-            and any(
-                other.id != right.id
-                and other.title.share_of(act.assignor)
-                and not set(other.scope).isdisjoint(act.part_of or right.scope)
-                and any(part.office == act.at_office for part in other.live_parts(run.day))
-                for other in alike
-            )
-        ):
-            sale = answer_clause("act-sale", right=run.names.right(right.id), to=run.names.party(act.assignee))
-            yield answer_clause(
-                "fact-missing", office=run.names.office(act.at_office), point=answer_clause("point-together"), acts=sale
-            )
+def _describe_separate_assignments(
+    run: RunFacts, items: ItemsShown, identical_marks: Sequence[Right]
+) -> Iterator[Sentence]:
+    """Point out that a mark was assigned without the assignor's identical mark, where the law on that is unknown."""
+    right = run.law.rights[items.right]
+    if right.kind is not Kind.TRADE_MARK or not right.words:
+        return
+
+    for assignment in _find_recorded_assignments(run, items):
+        office = run.profiles.get(assignment.at_office)
+        if office is None or not office.legal.is_known or office.legal.fact(MOVE_TOGETHER) is not None:
+            continue
+        if any(_is_kept_by_assignor(mark, right, assignment, run.day) for mark in identical_marks):
+            act = answer_clause("act-sale", right=run.names.right(right.id), to=run.names.party(assignment.assignee))
+            point = answer_clause("point-together")
+            yield answer_clause("fact-missing", office=run.names.office(assignment.at_office), point=point, acts=act)
 
 
-def _sales(run: RunFacts, shown: ItemsShown) -> Iterator[Assign]:
-    steps = (step for step in run.steps_on(shown.right) if run.ruling(step.id) == "final")
-    return (step.act for step in steps if isinstance(step.act, Assign))
+def _is_kept_by_assignor(mark: Right, assigned_right: Right, assignment: Assign, day: date) -> bool:
+    """Return whether `mark` is another mark of the assignor, in an assigned class and in force at the same office."""
+    if mark.id == assigned_right.id or not mark.title.share_of(assignment.assignor):
+        return False
+    assigned_classes = assignment.part_of or assigned_right.scope
+    if set(mark.scope).isdisjoint(assigned_classes):
+        return False
+    return any(part.office == assignment.at_office for part in mark.live_parts(day))
 
 
-def _interests(run: RunFacts, shown: ItemsShown) -> Iterator[Sentence]:
-    for office, _, sort, holder, rank in shown.interests:
-        facts = {
-            "party": run.names.party(holder),
-            "right": run.names.right(shown.right),
-            "office": run.names.office(office),
-        }
-        said = legal_clause(f"interest-{sort}", **facts)
-        has_rival = (
-            sort != "insolvency" and sum(row[0] == office and row[2] != "insolvency" for row in shown.interests) > 1
+def _find_recorded_assignments(run: RunFacts, items: ItemsShown) -> Iterator[Assign]:
+    for step in run.steps_on(items.right):
+        if run.ruling(step.id) == "final" and isinstance(step.act, Assign):
+            yield step.act
+
+
+def _describe_interests(run: RunFacts, items: ItemsShown) -> Iterator[Sentence]:
+    """Describe each interest in the right, with its rank if it competes with another in the same register."""
+    ranked_per_office = Counter(office for office, _, kind, _, _ in items.interests if kind != "insolvency")
+    for office, _, kind, holder, rank in items.interests:
+        clause = legal_clause(
+            f"interest-{kind}",
+            party=run.names.party(holder),
+            right=run.names.right(items.right),
+            office=run.names.office(office),
         )
-        yield legal_clause("with-rank" if rank else "with-rank-unknown", clause=said, rank=rank) if has_rival else said
+        has_rival = kind != "insolvency" and ranked_per_office[office] > 1
+        if has_rival:
+            yield legal_clause("with-rank" if rank else "with-rank-unknown", clause=clause, rank=rank)
+        else:
+            yield clause
 
 
-def _claims(run: RunFacts, shown: ItemsShown) -> Iterator[Sentence]:
-    """The refused deals that still have a rank: they have no flaw, and have not ended."""
-    for office, step, _, _, contract_on, is_claim, result, _ in shown.rival_deals:
-        row = next((row for row in run.effects.get(step, ()) if row.office == office), None)
-        if is_claim and row is not None and row.reason == result:
-            claim = legal_clause(
-                "claim-of", act=run.names.act(run.steps[step]), day=format_date(date.fromisoformat(contract_on))
-            )
-            key = f"claim-{'outranked' if result == 'grantor-not-owner' else result}"
-            yield legal_clause(key, claim=claim, office=run.names.marked(office, unverified=effect_is_unverified(row)))
+def _describe_claims(run: RunFacts, items: ItemsShown) -> Iterator[Sentence]:
+    """Describe the refused deals that still rank as claims, because they have no flaw and have not ended."""
+    for office, step_id, _, _, contract_on, is_claim, result, _ in items.rival_deals:
+        effect = next((row for row in run.effects.get(step_id, ()) if row.office == office), None)
+        if not is_claim or effect is None or effect.reason != result:
+            continue
+
+        act = run.names.act(run.steps[step_id])
+        claim = legal_clause("claim-of", act=act, day=format_date(date.fromisoformat(contract_on)))
+        key = "claim-outranked" if result == "grantor-not-owner" else f"claim-{result}"
+        yield legal_clause(key, claim=claim, office=run.names.marked(office, unverified=effect_is_unverified(effect)))
 
 
-def _uses(run: RunFacts, shown: ItemsShown) -> Iterator[Sentence]:
-    for office, _, classes, used_on in shown.uses:
+def _describe_uses(run: RunFacts, items: ItemsShown) -> Iterator[Sentence]:
+    for office, _, classes, used_on in items.uses:
         facts = {
-            "right": run.names.right(shown.right),
+            "right": run.names.right(items.right),
             "office": run.names.office(office),
             "day": format_date(date.fromisoformat(used_on)),
         }
-        yield (
-            answer_clause("used-for", classes=classes, count=len(classes), **facts)
-            if classes
-            else answer_clause("used", **facts)
-        )
+        if classes:
+            yield answer_clause("used-for", classes=classes, count=len(classes), **facts)
+        else:
+            yield answer_clause("used", **facts)

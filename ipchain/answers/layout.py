@@ -1,6 +1,6 @@
-"""The first lines of a run in the order that every writer keeps: a failure, then each question with what explains it.
+"""Arranges an answer in the order that all report formats share: a failure, then each question with its explanation.
 
-A run of a release before 0.3.0 has no questions. Its sentences stand in the place of a failure.
+A run stored by a release before 0.3.0 has no questions. Its sentences take the place of the failure.
 """
 
 from typing import Final
@@ -17,9 +17,11 @@ Texts = tuple[LocalizedText, ...]
 
 
 class Explained(Struct, frozen=True):
-    """One question as it is shown. The last `answer` is followed by the caveat of the run, if there is one.
+    """One question, ready for display.
 
-    `because` has the first grounds and the steps, and `further` the grounds that unfold.
+    `answer` ends with the run's caveat, if it has one and this is the last question. `because` has the first grounds
+    and the steps that the answer rests on; `further` has the other grounds, which are collapsed. `but_for` has the
+    tested changes, except those that leave the answer as it is, which are in `same`.
     """
 
     question: LocalizedText
@@ -30,17 +32,21 @@ class Explained(Struct, frozen=True):
     same: Texts
 
     def lines(self) -> list[tuple[LocalizedText, Texts]]:
-        """What is shown under each label, if anything is."""
-        every = {"label-because": self.because, "label-but-for": self.but_for, "label-same": self.same}
-        return [(_label(key), texts) for key, texts in every.items() if texts]
+        """List the sections that are not empty, each with its label."""
+        sections = {"label-because": self.because, "label-but-for": self.but_for, "label-same": self.same}
+        return [(_format_label(key), texts) for key, texts in sections.items() if texts]
 
     def fold(self) -> LocalizedText:
-        """The words that unfold `further`."""
+        """Return the label of the control that expands `further`."""
         return question_clause("further-grounds", count=len(self.further)).stored()
 
 
 class Layout(Struct, frozen=True):
-    """`law` is None unless the run has no questions. `remarks` are those that are not shown as a ground."""
+    """An answer, ready for display.
+
+    `opening` describes a failure of the register. `law` is None unless the run has no questions. `remarks` leaves out
+    those that already appear as a ground.
+    """
 
     opening: Texts
     questions: tuple[Explained, ...]
@@ -49,34 +55,40 @@ class Layout(Struct, frozen=True):
 
 
 def layout_of(answer: Answer) -> Layout:
-    """The first lines of an answer."""
+    """Arrange an answer for display."""
     if not answer.questions:
         return Layout(answer.sentences, (), answer.law, answer.remarks)
-    first, last = answer.sentences.index(answer.questions[0].question), answer.questions[-1]
-    opening, caveat = answer.sentences[:first], answer.sentences[first + 2 * len(answer.questions) :]
-    questions = tuple(explained(one, caveat if one is last else ()) for one in answer.questions)
-    # A remark may begin with its day.
-    shown = tuple(ground.en.lower() for one in questions for ground in one.because)
-    return Layout(opening, questions, None, tuple(one for one in answer.remarks if not one.en.lower().endswith(shown)))
+
+    # `sentences` has the opening, then two sentences for each question, then the caveat.
+    questions_start = answer.sentences.index(answer.questions[0].question)
+    questions_end = questions_start + 2 * len(answer.questions)
+    opening = answer.sentences[:questions_start]
+    caveat = answer.sentences[questions_end:]
+    last_question = answer.questions[-1]
+    questions = tuple(explained(question, caveat if question is last_question else ()) for question in answer.questions)
+
+    # Compare the endings, because a remark may begin with a date that the same ground lacks.
+    visible_grounds = tuple(ground.en.lower() for question in questions for ground in question.because)
+    remarks = tuple(remark for remark in answer.remarks if not remark.en.lower().endswith(visible_grounds))
+    return Layout(opening, questions, None, remarks)
 
 
-def _label(key: str) -> LocalizedText:
+def _format_label(key: str) -> LocalizedText:
     return in_every_language(lambda language: question_clause(key).text(language).capitalize())
 
 
-def explained(asked: Asked, caveat: Texts = ()) -> Explained:
-    """One question as it is shown."""
-    grounds = asked.because
-    steps = (
-        (as_sentence(question_clause("rests-on", steps=join_with_and(map(make_literal_clause, asked.steps)))),)
-        if asked.steps
-        else ()
-    )
+def explained(answered: Asked, caveat: Texts = ()) -> Explained:
+    """Arrange one answered question for display."""
+    visible_grounds = answered.because[:GROUNDS_SHOWN]
+    if answered.steps:
+        steps = join_with_and(map(make_literal_clause, answered.steps))
+        visible_grounds = (*visible_grounds, as_sentence(question_clause("rests-on", steps=steps)))
+
     return Explained(
-        question=asked.question,
-        answer=(asked.answer, *caveat),
-        because=(*grounds[:GROUNDS_SHOWN], *steps),
-        further=grounds[GROUNDS_SHOWN:],
-        but_for=tuple(one.said for one in asked.but_for if one.finding != "same"),
-        same=tuple(one.said for one in asked.but_for if one.finding == "same"),
+        question=answered.question,
+        answer=(answered.answer, *caveat),
+        because=visible_grounds,
+        further=answered.because[GROUNDS_SHOWN:],
+        but_for=tuple(cause.said for cause in answered.but_for if cause.finding != "same"),
+        same=tuple(cause.said for cause in answered.but_for if cause.finding == "same"),
     )

@@ -1,4 +1,4 @@
-"""Statements on governance: motions, changes of membership, and stolen or new keys."""
+"""Describes the governance events of a run: motions, changes of membership, and stolen or rotated keys."""
 
 from collections import Counter
 from collections.abc import Iterator, Mapping
@@ -16,7 +16,7 @@ from ipchain.governance.electorate import Electorate
 from ipchain.governance.motions import KIND_OF
 from ipchain.identity.purposes import KeyRole
 from ipchain.metrics.motions import records_of
-from ipchain.names import Height, OfficeId
+from ipchain.names import Height, Micros, OfficeId
 from ipchain.scenario.completing.captions import purpose_of
 from ipchain.scenario.sections.faults import KeyFault
 from ipchain.scenario.sections.steps import Propose, RotateKey, Step
@@ -26,193 +26,259 @@ from ipchain.trace import DecisionEnacted, KeyChanged, MotionOpened, Refounded
 
 
 def of_load(run: RunFacts) -> Statement | None:
-    """What became of a load of motions, how long that took, and who lost most often."""
+    """Give the outcomes of the generated motions, their median duration, and the office that was outvoted most.
+
+    Return None if the scenario generates no motions.
+    """
     motions = run.motions_of_load
     if not motions:
         return None
     counts = Counter(motion.outcome or "open" for motion in motions)
-    first = answer_clause(
-        "motions-ended", total=len(motions), **{word: counts[word] for word in ("adopted", "rejected", "lapsed")}
+    summary = answer_clause(
+        "motions-ended",
+        total=len(motions),
+        adopted=counts["adopted"],
+        rejected=counts["rejected"],
+        lapsed=counts["lapsed"],
     )
-    waits = sorted((run.end_us if one.known is None else one.known) - one.due for one in motions)
-    median = answer_clause("motions-median", time=round_duration(waits[(len(waits) - 1) // 2]))
+
+    if counts["open"]:
+        details = [answer_clause("motions-open", count=counts["open"])]
+    else:
+        durations = sorted((run.end_us if motion.known is None else motion.known) - motion.due for motion in motions)
+        median_us = durations[(len(durations) - 1) // 2]
+        details = [answer_clause("motions-median", time=round_duration(median_us))]
+
     records = records_of(motions)
-    shares = {office: Fraction(one.lost, one.sided) for office, one in records.items() if one.lost}
-    losing = None
-    if shares:
-        office = max(shares, key=shares.__getitem__)
+    loss_rates = {office: Fraction(record.lost, record.sided) for office, record in records.items() if record.lost}
+    if loss_rates:
+        office = max(loss_rates, key=loss_rates.__getitem__)
         record = records[office]
-        losing = answer_clause("motions-losing", office=run.names.office(office), lost=record.lost, total=record.sided)
-    more = [answer_clause("motions-open", count=counts["open"]) if counts["open"] else median, losing]
-    return Statement("motion", first, join_clauses(more), "BallotTaken and MotionDecided of the motions")
+        details.append(
+            answer_clause("motions-losing", office=run.names.office(office), lost=record.lost, total=record.sided)
+        )
+    return Statement("motion", summary, join_clauses(details), "BallotTaken and MotionDecided of the motions")
 
 
 def of_membership(run: RunFacts, motion: str = "") -> Statement | None:
-    """Who joined and left. None unless there were several changes, with this motion among them if one is given."""
-    changes = [(at, one) for at, one in _enacted(run) if one.kind in ("admit-office", "expel-office")]
-    if len(changes) < 2 or motion not in ("", *(one.motion for _, one in changes)):
+    """Say who joined and who left. Return None unless there were several changes, including `motion` if it is given."""
+    changes = [
+        (enacted_us, decision)
+        for enacted_us, decision in _list_enacted_decisions(run)
+        if decision.kind in ("admit-office", "expel-office")
+    ]
+    motion_ids = [decision.motion for _, decision in changes]
+    if len(changes) < 2 or (motion and motion not in motion_ids):
         return None
-    gone: set[str] = set()
+
+    offices_mentioned: set[str] = set()
     clauses = []
-    for _, change in changes:
-        key = "expelled" if change.kind == "expel-office" else "returned" if change.concerns in gone else "joined"
-        gone.add(change.concerns)
-        clauses.append(answer_clause(f"member-{key}", office=run.names.office(change.concerns)))
-    at, last = changes[-1]
-    source = f"DecisionEnacted of {', '.join(one.motion for _, one in changes)}"
-    return Statement(
-        "motion", answer_clause("members", changes=join_with_and(clauses)), went_on(run, at), source, last.motion, at
-    )
+    for _, decision in changes:
+        if decision.kind == "expel-office":
+            key = "member-expelled"
+        elif decision.concerns in offices_mentioned:
+            key = "member-returned"
+        else:
+            key = "member-joined"
+        offices_mentioned.add(decision.concerns)
+        clauses.append(answer_clause(key, office=run.names.office(decision.concerns)))
+
+    last_change_us, last_decision = changes[-1]
+    summary = answer_clause("members", changes=join_with_and(clauses))
+    source = f"DecisionEnacted of {', '.join(motion_ids)}"
+    return Statement("motion", summary, went_on(run, last_change_us), source, last_decision.motion, last_change_us)
 
 
 def fewer_liars(run: RunFacts) -> Iterator[Sentence]:
-    """That the members who are left tolerate fewer dishonest offices than those at the start."""
+    """Warn if the remaining members tolerate fewer Byzantine offices than the initial members did."""
     consensus = run.scenario.consensus
-    first = set(consensus.members or run.profiles)
-    members, model = set(first), MODELS[consensus.model]
-    for _, change in _enacted(run):
-        if change.kind == "admit-office":
-            members.add(OfficeId(change.concerns))
-        elif change.kind == "expel-office":
-            members.discard(OfficeId(change.concerns))
+    model = MODELS[consensus.model]
+    members = set(consensus.members or run.profiles)
+    initial_count = len(members)
+    for _, decision in _list_enacted_decisions(run):
+        if decision.kind == "admit-office":
+            members.add(OfficeId(decision.concerns))
+        elif decision.kind == "expel-office":
+            members.discard(OfficeId(decision.concerns))
     members.difference_update(run.scenario.governance.constitution.non_validators)
-    if len(members) < len(first) and model.trust == "may lie" and set(run.scenario.powers) <= {0, 1}:
-        before, after = model.tolerated(len(first)), model.tolerated(len(members))
-        if after < before:
-            yield answer_clause("fewer-liars", members=len(members), count=after, first=len(first), before=before)
+
+    if len(members) >= initial_count or model.trust != "may lie":
+        return
+    is_unweighted = set(run.scenario.powers) <= {0, 1}
+    if not is_unweighted:
+        return
+
+    tolerated_before = model.tolerated(initial_count)
+    tolerated_now = model.tolerated(len(members))
+    if tolerated_now < tolerated_before:
+        yield answer_clause(
+            "fewer-liars", members=len(members), count=tolerated_now, first=initial_count, before=tolerated_before
+        )
 
 
 def of_motion(run: RunFacts, step: Step) -> Statement | None:
-    """The votes for a motion, the votes that it needed, and its result. None if the step opened no motion."""
-    act, motion = step.act, run.motions.get(step.id)
+    """Give the result of a motion, with the votes that it got and needed. None if the step opened no motion."""
+    act = step.act
+    motion = run.motions.get(step.id)
     if motion is None or not isinstance(act, Propose):
         return None
-    ballots, outcome = motion.choices, motion.decided.outcome if motion.decided else "open"
+
+    ballots = motion.choices
+    outcome = motion.decided.outcome if motion.decided else "open"
     electorate = electorate_for(run, act, motion.opened)
-    first = answer_clause(
+    summary = answer_clause(
         f"motion-{outcome}",
         purpose=run.names.written(partial(purpose_of, act.content)),
         count=sum(choice == "yes" for choice in ballots.values()),
         offices=len(motion.opened.entitled),
-        votes=join_clauses(_votes(electorate, ballots)),
+        votes=join_clauses(_describe_tally(electorate, ballots)),
     )
+
     vetoes = [office for office in electorate.rule.veto if ballots.get(office) == "no"]
-    others = [one.decided.outcome for one in run.motions.values() if one.decided and one is not motion]
-    more = None
+    other_outcomes = [
+        other_motion.decided.outcome
+        for other_motion in run.motions.values()
+        if other_motion.decided and other_motion is not motion
+    ]
+    detail = None
     if vetoes and outcome == "rejected":
-        more = answer_clause("motion-veto", offices=run.names.offices(vetoes))
+        detail = answer_clause("motion-veto", offices=run.names.offices(vetoes))
     elif motion.enacted and motion.enacted.obstacle:
-        more = answer_clause("motion-obstacle", reason=reason(motion.enacted.obstacle))
+        detail = answer_clause("motion-obstacle", reason=reason(motion.enacted.obstacle))
     elif motion.enacted and 0 < motion.named_block < motion.enacted.height:
-        more = answer_clause("motion-block-passed", block=motion.named_block, height=motion.enacted.height)
+        detail = answer_clause("motion-block-passed", block=motion.named_block, height=motion.enacted.height)
     elif motion.enacted and run.ledger_of(step).lies_ahead(motion.named_block):
-        more = answer_clause("motion-block-ahead", block=motion.named_block)
-    elif others and outcome == "rejected" and (membership := of_membership(run)):
-        more = membership.first
-    elif others:
-        more = answer_clause("motion-others", count=len(others), adopted=others.count("adopted"))
-    return Statement("motion", first, more, f"BallotTaken and MotionDecided of {step.id}", step.id, motion.decided_us)
+        detail = answer_clause("motion-block-ahead", block=motion.named_block)
+    elif other_outcomes:
+        membership = of_membership(run) if outcome == "rejected" else None
+        if membership:
+            detail = membership.first
+        else:
+            detail = answer_clause("motion-others", count=len(other_outcomes), adopted=other_outcomes.count("adopted"))
+
+    source = f"BallotTaken and MotionDecided of {step.id}"
+    return Statement("motion", summary, detail, source, step.id, motion.decided_us)
 
 
-def _enacted(run: RunFacts) -> list[tuple[int, DecisionEnacted]]:
-    """The decisions that came into force, in order."""
-    enacted = ((one.enacted_us or 0, one.enacted) for one in run.motions.values() if one.enacted)
-    return sorted((pair for pair in enacted if not pair[1].obstacle), key=lambda pair: pair[1].height)
+def _list_enacted_decisions(run: RunFacts) -> list[tuple[int, DecisionEnacted]]:
+    """List the decisions that came into force, each with its time, in the order of the ledger."""
+    decisions = [
+        (motion.enacted_us or 0, motion.enacted)
+        for motion in run.motions.values()
+        if motion.enacted and not motion.enacted.obstacle
+    ]
+    return sorted(decisions, key=lambda timed_decision: timed_decision[1].height)
 
 
 def electorate_for(run: RunFacts, act: Propose, opened: MotionOpened) -> Electorate:
-    """Who votes by which rule, under the constitution in force when the motion was opened."""
-    constitution = run.scenario.governance.constitution
+    """Find who votes on a motion and by which rule, under the constitution in force when it was opened."""
     changes: dict[str, tuple[Height, DecisionEnacted | Refounded]] = {
-        one.motion: (one.height, one) for _, one in _enacted(run)
+        decision.motion: (decision.height, decision) for _, decision in _list_enacted_decisions(run)
     }
-    followed = (one for at, one in run.events(Refounded) if one.office == opened.proposer and at <= opened.opened_at)
-    changes |= {one.step: (one.last_block + 1, one) for one in followed}
-    for name, (height, change) in sorted(changes.items(), key=lambda item: item[1][0]):
-        decided = run.steps[name].act if name in run.steps else None
-        if height <= opened.height and isinstance(change, Refounded):
+    for at_us, refounding in run.events(Refounded):
+        if refounding.office == opened.proposer and at_us <= opened.opened_at:
+            changes[refounding.step] = (refounding.last_block + 1, refounding)
+    heights = {step_id: height for step_id, (height, _) in changes.items()}
+
+    constitution = run.scenario.governance.constitution
+    for step_id in sorted(heights, key=heights.__getitem__):
+        height, change = changes[step_id]
+        if height > opened.height:
+            break
+        proposal = run.steps[step_id].act if step_id in run.steps else None
+        if isinstance(change, Refounded):
             constitution = refounded(constitution, change.members)
-        elif height <= opened.height and isinstance(decided, Propose):
-            constitution = amended(constitution, decided.content)
+        elif isinstance(proposal, Propose):
+            constitution = amended(constitution, proposal.content)
     return electorate_of(constitution, KIND_OF[type(act.content)], opened.opened_at)
 
 
-def _votes(electorate: Electorate, ballots: Mapping[OfficeId, str]) -> Iterator[Sentence]:
+def _describe_tally(electorate: Electorate, ballots: Mapping[OfficeId, str]) -> Iterator[Sentence]:
+    """Say that the quorum was missed, or else give the votes that each chamber cast and needed."""
     if len(ballots) < electorate.quorum:
         yield answer_clause("no-quorum", present=len(ballots), needed=electorate.quorum)
         return
+
+    has_one_chamber = len(electorate.chambers) == 1
+    is_quota_of_all = electorate.rule.quota_of == "all"
     for chamber in electorate.chambers:
-        yes, no = (
-            sum(votes for office, votes in chamber.weights if ballots.get(office) == choice) for choice in ("yes", "no")
-        )
-        is_of_all = electorate.rule.quota_of == "all"
-        base = chamber.total if is_of_all else yes + no
+        yes_votes = sum(weight for office, weight in chamber.weights if ballots.get(office) == "yes")
+        no_votes = sum(weight for office, weight in chamber.weights if ballots.get(office) == "no")
+        base = chamber.total if is_quota_of_all else yes_votes + no_votes
         needed = electorate.needed(chamber, base)
-        if len(electorate.chambers) == 1 and is_of_all and all(votes == 1 for _, votes in chamber.weights):
+        if has_one_chamber and is_quota_of_all and all(weight == 1 for _, weight in chamber.weights):
             yield answer_clause("votes-by-head", needed=needed)
             continue
-        votes = answer_clause("votes" if is_of_all else "votes-cast", yes=yes, base=base, needed=needed)
-        yield votes if len(electorate.chambers) == 1 else answer_clause("votes-in", votes=votes, chamber=chamber.name)
+
+        tally = answer_clause("votes" if is_quota_of_all else "votes-cast", yes=yes_votes, base=base, needed=needed)
+        yield tally if has_one_chamber else answer_clause("votes-in", votes=tally, chamber=chamber.name)
 
 
 def of_theft(run: RunFacts) -> Statement | None:
-    """What a thief entered with an office's key, and when the key was revoked."""
-    thefts = [one for one in run.faults if isinstance(one.fault.what, KeyFault) and one.fault.what.event == "stolen"]
-    tried = [step for step in run.scenario.steps if step.by_thief and run.outcome(step.id)]
-    if not thefts or not tried:
+    """Say what a thief recorded with an office's key, and when the key was revoked. None if no thief tried anything.
+
+    Of several stolen keys, the first that was used with success is described, or else the first that was tried.
+    """
+    thefts = [
+        span for span in run.faults if isinstance(span.fault.what, KeyFault) and span.fault.what.event == "stolen"
+    ]
+    all_attempts = [step for step in run.scenario.steps if step.by_thief and run.outcome(step.id)]
+    if not thefts or not all_attempts:
         return None
-    entered = [step for step in tried if run.outcome(step.id) != "refused"]
-    step = (entered or tried)[0]
-    office = step.office
-    entered, tried = ([one for one in some if one.office == office] for some in (entered, tried))
-    since = next((one.from_us for one in thefts if office in one.offices), thefts[0].from_us)
-    ends = (
-        at
-        for at, event in run.events(KeyChanged)
-        if event.owner == office and event.role == KeyRole.EVENT.value and at >= since
-    )
-    ended = next(ends, None)
-    lasted = (
-        answer_clause("key-never-ended")
-        if ended is None
-        else answer_clause("key-ended", after=round_duration(ended - since))
-    )
-    if entered:
-        first = answer_clause(
-            "thief-entered",
-            office=run.names.office(office),
-            acts=join_with_and(map(run.names.act, entered)),
-            lasted=lasted,
-        )
+
+    first_step = next((step for step in all_attempts if run.outcome(step.id) != "refused"), all_attempts[0])
+    office = first_step.office
+    attempts = [step for step in all_attempts if step.office == office]
+    recorded_steps = [step for step in attempts if run.outcome(step.id) != "refused"]
+    stolen_us = next((theft.from_us for theft in thefts if office in theft.offices), thefts[0].from_us)
+
+    key_end = _describe_key_end(run, office, stolen_us)
+    if recorded_steps:
+        acts = join_with_and(map(run.names.act, recorded_steps))
+        summary = answer_clause("thief-entered", office=run.names.office(office), acts=acts, lasted=key_end)
     else:
-        first = answer_clause("thief-failed", office=run.names.office(office), lasted=lasted)
-    refused = len(tried) - len(entered)
-    undone = sum(is_undone(run, one) for one in entered)
-    more = join_clauses(
-        (
-            answer_clause("thief-undone", count=undone) if undone else None,
-            answer_clause("thief-stands-too" if undone else "thief-stands", count=len(entered) - undone)
-            if entered[undone:]
-            else None,
-            answer_clause("thief-refused", count=refused) if refused else None,
-        )
-    )
-    source = f"StepDecided {step.id}; FaultBegan and KeyChanged of {office}"
-    return Statement("key", first, more, source, step.id, run.results[step.id].decided_us)
+        summary = answer_clause("thief-failed", office=run.names.office(office), lasted=key_end)
+
+    undone_count = sum(is_undone(run, step) for step in recorded_steps)
+    standing_count = len(recorded_steps) - undone_count
+    refused_count = len(attempts) - len(recorded_steps)
+    details = []
+    if undone_count:
+        details.append(answer_clause("thief-undone", count=undone_count))
+    if standing_count:
+        details.append(answer_clause("thief-stands-too" if undone_count else "thief-stands", count=standing_count))
+    if refused_count:
+        details.append(answer_clause("thief-refused", count=refused_count))
+
+    source = f"StepDecided {first_step.id}; FaultBegan and KeyChanged of {office}"
+    decided_us = run.results[first_step.id].decided_us
+    return Statement("key", summary, join_clauses(details), source, first_step.id, decided_us)
+
+
+def _describe_key_end(run: RunFacts, office: str, stolen_us: Micros) -> Sentence:
+    """Say how long the office's event key stayed valid after the theft."""
+    for at_us, event in run.events(KeyChanged):
+        if event.owner == office and event.role == KeyRole.EVENT.value and at_us >= stolen_us:
+            return answer_clause("key-ended", after=round_duration(at_us - stolen_us))
+    return answer_clause("key-never-ended")
 
 
 def of_new_key(run: RunFacts, step: Step) -> Statement | None:
-    """A planned change of key that was entered."""
+    """Describe a planned key rotation. Return None if the step is none, or if it did not take effect."""
     request = run.requests.get(step.id)
     if not isinstance(step.act, RotateKey) or request is None or request.entry is None:
         return None
-    role, office, height = step.act.role.value, step.act.at_office, request.entry.height
-    for at, event in run.events(KeyChanged):
-        if run.outcome(step.id) == "final" and (event.owner, event.role) == (office, role) and event.height >= height:
-            first = answer_clause(
-                "new-key", office=run.names.office(office), which=role, entered=height, counts=event.height + 1
+    if run.outcome(step.id) != "final":
+        return None
+
+    role = step.act.role.value
+    office = step.act.at_office
+    entry_height = request.entry.height
+    for at_us, event in run.events(KeyChanged):
+        if event.owner == office and event.role == role and event.height >= entry_height:
+            summary = answer_clause(
+                "new-key", office=run.names.office(office), which=role, entered=entry_height, counts=event.height + 1
             )
-            return Statement(
-                "key", first, went_on(run, at), f"StepDecided {step.id}; KeyChanged of {office}", step.id, at
-            )
+            source = f"StepDecided {step.id}; KeyChanged of {office}"
+            return Statement("key", summary, went_on(run, at_us), source, step.id, at_us)
     return None

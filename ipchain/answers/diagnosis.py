@@ -1,0 +1,78 @@
+"""Decides whether the register failed in a run, and which failure the answer reports if there are several.
+
+The sentences for each kind of failure are in `ipchain.answers.failures`.
+"""
+
+from typing import Final, NamedTuple
+
+from msgspec.structs import replace
+
+from ipchain.answers import failures, moves
+from ipchain.answers.model import RegisterState, Statement
+from ipchain.answers.rewrites import of_rewrite
+from ipchain.answers.settings import with_its_cause
+from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.experiment.facts.stalls import has_stalled
+from ipchain.scenario.sections.expectations import AGREE_AFTER_FAULTS, LINK_GUARANTEES
+from ipchain.sentences.clauses import answer_clause
+from ipchain.sentences.sentence import Sentence
+
+_STATE_BY_TOPIC: Final[dict[str, RegisterState]] = {"split": "split", "break": "broken", "stall": "stalled"}
+
+
+class Diagnosis(NamedTuple):
+    """The state of the register, and the failure to report, if any. A register that is only overloaded is "whole"."""
+
+    state: RegisterState
+    failure: Statement | None
+
+
+def diagnose_register(run: RunFacts) -> Diagnosis:
+    """Find the state of the register, whether the run has one ledger or several."""
+    return _diagnose_linked_ledgers(run) if run.parts else _diagnose_ledger(run)
+
+
+def prefix_with_ledger(ledger: str, clause: Sentence) -> Sentence:
+    """Name the ledger that the clause is about."""
+    return answer_clause("link-on-ledger", ledger=ledger, clause=clause)
+
+
+def _diagnose_ledger(run: RunFacts) -> Diagnosis:
+    """Look for a split, then for lost final entries, a violated guarantee and a stall."""
+    split = run.split
+    failure: Statement | None
+    if split:
+        failure = failures.of_split(run, split)
+    elif rewrite := of_rewrite(run):
+        return Diagnosis("broken", rewrite)
+    else:
+        failure = failures.of_break(run) or failures.of_stall(run)
+    state = _STATE_BY_TOPIC.get(failure.topic, "whole") if failure else "whole"
+
+    # If the offices keep deciding and only fail to catch up in time, an overload is the better explanation.
+    is_at_worst_late = not split and all(guarantee == AGREE_AFTER_FAULTS for guarantee, _ in failures.breaks(run))
+    overload = failures.of_overload(run) if is_at_worst_late else None
+    if overload and failure and has_stalled(run):
+        return Diagnosis(state, replace(failure, more=overload.first))
+    if overload:
+        return Diagnosis(state, overload)
+    if failure:
+        return Diagnosis(state, with_its_cause(run, failure))
+    return Diagnosis(state, None)
+
+
+def _diagnose_linked_ledgers(run: RunFacts) -> Diagnosis:
+    """Look for a violated guarantee of the links between the ledgers, then for a failure of one ledger."""
+    has_link_failed = any(guarantee in LINK_GUARANTEES for guarantee, _ in failures.breaks(run))
+    violation = failures.of_break(run) if has_link_failed else None
+    if violation:
+        return Diagnosis("broken", moves.of_two_titles(run, violation))
+
+    diagnoses = {ledger: _diagnose_ledger(ledger_run) for ledger, ledger_run in run.parts.items()}
+    # A failed ledger is reported in preference to one that is only overloaded.
+    for ledger in sorted(diagnoses, key=lambda name: diagnoses[name].state == "whole"):
+        state, failure = diagnoses[ledger]
+        if failure is not None:
+            first_clause = prefix_with_ledger(ledger, failure.first)
+            return Diagnosis(state, replace(failure, first=first_clause, source=f"ledgers/{ledger}: {failure.source}"))
+    return Diagnosis("whole", None)
