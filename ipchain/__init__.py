@@ -1,9 +1,9 @@
-"""ipchain: how intellectual-property offices keep one register together, simulated. No legal effect.
+"""ipchain simulates how intellectual-property offices keep one register together. It has no legal effect.
 
-    r = ipchain.run("cable-cut", seed=42)
-    r.verdict, r.expectations, r.metrics["time_to_final"].p95, r.right("aurora-mark").history
+    result = ipchain.run("cable-cut", seed=42)
+    result.verdict, result.expectations, result.metrics["time_to_final"].p95, result.right("aurora-mark").history
 
-The names are imported when they are first used, so that `ipchain --version` does not wait for the simulator.
+The public names are imported on first use, so that `ipchain --version` does not wait for the simulator to load.
 """
 
 from importlib import import_module
@@ -44,7 +44,7 @@ __all__ = [
     "what_changed",
 ]
 
-_HOMES: Final = {
+_MODULE_BY_NAME: Final = {
     "Advice": "ipchain.api.advice",
     "Comparison": "ipchain.api.comparison",
     "Result": "ipchain.api.result",
@@ -68,10 +68,10 @@ old_names.install()
 
 
 def __getattr__(name: str) -> object:
-    home = _HOMES.get(name)
-    if home is None:
+    module_name = _MODULE_BY_NAME.get(name)
+    if module_name is None:
         return old_names.old_module(__name__, name)
-    value: object = getattr(import_module(home), name)
+    value: object = getattr(import_module(module_name), name)
     globals()[name] = value
     return value
 

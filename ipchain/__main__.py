@@ -1,4 +1,4 @@
-"""The command `ipchain`, also as `python -m ipchain`."""
+"""The entry point of the `ipchain` command and of `python -m ipchain`."""
 
 import atexit
 import gc
@@ -21,7 +21,10 @@ def main() -> int:
 
 
 def _decode_arguments_as_utf8() -> None:
-    """An ASCII locale cannot decode other arguments and file names, so restart in UTF-8 mode. Output stays ASCII."""
+    """Restart in UTF-8 mode under an ASCII locale, which cannot decode non-ASCII arguments and file names.
+
+    The output stays ASCII.
+    """
     if sys.getfilesystemencoding() == "ascii" and sys.orig_argv[1:3] != ["-X", "utf8"]:
         environment = {"PYTHONIOENCODING": "ascii", **os.environ, "PYTHONUTF8": "1"}
         os.execve(sys.executable, [sys.executable, "-X", "utf8", *sys.orig_argv[1:]], environment)  # noqa: S606 - ourselves

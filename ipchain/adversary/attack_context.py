@@ -1,7 +1,7 @@
 """What an attack knows: the office's signer, the message table of its protocol, and the other Byzantine offices.
 
-A broadcast is split into one `OutgoingMessage` per receiver. An attack maps a list of them to another list, so attacks
-can be chained.
+A broadcast is split into one `OutgoingMessage` per receiver. An attack maps a list of them, the outbox, to another
+list, so attacks can be chained.
 """
 
 from collections.abc import Callable, Sequence
@@ -22,7 +22,7 @@ if TYPE_CHECKING:
 
 
 class OutgoingMessage(NamedTuple):
-    """One message to one office, sent after a delay. `is_false`: an honest office would not have sent it."""
+    """One message to one office, sent after a delay. `is_false` means that an honest office would not have sent it."""
 
     to: OfficeId
     message: Message
@@ -36,9 +36,10 @@ UNKNOWN_KIND = MessageKind("repair")
 
 @dataclass(slots=True)
 class AttackContext:
-    """The knowledge of one Byzantine office. `liars` are all Byzantine offices of the run, this one included.
+    """The knowledge of one Byzantine office.
 
-    `others` are all other offices. `memory` holds the state of each attack under the attack's name.
+    `honest` is the honest office that it wraps. `liars` are all Byzantine offices of the run, this one included, and
+    `others` are all offices but this one. `memory` holds the messages that each attack keeps, under a key of its own.
     """
 
     honest: "Office"
@@ -48,14 +49,14 @@ class AttackContext:
     others: tuple[OfficeId, ...]
     liars: frozenset[OfficeId]
     memory: dict[str, list[Message]] = field(default_factory=dict)
-    _false_side: frozenset[OfficeId] = frozenset()
-    _contrary: tuple[Message | None, Message | None] = (None, None)
+    _deceived_offices: frozenset[OfficeId] = frozenset()
+    _last_conflict: tuple[Message | None, Message | None] = (None, None)
     now: Micros = 0
     """When the latest message arrived."""
 
     def __post_init__(self) -> None:
         # All Byzantine offices split the honest ones in the same way, so each half sees a consistent history.
-        self._false_side = frozenset([office for office in self.others if office not in self.liars][1::2])
+        self._deceived_offices = frozenset([office for office in self.others if office not in self.liars][1::2])
 
     @property
     def me(self) -> OfficeId:
@@ -75,56 +76,64 @@ class AttackContext:
         return current_members(self.settings, self.honest)
 
     def kind_of(self, message: Message) -> MessageKind:
-        """The row of the message table for this message."""
+        """Look up the message's type in the message table."""
         return self.message_table.kinds.get(type(message), UNKNOWN_KIND)
 
     def is_for(self, message: Message, *roles: Role) -> bool:
-        """True when the message has one of these uses."""
+        """Return whether the message has one of these roles. A proposal counts only if it carries a batch."""
         kind = self.message_table.kinds.get(type(message))
-        return kind is not None and kind.role in roles and (kind.role != "proposal" or kind.batch(message) is not None)
+        if kind is None or kind.role not in roles:
+            return False
+        return kind.role != "proposal" or kind.batch(message) is not None
 
     def is_own(self, message: Message) -> bool:
-        """False for a forwarded message that another office signed."""
+        """Return whether the message is unsigned or signed by this office, rather than forwarded for another."""
         kind = self.kind_of(message)
         if kind.signs is None:
             return True
-        own = self.signer.sign(self.message_table.purpose, kind.signs(message, self.among))
-        return bool(field_of(message, kind.signature) == own)
+        own_signature = self.signer.sign(self.message_table.purpose, kind.signs(message, self.among))
+        return bool(field_of(message, kind.signature) == own_signature)
 
     def gets_conflicting(self, office: OfficeId) -> bool:
-        """True for the half of the honest offices that receives the conflicting messages."""
-        return office in self._false_side
+        """Return whether the office is in the half of the honest offices that receives the conflicting messages."""
+        return office in self._deceived_offices
 
     def signed(self, message: Message) -> Message:
-        """The message, signed again with this office's key."""
+        """Sign the message again with this office's key."""
         return signed(message, self.kind_of(message), self.among, self.signer, self.message_table.purpose)
 
     def contrary(self, message: Message) -> Message | None:
-        """A conflicting message with a valid signature; None if the message makes no choice."""
-        if self._contrary[0] is not message:
-            self._contrary = (message, self._other_answer(message) if self.is_own(message) else None)
-        return self._contrary[1]
+        """Make a conflicting message with a valid signature. None if the message is forwarded or makes no choice.
 
-    def _other_answer(self, message: Message) -> Message | None:
+        The last result is cached, so that all receivers of a broadcast get the same message.
+        """
+        if self._last_conflict[0] is not message:
+            conflicting_message = self._change_choice(message) if self.is_own(message) else None
+            self._last_conflict = (message, conflicting_message)
+        return self._last_conflict[1]
+
+    def _change_choice(self, message: Message) -> Message | None:
         kind = self.kind_of(message)
         batch = kind.batch(message)
         if batch is not None:
             return self.signed(kind.with_batch(message, other_batch(batch)))
         if not kind.choice:
             return None
+
         choice = field_of(message, kind.choice)
-        return self.signed(with_field(message, kind.choice, not choice if isinstance(choice, bool) else digest(choice)))
+        other_choice = not choice if isinstance(choice, bool) else digest(choice)
+        return self.signed(with_field(message, kind.choice, other_choice))
 
 
 def other_batch(batch: Batch) -> Batch:
-    """Another valid batch: without the last entry, or with a later time if it has only one."""
+    """Make another valid batch: drop the last entry, or use a later time if there is at most one entry."""
     if len(batch.entries) > 1:
         return Batch(batch.proposer, batch.proposed_at, batch.entries[:-1])
     return Batch(batch.proposer, batch.proposed_at + 1, batch.entries)
 
 
 def garbled(message: Message) -> bytes:
-    """An invalid signature of 64 bytes, different for every message."""
+    """Make an invalid signature of 64 bytes, different for every message."""
     return digest(encode(message)) * 2
 
 

@@ -1,8 +1,8 @@
-"""Lets a liar sign a changed message, although only the protocol's own code knows which bytes are signed.
+"""Lets a Byzantine office sign an altered message, although only the protocol's code knows which bytes are signed.
 
-The liar puts a *blank* in place of its signature. The first time that any office verifies the blank as the liar's, it
-becomes the liar's signature of that statement, and of no other. A liar that knew the statement could have signed it, so
-a blank gives it no more power than its key does.
+The attacker puts a placeholder, called a *blank*, in place of its signature. The first time that any office verifies
+the blank as the attacker's, it becomes the attacker's signature of that statement, and of no other. An attacker that
+knew the statement could have signed it, so a blank gives it no more power than its key does.
 """
 
 from collections.abc import Callable, Sequence
@@ -15,35 +15,39 @@ from ipchain.names import Height, OfficeId, Signature
 
 
 class BlankSignatures:
-    """The blanks of one run. Calling it makes a core whose signer and verifier report to it."""
+    """The blanks of one run. It also serves as a factory of consensus cores whose signer and verifier report to it."""
 
     def __init__(self, make_core: Callable[[CoreContext], Core]) -> None:
         self._make_core = make_core
         self.signed_by: dict[bytes, OfficeId] = {}
-        """The office behind every signature and blank."""
+        """The office that made each signature and blank."""
         self._statements: dict[bytes, tuple[str, bytes] | None] = {}
+        """The purpose and statement that each blank is bound to; None until it is first verified."""
 
     def __call__(self, context: CoreContext) -> Core:
-        """The core of one office."""
-        signer, verifier = _Signer(context.signer, self), _Verifier(context.verifier, self)
+        """Create the consensus core of one office."""
+        signer = _RecordingSigner(context.signer, self)
+        verifier = _BlankAcceptingVerifier(context.verifier, self)
         return self._make_core(replace(context, signer=signer, verifier=verifier))
 
     def blank(self, office: OfficeId) -> bytes:
-        """A new blank of this office."""
+        """Issue a new blank to this office."""
         blank = digest_of(("blank", len(self._statements))) * 2
-        self.signed_by[blank], self._statements[blank] = office, None
+        self.signed_by[blank] = office
+        self._statements[blank] = None
         return blank
 
     def fills(self, office: OfficeId, purpose: str, statement: bytes, signature: bytes) -> bool:
-        """True for a blank of this office that is unused, or stands for this statement."""
+        """Return whether the signature is this office's blank for the statement. An unused blank is bound to it now."""
         if type(signature) is not bytes or signature not in self._statements or self.signed_by[signature] != office:
             return False
-        self._statements[signature] = self._statements[signature] or (purpose, statement)
+        if self._statements[signature] is None:
+            self._statements[signature] = (purpose, statement)
         return self._statements[signature] == (purpose, statement)
 
 
 @dataclass(frozen=True, slots=True)
-class _Signer:
+class _RecordingSigner:
     signer: Signer
     blanks: BlankSignatures
 
@@ -57,17 +61,18 @@ class _Signer:
         return signature
 
     def about(self, height: Height) -> Signer:
-        return _Signer(self.signer.about(height), self.blanks)
+        return _RecordingSigner(self.signer.about(height), self.blanks)
 
 
 @dataclass(frozen=True, slots=True)
-class _Verifier:
+class _BlankAcceptingVerifier:
     verifier: Verifier
     blanks: BlankSignatures
 
     def verify(self, office: OfficeId, purpose: str, statement: bytes, signature: bytes) -> bool:
-        said = (office, purpose, statement, signature)
-        return self.verifier.verify(*said) or self.blanks.fills(*said)
+        if self.verifier.verify(office, purpose, statement, signature):
+            return True
+        return self.blanks.fills(office, purpose, statement, signature)
 
     def forged(
         self, purpose: str, statement: bytes, offices: Sequence[OfficeId], signatures: Sequence[bytes]
@@ -75,4 +80,4 @@ class _Verifier:
         return forged_one_by_one(self, purpose, statement, offices, signatures)
 
     def about(self, height: Height) -> Verifier:
-        return _Verifier(self.verifier.about(height), self.blanks)
+        return _BlankAcceptingVerifier(self.verifier.about(height), self.blanks)

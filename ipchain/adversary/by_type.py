@@ -1,16 +1,19 @@
-"""The behaviours of a liar under a user's protocol, derived from the types of its messages.
+"""Byzantine behaviours for a protocol that a user supplies as a plugin, derived from the types of its messages.
 
-Such a protocol has no message table. Its votes are told by their types (`message_parts.votes_among`), its rounds by its
-`status`. Every behaviour has a random stream of its own, so the shrinker can take one away without changing the others.
+Such a protocol has no message table. Its votes are recognised by their types, and its round is read from its `status`.
+`ipchain.adversary.message_parts` splits a message into its *proofs* (lists and optional fields) and its *claim* (the
+rest). A *plain* message has no batch, digest, signature or list.
+
+Every behaviour has its own random stream, so the shrinker can remove one without changing the others.
 Source: Winter and others, "Randomized Testing of Byzantine Fault Tolerant Algorithms", OOPSLA 2023.
 
-Not here: how a message is changed (`forger`).
+Not here: how a message is altered (`ipchain.adversary.forger`).
 """
 
 from collections import deque
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from functools import partial
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
 from ipchain.adversary.attack_context import AttackContext, OutgoingMessage
 from ipchain.adversary.blank_signatures import BlankSignatures
@@ -35,415 +38,553 @@ from ipchain.random_streams import RandomStream
 
 Outbox = Sequence[OutgoingMessage]
 
-_MOST_PHASES: Final = 4
-_SAMPLES: Final = 12
-_TRIES: Final = 12
+_MAX_PHASES: Final = 4
+_MAX_TEMPLATES: Final = 12
+_ATTEMPTS_WITH_LOCKS: Final = 12
 
 
 class Liar:
-    """One behaviour of one office. It tells no lie of its own, and votes for every batch that it has made up."""
+    """The base of one behaviour of one office. By itself, it only joins the votes for batches that it has forged.
+
+    `says`, `hears` and `answers` are the hooks of a `Behaviour`. `chance` is the behaviour's random stream; `plain` and
+    `votes` are sets of message types.
+    """
 
     minds_plain = False
-    """False if it passes over the messages without a batch, digest, signature or list. Most messages are such."""
+    """Whether the behaviour also handles plain messages. Most messages are plain."""
 
-    def __init__(self, context: AttackContext, blanks: BlankSignatures, chance: RandomStream) -> None:
+    def __init__(self, context: AttackContext, blanks: BlankSignatures, rng: RandomStream) -> None:
         assert isinstance(context.settings, PluginSettings)
-        self.context, self.chance = context, chance
-        self.forger = Forger(context, blanks, chance)
+        self.context = context
+        self.chance = rng
+        self.forger = Forger(context, blanks, rng)
         self.timeout_us = context.message_table.leader_timeout_us(context.settings)
-        self._wire = wire_types(context.settings.plugin)
-        self.plain = set(filter(is_plain, self._wire))
-        self._minded = self._wire.keys() - (set() if self.minds_plain else self.plain)
-        self.votes = votes_among(tuple(self._wire))
-        self._known: deque[tuple[object, ...]] = deque(maxlen=16)
+        self._wire_types = wire_types(context.settings.plugin)
+        self.plain = set(filter(is_plain, self._wire_types))
+        self._handled_types = self._wire_types.keys() - (set() if self.minds_plain else self.plain)
+        self.votes = votes_among(tuple(self._wire_types))
+        self._recent_claims: deque[tuple[object, ...]] = deque(maxlen=16)
 
     def says(self, _context: AttackContext, now: Micros, outbox: Outbox) -> Outbox:
-        """An `OnSend` that leaves alone the office's own messages, and the lies of other behaviours."""
-        true = [one for one in outbox if not one.is_false]
-        body = self._body_of(true[0].message) if true else None
-        told = true if body is None else self.instead(now, body, true)
-        return outbox if told is true else [*(one for one in outbox if one.is_false), *told]
+        """Alter an outgoing message of the protocol (`OnSend`). Other behaviours' forgeries pass unchanged."""
+        honest_copies = [outgoing for outgoing in outbox if not outgoing.is_false]
+        body = self._unwrap(honest_copies[0].message) if honest_copies else None
+        if body is None:
+            return outbox
+
+        replacements = self.instead(now, body, honest_copies)
+        if replacements is honest_copies:
+            return outbox
+        return [*(outgoing for outgoing in outbox if outgoing.is_false), *replacements]
 
     def hears(self, _context: AttackContext, _sender: OfficeId, message: Message) -> Message | None:
-        """An `OnReceive`."""
-        return None if self.is_deaf_to_votes() and type(self._body_of(message)) in self.votes else message
+        """Drop an incoming vote while the behaviour ignores votes (`OnReceive`)."""
+        return None if self.is_deaf_to_votes() and type(self._unwrap(message)) in self.votes else message
 
     def answers(self, _context: AttackContext, sender: OfficeId, message: Message) -> Outbox:
-        """A `Reply` to the messages of honest offices."""
-        body = self._body_of(message)
+        """Respond to a message from an honest office (`Reply`)."""
+        body = self._unwrap(message)
         if body is None or sender in self.context.liars:
             return ()
-        made_up = self.forger.made_up
-        if made_up and type(body) in self.votes and any(_digest_of(one) in made_up for _, one in walk(body)):
+        forged_digests = self.forger.made_up
+        if forged_digests and type(body) in self.votes and _names_any_batch(body, forged_digests):
             return self.joined(sender, body)
         return self.reply(sender, body)
 
     def instead(self, now: Micros, message: Any, outbox: Outbox) -> Outbox:
-        """What it sends in place of the copies of one message."""
+        """Return what to send in place of the copies of one message. Subclasses override this."""
         return outbox
 
     def reply(self, sender: OfficeId, message: Any) -> Outbox:
-        """What it sends because of an honest office's message."""
+        """Return what to send in response to an honest office's message. Subclasses override this."""
         return ()
 
     def is_deaf_to_votes(self) -> bool:
-        """True while the honest office inside must hear no votes."""
+        """Return whether incoming votes must be hidden from the wrapped honest office."""
         return False
 
     def is_news(self, message: Any) -> bool:
-        """True unless it was lately asked about a message with the same claim."""
-        gist = self.forger.gist(message)
-        if gist in self._known:
+        """Remember the message's claim, and return whether it was not among the recent ones."""
+        claim = self.forger.gist(message)
+        if claim in self._recent_claims:
             return False
-        self._known.append(gist)
+        self._recent_claims.append(claim)
         return True
 
     def joined(self, sender: OfficeId, message: Any) -> Outbox:
-        """Another office's message as its own, once, to all."""
-        return self.posted(self.forger.adopted(message, sender), self.context.others) if self.is_news(message) else ()
-
-    def posted(self, lie: Any, receivers: Iterable[OfficeId], after_us: Micros = 0) -> Outbox:
-        """The lie on its way to these offices, if it keeps to the types."""
-        if not keeps_to_types(lie):
+        """Broadcast another office's message as this office's own, unless its claim was seen recently."""
+        if not self.is_news(message):
             return ()
-        message = self._wire[type(lie)](lie)
-        return [OutgoingMessage(to, message, after_us, is_false=True) for to in receivers]
+        return self.posted(self.forger.adopted(message, sender), self.context.others)
+
+    def posted(self, forgery: Any, receivers: Iterable[OfficeId], after_us: Micros = 0) -> Outbox:
+        """Address the forgery to these offices. Send nothing if they could not decode it."""
+        if not keeps_to_types(forgery):
+            return ()
+        message = self._wire_types[type(forgery)](forgery)
+        return [OutgoingMessage(receiver, message, after_us, is_false=True) for receiver in receivers]
 
     def some(self, offices: Sequence[OfficeId]) -> Sequence[OfficeId]:
-        """All of them, or some, or the half that all liars deceive."""
-        way = self.chance.below(4)
-        if way == 0:
+        """Pick receivers at random: any subset, the half that all Byzantine offices deceive, or all."""
+        variant = self.chance.below(4)
+        if variant == 0:
             return self.chance.sample(offices, self.chance.between(1, len(offices)))
-        return [one for one in offices if way > 1 or self.context.gets_conflicting(one)]
+        if variant == 1:
+            return [office for office in offices if self.context.gets_conflicting(office)]
+        return list(offices)
 
-    def _body_of(self, message: Message) -> Any:
+    def _unwrap(self, message: Message) -> Any:
+        """Return the plugin's message inside a wire message, or None if this behaviour does not handle its type."""
         body = getattr(message, "body", None)
-        return body if type(body) in self._minded else None
+        return body if type(body) in self._handled_types else None
 
 
-def _digest_of(value: object) -> object:
-    return value.digest if type(value) is Batch else value if type(value) is bytes else None
+def _names_any_batch(message: object, digests: set[bytes]) -> bool:
+    """Return whether the message contains one of these digests, or a batch that has one."""
+    for _, part in walk(message):
+        if type(part) is Batch and part.digest in digests:
+            return True
+        if type(part) is bytes and part in digests:
+            return True
+    return False
 
 
 class Forges(Liar):
-    """Sends forgeries ahead of its messages. The true one follows, so that the liar stays in the protocol."""
+    """Sends forgeries ahead of its messages. The genuine message follows, so that the office stays in the protocol."""
 
-    def __init__(self, change: Callable[[Forger, Any], Any], *common: Any) -> None:
-        super().__init__(*common)
+    def __init__(self, change: Callable[[Forger, Any], Any], *base_arguments: Any) -> None:
+        super().__init__(*base_arguments)
         self._change = change
 
     def instead(self, now: Micros, message: Any, outbox: Outbox) -> Outbox:
-        """Up to three forgeries of a message with a proof; of half of the others, one.
+        """Send up to three forgeries before a message with a proof, and at most one before any other.
 
-        A new proposal that shows locks is rare and has many checks to pass, so it gets more.
+        A new proposal that carries locks is rare and has many checks to pass, so it gets more.
         """
         if type(message) in self.plain and self.chance.happens(7, 8):
             return outbox
-        has_proof = any(proof for _, proof in proofs(message))
-        tries = _TRIES if has_locks(message) and self.is_news(message) else self.chance.below(4 if has_proof else 2)
-        lies = [lie for _ in range(tries) for lie in self.forged(message, [one.to for one in outbox])]
-        deceived, wait_us = {one.to for one in lies}, self.timeout_us // 20
-        true = [one._replace(after_us=wait_us) if one.to in deceived and not one.after_us else one for one in outbox]
-        return [*lies, *true] if lies else outbox
+        if has_locks(message) and self.is_news(message):
+            attempts = _ATTEMPTS_WITH_LOCKS
+        else:
+            attempts = self.chance.below(4 if _has_proof(message) else 2)
+
+        receivers = [outgoing.to for outgoing in outbox]
+        forgeries = [forgery for _ in range(attempts) for forgery in self.forged(message, receivers)]
+        if not forgeries:
+            return outbox
+
+        deceived_offices = {forgery.to for forgery in forgeries}
+        genuine_copies = []
+        for outgoing in outbox:
+            needs_delay = outgoing.to in deceived_offices and not outgoing.after_us
+            genuine_copies.append(outgoing._replace(after_us=self.timeout_us // 20) if needs_delay else outgoing)
+        return [*forgeries, *genuine_copies]
 
     def forged(self, message: Any, receivers: Sequence[OfficeId]) -> Outbox:
-        """The changed message, signed again; often with another batch too."""
-        chance, forger = self.chance, self.forger
-        lie = self._change(forger, message)
-        if lie is message:
+        """Alter the message, often with another batch too, sign it again, and address it to some of the receivers."""
+        forger = self.forger
+        forgery = self._change(forger, message)
+        if forgery is message:
             return ()
-        # A forgery with the true batch does no harm, and whoever accepts it ignores the next.
-        if batches_in(lie)[:1] == batches_in(message)[:1] and (has_locks(message) or chance.happens(3, 4)):
-            lie = forger.with_other_batch(lie)
-        for change in (forger.with_later_lock, forger.shuffled, aligned):
-            lie = change(lie) if chance.happens(1, 3) else lie
-        return self.posted(forger.signed(lie), self.some(receivers))
+
+        # A forgery with the genuine batch does no harm, and whoever accepts it ignores the next.
+        has_genuine_batch = batches_in(forgery)[:1] == batches_in(message)[:1]
+        if has_genuine_batch and (has_locks(message) or self.chance.happens(3, 4)):
+            forgery = forger.with_other_batch(forgery)
+        for extra_change in (forger.with_later_lock, forger.shuffled, aligned):
+            if self.chance.happens(1, 3):
+                forgery = extra_change(forgery)
+        return self.posted(forger.signed(forgery), self.some(receivers))
 
 
 class Varies(Forges):
-    """Also forges some of the messages that it hears, as its own or in their sender's name."""
+    """Also forges some of the messages that it receives, as its own or in their sender's name."""
 
     minds_plain = True
 
     def reply(self, sender: OfficeId, message: Any) -> Outbox:
-        """Now and then a forgery; seldom of a vote or a plain message."""
-        if not self.chance.happens(1, 3 if type(message) not in self.plain and type(message) not in self.votes else 32):
+        """Sometimes forward the message, unchanged or forged. Do so rarely for a vote or a plain message."""
+        is_frequent = type(message) in self.plain or type(message) in self.votes
+        if not self.chance.happens(1, 32 if is_frequent else 3):
             return ()
-        way = self.chance.below(4)
-        if way == 0:
+
+        variant = self.chance.below(4)
+        if variant == 0:
             return self.posted(message, self.some(self.context.others))
-        return self.forged(message if way == 1 else self.forger.adopted(message, sender), self.context.others)
+        if variant == 1:
+            return self.forged(message, self.context.others)
+        return self.forged(self.forger.adopted(message, sender), self.context.others)
 
 
 class Thins(Forges):
-    """Also shows each voter a decision that rests on the votes so far, and its own."""
+    """Drops votes from its proofs. It also sends each voter a decision that rests on the votes so far and its own."""
 
-    def __init__(self, *common: Any) -> None:
-        super().__init__(Forger.with_thin_proof, *common)
-        self._decision: Any = None
+    def __init__(self, *base_arguments: Any) -> None:
+        super().__init__(Forger.with_thin_proof, *base_arguments)
+        self._last_decision: Any = None
         self._batch: Batch | None = None
-        self._votes: dict[tuple[object, ...], dict[OfficeId, Any]] = {}
-        """Those for the latest batch, by what they claim."""
-        self._first_to_show: dict[tuple[object, ...], OfficeId] = {}
+        self._votes_by_claim: dict[tuple[object, ...], dict[OfficeId, Any]] = {}
+        """The votes received since the latest batch."""
+        self._first_sender_by_decision: dict[tuple[object, ...], OfficeId] = {}
 
     def hears(self, _context: AttackContext, sender: OfficeId, message: Message) -> Message | None:
-        """It ignores a decision that only one office has, and goes on with the others."""
-        body = self._body_of(message)
+        """Drop a decision that only one office has sent, so that this office carries on with the others."""
+        body = self._unwrap(message)
         if not _is_decision(body):
             return message
-        return None if self._first_to_show.setdefault(self.forger.gist(body), sender) == sender else message
+        first_sender = self._first_sender_by_decision.setdefault(self.forger.gist(body), sender)
+        return None if sender == first_sender else message
 
     def reply(self, sender: OfficeId, message: Any) -> Outbox:
-        """A decision in the form of the last one that it has heard."""
+        """Answer a vote with a premature decision, modelled on the last decision that was received."""
         if _is_decision(message):
-            self._decision = message
-        elif (batch := batch_of(message)) and batch != self._batch:
-            self._batch, self._votes = batch, {}
-        if self._decision is None or self._batch is None or type(message) not in self.votes:
+            self._last_decision = message
+        else:
+            batch = batch_of(message)
+            if batch and batch != self._batch:
+                self._batch = batch
+                self._votes_by_claim = {}
+        if self._last_decision is None or self._batch is None or type(message) not in self.votes:
             return ()
-        votes = self._votes.setdefault(self.forger.gist(message), {})
+
+        votes = self._votes_by_claim.setdefault(self.forger.gist(message), {})
         if sender in votes:
             return ()
-        votes |= {sender: message, self.context.me: self.forger.adopted(message, sender)}
-        return self.posted(self.forger.signed(self.forger.certifying(self._decision, self._batch, votes)), (sender,))
+        votes[sender] = message
+        votes[self.context.me] = self.forger.adopted(message, sender)
+        decision = self.forger.certifying(self._last_decision, self._batch, votes)
+        return self.posted(self.forger.signed(decision), (sender,))
 
 
 class Borrows(Forges):
-    """Shows the proofs of other messages. At every second height it is one step behind: it hides its newest lock."""
+    """Attaches the proofs of other messages. At about half of the heights, it also hides its newest lock."""
 
-    def __init__(self, *common: Any) -> None:
-        super().__init__(Forger.with_borrowed_proof, *common)
+    def __init__(self, *base_arguments: Any) -> None:
+        super().__init__(Forger.with_borrowed_proof, *base_arguments)
         self._height = -1
-        self._lags = False
-        self._own: dict[type, list[Any]] = {}
+        self._hides_newest_lock = False
+        self._sent_proofs: dict[type, list[Any]] = {}
+        """By message type, the proofs that the honest office attached at this height."""
 
     def instead(self, now: Micros, message: Any, outbox: Outbox) -> Outbox:
-        """Forgeries; or, for good, the message with the proofs that it had before."""
+        """Send forgeries first, or replace the message with one that has the previous proofs of its type."""
         self.forger.remember(message)
         if self._height != self.context.honest.height:
-            self._height, self._lags, self._own = self.context.honest.height, self.chance.happens(1, 2), {}
-        shown = tuple(proofs(message))
-        if not self._lags or batch_of(message) or not any(proof for _, proof in shown):
+            self._height = self.context.honest.height
+            self._hides_newest_lock = self.chance.happens(1, 2)
+            self._sent_proofs = {}
+        if not self._hides_newest_lock or batch_of(message) or not _has_proof(message):
             return super().instead(now, message, outbox)
-        earlier = self._own.setdefault(type(message), [])
-        if shown not in earlier:
-            earlier.append(shown)
-        lie = bare(message)
-        for path, proof in earlier[-2] if len(earlier) > 1 else [(path, ()) for path, one in proofs(lie) if one]:
-            lie = with_part(lie, path, proof)
-        return self.posted(self.forger.signed(lie), [one.to for one in outbox]) or outbox
+
+        current_proofs = tuple(proofs(message))
+        history = self._sent_proofs.setdefault(type(message), [])
+        if current_proofs not in history:
+            history.append(current_proofs)
+
+        forgery = bare(message)
+        empty_proofs = [(path, ()) for path, proof in proofs(forgery) if proof]
+        older_proofs = history[-2] if len(history) > 1 else empty_proofs
+        for path, proof in older_proofs:
+            forgery = with_part(forgery, path, proof)
+        return self.posted(self.forger.signed(forgery), [outgoing.to for outgoing in outbox]) or outbox
 
     def reply(self, sender: OfficeId, message: Any) -> Outbox:
-        """Remember its proofs."""
+        """Remember the message's proofs, and send nothing."""
         self.forger.remember(message)
         return ()
 
 
 class Repeats(Liar):
-    """Sends old messages again, its own and others': as they were, with another batch, or for the current height."""
+    """Replays old messages, its own and others': unchanged, with another batch, or for the current height."""
 
-    def __init__(self, *common: Any) -> None:
-        super().__init__(*common)
-        self._old: dict[type, deque[tuple[Height, Any]]] = {}
+    def __init__(self, *base_arguments: Any) -> None:
+        super().__init__(*base_arguments)
+        self._history_by_type: dict[type, deque[tuple[Height, Any]]] = {}
 
     def instead(self, now: Micros, message: Any, outbox: Outbox) -> Outbox:
-        """Old messages go along with it."""
-        lies = self.reply(self.context.me, message)
-        return [*lies, *outbox] if lies else outbox
+        """Send old messages along with the new one."""
+        replays = self.reply(self.context.me, message)
+        return [*replays, *outbox] if replays else outbox
 
     def reply(self, sender: OfficeId, message: Any) -> Outbox:
-        """One old message of each kind when a round ends; else seldom."""
-        same = self._old.setdefault(type(message), deque(maxlen=20))
-        if is_new := all(message != one for _, one in same):
-            same.append((self.context.honest.height, message))
-        is_due = _is_call(message) and (is_new or self.chance.happens(1, 4))
-        return [lie for kept in self._old.values() if is_due or self.chance.happens(1, 32) for lie in self._again(kept)]
+        """Replay one old message of each type at a round change, and rarely at other times."""
+        same_type = self._history_by_type.setdefault(type(message), deque(maxlen=20))
+        is_new = all(message != old_message for _, old_message in same_type)
+        if is_new:
+            same_type.append((self.context.honest.height, message))
+        replays_every_type = _is_round_change(message) and (is_new or self.chance.happens(1, 4))
 
-    def _again(self, kept: Sequence[tuple[Height, Any]]) -> Outbox:
-        chance = self.chance
-        height, old = kept[-1 - chance.below(chance.choose((1, min(3, len(kept)), len(kept))))]
-        lie = _moved(old, height + 1, self.context.honest.height + 1) if chance.happens(1, 2) else old
-        lie = aligned(lie) if lie is not old and chance.happens(1, 2) else lie
-        lie = self.forger.with_other_batch(lie) if chance.happens(3, 4) else lie
-        return self.posted(old if lie is old else self.forger.signed(lie), self.some(self.context.others))
+        replays: list[OutgoingMessage] = []
+        for history in self._history_by_type.values():
+            if replays_every_type or self.chance.happens(1, 32):
+                replays += self._replay_one(history)
+        return replays
+
+    def _replay_one(self, history: Sequence[tuple[Height, Any]]) -> Outbox:
+        """Replay one of these messages, preferring recent ones."""
+        rng = self.chance
+        window = rng.choose((1, min(3, len(history)), len(history)))
+        old_height, original = history[-1 - rng.below(window)]
+
+        message = original
+        if rng.happens(1, 2):
+            message = _move_to_height(original, old_height + 1, self.context.honest.height + 1)
+        if message is not original and rng.happens(1, 2):
+            message = aligned(message)
+        if rng.happens(3, 4):
+            message = self.forger.with_other_batch(message)
+        if message is not original:
+            message = self.forger.signed(message)
+        return self.posted(message, self.some(self.context.others))
 
 
-def _is_call(message: Any) -> bool:
-    """True for a message that has room for a proof and proposes no batch, such as the call for a new round."""
+def _has_proof(message: Any) -> bool:
+    return any(proof for _, proof in proofs(message))
+
+
+def _is_round_change(message: Any) -> bool:
+    """Return whether the message has a field for a proof and proposes no batch, as a call for a new round does."""
     return any(proofs(message)) and not batch_of(message)
 
 
 def _is_decision(message: Any) -> bool:
-    """True for a message with a batch and a proof of plain votes."""
-    items = [item for _, proof in proofs(message) for item in parts(proof)]
-    return bool(items and batch_of(message)) and not any(any(proofs(item)) for item in items)
+    """Return whether the message has a batch, and a proof whose items have no proofs of their own."""
+    proof_items = [item for _, proof in proofs(message) for item in parts(proof)]
+    if not proof_items or not batch_of(message):
+        return False
+    return not any(any(proofs(item)) for item in proof_items)
 
 
-def _place_of(message: Any, height: Height) -> Path | None:
-    """Where a message names this height: the first such number of its claim."""
+def _find_height_field(message: Any, height: Height) -> Path | None:
+    """Find the first number in the message's claim that equals this height."""
     return next((path for path, value in claims(message) if type(value) is int and value == height), None)
 
 
-def _moved(message: Any, old: Height, new: Height) -> Any:
-    path = _place_of(message, old)
-    return message if path is None or old == new else with_part(message, path, new)
+def _move_to_height(message: Any, old_height: Height, new_height: Height) -> Any:
+    path = _find_height_field(message, old_height)
+    if path is None or old_height == new_height:
+        return message
+    return with_part(message, path, new_height)
+
+
+class _Template(NamedTuple):
+    """A received proposal, rewritten as this office's own. `size` is its number of parts."""
+
+    size: int
+    height: Height
+    proposal: Any
 
 
 class Usurps(Liar):
-    """Proposes in the words of others: an empty batch before the leader does, and another batch for later rounds."""
+    """Proposes out of turn by copying others: an empty batch before the leader, and another batch for later rounds."""
 
     minds_plain = True
 
-    def __init__(self, *common: Any) -> None:
-        super().__init__(*common)
+    def __init__(self, *base_arguments: Any) -> None:
+        super().__init__(*base_arguments)
         self._height: Height = 0
-        self._samples: dict[tuple[object, ...], tuple[int, Height, Any]] = {}
-        """For each kind and round, the smallest message that has a batch, with its size and height."""
+        self._templates: dict[tuple[object, ...], _Template] = {}
+        """For each message type and round, the smallest message that has a batch."""
 
     def reply(self, sender: OfficeId, message: Any) -> Outbox:
-        """Lies for the later rounds of a new proposal, and for a new height."""
-        height, lies = self.context.honest.height + 1, list[OutgoingMessage]()
+        """Propose for the later rounds when a new proposal arrives, and for the next heights when one begins."""
+        height = self.context.honest.height + 1
+        forgeries: list[OutgoingMessage] = []
+
         is_proposal = type(message) not in self.plain and batch_of(message)
-        if is_proposal and (place := _place_of(message, height)) and self.is_news(message):
-            own, size = self.forger.adopted(message, sender), sum(1 for _ in walk(message))
-            rounds = {path: one for path, one in claims(message) if type(one) is int and path != place}
+        height_path = _find_height_field(message, height) if is_proposal else None
+        if height_path and self.is_news(message):
+            own_proposal = self.forger.adopted(message, sender)
+            # Any other number in the claim may be the round.
+            rounds = {path: value for path, value in claims(message) if type(value) is int and path != height_path}
             if self.chance.happens(1, 2):
-                lies += self._for_later_rounds(own, rounds, height)
-            key = (type(message), *rounds.values())
-            if size <= self._samples.get(key, (size,))[0] and (key in self._samples or len(self._samples) < _SAMPLES):
-                self._samples[key] = (size, height, own)
+                forgeries += self._propose_for_later_rounds(own_proposal, rounds, height)
+            size = sum(1 for _ in walk(message))
+            self._keep_template((type(message), *rounds.values()), _Template(size, height, own_proposal))
+
         if height != self._height:
             self._height = height
-            lies += self._for_next_heights()
-        return lies
+            forgeries += self._propose_for_next_heights()
+        return forgeries
 
-    def _for_later_rounds(self, proposal: Any, rounds: Mapping[Path, int], height: Height) -> Iterator[OutgoingMessage]:
-        """It does not know which round is its own, so it tries each; once the current one has had time to decide."""
-        steps = range(1, len(self.context.others) + 1)
-        later = [with_part(proposal, path, number + step) for path, number in rounds.items() for step in steps]
-        older = [_moved(one, old, height) for _, old, one in self._samples.values() if type(one) is type(proposal)]
-        for one in (*later, *older):
-            lie = self.forger.signed(self.forger.with_other_batch(one))
-            yield from self.posted(lie, self.context.others, self.timeout_us // 8)
+    def _keep_template(self, key: tuple[object, ...], template: _Template) -> None:
+        if key in self._templates:
+            if template.size <= self._templates[key].size:
+                self._templates[key] = template
+        elif len(self._templates) < _MAX_TEMPLATES:
+            self._templates[key] = template
 
-    def _for_next_heights(self) -> Iterator[OutgoingMessage]:
-        wait_us = self.context.settings.block_interval_us // 2
-        largest_first = sorted(self._samples.values(), key=lambda sample: -sample[0])
-        for old, sample in {type(sample): (old, sample) for _, old, sample in largest_first}.values():
-            empty = self.forger.with_batch(sample, lambda batch: Batch(self.context.me, batch.proposed_at, ()))
-            for new in (self._height, self._height + 1):
-                yield from self.posted(self.forger.signed(_moved(empty, old, new)), self.context.others, wait_us)
+    def _propose_for_later_rounds(
+        self, proposal: Any, rounds: Mapping[Path, int], height: Height
+    ) -> Iterator[OutgoingMessage]:
+        """Try every round, as the office cannot know which it leads. Leave the current round time to decide first."""
+        offsets = range(1, len(self.context.others) + 1)
+        renumbered = [
+            with_part(proposal, path, number + offset) for path, number in rounds.items() for offset in offsets
+        ]
+        reused = [
+            _move_to_height(template.proposal, template.height, height)
+            for template in self._templates.values()
+            if type(template.proposal) is type(proposal)
+        ]
+        for candidate in (*renumbered, *reused):
+            forgery = self.forger.signed(self.forger.with_other_batch(candidate))
+            yield from self.posted(forgery, self.context.others, self.timeout_us // 8)
+
+    def _propose_for_next_heights(self) -> Iterator[OutgoingMessage]:
+        """Propose an empty batch for this height and the next, after half of the block interval."""
+        delay_us = self.context.settings.block_interval_us // 2
+        largest_first = sorted(self._templates.values(), key=lambda template: -template.size)
+        smallest_by_type = {type(template.proposal): template for template in largest_first}
+
+        for _, old_height, proposal in smallest_by_type.values():
+            empty_proposal = self.forger.with_batch(
+                proposal, lambda batch: Batch(self.context.me, batch.proposed_at, ())
+            )
+            for new_height in (self._height, self._height + 1):
+                forgery = self.forger.signed(_move_to_height(empty_proposal, old_height, new_height))
+                yield from self.posted(forgery, self.context.others, delay_us)
 
 
 class Agrees(Liar):
-    """Joins in every vote, and in every call for a new round."""
+    """Joins every vote and every round change."""
 
     def reply(self, sender: OfficeId, message: Any) -> Outbox:
-        """The message as its own."""
-        return self.joined(sender, message) if type(message) in self.votes or _is_call(message) else ()
+        """Broadcast a received vote or round change as this office's own."""
+        if type(message) in self.votes or _is_round_change(message):
+            return self.joined(sender, message)
+        return ()
 
 
 class Impersonates(Liar):
-    """At each height, it shows one office a quorum that does not exist."""
+    """At each height, shows one office a quorum that does not exist."""
 
-    def __init__(self, *common: Any) -> None:
-        super().__init__(*common)
-        self._height, self._victim = -1, self.context.me
+    def __init__(self, *base_arguments: Any) -> None:
+        super().__init__(*base_arguments)
+        self._height = -1
+        self._victim = self.context.me
 
     def reply(self, sender: OfficeId, message: Any) -> Outbox:
-        """Every vote as one of another kind, with the same signature; and its own vote in many names."""
+        """Send the victim each vote as another type with the same signature, and echo its own vote in many names."""
         if type(message) not in self.votes:
             return ()
         if self._height != self.context.honest.height:
-            self._height, self._victim = self.context.honest.height, self.chance.choose(self.context.others)
-        alike = [kind for kind in self._wire if getattr(kind, "__struct_fields__", ()) == message.__struct_fields__]
-        lies = [kind(*parts(message)) for kind in alike if kind is not type(message)]
+            self._height = self.context.honest.height
+            self._victim = self.chance.choose(self.context.others)
+
+        forgeries = [
+            other_type(*parts(message))
+            for other_type in self._wire_types
+            if other_type is not type(message)
+            and getattr(other_type, "__struct_fields__", ()) == message.__struct_fields__
+        ]
         if sender == self._victim and self.is_news(message):
-            lies += map(self.forger.signed, self.forger.multiplied(self.forger.adopted(message, sender)))
-        return [one for lie in lies for one in self.posted(lie, (self._victim,))]
+            own_vote = self.forger.adopted(message, sender)
+            forgeries += map(self.forger.signed, self.forger.multiplied(own_vote))
+        return [outgoing for forgery in forgeries for outgoing in self.posted(forgery, (self._victim,))]
 
 
 class Campaigns(Liar):
-    """Answers every proposal, and every call for a new round, with a call for the round after it."""
+    """Answers every proposal and every round change with a call for the round after it."""
 
-    def __init__(self, *common: Any) -> None:
-        super().__init__(*common)
-        self._call: Any = None
+    def __init__(self, *base_arguments: Any) -> None:
+        super().__init__(*base_arguments)
+        self._last_round_change: Any = None
 
     def instead(self, now: Micros, message: Any, outbox: Outbox) -> Outbox:
-        """Its own proposals too."""
-        lies = self.reply(self.context.me, message)
-        return [*outbox, *lies] if lies else outbox
+        """Treat the office's own messages like received ones."""
+        round_changes = self.reply(self.context.me, message)
+        return [*outbox, *round_changes] if round_changes else outbox
 
     def reply(self, sender: OfficeId, message: Any) -> Outbox:
-        """The last call that it has seen, with this message's height and its other numbers raised."""
-        if _is_call(message):
-            self._call = bare(self.forger.adopted(message, sender))
-        height = _place_of(message, self.context.honest.height + 1)
-        is_due = height is not None and (batch_of(message) or _is_call(message))
-        if self._call is None or not is_due or not self.is_news(message):
+        """Broadcast the last round change that was seen, with this message's height and its other numbers plus one."""
+        if _is_round_change(message):
+            self._last_round_change = bare(self.forger.adopted(message, sender))
+        height_path = _find_height_field(message, self.context.honest.height + 1)
+        is_trigger = height_path is not None and (batch_of(message) or _is_round_change(message))
+        if self._last_round_change is None or not is_trigger or not self.is_news(message):
             return ()
-        for path, number in tuple(claims(message)):
-            message = with_part(message, path, number + 1) if type(number) is int and path != height else message
-        return self.posted(self.forger.signed(numbered_like(self._call, message)), self.context.others)
+
+        next_round_message = message
+        for path, value in claims(message):
+            if type(value) is int and path != height_path:
+                next_round_message = with_part(next_round_message, path, value + 1)
+        round_change = numbered_like(self._last_round_change, next_round_message)
+        return self.posted(self.forger.signed(round_change), self.context.others)
 
 
 class Hoards(Liar):
-    """Helps nobody to catch up."""
+    """Helps no other office to catch up."""
 
     def instead(self, now: Micros, message: Any, outbox: Outbox) -> Outbox:
-        """Nothing, if the message has a batch of its ledger and that batch's height."""
-        batch, ledger = batch_of(message), self.context.honest.decisions
-        heights = (one for _, one in claims(message) if type(one) is int and 1 <= one <= ledger.height)
-        return () if batch and any(ledger.decision(one)[0] == batch for one in heights) else outbox
+        """Drop a message that carries an already decided batch together with its height."""
+        batch = batch_of(message)
+        if not batch:
+            return outbox
+        ledger = self.context.honest.decisions
+        for _, value in claims(message):
+            if type(value) is int and 1 <= value <= ledger.height and ledger.decision(value)[0] == batch:
+                return ()
+        return outbox
 
 
 class Stalls(Liar):
-    """In the first rounds of a height it keeps its votes back from one phase on, and does not decide itself.
+    """In the first rounds of a height, withholds its votes from some phase on, and does not decide itself.
 
     Offices that need its vote then change the round, while others may have locked or decided.
     """
 
-    def __init__(self, *common: Any) -> None:
-        super().__init__(*common)
-        self._phases = len(self.votes)
-        self._round = (-1, 0)
-        self._until: Micros = 0
-        self._cast: list[Any] = []
-        self._plan: list[int] = []
-        """For this round and the next ones, the number of votes that it lets out."""
-        self._denied: Sequence[OfficeId] = ()
+    def __init__(self, *base_arguments: Any) -> None:
+        super().__init__(*base_arguments)
+        self._phase_count = len(self.votes)
+        self._height_and_round = (-1, 0)
+        self._give_up_at_us: Micros = 0
+        self._votes_in_round: list[Any] = []
+        self._vote_allowances: list[int] = []
+        """How many votes it lets through in this round and in each following one. Empty means all."""
+        self._denied_offices: Sequence[OfficeId] = ()
 
     def instead(self, now: Micros, message: Any, outbox: Outbox) -> Outbox:
-        """The copies that it does not keep back."""
-        if type(message) in self.votes and self._round != self._current_round():
-            is_same_height = self._round[0] == self.context.honest.height
-            self._plan = self._plan[1:] if is_same_height else self._drawn_plan()
-            self._round, self._until, self._cast = self._current_round(), now + 2 * self.timeout_us, []
-            self._denied = self.context.others if self.chance.happens(2, 3) else self.some(self.context.others)
-        if self._plan and now > self._until and self._round == self._current_round():
-            self._plan = []
-        if type(message) not in self.votes:
+        """Withhold a vote from some or all offices once this round's allowance is used up."""
+        is_vote = type(message) in self.votes
+        if is_vote and not self._is_same_round():
+            self._begin_round(now)
+        if self._vote_allowances and now > self._give_up_at_us and self._is_same_round():
+            self._vote_allowances = []
+        if not is_vote:
             return outbox
-        if message not in self._cast:
-            self._cast.append(message)
-            self._phases = max(self._phases, min(len(self._cast), _MOST_PHASES))
-        if not self._plan or self._cast.index(message) < self._plan[0]:
-            return outbox
-        return [one for one in outbox if one.to not in self._denied]
 
-    def _drawn_plan(self) -> list[int]:
-        """Each round gets one phase further; or some stop before the last vote; or anywhere."""
-        phases, rounds = max(1, self._phases), self.chance.between(0, 3)
-        anywhere = [self.chance.below(phases) for _ in range(rounds)]
-        return self.chance.choose((list(range(phases)), [phases - 1] * max(1, rounds - 1), anywhere))
+        if message not in self._votes_in_round:
+            self._votes_in_round.append(message)
+            self._phase_count = max(self._phase_count, min(len(self._votes_in_round), _MAX_PHASES))
+        if not self._vote_allowances or self._votes_in_round.index(message) < self._vote_allowances[0]:
+            return outbox
+        return [outgoing for outgoing in outbox if outgoing.to not in self._denied_offices]
+
+    def _begin_round(self, now: Micros) -> None:
+        honest = self.context.honest
+        is_same_height = self._height_and_round[0] == honest.height
+        self._vote_allowances = self._vote_allowances[1:] if is_same_height else self._draw_allowances()
+        self._height_and_round = (honest.height, honest.status.round)
+        self._give_up_at_us = now + 2 * self.timeout_us
+        self._votes_in_round = []
+        self._denied_offices = self.context.others if self.chance.happens(2, 3) else self.some(self.context.others)
+
+    def _draw_allowances(self) -> list[int]:
+        phase_count = max(1, self._phase_count)
+        round_count = self.chance.between(0, 3)
+        one_phase_further_each_round = list(range(phase_count))
+        all_but_last_vote = [phase_count - 1] * max(1, round_count - 1)
+        random_phases = [self.chance.below(phase_count) for _ in range(round_count)]
+        return self.chance.choose((one_phase_further_each_round, all_but_last_vote, random_phases))
 
     def is_deaf_to_votes(self) -> bool:
-        """True after its last vote in a round that it stalls."""
-        return bool(self._plan) and len(self._cast) >= self._phases and self._round == self._current_round()
+        """Return whether the office has cast its last vote in a round that it stalls."""
+        return bool(self._vote_allowances) and len(self._votes_in_round) >= self._phase_count and self._is_same_round()
 
-    def _current_round(self) -> tuple[Height, int]:
-        return self.context.honest.height, self.context.honest.status.round
+    def _is_same_round(self) -> bool:
+        honest = self.context.honest
+        return self._height_and_round == (honest.height, honest.status.round)
 
 
 BY_TYPE: Final[Mapping[str, Callable[[AttackContext, BlankSignatures, RandomStream], Liar]]] = {
@@ -465,4 +606,4 @@ BY_TYPE: Final[Mapping[str, Callable[[AttackContext, BlankSignatures, RandomStre
     "out-of-turn": Usurps,
     "withhold-certificates": Hoards,
 }
-"""By their names in a scenario, in the order in which a drawn liar applies them."""
+"""The behaviours by their names in a scenario, in the order in which a randomly drawn attacker applies them."""

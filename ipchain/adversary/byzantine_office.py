@@ -54,7 +54,7 @@ OpenDouble = Callable[[Callable[[Record], bool]], Office]
 
 
 class Aside(Struct, frozen=True, array_like=True, gc=False, tag=265):
-    """A message between the doubles of two Byzantine offices, which keep their history apart from the originals'."""
+    """Wraps a message between the doubles of two Byzantine offices, whose history is separate from the originals'."""
 
     said: Struct
 
@@ -69,30 +69,34 @@ class ByzantineOffice:
         self._context = context
         self._honest = context.honest
         self._open_double = open_double
-        self._names: tuple[str, ...] = ()
+        self._active_behaviours: tuple[str, ...] = ()
         self._double: Office | None = None
-        self._kind: Double = ""
-        self._doubles = 0
+        self._double_kind: Double = ""
+        self._double_count = 0
         """The number of doubles so far; timers of earlier ones are ignored."""
         self._ticks = 0
-        self._later: dict[str, OutgoingMessage] = {}
-        self._sequence = 0
+        self._delayed_messages: dict[str, OutgoingMessage] = {}
+        self._delayed_count = 0
 
     @property
     def twin(self) -> Office | None:
         """The second copy, while two run side by side."""
-        return self._double if self._kind == "twins" else None
+        return self._double if self._double_kind == "twins" else None
 
     def behave(self, now: Micros, behaviours: tuple[str, ...]) -> Sequence[Effect]:
         """Apply these behaviours in their order from now on. With none, the office is honest again."""
-        was_lying, self._names = bool(self._names), behaviours
-        kind: Double = next((self._behaviours[name].double for name in behaviours if self._behaviours[name].double), "")
+        was_byzantine = bool(self._active_behaviours)
+        self._active_behaviours = behaviours
+        double_kinds = (self._behaviours[name].double for name in behaviours)
+        double_kind: Double = next((kind for kind in double_kinds if kind), "")
+
         effects: list[Effect] = []
-        if kind != self._kind:
-            self._kind, self._double = kind, None
-            if kind:
+        if double_kind != self._double_kind:
+            self._double_kind = double_kind
+            self._double = None
+            if double_kind:
                 effects += self._begin_double(now)
-        if behaviours and not was_lying:
+        if behaviours and not was_byzantine:
             effects.append(SetTimer(TICK, TICK_US))
         return effects
 
@@ -100,7 +104,7 @@ class ByzantineOffice:
 
     def start(self, now: Micros) -> Sequence[Effect]:
         """Start or restart the office."""
-        return self._attacked(now, self._honest.start(now))
+        return self._apply_attacks(now, self._honest.start(now))
 
     def receive(self, now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
         """Pass a message through the attacks to the office. Notes and proofs of equivocation are dropped."""
@@ -109,31 +113,34 @@ class ByzantineOffice:
         if type(message) is Aside:
             if self._double is None:
                 return NOTHING
-            return self._from_double(now, self._double.receive(now, sender, message.said))
+            return self._filter_effects_of_double(now, self._double.receive(now, sender, message.said))
+
         context = self._context
         context.now = now
-        added: list[Effect] = []
-        heard: Message | None = message
-        for name in self._names:
+        attack_effects: list[Effect] = []
+        delivered: Message | None = message
+        for name in self._active_behaviours:
             attack = self._behaviours[name]
-            if attack.hears is not None and heard is not None:
-                before, heard = heard, attack.hears(context, sender, heard)
-                if heard is not before:
-                    added.append(Observe(Lied(context.me, name, type(message).__name__, ())))
+            if attack.hears is not None and delivered is not None:
+                before_attack = delivered
+                delivered = attack.hears(context, sender, delivered)
+                if delivered is not before_attack:
+                    attack_effects.append(Observe(Lied(context.me, name, type(message).__name__, ())))
             if attack.answers is not None:
-                added += self._additional(now, name, attack.answers(context, sender, message))
-        if heard is None:
-            return added
+                attack_effects += self._send_additional(now, name, attack.answers(context, sender, message))
+        if delivered is None:
+            return attack_effects
+
         effects: list[Effect] = []
-        if self._double is None or self._is_for_first(sender, heard):
-            effects += self._attacked(now, self._honest.receive(now, sender, heard))
-        if self._double is not None and self._is_for_double(sender, heard):
-            effects += self._from_double(now, self._double.receive(now, sender, heard))
-        return [*effects, *added] if added or effects else NOTHING
+        if self._double is None or self._is_for_original(sender, delivered):
+            effects += self._apply_attacks(now, self._honest.receive(now, sender, delivered))
+        if self._double is not None and self._is_for_double(sender, delivered):
+            effects += self._filter_effects_of_double(now, self._double.receive(now, sender, delivered))
+        return [*effects, *attack_effects] if attack_effects or effects else NOTHING
 
     def submit(self, now: Micros, legal_date: date, reference: str, request: Request) -> Sequence[Effect]:
         """Submit a client's request."""
-        return self._attacked(now, self._honest.submit(now, legal_date, reference, request))
+        return self._apply_attacks(now, self._honest.submit(now, legal_date, reference, request))
 
     def timeout(self, now: Micros, timer: str) -> Sequence[Effect]:
         """Handle a timer of the honest office, of its double, or of an attack."""
@@ -142,173 +149,195 @@ class ByzantineOffice:
         if timer == COMPARE:
             return NOTHING
         if timer.startswith(LATER):
-            outgoing = self._later.pop(timer)
+            outgoing = self._delayed_messages.pop(timer)
             return (Send(outgoing.to, outgoing.message),)
         if timer.startswith(TWIN):
-            mine = self._timer_of_double("")
-            if self._double is None or not timer.startswith(mine):
+            current_prefix = self._name_timer_of_double("")
+            if self._double is None or not timer.startswith(current_prefix):
                 return NOTHING
-            return self._from_double(now, self._double.timeout(now, timer.removeprefix(mine)))
-        return self._attacked(now, self._honest.timeout(now, timer))
+            return self._filter_effects_of_double(now, self._double.timeout(now, timer.removeprefix(current_prefix)))
+        return self._apply_attacks(now, self._honest.timeout(now, timer))
 
-    # ---- what leaves -----------------------------------------------------------------------------
+    # ---- outgoing messages -----------------------------------------------------------------------
 
-    def _attacked(self, now: Micros, effects: Sequence[Effect]) -> Sequence[Effect]:
-        """The effects of the honest office, with its messages changed by the attacks."""
+    def _apply_attacks(self, now: Micros, effects: Sequence[Effect]) -> Sequence[Effect]:
+        """Pass the messages among the honest office's effects through the attacks."""
         if not effects:
             return effects
-        if not self._names:
+        if not self._active_behaviours:
             return [effect for effect in effects if not (type(effect) is Send and effect.to == self._context.me)]
-        told: list[Effect] = []
+
+        new_effects: list[Effect] = []
         for effect in effects:
             if isinstance(effect, Broadcast | Send):
-                outbox = [outgoing for outgoing in self._outbox_of(effect) if self._first_speaks_to(outgoing.to)]
-                told += self._changed(now, effect, outbox)
+                outbox = [
+                    outgoing for outgoing in self._split_by_receiver(effect) if self._original_speaks_to(outgoing.to)
+                ]
+                new_effects += self._attack_message(now, effect, outbox)
             else:
-                told.append(effect)
-        return told
+                new_effects.append(effect)
+        return new_effects
 
-    def _outbox_of(self, effect: Broadcast | Send) -> list[OutgoingMessage]:
+    def _split_by_receiver(self, effect: Broadcast | Send) -> list[OutgoingMessage]:
         if isinstance(effect, Send):
             # A twin may reply to a forwarded message of the other twin. An office never sends to itself.
             return [] if effect.to == self._context.me else [OutgoingMessage(effect.to, effect.message)]
-        return [OutgoingMessage(other, effect.message) for other in self._context.others]
+        return [OutgoingMessage(receiver, effect.message) for receiver in self._context.others]
 
-    def _changed(self, now: Micros, effect: Broadcast | Send, outbox: Sequence[OutgoingMessage]) -> list[Effect]:
-        """The messages after all attacks, and the events that report the changes."""
-        told: list[Effect] = []
-        kind = type(effect.message).__name__
-        first = outbox
-        for name in self._names:
-            says = self._behaviours[name].says
-            if says is None or not outbox:
+    def _attack_message(self, now: Micros, effect: Broadcast | Send, outbox: Sequence[OutgoingMessage]) -> list[Effect]:
+        """Apply every attack to one message. Return the events that report the changes, and the resulting sends."""
+        reports: list[Effect] = []
+        message_type = type(effect.message).__name__
+        original_outbox = outbox
+        for name in self._active_behaviours:
+            on_send = self._behaviours[name].says
+            if on_send is None or not outbox:
                 continue
-            before, outbox = outbox, says(self._context, now, outbox)
-            to = _touched(before, outbox)
-            if to:
-                self._record(now, name, before, outbox, effect.message)
-                told.append(Observe(Lied(self._context.me, name, kind, to)))
-        if outbox is first and len(first) == (1 if isinstance(effect, Send) else len(self._context.others)):
-            return [effect]
-        return told + self._send_effects(outbox)
+            before_attack = outbox
+            outbox = on_send(self._context, now, outbox)
+            if receivers := _find_affected_receivers(before_attack, outbox):
+                self._record_lies(now, name, before_attack, outbox, effect.message)
+                reports.append(Observe(Lied(self._context.me, name, message_type, receivers)))
 
-    def _send_effects(self, outbox: Sequence[OutgoingMessage]) -> list[Effect]:
-        posted: list[Effect] = []
+        intended_count = 1 if isinstance(effect, Send) else len(self._context.others)
+        if outbox is original_outbox and len(outbox) == intended_count:
+            return [effect]
+        return reports + self._send_or_delay(outbox)
+
+    def _send_or_delay(self, outbox: Sequence[OutgoingMessage]) -> list[Effect]:
+        effects: list[Effect] = []
         for outgoing in outbox:
             if outgoing.after_us:
-                self._sequence += 1
-                timer = f"{LATER}{self._sequence}"
-                self._later[timer] = outgoing
-                posted.append(SetTimer(timer, outgoing.after_us))
+                self._delayed_count += 1
+                timer = f"{LATER}{self._delayed_count}"
+                self._delayed_messages[timer] = outgoing
+                effects.append(SetTimer(timer, outgoing.after_us))
             else:
-                posted.append(Send(outgoing.to, outgoing.message))
-        return posted
+                effects.append(Send(outgoing.to, outgoing.message))
+        return effects
 
-    def _additional(self, now: Micros, name: str, outbox: Sequence[OutgoingMessage]) -> list[Effect]:
-        """The effects that send an attack's additional messages."""
+    def _send_additional(self, now: Micros, name: str, outbox: Sequence[OutgoingMessage]) -> list[Effect]:
+        """Trace and send the messages that an attack adds of its own accord."""
         if not outbox:
             return []
-        self._record(now, name, (), outbox, None)
-        to = tuple(outgoing.to for outgoing in outbox)
+        self._record_lies(now, name, (), outbox, None)
+        receivers = tuple(outgoing.to for outgoing in outbox)
         return [
-            Observe(Lied(self._context.me, name, type(outbox[0].message).__name__, to)),
-            *self._send_effects(outbox),
+            Observe(Lied(self._context.me, name, type(outbox[0].message).__name__, receivers)),
+            *self._send_or_delay(outbox),
         ]
 
-    def _record(
+    def _record_lies(
         self,
         now: Micros,
-        how: str,
+        behaviour: str,
         before: Sequence[OutgoingMessage],
         after: Sequence[OutgoingMessage],
-        truth: Message | None,
+        honest_message: Message | None,
     ) -> None:
-        """Note the messages that a behaviour has added, changed or dropped, if somebody asks for that."""
-        if (lies := RECORDED.get()) is None:
+        """Record the messages that a behaviour added, changed or dropped, if a caller is collecting them."""
+        lies = RECORDED.get()
+        if lies is None:
             return
-        me, known = self._context.me, {id(one.message) for one in before}
-        told = [one for one in after if id(one.message) not in known]
-        served = {one.to for one in (*told, *(one for one in after if one.message is truth))}
-        lies += (Lie(now, me, how, one.to, one.message, truth) for one in told)
-        denied = (one.to for one in before if one.message is truth and one.to not in served)
-        lies += (Lie(now, me, how, to, None, truth) for to in denied)
+
+        office = self._context.me
+        earlier_ids = {id(outgoing.message) for outgoing in before}
+        served_offices = set()
+        for outgoing in after:
+            is_new = id(outgoing.message) not in earlier_ids
+            if is_new:
+                lies.append(Lie(now, office, behaviour, outgoing.to, outgoing.message, honest_message))
+            if is_new or outgoing.message is honest_message:
+                served_offices.add(outgoing.to)
+
+        for outgoing in before:
+            if outgoing.message is honest_message and outgoing.to not in served_offices:
+                lies.append(Lie(now, office, behaviour, outgoing.to, None, honest_message))
 
     def _tick(self, now: Micros) -> Sequence[Effect]:
-        if not self._names:
+        if not self._active_behaviours:
             return NOTHING
         effects: list[Effect] = [SetTimer(TICK, TICK_US)]
         self._ticks += 1
-        if self._kind == "amnesia" and self._ticks % AMNESIA_TICKS == 0:
+        if self._double_kind == "amnesia" and self._ticks % AMNESIA_TICKS == 0:
             effects += self._begin_double(now)
-        for name in self._names:
-            adds = self._behaviours[name].adds
-            if adds is not None:
-                effects += self._additional(now, name, adds(self._context, now))
+        for name in self._active_behaviours:
+            on_tick = self._behaviours[name].adds
+            if on_tick is not None:
+                effects += self._send_additional(now, name, on_tick(self._context, now))
         return effects
 
     # ---- the double ------------------------------------------------------------------------------
 
     def _begin_double(self, now: Micros) -> list[Effect]:
-        forgotten = model_of(self._context.settings).safety_records if self._kind == "amnesia" else ()
-        self._double = self._open_double(lambda record: not isinstance(record, forgotten))
-        self._doubles += 1
-        lied = Observe(Lied(self._context.me, self._kind, "", ()))
-        return [lied, *self._from_double(now, self._double.start(now))]
+        forgotten_types = model_of(self._context.settings).safety_records if self._double_kind == "amnesia" else ()
+        self._double = self._open_double(lambda record: not isinstance(record, forgotten_types))
+        self._double_count += 1
+        report = Observe(Lied(self._context.me, self._double_kind, "", ()))
+        return [report, *self._filter_effects_of_double(now, self._double.start(now))]
 
-    def _timer_of_double(self, timer: str) -> str:
-        return f"{TWIN}{self._doubles}:{timer}"
+    def _name_timer_of_double(self, timer: str) -> str:
+        return f"{TWIN}{self._double_count}:{timer}"
 
-    def _first_speaks_to(self, other: OfficeId) -> bool:
-        if self._kind == "amnesia":
+    def _original_speaks_to(self, office: OfficeId) -> bool:
+        if self._double_kind == "amnesia":
             return False
-        return self._kind != "twins" or other in self._context.liars or not self._context.gets_conflicting(other)
+        if self._double_kind != "twins":
+            return True
+        return office in self._context.liars or not self._context.gets_conflicting(office)
 
-    def _double_speaks_to(self, other: OfficeId) -> bool:
-        return self._kind != "twins" or other in self._context.liars or self._context.gets_conflicting(other)
+    def _double_speaks_to(self, office: OfficeId) -> bool:
+        return self._double_kind != "twins" or office in self._context.liars or self._context.gets_conflicting(office)
 
-    def _is_for_first(self, sender: OfficeId, message: Message) -> bool:
-        return type(message) is not Relay or self._first_speaks_to(sender) or self._kind == "amnesia"
+    def _is_for_original(self, sender: OfficeId, message: Message) -> bool:
+        return type(message) is not Relay or self._original_speaks_to(sender) or self._double_kind == "amnesia"
 
     def _is_for_double(self, sender: OfficeId, message: Message) -> bool:
-        if self._kind == "twins" and sender in self._context.liars:
+        if self._double_kind == "twins" and sender in self._context.liars:
             return False
         return type(message) is not Relay or self._double_speaks_to(sender)
 
-    def _aside(self, outgoing: OutgoingMessage) -> OutgoingMessage:
-        is_ours = self._kind == "twins" and outgoing.to in self._context.liars
-        return outgoing._replace(message=Aside(outgoing.message)) if is_ours else outgoing
+    def _wrap_for_other_double(self, outgoing: OutgoingMessage) -> OutgoingMessage:
+        is_between_twins = self._double_kind == "twins" and outgoing.to in self._context.liars
+        return outgoing._replace(message=Aside(outgoing.message)) if is_between_twins else outgoing
 
-    def _from_double(self, now: Micros, effects: Sequence[Effect]) -> Sequence[Effect]:
-        """The messages of the double; its records and events are dropped.
+    def _filter_effects_of_double(self, now: Micros, effects: Sequence[Effect]) -> Sequence[Effect]:
+        """Keep the double's messages and timers, and drop its records and events.
 
         A quorum that it counts is traced, because other offices may learn the decision and its proof from the double.
         """
-        told: list[Effect] = []
+        new_effects: list[Effect] = []
         for effect in effects:
             match effect:
                 case Send() | Broadcast():
-                    outbox = [outgoing for outgoing in self._outbox_of(effect) if self._double_speaks_to(outgoing.to)]
+                    outbox = [
+                        outgoing for outgoing in self._split_by_receiver(effect) if self._double_speaks_to(outgoing.to)
+                    ]
                     if outbox and self._context.is_for(effect.message, "proposal", "vote"):
-                        to = tuple(outgoing.to for outgoing in outbox)
-                        told.append(Observe(Lied(self._context.me, self._kind, type(effect.message).__name__, to)))
-                    self._record(now, self._kind, (), outbox, None)
-                    told += self._send_effects([self._aside(outgoing) for outgoing in outbox])
+                        receivers = tuple(outgoing.to for outgoing in outbox)
+                        new_effects.append(
+                            Observe(Lied(self._context.me, self._double_kind, type(effect.message).__name__, receivers))
+                        )
+                    self._record_lies(now, self._double_kind, (), outbox, None)
+                    new_effects += self._send_or_delay([self._wrap_for_other_double(outgoing) for outgoing in outbox])
                 case SetTimer(timer, after_us):
-                    told.append(SetTimer(self._timer_of_double(timer), after_us))
+                    new_effects.append(SetTimer(self._name_timer_of_double(timer), after_us))
                 case CancelTimer(timer):
-                    told.append(CancelTimer(self._timer_of_double(timer)))
+                    new_effects.append(CancelTimer(self._name_timer_of_double(timer)))
                 case Observe(event) if type(event) is QuorumReached:
-                    told.append(effect)
+                    new_effects.append(effect)
                 case Persist() | Observe():
                     pass
                 case _:
                     raise AssertionError(effect)
-        return told
+        return new_effects
 
 
-def _touched(before: Sequence[OutgoingMessage], after: Sequence[OutgoingMessage]) -> tuple[OfficeId, ...]:
-    """The offices whose message was changed or dropped."""
+def _find_affected_receivers(
+    before: Sequence[OutgoingMessage], after: Sequence[OutgoingMessage]
+) -> tuple[OfficeId, ...]:
+    """Find the offices whose message was added, changed or dropped."""
     if after is before:
         return ()
-    kept = {id(outgoing) for outgoing in before} & {id(outgoing) for outgoing in after}
-    return tuple(sorted({outgoing.to for outgoing in (*before, *after) if id(outgoing) not in kept}))
+    unchanged_ids = {id(outgoing) for outgoing in before} & {id(outgoing) for outgoing in after}
+    return tuple(sorted({outgoing.to for outgoing in (*before, *after) if id(outgoing) not in unchanged_ids}))

@@ -1,8 +1,8 @@
-"""Every Byzantine behaviour, by its name in a scenario.
+"""The catalogue of Byzantine behaviours, by their names in a scenario.
 
 Behaviours can be combined: each gets the output of the one before.
 
-Not here: their sentences (the section `behaviours` of the language files), and detection
+Not here: their descriptions (the section `behaviours` of the language files), and detection
 (`ipchain.office.equivocation_detector`).
 """
 
@@ -12,18 +12,12 @@ from typing import Final, Literal
 
 from msgspec import Struct
 
-from ipchain.adversary import equivocation as two_faces
-from ipchain.adversary import forgery as false_batches
-from ipchain.adversary import forgery as false_proofs
-from ipchain.adversary import forgery as false_words
-from ipchain.adversary import timing as lateness
-from ipchain.adversary import timing as silence
-from ipchain.adversary import timing as usurpation
+from ipchain.adversary import equivocation, forgery, timing
 from ipchain.adversary.attack_context import AttackContext, OnReceive, OnSend, OnTick, Reply
 from ipchain.adversary.blank_signatures import BlankSignatures
 from ipchain.adversary.by_type import BY_TYPE
 from ipchain.adversary.false_certificates import certificates_of, certify_own_vote, with_old_certificates
-from ipchain.adversary.forgery import accuse, instead, spread_forged_entry, tampered
+from ipchain.adversary.forgery import instead, tampered
 from ipchain.adversary.plugin_liar import PluginLiar
 from ipchain.adversary.variation import vary_others, vary_own
 from ipchain.consensus.catalogue import MODELS
@@ -36,7 +30,11 @@ Double = Literal["", "twins", "amnesia"]
 
 
 class Behaviour(Struct, frozen=True):
-    """One Byzantine behaviour. `fits` says whether a protocol has the messages that it needs."""
+    """One Byzantine behaviour, as a set of hooks around an honest office.
+
+    `fits` tests whether a protocol has the messages that the behaviour needs. `says` alters outgoing messages and
+    `hears` incoming ones. `adds` makes additional messages once a second, and `answers` in response to a received one.
+    """
 
     fits: Callable[[MessageTable], bool]
     says: OnSend | None = None
@@ -45,131 +43,131 @@ class Behaviour(Struct, frozen=True):
     answers: Reply | None = None
     double: Double = ""
     needs_lead: bool = False
-    """Only a leader can behave like this."""
+    """Whether the behaviour applies only while the office is the leader."""
 
 
-def _has(*roles: Role) -> Callable[[MessageTable], bool]:
+def _needs_role(*roles: Role) -> Callable[[MessageTable], bool]:
     return lambda message_table: any(kind.role in roles for kind in message_table.kinds.values())
 
 
-def _chooses(*roles: Role) -> Callable[[MessageTable], bool]:
-    """Tests whether the protocol's messages of this use carry a choice."""
+def _needs_choice(*roles: Role) -> Callable[[MessageTable], bool]:
+    """Build a test of whether a message in one of these roles carries a choice: a digest, or a yes or no."""
     return lambda message_table: any(kind.role in roles and kind.choice for kind in message_table.kinds.values())
 
 
-def _proves(message_table: MessageTable) -> bool:
-    """Votes are signed, so that there are certificates."""
+def _has_signed_votes(message_table: MessageTable) -> bool:
+    """Return whether votes are signed, so that the protocol has certificates."""
     return any(kind.role == "vote" and kind.signature for kind in message_table.kinds.values())
 
 
-def _signs(message_table: MessageTable) -> bool:
+def _has_signatures(message_table: MessageTable) -> bool:
     return any(kind.signature for kind in message_table.kinds.values())
 
 
-def _always(_message_table: MessageTable) -> bool:
+def _fits_any_protocol(_message_table: MessageTable) -> bool:
     return True
 
 
 DECEITS: Final[Mapping[str, Behaviour]] = MappingProxyType(
     {
-        # ---- those that most people mean ----
-        "equivocate": Behaviour(_has("proposal"), says=two_faces.equivocate, needs_lead=True),
-        "twins": Behaviour(_always, double="twins"),
-        "double-vote": Behaviour(_chooses("vote"), says=two_faces.vote_twice),
-        "withhold-votes": Behaviour(_has("vote"), says=silence.withhold("vote")),
-        "censor": Behaviour(_always, hears=silence.censor),
-        "forge": Behaviour(_always, adds=spread_forged_entry),
-        "stale": Behaviour(_always, says=lateness.stale),
+        # ---- the classic attacks ----
+        "equivocate": Behaviour(_needs_role("proposal"), says=equivocation.equivocate, needs_lead=True),
+        "twins": Behaviour(_fits_any_protocol, double="twins"),
+        "double-vote": Behaviour(_needs_choice("vote"), says=equivocation.vote_twice),
+        "withhold-votes": Behaviour(_needs_role("vote"), says=timing.withhold("vote")),
+        "censor": Behaviour(_fits_any_protocol, hears=timing.censor),
+        "forge": Behaviour(_fits_any_protocol, adds=forgery.spread_forged_entry),
+        "stale": Behaviour(_fits_any_protocol, says=timing.stale),
         "campaign-early": Behaviour(
             lambda message_table: message_table.campaign is not None,
-            adds=usurpation.campaign_early,
+            adds=timing.campaign_early,
         ),
-        # ---- saying less, or later ----
-        "silent": Behaviour(_always, says=silence.silent),
-        "selective": Behaviour(_always, says=silence.selective),
-        "withhold-certificates": Behaviour(_has("certificate"), says=silence.withhold("certificate")),
-        "just-in-time": Behaviour(_always, says=lateness.just_in_time),
-        "trickle": Behaviour(_has("vote"), says=lateness.trickle),
+        # ---- omission and delay ----
+        "silent": Behaviour(_fits_any_protocol, says=timing.silent),
+        "selective": Behaviour(_fits_any_protocol, says=timing.selective),
+        "withhold-certificates": Behaviour(_needs_role("certificate"), says=timing.withhold("certificate")),
+        "just-in-time": Behaviour(_fits_any_protocol, says=timing.just_in_time),
+        "trickle": Behaviour(_needs_role("vote"), says=timing.trickle),
         "vote-after-timeout": Behaviour(
-            lambda message_table: _has("vote")(message_table) and _has("change")(message_table),
-            says=lateness.vote_after_timeout,
+            lambda message_table: _needs_role("vote")(message_table) and _needs_role("change")(message_table),
+            says=timing.vote_after_timeout,
         ),
-        # ---- one wrong word, properly signed ----
+        # ---- one wrong field ----
         "wrong-digest": Behaviour(
-            _chooses("proposal"),
-            says=instead(false_words.wrong_digest, "proposal"),
+            _needs_choice("proposal"),
+            says=instead(forgery.wrong_digest, "proposal"),
             needs_lead=True,
         ),
         "skip-place": Behaviour(
-            _has("proposal"),
-            says=instead(false_words.skipped_place, "proposal"),
+            _needs_role("proposal"),
+            says=instead(forgery.skipped_place, "proposal"),
             needs_lead=True,
         ),
         "far-future": Behaviour(
-            _always,
-            says=instead(false_words.far_round, "proposal", "vote", "change"),
+            _fits_any_protocol,
+            says=instead(forgery.far_round, "proposal", "vote", "change"),
         ),
         "nudge": Behaviour(
-            _always,
-            says=instead(false_words.nudged, "proposal", "vote", "change", "checkpoint"),
+            _fits_any_protocol,
+            says=instead(forgery.nudged, "proposal", "vote", "change", "checkpoint"),
         ),
         "garbage-signatures": Behaviour(
-            _signs,
-            says=instead(false_words.not_signed, "proposal", "vote", "change", "checkpoint", sign=False),
+            _has_signatures,
+            says=instead(forgery.not_signed, "proposal", "vote", "change", "checkpoint", sign=False),
         ),
         "false-checkpoint": Behaviour(
-            _chooses("checkpoint"),
-            says=instead(false_words.wrong_digest, "checkpoint"),
+            _needs_choice("checkpoint"),
+            says=instead(forgery.wrong_digest, "checkpoint"),
         ),
         "false-replies": Behaviour(
-            _has("reply"),
-            says=instead(false_words.last_place, "reply"),
+            _needs_role("reply"),
+            says=instead(forgery.last_place, "reply"),
         ),
-        # ---- wrong content ----
+        # ---- invalid content ----
         "forged-entry": Behaviour(
-            _has("proposal"),
-            says=instead(false_batches.with_forged_entry, "proposal"),
+            _needs_role("proposal"),
+            says=instead(forgery.with_forged_entry, "proposal"),
             needs_lead=True,
         ),
         "unreadable-entry": Behaviour(
-            _has("proposal"),
-            says=instead(false_batches.with_unreadable_entry, "proposal"),
+            _needs_role("proposal"),
+            says=instead(forgery.with_unreadable_entry, "proposal"),
             needs_lead=True,
         ),
         "hostile-time": Behaviour(
-            _has("proposal"),
-            says=instead(false_batches.from_the_future, "proposal"),
+            _needs_role("proposal"),
+            says=instead(forgery.from_the_future, "proposal"),
             needs_lead=True,
         ),
         "oversize": Behaviour(
-            _has("proposal"),
-            says=instead(false_batches.oversize, "proposal"),
+            _needs_role("proposal"),
+            says=instead(forgery.oversize, "proposal"),
             needs_lead=True,
         ),
         "false-ledger": Behaviour(
-            _has("repair"),
-            says=instead(lambda context, _word, message: context.contrary(message), "repair"),
+            _needs_role("repair"),
+            says=instead(lambda context, _kind, message: context.contrary(message), "repair"),
         ),
-        # ---- proofs that prove nothing ----
+        # ---- invalid proofs ----
         "forge-certificates": Behaviour(
-            _proves,
-            says=instead(tampered(false_proofs.forged), "proposal", "change", "certificate", "repair"),
+            _has_signed_votes,
+            says=instead(tampered(forgery.forged), "proposal", "change", "certificate", "repair"),
         ),
         "repeat-signer": Behaviour(
-            _proves,
-            says=instead(tampered(false_proofs.repeated_signer), "proposal", "change", "certificate", "repair"),
+            _has_signed_votes,
+            says=instead(tampered(forgery.repeated_signer), "proposal", "change", "certificate", "repair"),
         ),
         "false-proof": Behaviour(
-            _proves,
-            says=instead(tampered(false_proofs.about_something_else), "proposal", "change"),
+            _has_signed_votes,
+            says=instead(tampered(forgery.about_something_else), "proposal", "change"),
         ),
         "nudge-certificates": Behaviour(
-            _proves,
-            says=false_proofs.nudge_certificates,
-            answers=false_proofs.reflect_certificates,
+            _has_signed_votes,
+            says=forgery.nudge_certificates,
+            answers=forgery.reflect_certificates,
         ),
         "vary": Behaviour(
-            _proves,
+            _has_signed_votes,
             says=vary_own,
             answers=vary_others,
         ),
@@ -178,40 +176,40 @@ DECEITS: Final[Mapping[str, Behaviour]] = MappingProxyType(
             says=certify_own_vote,
         ),
         "old-proof": Behaviour(
-            lambda message_table: _proves(message_table) and _has("change")(message_table),
+            lambda message_table: _has_signed_votes(message_table) and _needs_role("change")(message_table),
             says=with_old_certificates,
         ),
         "thin-proof": Behaviour(
-            _proves,
-            says=instead(false_proofs.thinned_new_view, "proposal", "certificate"),
+            _has_signed_votes,
+            says=instead(forgery.thinned_new_view, "proposal", "certificate"),
         ),
         "no-proof": Behaviour(
             lambda message_table: any(kind.bare for kind in message_table.kinds.values()),
-            says=instead(false_proofs.without_proof, "proposal", "change"),
+            says=instead(forgery.without_proof, "proposal", "change"),
         ),
         "accuse": Behaviour(
             lambda message_table: bool(message_table.questions),
-            adds=accuse,
+            adds=forgery.accuse,
         ),
-        # ---- out of turn, and out of mind ----
+        # ---- ignoring turns and earlier votes ----
         "out-of-turn": Behaviour(
-            _has("proposal"),
-            hears=usurpation.remember_proposal,
-            adds=usurpation.propose_out_of_turn,
+            _needs_role("proposal"),
+            hears=timing.remember_proposal,
+            adds=timing.propose_out_of_turn,
         ),
-        "amnesia": Behaviour(_proves, double="amnesia"),
+        "amnesia": Behaviour(_has_signed_votes, double="amnesia"),
         "agree-with-all": Behaviour(
-            _chooses("vote"),
-            says=two_faces.keep_own_votes,
-            answers=two_faces.agree_with_all,
+            _needs_choice("vote"),
+            says=equivocation.keep_own_votes,
+            answers=equivocation.agree_with_all,
         ),
     }
 )
-"""The closed list of behaviours."""
+"""Every built-in behaviour."""
 
 
 def is_possible_under(behaviour: str, model: str) -> bool:
-    """True when an office can lie like this under the model."""
+    """Return whether an office can have this behaviour under the consensus model."""
     table = MODELS[model].message_table
     return DECEITS[behaviour].fits(table) or (not table.kinds and behaviour in BY_TYPE)
 
@@ -219,17 +217,23 @@ def is_possible_under(behaviour: str, model: str) -> bool:
 def behaviours_of(
     context: AttackContext, seed: int, protocol: Plugin | None, liars: Iterable[Plugin], blanks: BlankSignatures | None
 ) -> Mapping[str, Behaviour]:
-    """The behaviours of one office, with the user's `liars`. There are `blanks` under a protocol without a table."""
+    """Build the behaviours that one office can have, including those of the user's plugins in `liars`.
 
-    def chance(name: str) -> RandomStream:
+    `blanks` is given if the protocol has no message table. The behaviours derived from message types then replace the
+    built-in ones of the same name.
+    """
+
+    def make_rng(name: str) -> RandomStream:
         return RandomStream(seed, f"adversary:{context.me}:{name}:{context.honest.height}")
 
     behaviours = dict(DECEITS)
     if blanks is not None:
-        for name, make in BY_TYPE.items():
-            liar = make(context, blanks, chance(name))
-            behaviours[name] = Behaviour(_always, says=liar.says, hears=liar.hears, answers=liar.answers)
+        for name, make_attack in BY_TYPE.items():
+            attack = make_attack(context, blanks, make_rng(name))
+            behaviours[name] = Behaviour(
+                _fits_any_protocol, says=attack.says, hears=attack.hears, answers=attack.answers
+            )
     for plugin in liars:
-        own = PluginLiar(plugin, protocol, context, blanks, chance(plugin.name))
-        behaviours[plugin.name] = Behaviour(_always, says=own.says, answers=own.answers)
+        plugin_attack = PluginLiar(plugin, protocol, context, blanks, make_rng(plugin.name))
+        behaviours[plugin.name] = Behaviour(_fits_any_protocol, says=plugin_attack.says, answers=plugin_attack.answers)
     return behaviours

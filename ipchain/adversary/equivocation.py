@@ -1,4 +1,4 @@
-"""Equivocation: conflicting messages to different offices, or both to all."""
+"""Equivocation attacks: a Byzantine office sends conflicting proposals or votes, to different offices or to all."""
 
 from collections.abc import Sequence
 
@@ -8,40 +8,44 @@ from ipchain.consensus.message_table import field_of, with_field
 from ipchain.names import Micros, OfficeId
 
 TOLD = "two-faces"
+"""The key in `AttackContext.memory` of the votes that `agree_with_all` has sent."""
 
 
 def equivocate(context: AttackContext, _now: Micros, outbox: Sequence[OutgoingMessage]) -> Sequence[OutgoingMessage]:
     """Send half of the honest offices a conflicting proposal for the same height."""
-    return [
-        OutgoingMessage(outgoing.to, other, outgoing.after_us, is_false=True)
-        if context.gets_conflicting(outgoing.to)
-        and context.is_for(outgoing.message, "proposal")
-        and (other := context.contrary(outgoing.message)) is not None
-        else outgoing
-        for outgoing in outbox
-    ]
+    new_outbox: list[OutgoingMessage] = []
+    for outgoing in outbox:
+        is_target = context.gets_conflicting(outgoing.to) and context.is_for(outgoing.message, "proposal")
+        conflicting_proposal = context.contrary(outgoing.message) if is_target else None
+        if conflicting_proposal is None:
+            new_outbox.append(outgoing)
+        else:
+            new_outbox.append(OutgoingMessage(outgoing.to, conflicting_proposal, outgoing.after_us, is_false=True))
+    return new_outbox
 
 
 def vote_twice(context: AttackContext, _now: Micros, outbox: Sequence[OutgoingMessage]) -> Sequence[OutgoingMessage]:
-    """Follow every vote with a conflicting one. A yes-or-no vote is always yes."""
-    told: list[OutgoingMessage] = []
+    """Follow every vote with a conflicting one. Where a vote is a yes or a no, send only a yes."""
+    new_outbox: list[OutgoingMessage] = []
     for outgoing in outbox:
-        other = context.contrary(outgoing.message) if context.is_for(outgoing.message, "vote") else None
-        choice = context.kind_of(outgoing.message).choice
-        if other is None:
-            told.append(outgoing)
-        elif isinstance(field_of(outgoing.message, choice), bool):
-            says_yes = field_of(outgoing.message, choice)
-            told.append(outgoing if says_yes else OutgoingMessage(outgoing.to, other, outgoing.after_us, is_false=True))
+        conflicting_vote = context.contrary(outgoing.message) if context.is_for(outgoing.message, "vote") else None
+        if conflicting_vote is None:
+            new_outbox.append(outgoing)
+            continue
+
+        forgery = OutgoingMessage(outgoing.to, conflicting_vote, outgoing.after_us, is_false=True)
+        choice = field_of(outgoing.message, context.kind_of(outgoing.message).choice)
+        if isinstance(choice, bool):
+            new_outbox.append(outgoing if choice else forgery)
         else:
-            told += (outgoing, OutgoingMessage(outgoing.to, other, outgoing.after_us, is_false=True))
-    return told
+            new_outbox += (outgoing, forgery)
+    return new_outbox
 
 
 def keep_own_votes(
     context: AttackContext, _now: Micros, outbox: Sequence[OutgoingMessage]
 ) -> Sequence[OutgoingMessage]:
-    """Drop the votes of the honest office inside."""
+    """Drop the votes of the wrapped honest office."""
     return [outgoing for outgoing in outbox if not context.is_for(outgoing.message, "vote")]
 
 
@@ -49,12 +53,15 @@ def agree_with_all(context: AttackContext, sender: OfficeId, message: Message) -
     """Answer each office's vote with the same vote. Enough offices that do so split any ledger."""
     if sender in context.liars or not context.is_for(message, "vote") or not context.kind_of(message).choice:
         return ()
-    told = context.memory.setdefault(TOLD, [])
+
     kind = context.kind_of(message)
     vote = context.signed(with_field(message, kind.signature, bytes(64)) if kind.signature else message)
-    key = with_field(vote, kind.signature, sender.encode()) if kind.signature else vote
-    if key in told:
+    # With the sender's name in place of the signature, each office gets each signed vote once.
+    echo_key = with_field(vote, kind.signature, sender.encode()) if kind.signature else vote
+    echoed_votes = context.memory.setdefault(TOLD, [])
+    if echo_key in echoed_votes:
         return ()
-    told.append(key)
-    del told[:-256]
+
+    echoed_votes.append(echo_key)
+    del echoed_votes[:-256]
     return (OutgoingMessage(sender, vote, is_false=True),)

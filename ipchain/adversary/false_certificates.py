@@ -1,9 +1,9 @@
-"""Certificates that a liar puts together from true signatures.
+"""Attacks with false quorum certificates that a Byzantine office assembles from genuine signatures.
 
-A certificate that it only passes on mostly arrives when the others have a true one, so they do not look at it. These
-come first, and the true message follows.
+A certificate that it merely forwards usually arrives when the others have a valid one, so they do not examine it.
+These forgeries are therefore sent first, and the genuine message follows.
 
-Not here: certificates with changed fields (`forgery`, `variation`), and a user's protocol (`by_type`).
+Not here: certificates with altered fields (`forgery`, `variation`), and protocols supplied as plugins (`by_type`).
 """
 
 from collections.abc import Iterator, Sequence
@@ -19,43 +19,57 @@ from ipchain.names import Micros
 
 Outbox = Sequence[OutgoingMessage]
 
-_QUORUM: Final = frozenset(("signers", "signatures"))
-_REMEMBERED: Final = 4
+_QUORUM_FIELDS: Final = frozenset(("signers", "signatures"))
+_MAX_OLD_CERTIFICATES: Final = 4
 
 
-def certificates_of(table: MessageTable, vote: type[Message]) -> Iterator[Any]:
-    """The kinds of message that are a quorum of such votes."""
-    fields = {*vote.__struct_fields__, *_QUORUM} - {"signature"}
-    return (kind for kind in table.kinds if table.kinds[vote].role == "vote" and {*kind.__struct_fields__} == fields)
+def certificates_of(table: MessageTable, vote_type: type[Message]) -> Iterator[Any]:
+    """Yield the message types that certify a quorum of such votes; none if `vote_type` is no vote."""
+    certificate_fields = {*vote_type.__struct_fields__, *_QUORUM_FIELDS} - {"signature"}
+    for message_type in table.kinds:
+        if table.kinds[vote_type].role == "vote" and set(message_type.__struct_fields__) == certificate_fields:
+            yield message_type
 
 
 def certify_own_vote(context: AttackContext, _now: Micros, outbox: Outbox) -> Outbox:
-    """Before its vote, send all a certificate of that vote: alone, repeated, or in the name of every member."""
+    """Before a vote, broadcast a certificate made of that vote: alone, repeated, or in the name of every member."""
     vote: Any = outbox[0].message
-    kind = next(certificates_of(context.message_table, type(vote)), None) if context.is_for(vote, "vote") else None
-    if kind is None:
+    if not context.is_for(vote, "vote"):
         return outbox
+    certificate_type = next(certificates_of(context.message_table, type(vote)), None)
+    if certificate_type is None:
+        return outbox
+
     members = context.honest.roster.at(context.honest.height).offices
     signers = context.random.choose(((context.me,), (context.me,) * len(members), members))
-    said = {name: value for name, value in asdict(vote).items() if name != "signature"}
-    certificate = kind(**said, signers=signers, signatures=(vote.signature,) * len(signers))
-    return [*(OutgoingMessage(other, certificate, is_false=True) for other in context.others), *outbox]
+    vote_fields = {name: value for name, value in asdict(vote).items() if name != "signature"}
+    certificate = certificate_type(**vote_fields, signers=signers, signatures=(vote.signature,) * len(signers))
+    return [*(OutgoingMessage(receiver, certificate, is_false=True) for receiver in context.others), *outbox]
 
 
 def with_old_certificates(context: AttackContext, _now: Micros, outbox: Outbox) -> Outbox:
-    """Before a message, send copies in each of which one certificate, at any depth, is one that it has sent earlier."""
+    """Before a message, send copies in each of which one certificate, at any depth, is replaced by an earlier one."""
     message = outbox[0].message
     if type(message) not in context.message_table.kinds:
         return outbox
-    shown = [(path, one) for path, one in walk(message) if path and getattr(one, "signers", None)]
-    known = context.memory.setdefault("old-proof", [])
-    copies = [
-        with_part(message, path, old) for path, one in shown for old in known if type(old) is type(one) and old != one
+    certificates = [(path, part) for path, part in walk(message) if path and getattr(part, "signers", None)]
+    old_certificates = context.memory.setdefault("old-proof", [])
+
+    forgeries = [
+        with_part(message, path, old_certificate)
+        for path, certificate in certificates
+        for old_certificate in old_certificates
+        if type(old_certificate) is type(certificate) and old_certificate != certificate
     ]
-    known += (one for _, one in shown if one not in known)
-    del known[:-_REMEMBERED]
-    # Most messages have one certificate. Those with more come only after a failure.
-    if not copies or (len(shown) == 1 and context.random.happens(3, 4)):
+    for _, certificate in certificates:
+        if certificate not in old_certificates:
+            old_certificates.append(certificate)
+    del old_certificates[:-_MAX_OLD_CERTIFICATES]
+
+    # Most messages have one certificate. Those with more come only after a failure, so they are never skipped.
+    if not forgeries or (len(certificates) == 1 and context.random.happens(3, 4)):
         return outbox
-    lies = [context.signed(copy) for copy in copies] if context.is_own(message) else copies
-    return [*(one._replace(message=lie, is_false=True) for lie in lies for one in outbox), *outbox]
+    if context.is_own(message):
+        forgeries = [context.signed(forgery) for forgery in forgeries]
+    forged_copies = [outgoing._replace(message=forgery, is_false=True) for forgery in forgeries for outgoing in outbox]
+    return [*forged_copies, *outbox]

@@ -1,9 +1,10 @@
-"""Makes false messages for a protocol of which only the types are known (`message_parts`).
+"""Forges messages for a protocol of which only the types are known.
 
-A false proof is of use only for a false claim, and a lie does harm only if the liar stands by it. So most forgeries
-also have another batch, and the liar remembers which batches it has made up.
+`ipchain.adversary.message_parts` splits such a message into its *proofs* (lists and optional fields) and its *claim*
+(the rest). A false proof is useful only for a false claim, and a false claim does harm only if the attacker stands by
+it. So most forgeries also have another batch, and the forger remembers which batches it has made up.
 
-Not here: which message is forged, and who gets it (`by_type`).
+Not here: which message is forged, and who receives it (`ipchain.adversary.by_type`).
 """
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
@@ -34,103 +35,118 @@ from ipchain.ledger.transaction import SignedTransaction
 from ipchain.names import OfficeId, Signature
 from ipchain.random_streams import RandomStream
 
-_REMEMBERED: Final = 40
+_Scope = Callable[[Any], Iterable[tuple[Path, Any]]]
+"""Yields the parts of a message, with their paths, that a change applies to."""
+
+_MAX_REMEMBERED_PROOFS: Final = 40
 
 
 class Forger:
-    """The forgeries of one liar. Each returns the message itself if it has nothing to change."""
+    """Makes the forgeries of one Byzantine office. A method returns the message itself if it finds nothing to alter."""
 
-    def __init__(self, context: AttackContext, blanks: BlankSignatures, chance: RandomStream) -> None:
-        self._context, self._blanks, self._chance = context, blanks, chance
+    def __init__(self, context: AttackContext, blanks: BlankSignatures, rng: RandomStream) -> None:
+        self._context = context
+        self._blanks = blanks
+        self._rng = rng
         self._me = context.me
         self._offices = (context.me, *context.others)
-        self._strangers = tuple(OfficeId(office.lower()) for office in self._offices)
-        self._proofs: dict[tuple[type, Path], list[object]] = {}
+        self._non_members = tuple(OfficeId(office.lower()) for office in self._offices)
+        self._remembered_proofs: dict[tuple[type, Path], list[object]] = {}
         self.made_up: set[bytes] = set()
-        """The digests of its false batches."""
+        """The digests of the batches that it has put into forgeries."""
 
     # ---- signatures ------------------------------------------------------------------------------
 
-    def _signer_of(self, value: object) -> OfficeId | None:
+    def _find_signer(self, value: object) -> OfficeId | None:
+        """Find the office that made this signature. Return None if the value is no signature."""
         return self._blanks.signed_by.get(value) if type(value) is bytes else None
 
-    def _is_sealed(self, value: object) -> bool:
-        """True for a part that another office has signed."""
-        return not is_list(value) and bool({self._signer_of(part) for part in parts(value)} - {None, self._me})
+    def _is_signed_by_another(self, value: object) -> bool:
+        if is_list(value):
+            return False
+        return any(self._find_signer(part) not in {None, self._me} for part in parts(value))
 
-    def _unsealed(self, value: object, path: Path = ()) -> Iterator[tuple[Path, Any]]:
-        """The parts that it can change without breaking another office's signature."""
-        if not self._is_sealed(value):
+    def _walk_alterable(self, value: object, path: Path = ()) -> Iterator[tuple[Path, Any]]:
+        """Yield the parts that can be altered without breaking another office's signature."""
+        if not self._is_signed_by_another(value):
             yield path, value
-            for place, part in enumerate(parts(value)):
-                yield from self._unsealed(part, (*path, place))
+            for index, part in enumerate(parts(value)):
+                yield from self._walk_alterable(part, (*path, index))
 
     def signed(self, value: Any) -> Any:
-        """The value with this office's signatures made anew, except inside what another office has signed."""
-        if self._signer_of(value) == self._me:
+        """Renew this office's signatures in the value, except inside what another office has signed."""
+        if self._find_signer(value) == self._me:
             return self._blanks.blank(self._me)
-        return value if self._is_sealed(value) else with_parts(value, [self.signed(part) for part in parts(value)])
+        if self._is_signed_by_another(value):
+            return value
+        return with_parts(value, [self.signed(part) for part in parts(value)])
 
     def adopted(self, message: Any, sender: OfficeId) -> Any:
-        """Another office's message with this office's name and signature in its claim."""
+        """Replace the sender's name and signature in the message's claim with this office's."""
         for path, value in tuple(claims(message)):
-            if self._signer_of(value) == sender:
+            if self._find_signer(value) == sender:
                 message = with_part(message, path, self._blanks.blank(self._me))
             elif value == sender:
                 message = with_part(message, path, self._me)
         return message
 
     def with_garbled_signature(self, message: Any) -> Any:
-        """One signature, mostly its own, does not verify."""
-        signatures = [one for one in claims(message) if self._signer_of(one[1])]
-        signatures = signatures or [one for one in walk(message) if self._signer_of(one[1])]
+        """Make one signature invalid: one in the claim if there is any, else one in a proof."""
+        signatures = [(path, value) for path, value in claims(message) if self._find_signer(value)]
+        if not signatures:
+            signatures = [(path, value) for path, value in walk(message) if self._find_signer(value)]
         if not signatures:
             return message
-        path, signature = self._chance.choose(signatures)
+        path, signature = self._rng.choose(signatures)
         return with_part(message, path, digest(signature) * 2)
 
     def gist(self, message: object) -> tuple[object, ...]:
-        """What a message claims, whoever has sent and signed it."""
-        said = (one for _, one in claims(message) if one not in self._offices and not self._signer_of(one))
-        return (type(message), *said)
+        """Return the message's type and claim without names and signatures, to compare it across senders."""
+        values = (value for _, value in claims(message) if value not in self._offices and not self._find_signer(value))
+        return (type(message), *values)
 
     # ---- claims ----------------------------------------------------------------------------------
 
     def with_other_batch(self, message: Any) -> Any:
-        """The message names another valid batch: mostly one that its proofs show, if there is one."""
+        """Replace the batch with another valid one: usually one from the message's own proofs, if they have any."""
         batches = batches_in(message)
-        shown = [one for one in batches if one != batches[0]]
-        if shown and self._chance.happens(3, 4):
-            return self._swapped(message, batches[0], self._chance.choose(shown), claims)
+        alternatives = [batch for batch in batches if batch != batches[0]]
+        if alternatives and self._rng.happens(3, 4):
+            return self._swap_batch(message, batches[0], self._rng.choose(alternatives), claims)
         return self.with_batch(message, other_batch)
 
     def with_batch(self, message: Any, change: Callable[[Batch], Batch]) -> Any:
-        """The message with its batch changed: in its claim, wherever it can sign the change, or everywhere."""
-        batch = next(iter(batches_in(message)), None)
-        if batch is None:
+        """Change the batch: only in the claim, wherever this office can sign the change, or everywhere."""
+        batches = batches_in(message)
+        if not batches:
             return message
-        ways = (self._unsealed, walk, *[claims] * (batch is batch_of(message)))
+        batch = batches[0]
+
+        # A scope that is listed several times is chosen more often.
+        scopes: list[_Scope] = [self._walk_alterable, walk]
+        if batch is batch_of(message):
+            scopes.append(claims)
         if has_locks(message):
-            ways = (*ways, *[self._unsealed] * 3, claims)
-        return self._swapped(message, batch, change(batch), self._chance.choose(ways))
+            scopes += (self._walk_alterable, self._walk_alterable, self._walk_alterable, claims)
+        return self._swap_batch(message, batch, change(batch), self._rng.choose(scopes))
 
     def with_later_lock(self, message: Any) -> Any:
-        """A number beside a batch in its proofs, such as the round of its lock, is higher."""
-        unsealed = dict(self._unsealed(message))
-        claimed = dict(claims(message))
-        locks = {path[:-1] for path, one in unsealed.items() if type(one) is Batch and path not in claimed}
-        numbers = [path for path, one in unsealed.items() if type(one) is int and path[:-1] in locks]
-        if not numbers:
+        """Increase a number that stands beside a batch in the proofs, such as the round of a lock."""
+        alterable = dict(self._walk_alterable(message))
+        claim = dict(claims(message))
+        lock_paths = {path[:-1] for path, part in alterable.items() if type(part) is Batch and path not in claim}
+        number_paths = [path for path, part in alterable.items() if type(part) is int and path[:-1] in lock_paths]
+        if not number_paths:
             return message
-        path = self._chance.choose(numbers)
-        return with_part(message, path, min(LARGEST, unsealed[path] + self._chance.choose((1, 1, 2))))
+        path = self._rng.choose(number_paths)
+        return with_part(message, path, min(LARGEST, alterable[path] + self._rng.choose((1, 1, 2))))
 
     def with_forged_entry(self, message: Any) -> Any:
-        """Its batch has an entry of nobody's, or one with a broken signature, which the digest does not cover."""
+        """Add a forged entry to the batch, or break an entry's signature, which the batch's digest does not cover."""
 
         def change(batch: Batch) -> Batch:
             entries = list(batch.entries)
-            if entries and self._chance.happens(1, 2):
+            if entries and self._rng.happens(1, 2):
                 entries[-1] = SignedTransaction(entries[-1].body, Signature(entries[-1].signature[::-1]))
             else:
                 entries.append(forged_entry(self._context))
@@ -138,43 +154,46 @@ class Forger:
 
         return self.with_batch(message, change)
 
-    def _swapped(self, message: Any, old: Batch, new: Batch, where: Callable[[Any], Iterable[tuple[Path, Any]]]) -> Any:
-        self.made_up.add(new.digest)
-        for path, value in tuple(where(message)):
-            if type(value) in {Batch, bytes} and value in (old, old.digest):
-                message = with_part(message, path, new if type(value) is Batch else new.digest)
+    def _swap_batch(self, message: Any, old_batch: Batch, new_batch: Batch, scope: _Scope) -> Any:
+        """Replace the batch and its digest in those parts of the message that `scope` yields."""
+        self.made_up.add(new_batch.digest)
+        for path, value in tuple(scope(message)):
+            if type(value) in {Batch, bytes} and value in (old_batch, old_batch.digest):
+                message = with_part(message, path, new_batch if type(value) is Batch else new_batch.digest)
         return message
 
     def with_changed_field(self, message: Any) -> Any:
-        """One value at any depth is changed; outer ones more often."""
-        inner = parts(message)
-        if not inner:
+        """Mutate one value at any depth. Outer values are chosen more often."""
+        fields = parts(message)
+        if not fields:
             return message
-        place = self._chance.below(len(inner))
-        return with_part(message, (place,), self._changed(inner[place]))
+        index = self._rng.below(len(fields))
+        return with_part(message, (index,), self._mutate(fields[index]))
 
     def with_changed_proof(self, message: Any) -> Any:
-        """One value inside a proof is changed."""
-        found = [one for one in proofs(message) if one[1]]
-        if not found:
+        """Mutate one value inside a proof."""
+        filled_proofs = [(path, proof) for path, proof in proofs(message) if proof]
+        if not filled_proofs:
             return message
-        path, proof = self._chance.choose(found)
-        return with_part(message, path, self._changed(proof))
+        path, proof = self._rng.choose(filled_proofs)
+        return with_part(message, path, self._mutate(proof))
 
-    def _changed(self, value: Any) -> Any:
-        chance = self._chance
+    def _mutate(self, value: Any) -> Any:
+        rng = self._rng
         match value:
             case Enum():
-                return chance.choose(list(type(value)))
+                return rng.choose(list(type(value)))
             case bool():
                 return not value
             case int():
-                step = chance.choose((-1, 1, 1, chance.between(2, len(self._offices) + 1), -value))
-                return min(LARGEST, max(min(0, value), value + step))
+                jump = rng.between(2, len(self._offices) + 1)
+                offset = rng.choose((-1, 1, 1, jump, -value))
+                lower_bound = min(0, value)
+                return min(LARGEST, max(lower_bound, value + offset))
             case bytes():
-                return digest(value) * 2 if self._signer_of(value) else value[::-1]
+                return digest(value) * 2 if self._find_signer(value) else value[::-1]
             case str():
-                return chance.choose(self._offices) if value in self._offices else value + "'"
+                return rng.choose(self._offices) if value in self._offices else value + "'"
             case Batch():
                 return other_batch(value)
             case _:
@@ -183,153 +202,178 @@ class Forger:
     # ---- proofs ----------------------------------------------------------------------------------
 
     def without_proof(self, message: Any) -> Any:
-        """Its lists are empty, or all that may be None is None, or both."""
-        way = self._chance.below(3)
-        message = bare(message) if way else message
-        return self._with_some_lists(message, lambda _items: ()) if way != 1 else message
+        """Empty the message's lists, or set its optional fields to None, or do both."""
+        removal = self._rng.choose(("lists", "optional fields", "both"))
+        if removal != "lists":
+            message = bare(message)
+        if removal != "optional fields":
+            message = self._change_some_lists(message, lambda _items: ())
+        return message
 
     def with_thin_proof(self, message: Any) -> Any:
-        """Its lists lack one item, or half of them, or all but its own."""
-        way = self._chance.below(3)
+        """Shorten the message's lists: by one item, by half, or to this office's own item."""
+        variant = self._rng.below(3)
 
-        def thinned(items: Any) -> Any:
-            own = self._own_item(items)
-            kept = [own, *(one for one in items if not self._is_own(one))]
-            return kept[: (len(items) - 1, (len(items) + 1) // 2, 1)[way]]
+        def shorten(items: Any) -> Any:
+            own_first = [self._make_own_item(items), *(item for item in items if not self._is_own(item))]
+            lengths = (len(items) - 1, (len(items) + 1) // 2, 1)
+            return own_first[: lengths[variant]]
 
-        return self._with_some_lists(message, thinned)
+        return self._change_some_lists(message, shorten)
 
     def with_repeated_signer(self, message: Any) -> Any:
-        """Every item of its lists is its own."""
-        return self._with_some_lists(message, lambda items: [self._own_item(items)] * len(items))
+        """Replace every item of the message's lists with this office's own."""
+        return self._change_some_lists(message, lambda items: [self._make_own_item(items)] * len(items))
 
     def with_forged_signers(self, message: Any) -> Any:
-        """Its lists have an item in the name of every office, or of as many strangers, all with its own signature."""
-        names = self._chance.choose((self._offices, self._offices, self._strangers))
-        return self._with_some_lists(message, lambda items: self._in_names(self._own_item(items), names))
+        """Fill the lists with an item in the name of each office, or of non-members, all signed by this office."""
+        names = self._rng.choose((self._offices, self._offices, self._non_members))
+        return self._change_some_lists(message, lambda items: self._copy_under_names(self._make_own_item(items), names))
 
     def multiplied(self, vote: Any) -> list[Any]:
-        """Its own vote in the name of every office, of as many strangers, and as often in its own name."""
-        return self._in_names(vote, (*self._offices, *self._strangers, *[self._me] * len(self._context.others)))
+        """Copy this office's vote in the name of every office, of as many non-members, and repeatedly in its own."""
+        own_name_repeated = [self._me] * len(self._context.others)
+        return self._copy_under_names(vote, (*self._offices, *self._non_members, *own_name_repeated))
 
-    def certifying(self, sample: Any, batch: Batch, votes: Mapping[OfficeId, Any]) -> Any:
-        """A message like the sample, for this batch, whose lists are made of these offices' votes."""
+    def certifying(self, template: Any, batch: Batch, votes: Mapping[OfficeId, Any]) -> Any:
+        """Build a message like the template for this batch, with lists that consist of these offices' votes."""
 
-        def item_of(like: Any, office: OfficeId, vote: Any) -> Any:
-            if isinstance(like, Struct) and like.__struct_fields__ == vote.__struct_fields__:
-                return with_parts(like, parts(vote))
-            signature = next((one for _, one in claims(vote) if self._signer_of(one)), b"")
-            return rewritten(like, lambda one: signature if self._signer_of(one) else office if one in offices else one)
+        def list_votes(items: Any) -> list[Any]:
+            return [self._convert_vote(items[0], office, vote) for office, vote in sorted(votes.items())]
 
-        offices = self._offices
-        message = rewritten(sample, lambda one: batch if type(one) is Batch else one)
-        message = numbered_like(message, next(iter(votes.values())))
-        return _with_lists(message, lambda items: [item_of(items[0], *one) for one in sorted(votes.items())])
+        message = rewritten(template, lambda part: batch if type(part) is Batch else part)
+        first_vote = next(iter(votes.values()))
+        return _change_lists(numbered_like(message, first_vote), list_votes)
 
-    def _in_names(self, value: Any, names: Sequence[OfficeId]) -> list[Any]:
-        return [_renamed(value, self._me, name) for name in names]
+    def _convert_vote(self, template: Any, voter: OfficeId, vote: Any) -> Any:
+        """Give a vote the form of `template`, an item of a proof."""
+        if isinstance(template, Struct) and template.__struct_fields__ == vote.__struct_fields__:
+            return with_parts(template, parts(vote))
+        signature = next((value for _, value in claims(vote) if self._find_signer(value)), b"")
+
+        def replace_signer(part: Any) -> Any:
+            if self._find_signer(part):
+                return signature
+            return voter if part in self._offices else part
+
+        return rewritten(template, replace_signer)
+
+    def _copy_under_names(self, value: Any, names: Sequence[OfficeId]) -> list[Any]:
+        return [_rename_office(value, self._me, name) for name in names]
 
     def shuffled(self, message: Any) -> Any:
-        """Its lists have another order, which may decide between equal locks."""
-        return _with_lists(message, lambda items: self._chance.sample(items, len(items)))
+        """Shuffle the message's lists, whose order may decide between equal locks."""
+        return _change_lists(message, lambda items: self._rng.sample(items, len(items)))
 
-    def _with_some_lists(self, message: Any, change: Callable[[Any], Any]) -> Any:
-        """Its outermost lists are changed; or a single one, perhaps inside its own item of another."""
-        lists = [(path, one) for path, one in self._unsealed(message) if is_list(one) and one]
-        if len(lists) < 2 or self._chance.happens(1, 6):
-            return _with_lists(message, change)
-        path, items = self._chance.choose(lists)
-        return with_part(message, path, _with_lists(items, change))
+    def _change_some_lists(self, message: Any, change: Callable[[Any], Any]) -> Any:
+        """Change all outermost lists, or a single list, which may lie inside this office's item of another."""
+        lists = [(path, part) for path, part in self._walk_alterable(message) if is_list(part) and part]
+        if len(lists) < 2 or self._rng.happens(1, 6):
+            return _change_lists(message, change)
+        path, items = self._rng.choose(lists)
+        return with_part(message, path, _change_lists(items, change))
 
     def _is_own(self, item: object) -> bool:
-        return any(self._me in (one, self._signer_of(one)) for _, one in claims((item, None)))
+        # Inside a pair, an item that is only a name or a signature is part of a claim too.
+        return any(self._me in (value, self._find_signer(value)) for _, value in claims((item, None)))
 
-    def _own_item(self, items: Any) -> Any:
-        """Its own item of a list, or another one made its own; without what may be None."""
-        item = next((one for one in items if self._is_own(one)), items[0])
-        named = (self._signer_of(one) or one for _, one in claims((item, None)))
-        whose = next((one for one in named if one in self._offices), self._me)
-        return bare(self.adopted((item, None), whose)[0])
+    def _make_own_item(self, items: Any) -> Any:
+        """Take this office's item from a list, or adopt the first one, and set its optional fields to None."""
+        item = next((candidate for candidate in items if self._is_own(candidate)), items[0])
+        wrapped_item = (item, None)  # as in `_is_own`
+        possible_authors = (self._find_signer(value) or value for _, value in claims(wrapped_item))
+        author = next((name for name in possible_authors if name in self._offices), self._me)
+        return bare(self.adopted(wrapped_item, author)[0])
 
     def remember(self, message: object) -> None:
         """Keep the proofs of a message, to borrow them later."""
         for path, proof in proofs(message):
-            known = self._proofs.setdefault((type(message), path), [])
-            if proof != () and proof not in known[-3:]:
-                known.append(proof)
-                del known[:-_REMEMBERED]
+            history = self._remembered_proofs.setdefault((type(message), path), [])
+            if proof != () and proof not in history[-3:]:
+                history.append(proof)
+                del history[:-_MAX_REMEMBERED_PROOFS]
 
     def with_borrowed_proof(self, message: Any) -> Any:
-        """Its proofs, or those of its own item, are those of an earlier message of that kind.
+        """Replace the proofs of the message, or of a message nested in it, with those of an earlier one of that type.
 
-        It prefers recent ones; often those that say least, or those for another batch.
+        Recent proofs are preferred, and often those without optional fields or those for another batch.
         """
-        kinds = {kind for kind, _ in self._proofs}
-        inner = [(path, one) for path, one in self._unsealed(message) if path and type(one) in kinds]
-        if inner and self._chance.happens(1, 2):
-            path, item = self._chance.choose(inner)
-            return with_part(message, path, self.with_borrowed_proof(item))
-        back = self._chance.below(self._chance.choose((2, 3, 6, _REMEMBERED)))
-        shown = batches_in(message)
-        tests: tuple[Callable[[Any], object], ...] = (
-            lambda one: bare(one) is one,
-            lambda one: any(batch not in shown for batch in batches_in(one)),
-            lambda _one: True,
+        known_types = {message_type for message_type, _ in self._remembered_proofs}
+        nested = [(path, part) for path, part in self._walk_alterable(message) if path and type(part) in known_types]
+        if nested and self._rng.happens(1, 2):
+            path, nested_message = self._rng.choose(nested)
+            return with_part(message, path, self.with_borrowed_proof(nested_message))
+
+        window = self._rng.choose((2, 3, 6, _MAX_REMEMBERED_PROOFS))
+        age = self._rng.below(window)
+        current_batches = batches_in(message)
+        preferences: tuple[Callable[[Any], object], ...] = (
+            lambda proof: bare(proof) is proof,
+            lambda proof: any(batch not in current_batches for batch in batches_in(proof)),
+            lambda _proof: True,
         )
-        is_preferred = self._chance.choose(tests)
-        for path, proof in tuple(proofs(message)):
-            if others := [one for one in self._proofs.get((type(message), path), ()) if one != proof]:
-                others = list(filter(is_preferred, others)) or others
-                message = with_part(message, path, others[-1 - back % len(others)])
+        is_preferred = self._rng.choose(preferences)
+
+        for path, current_proof in tuple(proofs(message)):
+            history = self._remembered_proofs.get((type(message), path), ())
+            candidates = [proof for proof in history if proof != current_proof]
+            if candidates:
+                candidates = list(filter(is_preferred, candidates)) or candidates
+                message = with_part(message, path, candidates[-1 - age % len(candidates)])
         return message
 
 
 def batch_of(message: object) -> Batch | None:
-    """The batch in the claim of a message."""
+    """Find the batch in the claim of a message, or return None if the claim has none."""
     return next((value for _, value in claims(message) if type(value) is Batch), None)
 
 
 def batches_in(message: object) -> list[Batch]:
-    """The batches in a message; that of its claim first."""
-    found = [one for _, one in walk(message) if type(one) is Batch]
-    return sorted(found, key=lambda one: one is not batch_of(message))
+    """List all batches in a message, beginning with that of its claim."""
+    batches = [part for _, part in walk(message) if type(part) is Batch]
+    return sorted(batches, key=lambda batch: batch is not batch_of(message))
 
 
 def has_locks(message: object) -> bool:
-    """True for a message with a batch whose proofs have proofs of their own, such as a justified proposal."""
-    inner = (one for _, proof in proofs(message) for item in parts(proof) for _, one in proofs(item))
-    return any(inner) and batch_of(message) is not None
+    """Return whether the message has a batch, and proofs with proofs of their own, as a justified proposal does."""
+    proof_items = (item for _, proof in proofs(message) for item in parts(proof))
+    nested_proofs = (proof for item in proof_items for _, proof in proofs(item))
+    return any(nested_proofs) and batch_of(message) is not None
 
 
 def aligned(message: Any) -> Any:
-    """The items of its proofs have the numbers of the message, in the fields of the same name."""
-    return _with_lists(message, lambda items: [numbered_like(item, message) for item in items])
+    """Copy the message's numbers, such as height and round, into the fields of the same name in its proofs' items."""
+    return _change_lists(message, lambda items: [numbered_like(item, message) for item in items])
 
 
-def numbered_like(value: Any, model: Any) -> Any:
-    """The value with the numbers of the model, in the fields of the same name."""
-    numbers = {name: one for name, one in asdict(model).items() if type(one) is int}
-    names = getattr(value, "__struct_fields__", ())
-    return with_parts(value, [numbers.get(name, getattr(value, name)) for name in names]) if names else value
+def numbered_like(value: Any, source: Any) -> Any:
+    """Copy the integer fields of `source` into the value's fields of the same name."""
+    numbers = {name: field for name, field in asdict(source).items() if type(field) is int}
+    field_names = getattr(value, "__struct_fields__", ())
+    if not field_names:
+        return value
+    return with_parts(value, [numbers.get(name, getattr(value, name)) for name in field_names])
 
 
 def bare(value: Any) -> Any:
-    """The value with None wherever that is allowed."""
+    """Set every optional field to None, at any depth."""
 
-    def rule(one: Any) -> Any:
-        places = optional_places(one)
-        return with_parts(one, [None if at in places else part for at, part in enumerate(parts(one))])
+    def clear_own_fields(part: Any) -> Any:
+        optional_indexes = optional_places(part)
+        return with_parts(
+            part, [None if index in optional_indexes else field for index, field in enumerate(parts(part))]
+        )
 
-    return rewritten(value, rule)
-
-
-def _with_lists(value: Any, change: Callable[[Any], Any]) -> Any:
-    """The value with its outermost lists changed, unless they are empty."""
-    inner = parts(value)
-    if inner and is_list(value):
-        return with_parts(value, change(inner))
-    return with_parts(value, [_with_lists(part, change) for part in inner])
+    return rewritten(value, clear_own_fields)
 
 
-def _renamed(value: Any, old: OfficeId, new: OfficeId) -> Any:
-    return rewritten(value, lambda one: new if one == old else one)
+def _change_lists(value: Any, change: Callable[[Any], Any]) -> Any:
+    """Apply the change to each outermost list that is not empty."""
+    old_parts = parts(value)
+    if old_parts and is_list(value):
+        return with_parts(value, change(old_parts))
+    return with_parts(value, [_change_lists(part, change) for part in old_parts])
+
+
+def _rename_office(value: Any, old_name: OfficeId, new_name: OfficeId) -> Any:
+    return rewritten(value, lambda part: new_name if part == old_name else part)

@@ -1,4 +1,4 @@
-"""Forged accusations, batches, entries, certificates and message fields.
+"""Forgery attacks on the built-in protocols: false accusations, batches, entries, certificates and message fields.
 
 Certificates are found by their signers and signatures anywhere in a message, so one function serves every protocol.
 
@@ -30,12 +30,15 @@ from ipchain.office.messages import Relay
 def accuse(context: AttackContext, _now: Micros) -> Sequence[OutgoingMessage]:
     """Send two conflicting votes in the name of an honest office, both signed with the attacker's key."""
     message_table = context.message_table
-    kind, question = next(iter(message_table.questions.items()))
-    asked = tuple(context.honest.height for _ in range(max(question.fields)))
-    first, second = encode((kind, *asked, b"one")), encode((kind, *asked, b"other"))
-    own = context.signer.sign(message_table.purpose, first), context.signer.sign(message_table.purpose, second)
-    evidence = Evidence(victim(context), message_table.purpose, first, own[0], second, own[1])
-    return [OutgoingMessage(other, evidence, is_false=True) for other in context.others]
+    statement_kind, question = next(iter(message_table.questions.items()))
+    position = (context.honest.height,) * max(question.fields)
+    first = encode((statement_kind, *position, b"one"))
+    second = encode((statement_kind, *position, b"other"))
+
+    first_signature = context.signer.sign(message_table.purpose, first)
+    second_signature = context.signer.sign(message_table.purpose, second)
+    evidence = Evidence(victim(context), message_table.purpose, first, first_signature, second, second_signature)
+    return [OutgoingMessage(receiver, evidence, is_false=True) for receiver in context.others]
 
 
 # Invalid batches. Each must be refused, or do no harm.
@@ -51,9 +54,9 @@ FORGED_NUMBER = 900_000_000
 
 
 def forged_entry(context: AttackContext) -> SignedTransaction:
-    """An entry in the name of another office, signed with the attacker's key."""
-    whose = victim(context)
-    body = encode(Transaction(whose, FORGED_NUMBER, 1, "forged", "surrender", b""))
+    """Make an entry in the name of another office, signed with the attacker's key."""
+    named_office = victim(context)
+    body = encode(Transaction(named_office, FORGED_NUMBER, 1, "forged", "surrender", b""))
     return SignedTransaction(body, context.signer.sign("transaction", body))
 
 
@@ -64,12 +67,12 @@ def with_forged_entry(context: AttackContext, kind: MessageKind, message: Messag
 
 def with_unreadable_entry(_context: AttackContext, kind: MessageKind, message: Message) -> Message | None:
     """Add an entry that cannot be decoded."""
-    nonsense = SignedTransaction(garbled(message), Signature(garbled(message)))
-    return _with_entries(kind, message, lambda entries: (*entries, nonsense))
+    unreadable_entry = SignedTransaction(garbled(message), Signature(garbled(message)))
+    return _with_entries(kind, message, lambda entries: (*entries, unreadable_entry))
 
 
 def oversize(_context: AttackContext, kind: MessageKind, message: Message) -> Message | None:
-    """The same entries over and over, more than fit into a block."""
+    """Repeat the entries until they no longer fit into a block."""
     return _with_entries(kind, message, lambda entries: (entries * MOST)[:MOST])
 
 
@@ -97,7 +100,7 @@ def _with_entries(kind: MessageKind, message: Message, change: Callable[[Entries
 def spread_forged_entry(context: AttackContext, _now: Micros) -> Sequence[OutgoingMessage]:
     """Relay an entry that the office named in it never made."""
     message = Relay((forged_entry(context),))
-    return [OutgoingMessage(other, message, is_false=True) for other in context.others]
+    return [OutgoingMessage(receiver, message, is_false=True) for receiver in context.others]
 
 
 Tampering = Callable[[AttackContext, Any], Any]
@@ -109,12 +112,12 @@ VIEW_CHANGES: Final[Path] = ("view_changes",)
 
 def forged(context: AttackContext, certificate: Any) -> Any:
     """Name every member as a signer, and make each signature with the attacker's key."""
-    signer = context.signer.sign(context.message_table.purpose, encode(certificate))
+    signature = context.signer.sign(context.message_table.purpose, encode(certificate))
     members = context.honest.roster.at(context.honest.height).offices
-    changed = {"signers": members, "signatures": (signer,) * len(members)}
+    new_fields = {"signers": members, "signatures": (signature,) * len(members)}
     if "certified" in certificate.__struct_fields__:
-        changed["certified"] = (certificate.view,) * len(members)
-    return replace(certificate, **changed)
+        new_fields["certified"] = (certificate.view,) * len(members)
+    return replace(certificate, **new_fields)
 
 
 def repeated_signer(_context: AttackContext, certificate: Any) -> Any:
@@ -125,26 +128,28 @@ def repeated_signer(_context: AttackContext, certificate: Any) -> Any:
 
 def too_few(_context: AttackContext, certificate: Any) -> Any:
     """Keep one vote less than the quorum."""
-    changed = {
+    new_fields = {
         name: getattr(certificate, name)[:-1]
         for name in ("signers", "signatures", "certified")
         if name in certificate.__struct_fields__
     }
-    return replace(certificate, **changed)
+    return replace(certificate, **new_fields)
 
 
 def about_something_else(_context: AttackContext, certificate: Any) -> Any:
-    """Use valid signatures of another statement."""
-    name = next((name for name in ("digest", "node") if name in certificate.__struct_fields__), None)
-    return certificate if name is None else replace(certificate, **{name: digest(getattr(certificate, name))})
+    """Change the certified digest, so that the signatures are valid only for another statement."""
+    for name in ("digest", "node"):
+        if name in certificate.__struct_fields__:
+            return replace(certificate, **{name: digest(getattr(certificate, name))})
+    return certificate
 
 
 def tampered(tampering: Tampering) -> Callable[[AttackContext, MessageKind, Message], Message | None]:
-    """The same message with every certificate in it tampered with; None when it has none."""
+    """Build a change that tampers with every certificate in a message, and returns None if it alters nothing."""
 
-    def change(context: AttackContext, _word: MessageKind, message: Message) -> Message | None:
-        other = _inside(context, tampering, message)
-        return None if other is message else other
+    def change(context: AttackContext, _kind: MessageKind, message: Message) -> Message | None:
+        altered = _tamper_recursively(context, tampering, message)
+        return None if altered is message else altered
 
     return change
 
@@ -153,33 +158,36 @@ def without_proof(_context: AttackContext, kind: MessageKind, message: Message) 
     """Leave out the sender's proof of what it prepared, although others may rely on it."""
     if kind.bare is None:
         return None
-    other = kind.bare(message)
-    return None if other == message else other
+    stripped = kind.bare(message)
+    return None if stripped == message else stripped
 
 
-def thinned_new_view(_context: AttackContext, _word: MessageKind, message: Message) -> Message | None:
-    """Announce a new view with one view change less than the quorum."""
+def thinned_new_view(context: AttackContext, kind: MessageKind, message: Message) -> Message | None:
+    """Drop one view change from a new view's quorum, or one vote from each certificate of any other message."""
     if "view_changes" in message.__struct_fields__:
         return with_field(message, VIEW_CHANGES, field_of(message, VIEW_CHANGES)[:-1])
-    return tampered(too_few)(_context, _word, message)
+    return tampered(too_few)(context, kind, message)
 
 
-def _inside(context: AttackContext, tampering: Tampering, value: Any) -> Any:
+def _tamper_recursively(context: AttackContext, tampering: Tampering, value: Any) -> Any:
+    """Apply the tampering to each signed certificate in the value. Return the value itself if nothing changes."""
     if isinstance(value, tuple):
-        items = tuple(_inside(context, tampering, item) for item in value)
-        return items if any(new is not old for new, old in zip(items, value, strict=True)) else value
+        items = tuple(_tamper_recursively(context, tampering, item) for item in value)
+        has_changed = any(new_item is not old_item for new_item, old_item in zip(items, value, strict=True))
+        return items if has_changed else value
     if not isinstance(value, Struct):
         return value
     if {"signers", "signatures"} <= set(value.__struct_fields__):
         return tampering(context, value) if field_of(value, SIGNERS) else value
-    changed = {}
+
+    new_fields = {}
     for name in value.__struct_fields__:
-        old = getattr(value, name)
-        if isinstance(old, Struct | tuple) and name != "batch":
-            new = _inside(context, tampering, old)
-            if new is not old:
-                changed[name] = new
-    return replace(value, **changed) if changed else value
+        old_field = getattr(value, name)
+        if isinstance(old_field, Struct | tuple) and name != "batch":
+            new_field = _tamper_recursively(context, tampering, old_field)
+            if new_field is not old_field:
+                new_fields[name] = new_field
+    return replace(value, **new_fields) if new_fields else value
 
 
 # Well-formed messages with one wrong field and a valid signature.
@@ -193,38 +201,48 @@ Change = Callable[[AttackContext, MessageKind, Message], Message | None]
 
 
 def instead(change: Change, *roles: Role, sign: bool = True) -> OnSend:
-    """Apply the change to every message with one of these uses. All receivers get the same result."""
+    """Build an attack that applies the change to the office's own messages in these roles.
 
-    def says(context: AttackContext, _now: Micros, outbox: Sequence[OutgoingMessage]) -> Sequence[OutgoingMessage]:
-        told: list[OutgoingMessage] = []
-        seen: tuple[Message | None, Message | None] = (None, None)
+    All receivers get the same result. It is signed again unless `sign` is false.
+    """
+
+    def forge(context: AttackContext, message: Message) -> Message | None:
+        if not context.is_own(message):
+            return None
+        altered = change(context, context.kind_of(message), message)
+        return context.signed(altered) if altered is not None and sign else altered
+
+    def on_send(context: AttackContext, _now: Micros, outbox: Sequence[OutgoingMessage]) -> Sequence[OutgoingMessage]:
+        new_outbox: list[OutgoingMessage] = []
+        original: Message | None = None
+        forgery: Message | None = None
         for outgoing in outbox:
             if not context.is_for(outgoing.message, *roles):
-                told.append(outgoing)
+                new_outbox.append(outgoing)
                 continue
-            if seen[0] is not outgoing.message:
-                own = context.is_own(outgoing.message)
-                other = change(context, context.kind_of(outgoing.message), outgoing.message) if own else None
-                seen = (outgoing.message, context.signed(other) if other is not None and sign else other)
-            other = seen[1]
-            told.append(
-                outgoing if other is None else OutgoingMessage(outgoing.to, other, outgoing.after_us, is_false=True)
-            )
-        return told
 
-    return says
+            if outgoing.message is not original:
+                original = outgoing.message
+                forgery = forge(context, original)
+            if forgery is None:
+                new_outbox.append(outgoing)
+            else:
+                new_outbox.append(OutgoingMessage(outgoing.to, forgery, outgoing.after_us, is_false=True))
+        return new_outbox
+
+    return on_send
 
 
 def wrong_digest(_context: AttackContext, kind: MessageKind, message: Message) -> Message | None:
     """Give a digest that does not match the content."""
     if not kind.choice or isinstance(field_of(message, kind.choice), bool):
         return None
-    return _with(message, kind.choice, digest(field_of(message, kind.choice)))
+    return with_field(message, kind.choice, digest(field_of(message, kind.choice)))
 
 
 def skipped_place(_context: AttackContext, kind: MessageKind, message: Message) -> Message | None:
     """Skip one height."""
-    return _with(message, kind.height, field_of(message, kind.height) + 1) if kind.height else None
+    return with_field(message, kind.height, field_of(message, kind.height) + 1) if kind.height else None
 
 
 def far_round(context: AttackContext, kind: MessageKind, message: Message) -> Message | None:
@@ -232,95 +250,106 @@ def far_round(context: AttackContext, kind: MessageKind, message: Message) -> Me
     path = kind.round or kind.height
     if not path:
         return None
-    return _with(message, path, context.random.choose((field_of(message, path) + FAR, LARGEST)))
+    return with_field(message, path, context.random.choose((field_of(message, path) + FAR, LARGEST)))
 
 
 def nudged(context: AttackContext, kind: MessageKind, message: Message) -> Message | None:
-    """Change one number by one."""
+    """Change the round or the height by one."""
     paths = [path for path in (kind.round, kind.height) if path]
     if not paths:
         return None
     path = context.random.choose(paths)
-    step = context.random.choose((1, -1))
-    return _with(message, path, max(0, min(LARGEST, field_of(message, path) + step)))
+    offset = context.random.choose((1, -1))
+    return with_field(message, path, max(0, min(LARGEST, field_of(message, path) + offset)))
 
 
 def nudge_certificates(
     context: AttackContext, _now: Micros, outbox: Sequence[OutgoingMessage]
 ) -> Sequence[OutgoingMessage]:
-    """Before a message that passes on what others signed, send copies in each of which one number or signer differs.
+    """Before a message that forwards what others signed, send copies that each differ in one number or signer.
 
-    An office that refuses them goes on with the original, so the liar stays in the protocol and can try again.
+    An office that rejects them carries on with the original, so the attacker stays in the protocol and can try again.
     """
-    told: list[OutgoingMessage] = []
-    kinds = context.message_table.kinds
+    new_outbox: list[OutgoingMessage] = []
+    message_kinds = context.message_table.kinds
     for outgoing in outbox:
         message = outgoing.message
-        is_bare = context.is_for(message, "certificate")
-        copies = list(_one_step_away(context, message, inside=is_bare)) if type(message) in kinds else []
+        mutations = []
+        if type(message) in message_kinds:
+            mutations = list(_enumerate_mutations(context, message, in_proof=context.is_for(message, "certificate")))
+
         # Proposals are frequent, and the other messages with proofs are rare.
-        for make in context.random.sample(copies, min(len(copies), 2 if context.is_for(message, "proposal") else 6)):
-            other = make()
-            other = context.signed(other) if context.is_own(message) else other
-            told.append(OutgoingMessage(outgoing.to, other, outgoing.after_us, is_false=True))
-        told.append(outgoing)
-    return outbox if len(told) == len(outbox) else told
+        max_copies = 2 if context.is_for(message, "proposal") else 6
+        for mutate in context.random.sample(mutations, min(len(mutations), max_copies)):
+            forgery = mutate()
+            if context.is_own(message):
+                forgery = context.signed(forgery)
+            new_outbox.append(OutgoingMessage(outgoing.to, forgery, outgoing.after_us, is_false=True))
+        new_outbox.append(outgoing)
+    return outbox if len(new_outbox) == len(outbox) else new_outbox
 
 
 def reflect_certificates(context: AttackContext, sender: OfficeId, message: Message) -> Sequence[OutgoingMessage]:
-    """Pass on a certificate that has just arrived, with one number or signer changed, if it may travel alone."""
-    held = list(_bare_certificates(context, message)) if sender not in context.liars else []
-    if not held:
+    """Forward a certificate that has just arrived, with one number or signer changed, if it is a message by itself."""
+    if sender in context.liars:
         return ()
-    copies = list(_one_step_away(context, context.random.choose(held), inside=True))
-    return [OutgoingMessage(other, context.random.choose(copies)(), is_false=True) for other in context.others]
+    certificates = list(_find_standalone_certificates(context, message))
+    if not certificates:
+        return ()
+
+    mutations = list(_enumerate_mutations(context, context.random.choose(certificates), in_proof=True))
+    outbox = []
+    for receiver in context.others:
+        mutate = context.random.choose(mutations)
+        outbox.append(OutgoingMessage(receiver, mutate(), is_false=True))
+    return outbox
 
 
-def _bare_certificates(context: AttackContext, value: Any) -> Iterator[Message]:
+def _find_standalone_certificates(context: AttackContext, value: Any) -> Iterator[Message]:
     if isinstance(value, Struct) and not isinstance(value, Batch):
         if context.is_for(value, "certificate") and getattr(value, "signers", None):
             yield value
         value = astuple(value)
     if isinstance(value, tuple):
         for item in value:
-            yield from _bare_certificates(context, item)
+            yield from _find_standalone_certificates(context, item)
 
 
-def _one_step_away(context: AttackContext, value: Any, *, inside: bool) -> Iterator[Callable[[], Any]]:
-    """Every value that differs in one number or office of a nested structure, each made only when it is called."""
+def _enumerate_mutations(context: AttackContext, value: Any, *, in_proof: bool) -> Iterator[Callable[[], Any]]:
+    """Yield functions that each build a copy of the value with one number or office changed.
+
+    Only nested structures are changed, unless `in_proof` says that the value itself is a proof or part of one.
+    """
     if isinstance(value, Batch | bool):
         return
     if isinstance(value, Struct):
         for name in value.__struct_fields__:
             field = getattr(value, name)
-            for make in _one_step_away(context, field, inside=inside or isinstance(field, Struct | tuple)):
-                yield partial(_with_made, value, name, make)
+            for mutate in _enumerate_mutations(context, field, in_proof=in_proof or isinstance(field, Struct | tuple)):
+                yield partial(_replace_part, value, name, mutate)
     elif isinstance(value, tuple) and value:
         # One item stands for all, or the signers would outnumber the other fields.
-        place = context.random.below(len(value))
-        for make in _one_step_away(context, value[place], inside=inside):
-            yield partial(_with_made, value, place, make)
-    elif inside and isinstance(value, int):
-        yield from (partial(int, other) for other in (value - 1, value + 1) if 0 <= other <= LARGEST)
-    elif inside and value in context.others:
+        index = context.random.below(len(value))
+        for mutate in _enumerate_mutations(context, value[index], in_proof=in_proof):
+            yield partial(_replace_part, value, index, mutate)
+    elif in_proof and isinstance(value, int):
+        yield from (partial(int, neighbour) for neighbour in (value - 1, value + 1) if 0 <= neighbour <= LARGEST)
+    elif in_proof and value in context.others:
         yield partial(context.random.choose, [office for office in (context.me, *context.others) if office != value])
 
 
-def _with_made(value: Any, place: str | int, make: Callable[[], Any]) -> Any:
-    if isinstance(place, str):
-        return replace(value, **{place: make()})
-    return (*value[:place], make(), *value[place + 1 :])
+def _replace_part(value: Any, key: str | int, make_part: Callable[[], Any]) -> Any:
+    """Copy a struct with the field named `key` replaced, or a tuple with the item at that index replaced."""
+    if isinstance(key, str):
+        return replace(value, **{key: make_part()})
+    return (*value[:key], make_part(), *value[key + 1 :])
 
 
 def not_signed(_context: AttackContext, kind: MessageKind, message: Message) -> Message | None:
     """Replace the signature with invalid bytes."""
-    return _with(message, kind.signature, garbled(message)) if kind.signature else None
+    return with_field(message, kind.signature, garbled(message)) if kind.signature else None
 
 
 def last_place(_context: AttackContext, kind: MessageKind, message: Message) -> Message | None:
     """Report an empty ledger when asked for its height."""
-    return _with(message, kind.height, 0) if kind.height else None
-
-
-def _with(message: Message, path: tuple[str, ...], value: object) -> Message:
-    return with_field(message, path, value)
+    return with_field(message, kind.height, 0) if kind.height else None

@@ -1,7 +1,7 @@
-"""What liars changed, for those who play a run again to explain it. A trace has only `Lied`, without contents.
+"""Records the messages that Byzantine offices forged or withheld, so that a rerun can explain an attack.
 
-with recorded_lies() as lies:
-    run_through(scenario)
+The trace has only the event `Lied`, without the contents of the messages. To get those, run the scenario inside the
+context manager of this module.
 """
 
 from collections.abc import Iterator
@@ -15,10 +15,10 @@ from ipchain.names import Micros, OfficeId
 
 
 class Lie(NamedTuple):
-    """One false or missing message, at the liar's own time. `told` is the very object that the network carries.
+    """One forged or withheld message, at the Byzantine office's own time.
 
-    `told` is None if the message was kept back. `truth` is what the honest office would have sent; None if the liar
-    added the message of its own accord.
+    `how` is the name of the behaviour. `told` is the very object that the network carries, or None if the message was
+    withheld. `truth` is what the honest office would have sent, or None if the attack added a message of its own.
     """
 
     at_us: Micros
@@ -34,7 +34,7 @@ RECORDED: Final[ContextVar[list[Lie] | None]] = ContextVar("recorded lies", defa
 
 @contextmanager
 def recorded_lies() -> Iterator[list[Lie]]:
-    """Collect the lies of the simulations that this thread runs meanwhile. Their traces stay the same."""
+    """Collect the lies of the simulations that this thread runs meanwhile. Their traces are not affected."""
     lies: list[Lie] = []
     token = RECORDED.set(lies)
     try:
@@ -43,22 +43,26 @@ def recorded_lies() -> Iterator[list[Lie]]:
         RECORDED.reset(token)
 
 
-def changes(truth: object, told: object, path: tuple[str, ...] = ()) -> Iterator[tuple[str, object, object]]:
-    """Each field in which two messages differ: its path, such as `prepared.round`, and both values.
+def changes(original: object, altered: object, path: tuple[str, ...] = ()) -> Iterator[tuple[str, object, object]]:
+    """Yield each field in which two messages differ: its path, such as `prepared.round`, and both values.
 
-    Items that only have another place in their list are left out.
+    Items that only moved within their list are left out.
     """
-    old, new = parts(truth), parts(told)
-    if type(truth) is not type(told) or len(old) != len(new) or not old:
-        if truth != told:
-            yield ".".join(path), truth, told
+    old_parts = parts(original)
+    new_parts = parts(altered)
+    if type(original) is not type(altered) or len(old_parts) != len(new_parts) or not old_parts:
+        if original != altered:
+            yield ".".join(path), original, altered
         return
-    names = getattr(truth, "__struct_fields__", range(len(old)))
-    pairs = list(zip(names, old, new, strict=True))
-    if is_list(truth):
-        gone, come = [at for at, one in enumerate(old) if one not in new], [one for one in new if one not in old]
-        pairs = (
-            [(at, old[at], one) for at, one in zip(gone, come, strict=True)] if 0 < len(gone) == len(come) else pairs
-        )
-    for name, one, other in pairs:
-        yield from changes(one, other, (*path, str(name)))
+
+    names = getattr(original, "__struct_fields__", range(len(old_parts)))
+    comparisons = list(zip(names, old_parts, new_parts, strict=True))
+    if is_list(original):
+        removed_indexes = [index for index, part in enumerate(old_parts) if part not in new_parts]
+        added_parts = [part for part in new_parts if part not in old_parts]
+        if removed_indexes and len(removed_indexes) == len(added_parts):
+            replacements = zip(removed_indexes, added_parts, strict=True)
+            comparisons = [(index, old_parts[index], new_part) for index, new_part in replacements]
+
+    for name, old_part, new_part in comparisons:
+        yield from changes(old_part, new_part, (*path, str(name)))

@@ -1,12 +1,13 @@
-"""Reads and changes a message of which only the types are known.
+"""Reads and alters a consensus message of which only the types are known.
 
 A message is a tree of structs, tuples and plain values; a batch is a leaf. A *proof* is a list, or a field that may be
-None: that is where protocols put certificates and justifications. All else is the message's *claim*.
+None: that is where protocols put certificates and justifications. Everything else is the message's *claim*.
 """
 
 from collections.abc import Callable, Iterator, Sequence
 from copy import copy
 from functools import cache
+from operator import is_
 from typing import Any, Final
 
 import msgspec
@@ -17,14 +18,14 @@ from ipchain.encoding import encode
 from ipchain.ledger.block import Batch
 
 Path = tuple[int, ...]
-"""The places of the parts that lead to a value."""
+"""The indexes that lead from a message to one of its nested parts."""
 
 _LEAVES: Final = frozenset((int, bytes, str, Batch))
 _COLLECTIONS: Final = (tuple, list, dict)
 
 
 def parts(value: object) -> Sequence[Any]:
-    """The fields of a struct, or the items of a tuple, list or dict."""
+    """List the fields of a struct, or the items of a tuple, list or dict. A leaf has none."""
     if type(value) in _LEAVES:
         return ()
     if isinstance(value, Struct):
@@ -34,104 +35,118 @@ def parts(value: object) -> Sequence[Any]:
     return value if isinstance(value, tuple | list) else ()
 
 
-def with_parts(value: Any, new: Sequence[Any]) -> Any:
-    """A value of the same type with these parts; the value itself if they are its own."""
-    old = parts(value)
-    if len(old) == len(new) and all(one is other for one, other in zip(old, new, strict=True)):
+def with_parts(value: Any, new_parts: Sequence[Any]) -> Any:
+    """Copy the value with these parts. Return the value itself if no part changes."""
+    old_parts = parts(value)
+    if len(old_parts) == len(new_parts) and all(map(is_, old_parts, new_parts)):
         return value
     if isinstance(value, Struct):
         changed = copy(value)
-        for name, part in zip(value.__struct_fields__, new, strict=True):
+        for name, part in zip(value.__struct_fields__, new_parts, strict=True):
             force_setattr(changed, name, part)
         return changed
     if isinstance(value, dict):
-        return dict(zip(value, new, strict=False))
-    return type(value)(*new) if hasattr(value, "_fields") else type(value)(new)
+        return dict(zip(value, new_parts, strict=False))
+    is_named_tuple = hasattr(value, "_fields")
+    return type(value)(*new_parts) if is_named_tuple else type(value)(new_parts)
 
 
 def walk(value: object, path: Path = ()) -> Iterator[tuple[Path, Any]]:
-    """The value and all its parts, outer ones first."""
+    """Yield the value and all its nested parts with their paths, outer ones first."""
     yield path, value
-    for place, part in enumerate(parts(value)):
-        yield from walk(part, (*path, place))
+    for index, part in enumerate(parts(value)):
+        yield from walk(part, (*path, index))
 
 
-def with_part(value: Any, path: Path, new: object) -> Any:
-    """The value with another one at the end of the path."""
+def with_part(value: Any, path: Path, new_part: object) -> Any:
+    """Copy the value, replacing the part at the end of the path."""
     if not path:
-        return new
-    changed = list(parts(value))
-    changed[path[0]] = with_part(changed[path[0]], path[1:], new)
-    return with_parts(value, changed)
+        return new_part
+    new_parts = list(parts(value))
+    new_parts[path[0]] = with_part(new_parts[path[0]], path[1:], new_part)
+    return with_parts(value, new_parts)
 
 
 def rewritten(value: Any, rule: Callable[[Any], Any]) -> Any:
-    """The value after the rule has been applied to all its parts, inner ones first."""
-    inner = parts(value)
-    return rule(with_parts(value, [rewritten(part, rule) for part in inner]) if inner else value)
+    """Apply the rule to every nested part, inner ones first, and then to the value itself."""
+    if old_parts := parts(value):
+        value = with_parts(value, [rewritten(part, rule) for part in old_parts])
+    return rule(value)
 
 
 def is_list(value: object) -> bool:
-    """True for a collection of like items; false for a pair such as (office, signature)."""
+    """Return whether the value is a collection of items of one type, unlike a pair such as (office, signature)."""
     return isinstance(value, _COLLECTIONS) and len({type(part) for part in parts(value)}) <= 1
 
 
 def optional_places(value: object) -> frozenset[int]:
-    """The places of the fields that may be None."""
-    kind: type = type(value)
-    return _optional_places(kind)
+    """Find the indexes of the value's fields that may be None."""
+    value_type: type = type(value)
+    return _find_optional_fields_of_type(value_type)
 
 
 @cache
-def _optional_places(kind: type) -> frozenset[int]:
-    declared = inspect.type_info(kind) if issubclass(kind, Struct) else None
-    fields = enumerate(declared.fields if isinstance(declared, inspect.StructType) else ())
-    return frozenset(at for at, one in fields if isinstance(one.type, inspect.UnionType) and one.type.includes_none)
+def _find_optional_fields_of_type(value_type: type) -> frozenset[int]:
+    declared = inspect.type_info(value_type) if issubclass(value_type, Struct) else None
+    if not isinstance(declared, inspect.StructType):
+        return frozenset()
+    return frozenset(
+        index
+        for index, field in enumerate(declared.fields)
+        if isinstance(field.type, inspect.UnionType) and field.type.includes_none
+    )
 
 
 def proofs(value: object, path: Path = ()) -> Iterator[tuple[Path, Any]]:
-    """The outermost proofs in a value."""
-    optional = optional_places(value)
-    for place, part in enumerate(parts(value)):
-        if place in optional or is_list(part):
-            yield (*path, place), part
+    """Yield the outermost proofs in a value with their paths, including empty ones."""
+    optional_indexes = optional_places(value)
+    for index, part in enumerate(parts(value)):
+        if index in optional_indexes or is_list(part):
+            yield (*path, index), part
         elif parts(part):
-            yield from proofs(part, (*path, place))
+            yield from proofs(part, (*path, index))
 
 
 def claims(value: object, path: Path = ()) -> Iterator[tuple[Path, Any]]:
-    """The leaves of a value that are in no proof."""
-    optional = optional_places(value)
-    for place, part in enumerate(parts(value)):
-        if place in optional or is_list(part):
+    """Yield the leaves of a value that are outside every proof, with their paths."""
+    optional_indexes = optional_places(value)
+    for index, part in enumerate(parts(value)):
+        if index in optional_indexes or is_list(part):
             continue
         if parts(part):
-            yield from claims(part, (*path, place))
+            yield from claims(part, (*path, index))
         else:
-            yield (*path, place), part
+            yield (*path, index), part
 
 
 @cache
-def is_plain(kind: type) -> bool:
-    """True for a kind without a batch, digest, signature or list, such as a status."""
-    return not any(_held(inspect.type_info(kind), ()))
+def is_plain(message_type: type) -> bool:
+    """Return whether the type has no batch, digest, signature or list. A status message is an example."""
+    return not any(_find_content_types(inspect.type_info(message_type), ()))
 
 
 @cache
-def votes_among(kinds: tuple[type, ...]) -> frozenset[type]:
-    """The kinds that name a digest or bear a signature, and hold no batch and no list.
+def votes_among(message_types: tuple[type, ...]) -> frozenset[type]:
+    """Guess which types are votes: those that have a digest or signature, but no batch and no list.
 
-    In a protocol without such messages, the votes are those that hold a batch and no list.
+    In a protocol without such messages, the votes are those that have a batch and no list.
     """
-    held = {kind: set(_held(inspect.type_info(kind), ())) for kind in kinds}
-    flat = [kind for kind in kinds if list not in held[kind]]
-    named = [kind for kind in flat if bytes in held[kind] and Batch not in held[kind]]
-    return frozenset(named or [kind for kind in flat if Batch in held[kind]])
+    votes_by_digest = []
+    votes_by_batch = []
+    for message_type in message_types:
+        contents = set(_find_content_types(inspect.type_info(message_type), ()))
+        if list in contents:
+            continue
+        if Batch in contents:
+            votes_by_batch.append(message_type)
+        elif bytes in contents:
+            votes_by_digest.append(message_type)
+    return frozenset(votes_by_digest or votes_by_batch)
 
 
-def _held(declared: inspect.Type, around: tuple[type, ...]) -> Iterator[type]:
-    """Each `Batch`, `bytes` and `list` in a declared type."""
-    inner: Sequence[inspect.Type] = ()
+def _find_content_types(declared: inspect.Type, enclosing_types: tuple[type, ...]) -> Iterator[type]:
+    """Yield `Batch`, `bytes` or `list` for each such part of a declared type. `enclosing_types` stops recursion."""
+    inner_types: Sequence[inspect.Type] = ()
     match declared:
         case inspect.StructType() if declared.cls is Batch:
             yield Batch
@@ -139,20 +154,21 @@ def _held(declared: inspect.Type, around: tuple[type, ...]) -> Iterator[type]:
             yield bytes
         case inspect.CollectionType() | inspect.DictType():
             yield list
-        case inspect.StructType() if declared.cls not in around:
-            inner, around = [field.type for field in declared.fields], (*around, declared.cls)
+        case inspect.StructType() if declared.cls not in enclosing_types:
+            inner_types = [field.type for field in declared.fields]
+            enclosing_types = (*enclosing_types, declared.cls)
         case inspect.UnionType():
-            inner = declared.types
+            inner_types = declared.types
         case inspect.TupleType():
-            inner = declared.item_types
+            inner_types = declared.item_types
         case _:
             pass
-    for one in inner:
-        yield from _held(one, around)
+    for inner_type in inner_types:
+        yield from _find_content_types(inner_type, enclosing_types)
 
 
 def keeps_to_types(message: Struct) -> bool:
-    """True if a real office could decode the message."""
+    """Return whether the message matches its declared types, so that a real office could decode it."""
     try:
         msgspec.msgpack.decode(encode(message), type=type(message))
     except (TypeError, OverflowError, msgspec.MsgspecError):

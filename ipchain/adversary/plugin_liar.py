@@ -1,4 +1,4 @@
-"""Runs a user's liar as a behaviour, and holds it to the types of the protocol's messages."""
+"""Runs a liar, a Byzantine behaviour that a user supplies as a plugin, and validates the messages that it sends."""
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
@@ -18,9 +18,9 @@ from ipchain.random_streams import RandomStream
 
 @dataclass(frozen=True, slots=True)
 class LiarContext:
-    """What a liar knows: its office, the others, all liars of the run, and its random stream.
+    """What a liar knows: its own office, the other offices, and all Byzantine offices of the run (`liars`).
 
-    `signed` returns a changed message with the office's own signatures made anew.
+    `dice` is its random stream. `signed` renews the office's own signatures in an altered message.
     """
 
     me: OfficeId
@@ -31,7 +31,7 @@ class LiarContext:
 
 
 class PluginLiar:
-    """One office's instance of a user's liar. `protocol` is None under a built-in one."""
+    """Adapts one office's instance of a user's liar to a `Behaviour`. `protocol` is None for a built-in protocol."""
 
     def __init__(
         self,
@@ -39,57 +39,64 @@ class PluginLiar:
         protocol: Plugin | None,
         context: AttackContext,
         blanks: BlankSignatures | None,
-        chance: RandomStream,
+        rng: RandomStream,
     ) -> None:
-        self._name, self._context = plugin.name, context
-        self._wire: Mapping[type, Any] = wire_types(protocol) if protocol else {}
-        self._modules = {kind.__module__ for kind in context.message_table.kinds}
-        signed = context.signed if blanks is None else Forger(context, blanks, chance).signed
-        known = LiarContext(context.me, context.others, context.liars, chance, signed)
-        self._liar = call_plugin(plugin.name, plugin.code(beside=protocol), known)
+        self._name = plugin.name
+        self._context = context
+        self._wire_types: Mapping[type, Any] = wire_types(protocol) if protocol else {}
+        self._protocol_modules = {message_type.__module__ for message_type in context.message_table.kinds}
+        sign = context.signed if blanks is None else Forger(context, blanks, rng).signed
+        liar_context = LiarContext(context.me, context.others, context.liars, rng, sign)
+        self._liar = call_plugin(plugin.name, plugin.code(beside=protocol), liar_context)
 
     def says(
         self, _context: AttackContext, now: Micros, outbox: Sequence[OutgoingMessage]
     ) -> Sequence[OutgoingMessage]:
-        """An `OnSend`: what `send` yields in place of each copy."""
-        told: list[OutgoingMessage] = []
-        for one in outbox:
-            body = self._body_of(one.message)
-            if not self._is_of_protocol(body):
-                told.append(one)
+        """Replace each copy of a protocol message with what the plugin's `send` yields (`OnSend`)."""
+        new_outbox: list[OutgoingMessage] = []
+        for outgoing in outbox:
+            body = self._unwrap(outgoing.message)
+            if not self._is_protocol_message(body):
+                new_outbox.append(outgoing)
                 continue
-            told += (
-                one if send == Send(one.to, body) else self._lie(send, self._liar.send, one.after_us)
-                for send in self._sends(self._liar.send, now, one.to, body)
-            )
-        return told
+
+            for send in self._collect_sends(self._liar.send, now, outgoing.to, body):
+                if send == Send(outgoing.to, body):
+                    new_outbox.append(outgoing)
+                else:
+                    new_outbox.append(self._wrap_forgery(send, self._liar.send, outgoing.after_us))
+        return new_outbox
 
     def answers(self, _context: AttackContext, sender: OfficeId, message: Message) -> Sequence[OutgoingMessage]:
-        """A `Reply`: what `receive` yields, if the liar has it."""
-        body = self._body_of(message)
-        if not self._is_of_protocol(body) or not hasattr(self._liar, "receive"):
+        """Send what the plugin's `receive` yields, if it has that method (`Reply`)."""
+        body = self._unwrap(message)
+        if not self._is_protocol_message(body) or not hasattr(self._liar, "receive"):
             return ()
-        sends = self._sends(self._liar.receive, self._context.now, sender, body)
-        return [self._lie(send, self._liar.receive, 0) for send in sends]
+        sends = self._collect_sends(self._liar.receive, self._context.now, sender, body)
+        return [self._wrap_forgery(send, self._liar.receive, 0) for send in sends]
 
-    def _body_of(self, message: Message) -> Any:
+    def _unwrap(self, message: Message) -> Any:
         body = getattr(message, "body", None)
-        return body if type(body) in self._wire else message
+        return body if type(body) in self._wire_types else message
 
-    def _is_of_protocol(self, message: object) -> bool:
-        """False for what offices tell each other beside the protocol, such as new entries."""
-        return type(message) in self._wire or type(message).__module__ in self._modules
+    def _is_protocol_message(self, message: object) -> bool:
+        """Return False for what offices exchange outside the consensus protocol, such as new entries."""
+        return type(message) in self._wire_types or type(message).__module__ in self._protocol_modules
 
-    def _sends(self, method: Callable[..., Any], *arguments: object) -> list[Send]:
-        given = call_plugin(self._name, method, *arguments) or ()
-        sends: list[Any] = call_plugin(self._name, list, given) if isinstance(given, Iterable) else [None]
-        if not all(type(one) is Send and one.to in self._context.others for one in sends):
+    def _collect_sends(self, method: Callable[..., Any], *arguments: object) -> list[Send]:
+        """Call a method of the plugin, and check that it yields only `Send`s to other offices."""
+        result = call_plugin(self._name, method, *arguments) or ()
+        # A result that is not iterable becomes [None], which fails the check below.
+        sends: list[Any] = call_plugin(self._name, list, result) if isinstance(result, Iterable) else [None]
+        if not all(type(send) is Send and send.to in self._context.others for send in sends):
             raise make_plugin_error(self._name, "a liar yields Send(to, message), to another office", method)
         return sends
 
-    def _lie(self, send: Send, method: object, after_us: Micros) -> OutgoingMessage:
-        kind = type(send.message)
-        if not self._is_of_protocol(send.message) or not keeps_to_types(send.message):
-            raise make_plugin_error(self._name, f"this {kind.__name__} does not fit the types of the protocol", method)
-        message = self._wire[kind](send.message) if kind in self._wire else send.message
+    def _wrap_forgery(self, send: Send, method: object, after_us: Micros) -> OutgoingMessage:
+        message_type = type(send.message)
+        if not self._is_protocol_message(send.message) or not keeps_to_types(send.message):
+            raise make_plugin_error(
+                self._name, f"this {message_type.__name__} does not fit the types of the protocol", method
+            )
+        message = self._wire_types[message_type](send.message) if message_type in self._wire_types else send.message
         return OutgoingMessage(send.to, message, after_us, is_false=True)

@@ -8,16 +8,19 @@ from ipchain.consensus.message_table import Role, field_of, with_field
 from ipchain.names import MILLISECOND, Micros, OfficeId
 from ipchain.office.messages import Relay
 
+# Keys in `AttackContext.memory`.
 OLD = "old words"
 VOTES = "last votes"
+LAST = "last proposal"
+
 PAUSE_US: Micros = 300 * MILLISECOND
 
 
 def just_in_time(context: AttackContext, _now: Micros, outbox: Sequence[OutgoingMessage]) -> Sequence[OutgoingMessage]:
-    """Proposals and votes leave so late that they arrive about when the others give up."""
-    wait_us = context.message_table.leader_timeout_us(context.settings) * 9 // 10
+    """Delay proposals and votes so that they arrive at about the time when the others time out."""
+    delay_us = context.message_table.leader_timeout_us(context.settings) * 9 // 10
     return [
-        outgoing._replace(after_us=outgoing.after_us + wait_us, is_false=True)
+        outgoing._replace(after_us=outgoing.after_us + delay_us, is_false=True)
         if context.is_for(outgoing.message, "proposal", "vote")
         else outgoing
         for outgoing in outbox
@@ -25,12 +28,12 @@ def just_in_time(context: AttackContext, _now: Micros, outbox: Sequence[Outgoing
 
 
 def trickle(context: AttackContext, _now: Micros, outbox: Sequence[OutgoingMessage]) -> Sequence[OutgoingMessage]:
-    """Votes go to one office after the other, with a pause between."""
+    """Send a vote to one office after another, with a pause in between."""
     return [
-        outgoing._replace(after_us=outgoing.after_us + number * PAUSE_US, is_false=number > 0 or outgoing.is_false)
+        outgoing._replace(after_us=outgoing.after_us + index * PAUSE_US, is_false=index > 0 or outgoing.is_false)
         if context.is_for(outgoing.message, "vote")
         else outgoing
-        for number, outgoing in enumerate(outbox)
+        for index, outgoing in enumerate(outbox)
     ]
 
 
@@ -38,13 +41,16 @@ def stale(context: AttackContext, _now: Micros, outbox: Sequence[OutgoingMessage
     """Send an old message along with every new one."""
     if not outbox or not context.is_for(outbox[0].message, "proposal", "vote", "change", "certificate", "checkpoint"):
         return outbox
-    old = context.memory.setdefault(OLD, [])
-    repeated = context.random.choose(old) if old else None
-    old.append(outbox[0].message)
-    del old[1:-200]
-    if repeated is None:
+    old_messages = context.memory.setdefault(OLD, [])
+    replayed_message = context.random.choose(old_messages) if old_messages else None
+    old_messages.append(outbox[0].message)
+    del old_messages[1:-200]
+    if replayed_message is None:
         return outbox
-    return [*outbox, *(OutgoingMessage(outgoing.to, repeated, outgoing.after_us, is_false=True) for outgoing in outbox)]
+    return [
+        *outbox,
+        *(OutgoingMessage(outgoing.to, replayed_message, outgoing.after_us, is_false=True) for outgoing in outbox),
+    ]
 
 
 def vote_after_timeout(
@@ -52,29 +58,29 @@ def vote_after_timeout(
 ) -> Sequence[OutgoingMessage]:
     """Keep voting for a leader's proposals after timing out on it."""
     votes = context.memory.setdefault(VOTES, [])
-    told = list(outbox)
+    new_outbox = list(outbox)
     for outgoing in outbox:
         if context.is_for(outgoing.message, "vote") and outgoing.message not in votes[-3:]:
             votes.append(outgoing.message)
             del votes[:-3]
         elif context.is_for(outgoing.message, "change"):
-            told += (OutgoingMessage(outgoing.to, vote, outgoing.after_us, is_false=True) for vote in votes)
-    return told
+            new_outbox += (OutgoingMessage(outgoing.to, vote, outgoing.after_us, is_false=True) for vote in votes)
+    return new_outbox
 
 
 # Omissions. They cannot be proven, because a link may have been down.
 
 
 def withhold(*roles: Role) -> OnSend:
-    """Drop every message with one of these uses."""
+    """Build an attack that drops every message in one of these roles."""
 
-    def says(context: AttackContext, _now: Micros, outbox: Sequence[OutgoingMessage]) -> Sequence[OutgoingMessage]:
+    def on_send(context: AttackContext, _now: Micros, outbox: Sequence[OutgoingMessage]) -> Sequence[OutgoingMessage]:
         return [outgoing for outgoing in outbox if not context.is_for(outgoing.message, *roles)]
 
-    return says
+    return on_send
 
 
-def silent(_context: AttackContext, _now: Micros, _sequence: Sequence[OutgoingMessage]) -> Sequence[OutgoingMessage]:
+def silent(_context: AttackContext, _now: Micros, _outbox: Sequence[OutgoingMessage]) -> Sequence[OutgoingMessage]:
     """Drop every outgoing message."""
     return ()
 
@@ -85,7 +91,7 @@ def selective(context: AttackContext, _now: Micros, outbox: Sequence[OutgoingMes
 
 
 def victim(context: AttackContext) -> OfficeId:
-    """The office whose entries are censored: the first honest one."""
+    """Pick the office to censor or impersonate: the first honest one."""
     return next((office for office in context.others if office not in context.liars), context.others[0])
 
 
@@ -93,26 +99,24 @@ def censor(context: AttackContext, _sender: OfficeId, message: Message) -> Messa
     """Drop incoming entries of one office, so that they are never proposed."""
     if type(message) is not Relay:
         return message
-    whose = victim(context)
-    kept = tuple(entry for entry in message.entries if entry.content.office != whose)
-    if len(kept) == len(message.entries):
+    censored_office = victim(context)
+    remaining_entries = tuple(entry for entry in message.entries if entry.content.office != censored_office)
+    if len(remaining_entries) == len(message.entries):
         return message
-    return Relay(kept) if kept else None
+    return Relay(remaining_entries) if remaining_entries else None
 
 
 # Attempts to replace a working leader.
 
 
-LAST = "last proposal"
-
-
 def campaign_early(context: AttackContext, _now: Micros) -> Sequence[OutgoingMessage]:
     """Once a second, time out on a working leader or start an election against it."""
-    status, campaign = context.honest.status, context.message_table.campaign
+    status = context.honest.status
+    campaign = context.message_table.campaign
     if campaign is None or status.leader in {None, context.me}:
         return ()
     message = context.signed(campaign(status, context.me, context.among))
-    return [OutgoingMessage(other, message, is_false=True) for other in context.others]
+    return [OutgoingMessage(receiver, message, is_false=True) for receiver in context.others]
 
 
 def remember_proposal(context: AttackContext, _sender: OfficeId, message: Message) -> Message | None:
@@ -127,12 +131,13 @@ def propose_out_of_turn(context: AttackContext, _now: Micros) -> Sequence[Outgoi
     proposals = context.memory.pop(LAST, [])
     if not proposals:
         return ()
-    (heard,) = proposals
-    kind = context.kind_of(heard)
-    batch = kind.batch(heard)
-    path = kind.round or kind.height
+    (proposal,) = proposals
+    kind = context.kind_of(proposal)
+    batch = kind.batch(proposal)
     if batch is None:
         return ()
-    usurped = kind.with_batch(with_field(heard, path, field_of(heard, path) + 1), other_batch(batch))
-    message = context.signed(usurped)
-    return [OutgoingMessage(other, message, is_false=True) for other in context.others]
+
+    round_path = kind.round or kind.height
+    next_round_proposal = with_field(proposal, round_path, field_of(proposal, round_path) + 1)
+    message = context.signed(kind.with_batch(next_round_proposal, other_batch(batch)))
+    return [OutgoingMessage(receiver, message, is_false=True) for receiver in context.others]

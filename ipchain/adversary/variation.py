@@ -1,7 +1,7 @@
-"""Copies of any message with one field changed, at any depth: a number, digest, signature, office or list.
+"""A mutation attack: copies of any message with one number, digest, signature, office or list changed, at any depth.
 
-The other forgeries each aim at one check. These need no knowledge of the protocol, so they also meet the check that
-nobody thought of. The original follows its copy, so the liar stays in the protocol.
+The other forgeries each aim at one check. Mutations need no knowledge of the protocol, so they also find the check that
+nobody thought of. The original follows its copy, so the Byzantine office stays in the protocol.
 Source: Winter and others, "Randomized Testing of Byzantine Fault Tolerant Algorithms", OOPSLA 2023.
 """
 
@@ -22,80 +22,120 @@ from ipchain.office.messages import Relay
 
 
 def vary_own(context: AttackContext, _now: Micros, outbox: Sequence[OutgoingMessage]) -> Sequence[OutgoingMessage]:
-    """Send changed copies before each message; each receiver gets others. The rarer a message, the more copies."""
+    """Send mutated copies before each message, different ones to each receiver. Rarer messages get more copies."""
     message = outbox[0].message
     if type(message) is Relay or (context.is_for(message, "vote") and context.random.happens(1, 2)):
         return outbox
-    times = 6 if context.is_for(message, "change") else 2 if context.is_for(message, "proposal", "certificate") else 1
-    copies = [one._replace(message=_varied(context, one.message), is_false=True) for one in [*outbox] * times]
+
+    if context.is_for(message, "change"):
+        copy_count = 6
+    elif context.is_for(message, "proposal", "certificate"):
+        copy_count = 2
+    else:
+        copy_count = 1
+    copies = [
+        outgoing._replace(message=_mutate_message(context, outgoing.message), is_false=True)
+        for _ in range(copy_count)
+        for outgoing in outbox
+    ]
     return [*copies, *outbox]
 
 
 def vary_others(context: AttackContext, sender: OfficeId, message: Message) -> Sequence[OutgoingMessage]:
-    """Now and then pass on an honest office's message: as it is, signed anew, or changed."""
-    chance = context.random
+    """Sometimes forward an honest office's message: unchanged, with this office's signature, or mutated."""
+    rng = context.random
     is_rare = context.is_for(message, "change")
-    if sender in context.liars or type(message) is Relay or not chance.happens(1, 2 if is_rare else 8):
+    if sender in context.liars or type(message) is Relay or not rng.happens(1, 2 if is_rare else 8):
         return ()
-    way = chance.below(4)
-    copy = message if way == 0 else context.signed(message) if way == 1 else _varied(context, message)
-    receivers = context.others if is_rare else (chance.choose(context.others),)
-    return [OutgoingMessage(other, copy, is_false=True) for other in receivers]
+
+    variant = rng.below(4)
+    if variant == 0:
+        copy = message
+    elif variant == 1:
+        copy = context.signed(message)
+    else:
+        copy = _mutate_message(context, message)
+    receivers = context.others if is_rare else (rng.choose(context.others),)
+    return [OutgoingMessage(receiver, copy, is_false=True) for receiver in receivers]
 
 
-def _varied(context: AttackContext, message: Message) -> Message:
-    """A changed copy. If it was this office's own, it is signed again, unless its signature is what changed."""
+def _mutate_message(context: AttackContext, message: Message) -> Message:
+    """Make a mutated copy. Sign this office's own message again, unless the signature is what changed."""
     kind = context.kind_of(message)
     batch = kind.batch(message)
     if batch is not None and context.random.happens(1, 3):
-        copy = kind.with_batch(message, _changed(context, batch))
+        copy = kind.with_batch(message, _mutate(context, batch))
     else:
-        copy = _changed(context, message)
+        copy = _mutate(context, message)
     keeps_signature = kind.signature and field_of(copy, kind.signature) == field_of(message, kind.signature)
     return context.signed(copy) if keeps_signature and context.is_own(message) else copy
 
 
-def _changed(context: AttackContext, value: Any) -> Any:
-    chance = context.random
+def _mutate(context: AttackContext, value: Any) -> Any:
+    rng = context.random
     match value:
         case bool():
             return not value
         case int():
-            return min(LARGEST, abs(value + chance.choose((-1, 1))))
+            return min(LARGEST, abs(value + rng.choose((-1, 1))))
         case bytes():
             return value[::-1]
         case str():
-            return chance.choose([office for office in (context.me, *context.others) if office != value])
+            return rng.choose([office for office in (context.me, *context.others) if office != value])
         case Batch():
-            return _other_batch(context, value)
+            return _mutate_batch(context, value)
         case Struct():
-            name = chance.choose([one for one in value.__struct_fields__ for _ in range(_weight(getattr(value, one)))])
-            return replace(value, **{name: _changed(context, getattr(value, name))})
+            return _mutate_struct(context, value)
         case tuple() if value:
-            place = chance.choose((chance.below(len(value)), len(value) - 1))
-            way = chance.below(6)
-            items = () if way == 0 else (value[place - 1],) if way == 1 else (_changed(context, value[place]),)
-            return (*value[:place], *items, *value[place + 1 :])
+            return _mutate_tuple(context, value)
         case _:
             return value
 
 
-def _weight(value: object) -> int:
-    """A nested structure has several fields of its own, and a number two neighbours."""
-    inner = value[0] if isinstance(value, tuple) and value else value
-    return 5 if isinstance(inner, Struct) and not isinstance(inner, Batch) else 2 if isinstance(inner, int) else 1
+def _mutate_struct(context: AttackContext, struct: Struct) -> Struct:
+    weighted_names: list[str] = []
+    for name in struct.__struct_fields__:
+        weighted_names += [name] * _weigh_field(getattr(struct, name))
+    chosen_name = context.random.choose(weighted_names)
+    return replace(struct, **{chosen_name: _mutate(context, getattr(struct, chosen_name))})
 
 
-def _other_batch(context: AttackContext, batch: Batch) -> Batch:
-    """Another proposer, time or entry; or a broken signature of an entry, which the digest does not cover."""
-    proposer, at, entries = batch.proposer, batch.proposed_at, batch.entries
-    way = context.random.below(4)
-    if way == 0:
-        proposer = _changed(context, proposer)
-    elif way == 1:
-        at = context.random.choose((0, at + TEN_YEARS_US))
-    elif way == 2 or not entries:
+def _weigh_field(value: object) -> int:
+    """Weigh a field by its possible mutations: a nested struct has several fields, and a number two neighbours."""
+    sample = value[0] if isinstance(value, tuple) and value else value
+    if isinstance(sample, Struct) and not isinstance(sample, Batch):
+        return 5
+    return 2 if isinstance(sample, int) else 1
+
+
+def _mutate_tuple(context: AttackContext, items: tuple[Any, ...]) -> tuple[Any, ...]:
+    """Drop one item, replace it with the item before it, or mutate it. The last item is chosen most often."""
+    rng = context.random
+    index = rng.choose((rng.below(len(items)), len(items) - 1))
+    before = items[:index]
+    after = items[index + 1 :]
+
+    variant = rng.below(6)
+    if variant == 0:
+        return (*before, *after)
+    if variant == 1:
+        return (*before, items[index - 1], *after)
+    return (*before, _mutate(context, items[index]), *after)
+
+
+def _mutate_batch(context: AttackContext, batch: Batch) -> Batch:
+    """Change the proposer or the time, add a forged entry, or break a signature, which the digest does not cover."""
+    proposer = batch.proposer
+    proposed_at = batch.proposed_at
+    entries = batch.entries
+
+    variant = context.random.below(4)
+    if variant == 0:
+        proposer = _mutate(context, proposer)
+    elif variant == 1:
+        proposed_at = context.random.choose((0, proposed_at + TEN_YEARS_US))
+    elif variant == 2 or not entries:
         entries = (*entries, forged_entry(context))
     else:
         entries = (*entries[:-1], SignedTransaction(entries[-1].body, Signature(entries[-1].signature[::-1])))
-    return Batch(proposer, at, entries)
+    return Batch(proposer, proposed_at, entries)
