@@ -1,5 +1,7 @@
 """Byzantine offices: a wrapper changes the messages that an honest office sends and receives.
 
+Read `byzantine_office` first.
+
 | module | holds |
 |---|---|
 | byzantine_office | the wrapper |

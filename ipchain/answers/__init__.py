@@ -1,1 +1,4 @@
-"""What a run says first: the answer to its title, the law, and whether the file expected it."""
+"""Answers the questions of a scenario from the facts of a finished run, as sentences with their grounds.
+
+Read `compose` first. `replies` finds the answer to one question, and `causes` reruns the scenario with one change.
+"""

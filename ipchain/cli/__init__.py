@@ -1,1 +1,1 @@
-"""The command line."""
+"""The command line. Read `app` first: it lists the commands and the module of each."""

@@ -1,7 +1,7 @@
-"""The message diagram of a violation: which messages led to it, with their fields.
+"""Builds the message diagram of a violation: the messages that led to it, with their fields.
 
-`recording` notes what offices send and read, `selection` keeps what the violation depends on, `rows` words it, and
-`model` is the result. Nothing here knows a protocol: messages are read by their declared fields.
+Read `recording` first: it notes what offices send and receive. `selection` keeps what the violation depends on, `rows`
+words it, and `model` is the result. Nothing here knows a protocol: messages are read by their declared fields.
 
 Source of the form: Lamport 1978, "Time, Clocks, and the Ordering of Events in a Distributed System".
 """

@@ -1,1 +1,4 @@
-"""Several ledgers on one clock: a world for each, the steps that cross their links, and the relayers."""
+"""Runs several ledgers on one clock, with the relayers and steps that cross the links between them.
+
+Read `world` first.
+"""

@@ -1,4 +1,7 @@
-"""Runs: from a scenario to a verdict."""
+"""Runs scenarios, from a loaded scenario to its verdict, and builds studies from many runs.
+
+Read `runner` first. `facts` derives what happened in a run, and `comparisons`, `advice` and `validation` are studies.
+"""
 
 from ipchain.old_names import offer_old_modules
 

@@ -1,4 +1,5 @@
-"""HTTP and JSON in front of one running office (docs/gateway.md).
+"""Serves an HTTP and JSON API in front of one running office (docs/gateway.md).
 
-A gateway remembers nothing: every answer comes from the office's control socket. It needs Starlette and uvicorn.
+A gateway is stateless: every response comes from the office's control socket. It needs Starlette and uvicorn.
+Read `routes` first.
 """

@@ -1,4 +1,5 @@
-"""How the consortium decides about itself: constitutions, motions, the count, and who has how much power.
+"""The consortium's decisions about itself: constitutions, motions, vote counting and voting power.
 
-Everything here is a value or a pure function over values; nothing knows of a ledger's blocks or of a scenario file.
+Everything here is a value or a pure function; nothing knows of blocks or of scenario files.
+Read `constitution` first, then `council`.
 """

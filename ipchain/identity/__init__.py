@@ -1,1 +1,4 @@
-"""Keys, signatures and the roster of offices."""
+"""Keys, signatures, key history and the roster of offices.
+
+Read `keys` first.
+"""

@@ -1,1 +1,4 @@
-"""A generic ledger: signed transactions, blocks, Merkle proofs and the chain. It does not interpret entries."""
+"""A generic ledger: signed transactions, blocks, Merkle proofs and the chain. It does not interpret entries.
+
+Read `transaction` first, then `block` and `chain`.
+"""

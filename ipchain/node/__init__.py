@@ -1,5 +1,7 @@
 """One office as a process: keys, store, broker connection and control socket around an `Office`.
 
+Read `node` first.
+
 | module | job |
 | start, config, first_store, instances | configure a node, open its store, number its start |
 | node | the running office |

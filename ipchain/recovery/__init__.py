@@ -1,5 +1,7 @@
 """Store verification and restart: the same rules for real and simulated disks.
 
+Read `diagnosis` first.
+
 Each record is hash-chained to the previous one, and a witness file counts the records that sent messages may depend on.
 An office whose disk lost such a record never votes again under the same key.
 

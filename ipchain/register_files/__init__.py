@@ -1,5 +1,7 @@
 """Readers of the files in which offices keep their registers: tables, workbooks, XML and JSON.
 
+Read `reading` first.
+
 | module | job |
 | --- | --- |
 | archives | folders, ZIP and gzip files, within limits |

@@ -1,4 +1,7 @@
-"""The output of runs and comparisons: pages, summaries, tables and terminal text."""
+"""The output of runs and comparisons: HTML pages, summaries, tables and terminal text.
+
+Read `run_files` first: it writes the folder of a run, beginning with its `summary`.
+"""
 
 from ipchain.old_names import offer_old_modules
 

@@ -1,4 +1,7 @@
-"""The law of intellectual-property rights as tables and pure functions."""
+"""The law of intellectual-property rights, as tables and pure functions.
+
+Read `register` first, which executes the ledger's entries; then `actions` and `judge`, which finds the rule for each.
+"""
 
 from ipchain.old_names import offer_old_modules
 

@@ -1,5 +1,7 @@
 """Scenario files: from their text to a frozen `Scenario`, or to messages that explain each mistake.
 
+Read `loader` first.
+
 `loader` takes a text through these packages, in this order, and returns a `model.Scenario`:
 
 | package | job |

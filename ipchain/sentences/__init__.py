@@ -1,1 +1,4 @@
-"""The catalogue of sentences: code builds a key with facts, and one file per language has the words."""
+"""The catalogue of sentences: code names a key and its facts, and one file per language has the words.
+
+Read `sentence` first.
+"""

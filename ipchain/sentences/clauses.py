@@ -18,7 +18,7 @@ question_clause: Final = Section("ask")
 """Questions, and the words for the values of their answers."""
 
 legal_clause: Final = Section("law")
-"""The clauses that make a legal claim. `tests/report/legal_model.py` must have a check for each."""
+"""The clauses that make a legal claim. `tests/answers/legal_model.py` must have a check for each."""
 
 _OF_THEIR_OWN_DAY: Final = ("priority-", "law-priority", "asked-", "deposit-")
 """Legal clauses that tell of an event. All others speak of the last day of the run."""

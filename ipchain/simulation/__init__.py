@@ -1,1 +1,1 @@
-"""Deterministic simulation of a scenario in virtual time."""
+"""Simulates a scenario deterministically, in virtual time. Read `world` first, then `office_host`."""

@@ -1,1 +1,1 @@
-"""Scenarios as tests: the plugin that pytest finds when both are installed. Nothing else imports this package."""
+"""The pytest plugin that collects scenarios as tests. Nothing else imports this package. Read `plugin` first."""

@@ -20,7 +20,7 @@ from collections import Counter
 from pathlib import Path
 from typing import NamedTuple
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "report"))
+sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "answers"))
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "sentences"))
 
 from answer_oracle import falsehoods

@@ -1,1 +1,4 @@
-"""Matplotlib figures of runs and comparisons. Matplotlib is an extra, so only `plot` imports these modules."""
+"""Matplotlib figures of runs and comparisons. Read `figure` first.
+
+Matplotlib is an optional dependency, so only the `plot` methods import these modules.
+"""

@@ -1,5 +1,7 @@
 """The second reading of the law: it knows the entries of the trace and the facts of the office files.
 
+Read `tracker` first.
+
 It calls no rule and computes no period with `ipchain.rights`; only `lifecycle` reads the tables of states there.
 
 - `tracker` decodes each entry once, and keeps one `record` of each right.

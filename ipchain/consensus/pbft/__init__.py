@@ -1,1 +1,4 @@
-"""Practical Byzantine fault tolerance (Castro & Liskov, OSDI 1999). `member` lists the parts."""
+"""Practical Byzantine fault tolerance (Castro & Liskov, OSDI 1999).
+
+Read `member` first: it lists the parts.
+"""

@@ -1,1 +1,4 @@
-"""Advice: which configuration meets a needs file, found by a comparison of derived trials."""
+"""Finds the configurations that meet a needs file, by comparing trial scenarios derived from it.
+
+Read `advice` first.
+"""

@@ -1,1 +1,4 @@
-"""Published measurements of consensus protocols, repeated with ours. `catalogue` lists them."""
+"""Repeats published measurements of consensus protocols with our implementations.
+
+Read `catalogue` first: it lists them.
+"""

@@ -1,5 +1,7 @@
 """A live run with one process per office and a real broker, on one computer.
 
+Read `world` first.
+
 | module | job |
 |---|---|
 | world | starts, drives and ends the run |

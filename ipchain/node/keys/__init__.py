@@ -1,5 +1,7 @@
 """The identity of a real office: its secret key files, and the consortium file with all public keys.
 
+Read `consortium` first.
+
     card = make_keys(folder, "pacific", office, passphrase)              # once for each office
     consortium = consortium_of("pacific", scenario, {card.office: card.keys for card in cards})
     write_consortium(path, consortium)                                   # one file, copied to every office

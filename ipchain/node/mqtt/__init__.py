@@ -1,5 +1,7 @@
 """The MQTT transport of a node: signed frames over an untrusted broker.
 
+Read `port` first.
+
     port = MqttPort(login, consortium, signer, instance, owner)
     async with asyncio.TaskGroup() as tasks:
         tasks.create_task(port.run())  # connects and reconnects

@@ -1,1 +1,1 @@
-"""What people read of advice: the sheet, and the lines on the terminal."""
+"""The output of `ipchain advise`: its page and its lines on the terminal. Read `sheet` first."""

@@ -1,1 +1,1 @@
-"""One ZIP file with stored runs, their versions and a citation."""
+"""Archives: one ZIP file with stored runs, their versions and a citation. Read `manifest` first."""

@@ -1,1 +1,1 @@
-"""Charts as SVG, made when the page is made: pure functions from plain data and words to a figure."""
+"""Draws the charts of a page as SVG, by pure functions of plain data and words. Read `svg` first, then `plot`."""

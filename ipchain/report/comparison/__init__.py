@@ -1,1 +1,1 @@
-"""Everything about a comparison that people and machines read: summary, tables, page."""
+"""The output of a comparison: its summary, tables, page and terminal text. Read `summary` first."""

@@ -1,1 +1,1 @@
-"""The data of a run's page as plain values. Each section has a module with a struct and a `gather_` function."""
+"""The data of a run's page as plain values, with a module for each section. Read `run` first."""

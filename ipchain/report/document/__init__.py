@@ -1,1 +1,4 @@
-"""A report is a sequence of blocks. The page, Markdown and the terminal each have one renderer that draws them."""
+"""Represents a report as a sequence of blocks, and renders them as HTML, Markdown or terminal text.
+
+Read `blocks` first.
+"""

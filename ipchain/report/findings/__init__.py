@@ -1,1 +1,4 @@
-"""What the shipped scenarios show: the file of findings, its check by playing, its figures and the briefing."""
+"""The findings of the shipped scenarios: their file, its check by rerunning them, and the briefing.
+
+Read `file` first.
+"""

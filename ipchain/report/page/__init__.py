@@ -1,1 +1,1 @@
-"""The HTML page of a run: sections, templates and rendering."""
+"""The HTML page of a run, with a module for each section. Read `render` first, then `sections`."""

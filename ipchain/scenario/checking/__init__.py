@@ -1,1 +1,1 @@
-"""Checks across the values of a scenario: references, times, limits, and warnings about doubtful ones."""
+"""Checks what must hold between the values of a scenario, and warns of doubtful ones. Read `references` first."""

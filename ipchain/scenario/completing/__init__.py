@@ -1,1 +1,4 @@
-"""What a file leaves unsaid and a `Scenario` has: guarantees, captions, replayed acts and existing rights."""
+"""Derives what a scenario file leaves implicit: guarantees, captions, replayed acts and existing rights.
+
+The modules are independent; `guarantees` is a typical one to read first.
+"""

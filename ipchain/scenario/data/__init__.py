@@ -1,1 +1,4 @@
-"""The data that a scenario refers to: offices and their law, standards, distances and measured tables."""
+"""Loads the data that a scenario refers to: offices and their law, standards, distances and measured delays.
+
+Read `offices` first.
+"""

@@ -1,1 +1,4 @@
-"""A scenario, or the format itself, as text: explanations, forecasts, the resolved file, schema and reference."""
+"""Writes a scenario, or the format itself, as text: explanations, the resolved file, schema and reference.
+
+Read `writer` first.
+"""

@@ -1,1 +1,1 @@
-"""Needs files: what a consortium asks of its register, and the scenarios that try each need."""
+"""Needs files: a consortium's requirements, and the trial scenarios that test each. Read `model` first."""

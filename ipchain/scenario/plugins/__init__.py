@@ -1,1 +1,4 @@
-"""Plugins in a scenario: where they are named, whether they may run, and what they must look like."""
+"""Plugins in a scenario: where they are named, whether they may run, and the interfaces they must have.
+
+Read `naming` first.
+"""

@@ -1,1 +1,4 @@
-"""From a YAML tree to typed values with their positions, by the tables of `sections`."""
+"""Turns a YAML tree into typed values with their positions, by the tables of `sections`.
+
+Read `binding` first, then `reader`.
+"""

@@ -1,1 +1,4 @@
-"""The keys of the format: for each section of a file, its table of words and the frozen values that they become."""
+"""Declares the scenario format: for each section of a file, its keys and the frozen values that they become.
+
+Read `top_level` first.
+"""

@@ -1,4 +1,7 @@
-"""From the bytes of a scenario file to a tree in which every value knows its line and column."""
+"""Parses the bytes of a scenario file into a tree in which every value knows its line and column.
+
+Read `tree` first, then `parser`.
+"""
 
 from ipchain.old_names import offer_old_modules
 

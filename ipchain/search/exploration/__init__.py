@@ -1,1 +1,4 @@
-"""Model checking: every order of events among a few offices, within a number of deviations from the default order."""
+"""Model checking: tries every order of events among a few offices, within some deviations from the default order.
+
+Read `explore` first.
+"""

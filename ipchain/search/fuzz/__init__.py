@@ -1,4 +1,4 @@
-"""Fuzzing: each seed generates one scenario with random faults."""
+"""Fuzzing: each seed generates one scenario with random faults. Read `campaign` first, then `schedule`."""
 
 from ipchain.old_names import offer_old_modules
 

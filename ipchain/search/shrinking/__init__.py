@@ -1,4 +1,4 @@
-"""From a scenario that breaks a check to the smallest one that still does."""
+"""Reduces a scenario that fails a check to the smallest one that still does. Read `shrink` first."""
 
 from ipchain.old_names import offer_old_modules
 

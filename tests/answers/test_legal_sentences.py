@@ -30,7 +30,7 @@ from ipchain.scenario.loader import examine, load, parse, question_of
 from ipchain.scenario.sections.questions import SLOTS
 from ipchain.sentences.catalogue import section
 
-FOLDER = Path(__file__).with_name("answers")
+FOLDER = Path(__file__).with_name("stories")
 LAWS = ("2026-12", "2027-01")
 FOUND_BY = {
     1: ("settles", "outcome", "always", "noticed", "as-of-ignored", "day-misprinted"),
