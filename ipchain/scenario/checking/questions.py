@@ -1,7 +1,7 @@
-"""Check that a story has what a question asks about.
+"""Parse the questions under `ask`, and check that the scenario contains what each of them asks about.
 
-The check reads the finished scenario. So a question cannot change what is played, and one that is put to a stored run
-gets the errors of one in a file.
+The check reads the finished scenario. So a question cannot change the run, and a question put to a stored run gets
+the same errors as one in a file.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -25,30 +25,35 @@ from ipchain.scenario.sections.witness import WITNESS_AGREES, without_witness
 from ipchain.suggestions import format_short_list
 
 Slots = Mapping[str, Leaf]
+"""The arguments of a question as they are written, by key."""
 
-_WITH_EFFECT: Final = tuple(verbs_where(lambda act: act.has_legal_effect))
-_VERBS: Final = {"legal_effect": _WITH_EFFECT, "decision": ("propose",), "power": ("propose",)}
-"""For a kind of question, the verbs which its step may have."""
+_VERBS_WITH_LEGAL_EFFECT: Final = tuple(verbs_where(lambda act: act.has_legal_effect))
+_VERBS_BY_KIND: Final = {"legal_effect": _VERBS_WITH_LEGAL_EFFECT, "decision": ("propose",), "power": ("propose",)}
+"""For each kind of question, the verbs that its step may have."""
 
 
 def parse_questions(
-    blocks: Iterable[ParsedMapping], stories: Sequence[Scenario], reread: Reread, report: ProblemReport
+    blocks: Iterable[ParsedMapping], scenarios: Sequence[Scenario], reread: Reread, report: ProblemReport
 ) -> tuple[Question, ...]:
-    """The questions and changes that fit one of these stories; the others are reported. The blocks are valid.
+    """Return the questions and `but_for` changes that fit at least one of the scenarios, and report the others.
 
-    There are several stories in a comparison: its cells, the baseline first.
+    The blocks must be valid. A comparison has several scenarios: its cells, with the baseline first.
     """
     questions = []
     for block in blocks:
-        question, changes = parse_question(block), []
-        problems = [_problems_of(block, question, story) for story in stories]
-        able = [story for story, own in zip(stories, problems, strict=True) if not own]
-        if not able:
-            report.problems.extend(problems[0])
+        question = parse_question(block)
+        problem_lists = [_list_problems(block, question, scenario) for scenario in scenarios]
+        fitting_scenarios = [
+            scenario for scenario, problems in zip(scenarios, problem_lists, strict=True) if not problems
+        ]
+        if not fitting_scenarios:
+            report.problems.extend(problem_lists[0])
             continue
+
+        changes = []
         for leaf in block.items("but_for"):
             assert isinstance(leaf, Leaf), leaf
-            if invalid := _unplayable(leaf.text, question, able, reread):
+            if invalid := _check_change(leaf.text, question, fitting_scenarios, reread):
                 report.add_invalid(invalid, leaf.spot)
             else:
                 changes.append(leaf.text)
@@ -56,136 +61,165 @@ def parse_questions(
     return tuple(questions)
 
 
-def _unplayable(text: str, question: Question, stories: Sequence[Scenario], reread: Reread) -> InvalidValue | None:
-    """Why the first story cannot be played with this change; None if any story can."""
-    first = None
-    for story in stories:
+def _check_change(text: str, question: Question, scenarios: Sequence[Scenario], reread: Reread) -> InvalidValue | None:
+    """Return why the first scenario cannot run with this change, or None if any of the scenarios can."""
+    first_problem = None
+    for scenario in scenarios:
         try:
-            change_of(text, story, question, reread)
+            change_of(text, scenario, question, reread)
         except Unplayable as error:
-            first = first or error.problem
+            first_problem = first_problem or error.problem
         else:
             return None
-    return first
+    return first_problem
 
 
-def _problems_of(block: ParsedMapping, question: Question, story: Scenario) -> list[Problem]:
-    slots, report = written_slots(block), ProblemReport()
+def _list_problems(block: ParsedMapping, question: Question, scenario: Scenario) -> list[Problem]:
+    """List the reasons why the question cannot be asked of this scenario."""
+    slots = written_slots(block)
+    report = ProblemReport()
     if not slots:
-        said = "it does not say whose outcome is asked for"
-        report.add("E203", block.spot, said, "write 'step: ...' or 'deal: ...'")
+        message = "it does not say whose outcome is asked for"
+        report.add("E203", block.spot, message, "write 'step: ...' or 'deal: ...'")
+
     if leaf := slots.get("right"):
-        _check_right(leaf, story, report)
+        _check_right(leaf, scenario, report)
     if leaf := slots.get("by"):
-        check_named(leaf, "E402", "party", [one.id for one in story.parties], report, "add it under 'parties'")
+        check_named(leaf, "E402", "party", [party.id for party in scenario.parties], report, "add it under 'parties'")
     if leaf := slots.get("of") or slots.get("step") or slots.get("proposal"):
-        _check_step(leaf, question.kind, story, report)
+        _check_step(leaf, question.kind, scenario, report)
     if leaf := slots.get("deal"):
-        deals = dict.fromkeys(step.deal for step in story.steps if step.deal)
+        deals = dict.fromkeys(step.deal for step in scenario.steps if step.deal)
         check_named(leaf, "E404", "deal", deals, report, "write 'deal: ...' in the steps that belong to it")
     if leaf := slots.get("guarantee"):
-        _check_guarantee(leaf, story, report)
+        _check_guarantee(leaf, scenario, report)
     if "name" in slots:
-        _check_metric(question, slots, story, report)
-    offices = tuple(office.code for office in story.offices)
+        _check_metric(question, slots, scenario, report)
+
+    offices = tuple(office.code for office in scenario.offices)
     if question.at_office and question.at_office not in offices:
         check_code(question.at_office, slots["at_office"].spot, offices, report)
-    if question.as_of is not None and question.as_of < story.calendar:
-        said = f"{question.as_of} is before the story begins"
-        report.add("E302", slots["as_of"].spot, said, f"write {story.calendar} or a later day")
+    if question.as_of is not None and question.as_of < scenario.calendar:
+        message = f"{question.as_of} is before the story begins"
+        report.add("E302", slots["as_of"].spot, message, f"write {scenario.calendar} or a later day")
     return report.problems
 
 
-def _check_right(leaf: Leaf, story: Scenario, report: ProblemReport) -> None:
+def _check_right(leaf: Leaf, scenario: Scenario, report: ProblemReport) -> None:
+    """Report a right that the scenario does not name. `X/2` is accepted if a step may split it off `X`."""
     parent, _, number = leaf.text.rpartition("/")
-    if number.isascii() and number.isdigit() and any(step.right == parent and _divides(step) for step in story.steps):
+    has_number = number.isascii() and number.isdigit()
+    if has_number and any(step.right == parent and _may_divide_right(step) for step in scenario.steps):
         return
-    named = (step.right for step in story.steps if step.right)
-    rights = dict.fromkeys((*named, *(right for one in story.holdings for right in one.named)))
+
+    rights_in_steps = [step.right for step in scenario.steps if step.right]
+    imported_rights = [right for holdings in scenario.holdings for right in holdings.named]
+    rights = dict.fromkeys((*rights_in_steps, *imported_rights))
     remedy = "file it with a step 'register'"
-    if story.holdings:
-        # The run follows only the named rights of a register, and a question must not change the run.
+    if scenario.holdings:
+        # The run tracks only the named rights of a register, and a question must not change the run.
         remedy = "if it stands in the holdings, list it there: '{files: [...], named: [...]}'"
     check_named(leaf, "E403", "right", rights, report, remedy)
 
 
-def _divides(step: Step) -> bool:
-    has_part = getattr(step.act, "part_of", ()) or getattr(step.act, "territory", ())
-    return step.verb in {"assign", "challenge"} and bool(has_part)
+def _may_divide_right(step: Step) -> bool:
+    is_partial = getattr(step.act, "part_of", ()) or getattr(step.act, "territory", ())
+    return step.verb in {"assign", "challenge"} and bool(is_partial)
 
 
-def _check_step(leaf: Leaf, kind: str, story: Scenario, report: ProblemReport) -> None:
-    steps = {step.id: step for step in story.steps}
-    fitting = [name for name, step in steps.items() if _fits(step, kind)]
-    if leaf.text in fitting:
+def _check_step(leaf: Leaf, kind: str, scenario: Scenario, report: ProblemReport) -> None:
+    """Report a step that does not exist, or that this kind of question cannot be asked about."""
+    steps = {step.id: step for step in scenario.steps}
+    candidates = [step_id for step_id, step in steps.items() if _fits_question(step, kind)]
+    if leaf.text in candidates:
         return
-    verbs = " or ".join(map(repr, _VERBS.get(kind, ())))
-    remedy = f"add a step with {verbs}" if verbs else "write it under 'steps', and give it this id"
+
+    allowed_verbs = " or ".join(map(repr, _VERBS_BY_KIND.get(kind, ())))
     if kind == "confidential":
         remedy = "write 'confidential: {to: [...], text: ...}' in a step, or a step 'deposit'"
-    if (step := steps.get(leaf.text)) is None:
-        check_named(leaf, "E404", "step", fitting, report, remedy)
+    elif allowed_verbs:
+        remedy = f"add a step with {allowed_verbs}"
+    else:
+        remedy = "write it under 'steps', and give it this id"
+
+    step = steps.get(leaf.text)
+    if step is None:
+        check_named(leaf, "E404", "step", candidates, report, remedy)
         return
-    said = f"'{step.id}' is a step with '{step.verb}', {f'not with {verbs}' if verbs else 'which no office answers'}"
-    if kind == "confidential":
-        said = f"'{step.id}' enters no confidential text"
-    if kind == "noticed":
-        said = f"'{step.id}' is a step with '{step.verb}', which enters nothing"
-    code = "E404" if kind in {"decision", "power"} else "E209"
-    report.add(code, leaf.spot, said, f"write {format_short_list(fitting)}" if fitting else remedy)
+    error_code = "E404" if kind in {"decision", "power"} else "E209"
+    message = _describe_mismatch(step, kind, allowed_verbs)
+    report.add(error_code, leaf.spot, message, f"write {format_short_list(candidates)}" if candidates else remedy)
 
 
-def _fits(step: Step, kind: str) -> bool:
+def _fits_question(step: Step, kind: str) -> bool:
     if kind == "confidential":
         return step.confidential is not None
     if kind == "noticed":
         return step.verb not in {"jump", *ENTERS_NOTHING}
-    return step.verb in _VERBS[kind] if kind in _VERBS else step.verb != "jump"
+    if kind in _VERBS_BY_KIND:
+        return step.verb in _VERBS_BY_KIND[kind]
+    return step.verb != "jump"
 
 
-def checked_guarantees(story: Scenario) -> tuple[str, ...]:
-    """Those over several ledgers, those of each ledger, then those that only the file names."""
-    of_each = (name for ledger in ledgers_of(story) for name in built_in_guarantees(ledger))
-    written = (one.check.guarantee for one in story.expect if isinstance(one.check, Always))
-    return tuple(dict.fromkeys((*(link_guarantees(story) if story.built_in else ()), *of_each, *written)))
+def _describe_mismatch(step: Step, kind: str, allowed_verbs: str) -> str:
+    if kind == "confidential":
+        return f"'{step.id}' enters no confidential text"
+    if kind == "noticed":
+        return f"'{step.id}' is a step with '{step.verb}', which enters nothing"
+    if allowed_verbs:
+        return f"'{step.id}' is a step with '{step.verb}', not with {allowed_verbs}"
+    return f"'{step.id}' is a step with '{step.verb}', which no office answers"
 
 
-def _check_guarantee(leaf: Leaf, story: Scenario, report: ProblemReport) -> None:
-    if leaf.text in LINK_GUARANTEES and not story.ledgers:
-        _report_one_ledger(leaf, report)
-    elif leaf.text == WITNESS_AGREES and story.witness is None:
+def checked_guarantees(scenario: Scenario) -> tuple[str, ...]:
+    """List the guarantees that a run checks: those across ledgers, those of each ledger, then those under `expect`."""
+    across_ledgers = link_guarantees(scenario) if scenario.built_in else ()
+    per_ledger = [name for ledger in ledgers_of(scenario) for name in built_in_guarantees(ledger)]
+    expected = [expectation.check.guarantee for expectation in scenario.expect if isinstance(expectation.check, Always)]
+    return tuple(dict.fromkeys((*across_ledgers, *per_ledger, *expected)))
+
+
+def _check_guarantee(leaf: Leaf, scenario: Scenario, report: ProblemReport) -> None:
+    if leaf.text in LINK_GUARANTEES and not scenario.ledgers:
+        _report_needs_several_ledgers(leaf, report)
+    elif leaf.text == WITNESS_AGREES and scenario.witness is None:
         report.add("E209", leaf.spot, *without_witness(leaf.text))
-    elif leaf.text not in checked_guarantees(story):
-        said = f"this scenario does not check '{leaf.text}'"
-        report.add("E209", leaf.spot, said, f"add '- always: {leaf.text}' under 'expect'")
+    elif leaf.text not in checked_guarantees(scenario):
+        message = f"this scenario does not check '{leaf.text}'"
+        report.add("E209", leaf.spot, message, f"add '- always: {leaf.text}' under 'expect'")
 
 
-def _report_one_ledger(leaf: Leaf, report: ProblemReport) -> None:
+def _report_needs_several_ledgers(leaf: Leaf, report: ProblemReport) -> None:
     note = "write 'ledgers: {west: {offices: [...]}, east: {offices: [...]}}', or ask something else"
     report.add("E412", leaf.spot, f"'{leaf.text}' needs several ledgers, and this scenario has one", note)
 
 
-def _check_metric(question: Question, slots: Slots, story: Scenario, report: ProblemReport) -> None:
-    name, metric = question.name, ANY_METRIC[question.name]
+def _check_metric(question: Question, slots: Slots, scenario: Scenario, report: ProblemReport) -> None:
+    """Report a metric that has nothing to measure here, lacks the statistic, or is not measured per office."""
+    name = question.name
+    metric = ANY_METRIC[name]
+    has_motions = scenario.voting or any(step.verb == "propose" for step in scenario.steps)
     has_subject, subject = {
         "": (True, ""),
-        "requests": (story.steps or story.load, "'steps' or 'load'"),
-        "motions": (story.voting or any(one.verb == "propose" for one in story.steps), "'motions' or a step 'propose'"),
-        "holdings": (story.holdings, "'holdings'"),
-        "costs": (story.costs, "'costs'"),
-        "witness": (story.witness, "'witness'"),
-        "clients": (story.clients, "'clients'"),
+        "requests": (scenario.steps or scenario.load, "'steps' or 'load'"),
+        "motions": (has_motions, "'motions' or a step 'propose'"),
+        "holdings": (scenario.holdings, "'holdings'"),
+        "costs": (scenario.costs, "'costs'"),
+        "witness": (scenario.witness, "'witness'"),
+        "clients": (scenario.clients, "'clients'"),
     }[metric.needs]
     if name in REGISTRY_METRICS:
-        has_subject, subject = bool(story.registry), "a ledger that keeps identities"
-    if name in LINK_METRICS and not story.ledgers:
-        _report_one_ledger(slots["name"], report)
+        has_subject = bool(scenario.registry)
+        subject = "a ledger that keeps identities"
+
+    if name in LINK_METRICS and not scenario.ledgers:
+        _report_needs_several_ledgers(slots["name"], report)
     elif not has_subject:
-        said = f"this scenario has nothing that '{name}' could measure"
-        report.add("E209", slots["name"].spot, said, f"add {subject}")
+        message = f"this scenario has nothing that '{name}' could measure"
+        report.add("E209", slots["name"].spot, message, f"add {subject}")
     if question.stat and question.stat not in metric.stats:
-        said = f"'{name}' has no statistic '{slots['stat'].text}'"
-        report.add("E205", slots["stat"].spot, said, f"write {' or '.join(metric.stats)}")
+        message = f"'{name}' has no statistic '{slots['stat'].text}'"
+        report.add("E205", slots["stat"].spot, message, f"write {' or '.join(metric.stats)}")
     if question.at_office and not metric.by_office:
-        said = f"'{name}' is one figure for the whole run; 'at_office' cannot narrow it"
-        report.add("E209", slots["at_office"].spot, said, "take it away")
+        message = f"'{name}' is one figure for the whole run; 'at_office' cannot narrow it"
+        report.add("E209", slots["at_office"].spot, message, "take it away")

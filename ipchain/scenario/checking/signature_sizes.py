@@ -1,4 +1,4 @@
-"""Reports the stories that cannot be played with the size of signatures that `costs` states."""
+"""Check that a scenario can run with the signature size that its `costs` section states."""
 
 from ipchain.identity.keys import SIGNATURE_BYTES
 from ipchain.scenario.completing.guarantees import changes_keys
@@ -8,17 +8,19 @@ from ipchain.scenario.sections.costs import MOST_REQUEST_BYTES
 
 
 def check_signature_size(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
-    """A new key is a real one (E209), and the proof of a packet must fit into one entry (E302)."""
-    size = scenario.signature_sizes.signature if scenario.signature_sizes else SIGNATURE_BYTES
-    if size == SIGNATURE_BYTES:
+    """Report a non-default size if a key changes (E209), or if a link's proof would not fit into one entry (E302)."""
+    signature_bytes = scenario.signature_sizes.signature if scenario.signature_sizes else SIGNATURE_BYTES
+    if signature_bytes == SIGNATURE_BYTES:
         return
-    spot = (top.block("costs") or top).position_of("signature")
+
+    position = (top.block("costs") or top).position_of("signature")
     if changes_keys(scenario):
-        said = "this story changes a key, and new keys always make Ed25519 signatures of 64 bytes"
-        report.add("E209", spot, said, "take 'signature' away, or measure it in a story without changes of keys")
+        message = "this story changes a key, and new keys always make Ed25519 signatures of 64 bytes"
+        report.add("E209", position, message, "take 'signature' away, or measure it in a story without changes of keys")
+
     for link in scenario.links:
         senders = (ledger for ledger in scenario.ledgers if ledger.name in link.between)
-        needed = max(link.needed(one.consensus.model, len(link.signers_of(one))) for one in senders)
-        if needed * size > MOST_REQUEST_BYTES:
-            said = f"a proof on '{link.id}' has {needed} signatures, and so many do not fit into an entry"
-            report.add("E302", spot, said, f"write at most '{MOST_REQUEST_BYTES // needed} B'")
+        signature_count = max(link.needed(sender.consensus.model, len(link.signers_of(sender))) for sender in senders)
+        if signature_count * signature_bytes > MOST_REQUEST_BYTES:
+            message = f"a proof on '{link.id}' has {signature_count} signatures, and so many do not fit into an entry"
+            report.add("E302", position, message, f"write at most '{MOST_REQUEST_BYTES // signature_count} B'")

@@ -1,4 +1,7 @@
-"""Which offices of other ledgers a step may give a text to. A deposit crosses links; an encrypted text does not."""
+"""Check that a confidential text can reach its readers when a scenario has several ledgers.
+
+A deposit crosses the links that share deposits. An encrypted text stays on its own ledger.
+"""
 
 from collections.abc import Iterator, Mapping, Sequence
 
@@ -12,45 +15,54 @@ from ipchain.scenario.sections.law_expectations import ReadBy
 from ipchain.scenario.sections.ledgers import LedgerLink
 from ipchain.scenario.sections.steps import Disclose, Prove, Step
 
-_READERS = {"deposit": "to", "disclose": "to", "prove": "at_office", "confidential": "read_by"}
+_READER_KEY_BY_VERB = {"deposit": "to", "disclose": "to", "prove": "at_office", "confidential": "read_by"}
 
 
 def readers_in(entry: ParsedMapping) -> Iterator[Leaf]:
-    """The offices that a step gives or shows a text to, or that an expectation says can read it."""
+    """Yield the offices to which a step gives or shows a text, or that an expectation names as its readers."""
     details = entry.block(entry.word) or entry
-    texts = (entry.block("confidential"), details.block("confidential"))
-    for block, key in ((details, _READERS.get(entry.word)), *((text, "to") for text in texts)):
-        if block is not None and key is not None and key in block.fields:
-            yield from leaves(block.fields[key])
+    reader_key = _READER_KEY_BY_VERB.get(entry.word)
+    if reader_key is not None and reader_key in details.fields:
+        yield from leaves(details.fields[reader_key])
+
+    for confidential in (entry.block("confidential"), details.block("confidential")):
+        if confidential is not None and "to" in confidential.fields:
+            yield from leaves(confidential.fields["to"])
 
 
 def check_texts_abroad(
     entries: Sequence[ParsedMapping],
     steps: Sequence[Step],
-    seats: Mapping[str, Sequence[OfficeId]],
+    offices_by_ledger: Mapping[str, Sequence[OfficeId]],
     links: Sequence[LedgerLink],
     report: ProblemReport,
 ) -> None:
-    """Each reader sits on the ledger of the text (E413), or for a deposit on one that hears of it (E412)."""
-    by_id = {step.id: step for step in steps}
+    """Report a reader who is not on an encrypted text's ledger (E413), or on none that a deposit reaches (E412)."""
+    steps_by_id = {step.id: step for step in steps}
     for entry in entries:
-        if (step := by_id.get(entry.get("id", str) or "")) is None:
+        step = steps_by_id.get(entry.get("id", str) or "")
+        if step is None:
             continue
-        source, here = by_id[step.act.contents_of] if isinstance(step.act, Disclose | Prove) else step, step.ledger
-        for leaf in readers_in(entry):
-            theirs = [name for name, seated in seats.items() if leaf.text in seated]
-            if not source.is_deposit and here not in theirs:
-                said = f"{leaf.text} is on '{theirs[0]}', and an encrypted text stays on '{here}'"
-                report.add("E413", leaf.spot, said, f"name an office of '{here}', or give the text 'erasable: yes'")
-            elif set(theirs).isdisjoint(hearing_deposits(links, here)):
-                said = f"no link that shares deposits leads from '{here}' to {leaf.text}"
-                report.add("E412", leaf.spot, said, f"link '{here}' and '{theirs[0]}', with 'deposits' in any 'shares'")
+        source_step = steps_by_id[step.act.contents_of] if isinstance(step.act, Disclose | Prove) else step
+        ledger = step.ledger
+
+        for reader in readers_in(entry):
+            reader_ledgers = [name for name, offices in offices_by_ledger.items() if reader.text in offices]
+            if not source_step.is_deposit and ledger not in reader_ledgers:
+                message = f"{reader.text} is on '{reader_ledgers[0]}', and an encrypted text stays on '{ledger}'"
+                remedy = f"name an office of '{ledger}', or give the text 'erasable: yes'"
+                report.add("E413", reader.spot, message, remedy)
+            elif set(reader_ledgers).isdisjoint(hearing_deposits(links, ledger)):
+                message = f"no link that shares deposits leads from '{ledger}' to {reader.text}"
+                remedy = f"link '{ledger}' and '{reader_ledgers[0]}', with 'deposits' in any 'shares'"
+                report.add("E412", reader.spot, message, remedy)
 
 
-def with_readers_everywhere(expect: Sequence[Expectation], steps: Sequence[Step]) -> tuple[Expectation, ...]:
-    """The expectations, where one on the readers of a deposit is judged over all ledgers."""
-    deposits = {step.id for step in steps if step.is_deposit}
-    return tuple(
-        replace(one, ledger="") if isinstance(one.check, ReadBy) and one.check.step in deposits else one
-        for one in expect
-    )
+def with_readers_everywhere(expectations: Sequence[Expectation], steps: Sequence[Step]) -> tuple[Expectation, ...]:
+    """Widen each expectation about the readers of a deposit, so that it is checked over all ledgers."""
+    deposit_ids = {step.id for step in steps if step.is_deposit}
+    updated = []
+    for expectation in expectations:
+        is_about_deposit = isinstance(expectation.check, ReadBy) and expectation.check.step in deposit_ids
+        updated.append(replace(expectation, ledger="") if is_about_deposit else expectation)
+    return tuple(updated)

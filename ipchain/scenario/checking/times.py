@@ -1,229 +1,183 @@
-"""The length of a run, and checks that steps, faults and deadlines fit into it.
+"""Determine the duration of a run, and check that its steps, faults, loads and deadlines fit into it.
 
-For a step that waits for another, only the earliest possible time is known before the run.
+`top` is the top-level mapping of the scenario file. All times are microseconds since the start of the run.
 """
 
 from collections.abc import Mapping
-from dataclasses import replace
-from datetime import date, timedelta
 from typing import Final
-
-from msgspec import structs
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.governance.electorate import Rule
-from ipchain.names import DAY, MINUTE, Micros
-from ipchain.rights.calendar import LAST_DAY, add_term
-from ipchain.rights.legal_profile import Term
+from ipchain.names import MINUTE, Micros
+from ipchain.scenario.checking.step_dates import days_replayed as days_replayed  # noqa: PLC0414 - moved
+from ipchain.scenario.checking.step_dates import earliest_moments as earliest_moments  # noqa: PLC0414 - moved
+from ipchain.scenario.checking.step_dates import latest_start as latest_start  # noqa: PLC0414 - moved
+from ipchain.scenario.checking.step_dates import legal_days as legal_days  # noqa: PLC0414 - moved
+from ipchain.scenario.checking.step_dates import with_dated_jumps as with_dated_jumps  # noqa: PLC0414 - moved
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.figures import format_duration
 from ipchain.scenario.reading.parsed import Leaf, ParsedList, ParsedMapping, ProblemReport
 from ipchain.scenario.reading.scalars import Moment
-from ipchain.scenario.sections.steps import Jump, Step
-from ipchain.scenario.sections.steps.ids import with_ids
+from ipchain.scenario.sections.faults import Fault
 
+_TIMED_SECTIONS: Final = ("steps", "faults", "load")
 
-def latest_start(scenario: Scenario) -> date | None:
-    """An upper bound on the legal date that block time 0 stands for; None if block times do not bound dates.
-
-    An office that executes a block cannot know how many jumps came before it, so the bound includes all of them. Only
-    Byzantine models have it, because only their members check a block's time against their own clocks.
-    """
-    if MODELS[scenario.consensus.model].trust != "may lie":
-        return None
-    jumps = [step.act for step in scenario.whole.steps if isinstance(step.act, Jump)]
-    ahead = max([0, *((one.to - scenario.calendar).days for one in jumps if one.to)]) + days_replayed(scenario)
-    ahead += sum(_most_days(one.by) for one in jumps if not one.to)
-    return scenario.calendar + timedelta(days=min(ahead, (LAST_DAY - scenario.calendar).days))
-
-
-def days_replayed(scenario: Scenario) -> int:
-    """How far the acts that loads replay move the calendar, at most."""
-    return max(((load.acts[-1].day - scenario.calendar).days for load in scenario.whole.load if load.acts), default=0)
-
-
-def _most_days(term: Term) -> int:
-    return 366 * term.years + 31 * term.months + term.days
-
-
-AFTER_THE_LAST: Final[Micros] = 2 * MINUTE
+_TIME_AFTER_LAST_EVENT_US: Final[Micros] = 2 * MINUTE
 """Without `duration`, a run continues this long after its last known event."""
 
 
 def duration_of(top: ParsedMapping) -> Micros:
-    """The written length of a run, or the last known moment and two minutes."""
-    written = top.get("duration", int)
-    if written is not None:
-        return written
-    holdings = top.block("holdings") or ParsedMapping(top.spot)
-    moments = [0, *(one.get("at", int) or 0 for one in holdings.fields.values() if isinstance(one, ParsedMapping))]
+    """Return the `duration` of the file, or else the time of its last known event plus two minutes."""
+    stated_duration_us = top.get("duration", int)
+    if stated_duration_us is not None:
+        return stated_duration_us
+
+    times_us = [0]
+    if holdings := top.block("holdings"):
+        sources = [source for source in holdings.fields.values() if isinstance(source, ParsedMapping)]
+        times_us += [source.get("at", int) or 0 for source in sources]
     if motions := top.block("motions"):
-        moments.append(motions.get("until", int) or 0)
-    for section in ("steps", "faults", "load"):
-        for item in top.items(section):
-            if isinstance(item, ParsedMapping):
-                begin = item.get("at", int) or item.get("from", int) or 0
-                lasts = item.get("for", int) or _open_for(top, item)
-                moments += [
-                    begin + lasts,
-                    item.get("until", int) or 0,
-                    *(leaf.value for leaf in _between(item) if isinstance(leaf.value, int)),
-                ]
-    return max(moments) + AFTER_THE_LAST
+        times_us.append(motions.get("until", int) or 0)
+
+    for section in _TIMED_SECTIONS:
+        for event in top.blocks(section):
+            length_us = event.get("for", int) or _find_voting_period(top, event)
+            times_us.append(_get_start_time(event) + length_us)
+            times_us.append(event.get("until", int) or 0)
+            times_us += [leaf.value for leaf in _list_chaos_bounds(event) if isinstance(leaf.value, int)]
+    return max(times_us) + _TIME_AFTER_LAST_EVENT_US
 
 
-def _between(item: ParsedMapping) -> list[Leaf]:
-    """The two moments between which chaos is drawn; none for anything else."""
-    inner = item.block("chaos")
-    row = inner.fields.get("between") if inner is not None else None
-    return [leaf for leaf in row.items if isinstance(leaf, Leaf)] if isinstance(row, ParsedList) else []
+def _get_start_time(event: ParsedMapping) -> Micros:
+    return event.get("at", int) or event.get("from", int) or 0
 
 
-def _open_for(top: ParsedMapping, step: ParsedMapping) -> Micros:
-    """How long votes can be cast on the motion of a step at most, so that its end is seen; 0 for other steps."""
-    details = step.block("propose")
-    if details is None:
+def _list_chaos_bounds(event: ParsedMapping) -> list[Leaf]:
+    """List the two times between which a `chaos` fault draws random faults. Empty for any other event."""
+    chaos = event.block("chaos")
+    bounds = chaos.fields.get("between") if chaos is not None else None
+    if not isinstance(bounds, ParsedList):
+        return []
+    return [leaf for leaf in bounds.items if isinstance(leaf, Leaf)]
+
+
+def _find_voting_period(top: ParsedMapping, step: ParsedMapping) -> Micros:
+    """Return the longest time for which a step's motion can be open, so that the run covers it. 0 for other steps."""
+    proposal = step.block("propose")
+    if proposal is None:
         return 0
-    governance = top.block("governance")
-    decisions = governance.block("decisions") if governance else None
-    rules = [block for block in (decisions.fields.values() if decisions else ()) if isinstance(block, ParsedMapping)]
-    general = (governance.get("open_for", int) if governance else None) or Rule().period_us
-    return details.get("open_for", int) or max([general, *(rule.get("open_for", int) or 0 for rule in rules)])
+    if own_period_us := proposal.get("open_for", int):
+        return own_period_us
 
-
-def earliest_moments(steps: tuple[Step, ...]) -> Mapping[str, Micros]:
-    """The earliest moment each step can be due; steps that wait for each other in a circle are left out."""
-    by_id = {step.id: step for step in steps}
-    known: dict[str, Micros] = {}
-    seen: set[str] = set()
-    for step in steps:
-        trail = []
-        at: Step | None = step
-        while at is not None and at.id not in seen:
-            seen.add(at.id)
-            trail.append(at)
-            at = by_id.get(at.after) if at.after is not None else None
-        if at is not None and at.id not in known:
-            continue
-        moment = known[at.id] if at is not None else 0
-        for one in reversed(trail):
-            moment = one.at_us if one.at_us is not None else moment
-            known[one.id] = moment
-    return known
-
-
-def legal_days(steps: tuple[Step, ...], start: date) -> Mapping[str, date]:
-    """The legal date on which each step is due if the steps take no time, in that order."""
-    by_id, moments = {step.id: step.act for step in steps}, earliest_moments(steps)
-    days: dict[str, date] = {}
-    today, passed = start, 0
-    for name in sorted(moments, key=moments.__getitem__):
-        today, passed = add_term(today, Term(days=moments[name] // DAY - passed)), moments[name] // DAY
-        days[name] = today
-        if isinstance(act := by_id[name], Jump):
-            today = max(today, act.to) if act.to else add_term(today, act.by)
-    return days
-
-
-def with_dated_jumps(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> Scenario:
-    """The scenario, where each jump to a day says how far that is. Reports a day that is over by then (E503)."""
-    days, blocks = legal_days(scenario.steps, scenario.calendar), dict(with_ids(top.blocks("steps"), "step"))
-
-    def measured(step: Step) -> Step:
-        if not isinstance(step.act, Jump) or not (to := step.act.to) or not (today := days.get(step.id)):
-            return step
-        if to < today:
-            said = f"the legal date is {today} by then, and it only moves forward"
-            report.add(
-                "E503", blocks[step.id].fields["jump"].spot, said, "write a later date, or an earlier 'calendar'"
-            )
-            return step
-        whole = Term(*divmod((to.year - today.year) * 12 + to.month - today.month - (to.day < today.day), 12))
-        return structs.replace(step, act=Jump(Term(whole.years, whole.months, (to - add_term(today, whole)).days), to))
-
-    return replace(scenario, steps=tuple(map(measured, scenario.steps)))
+    governance = top.block("governance") or ParsedMapping(top.spot)
+    periods_us = [governance.get("open_for", int) or Rule().period_us]
+    if decisions := governance.block("decisions"):
+        rules = [rule for rule in decisions.fields.values() if isinstance(rule, ParsedMapping)]
+        periods_us += [rule.get("open_for", int) or 0 for rule in rules]
+    return max(periods_us)
 
 
 def check_times(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
-    """Report what ends too late (E501), cannot be over in time (E502) or ends too early (E503), and circles (E505)."""
-    if "duration" in top.key_positions and "duration" not in top.fields:
+    """Report events and deadlines that do not fit into the run, steps that wait in a cycle, and unsafe skipping."""
+    is_duration_invalid = "duration" in top.key_positions and "duration" not in top.fields
+    if is_duration_invalid:
         return
     if scenario.duration_us == 0:
         report.add("E302", top.fields["duration"].spot, "a run lasts longer than nothing", "write '5 min'")
         return
-    _inside(top, scenario.duration_us, report)
-    _circles(top, scenario, report)
-    _within(top, scenario, report)
-    _skipping(top, scenario, report)
+
+    for section in _TIMED_SECTIONS:
+        for event in top.blocks(section):
+            _check_event_times(section, event, scenario.duration_us, report)
+    _check_waiting_cycles(top, scenario, report)
+    _check_deadlines(top, scenario, report)
+    _check_skip_quiet(top, scenario, report)
 
 
-def _skipping(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
-    """Only a built-in protocol is known to do nothing but its heartbeats while it is idle."""
-    models = [one.consensus.model for one in scenario.ledgers] or [scenario.consensus.model]
-    if scenario.skip_quiet and (unknown := [name for name in models if MODELS[name].heartbeat_us is None]):
-        said = f"quiet time can be skipped only under the built-in models; what '{unknown[0]}' does then is unknown"
-        report.add("E209", top.position_of("skip_quiet"), said, "take 'skip_quiet' away")
+def _check_event_times(section: str, event: ParsedMapping, duration_us: Micros, report: ProblemReport) -> None:
+    """Report a step, fault or load that outlasts the run (E501), and a load that ends before it begins (E503)."""
+    end_note = f"the run ends at {format_duration(duration_us)}"
+    for key in ("at", "from", "until"):
+        time_us = event.get(key, int)
+        if time_us is not None and time_us > duration_us:
+            report.add("E501", event.fields[key].spot, "this happens after the end", end_note)
+    if section == "faults" and event.get("at", int) == duration_us:
+        report.add("E501", event.fields["at"].spot, "this fault begins when the run is over", end_note)
+    for leaf in _list_chaos_bounds(event):
+        if isinstance(leaf.value, int) and leaf.value > duration_us:
+            report.add("E501", leaf.spot, "this happens after the end", end_note)
+
+    start_us = _get_start_time(event)
+    until_us = event.get("until", int)
+    if section == "load" and until_us is not None and until_us <= start_us:
+        report.add("E503", event.fields["until"].spot, "the load ends before it begins", "write a later moment")
+
+    length_us = event.get("for", int)
+    if length_us is not None and start_us <= duration_us < start_us + length_us:
+        message = f"this fault ends at {format_duration(start_us + length_us)}"
+        note = end_note
+        if start_us < duration_us:
+            note += f"; write at most '{format_duration(duration_us - start_us)}'"
+        report.add("E501", event.fields["for"].spot, message, note)
 
 
-def _inside(top: ParsedMapping, duration_us: Micros, report: ProblemReport) -> None:
-    end = f"the run ends at {format_duration(duration_us)}"
-    for section in ("steps", "faults", "load"):
-        for item in top.items(section):
-            if not isinstance(item, ParsedMapping):
-                continue
-            begin = item.get("at", int) or item.get("from", int) or 0
-            for key in ("at", "from", "until"):
-                moment = item.get(key, int)
-                if moment is not None and moment > duration_us:
-                    report.add("E501", item.fields[key].spot, "this happens after the end", end)
-            if section == "faults" and item.get("at", int) == duration_us:
-                report.add("E501", item.fields["at"].spot, "this fault begins when the run is over", end)
-            for leaf in _between(item):
-                if isinstance(leaf.value, int) and leaf.value > duration_us:
-                    report.add("E501", leaf.spot, "this happens after the end", end)
-            until = item.get("until", int)
-            if section == "load" and until is not None and until <= begin:
-                report.add("E503", item.fields["until"].spot, "the load ends before it begins", "write a later moment")
-            lasts = item.get("for", int)
-            if lasts is not None and begin <= duration_us < begin + lasts:
-                note = f"{end}; write at most '{format_duration(duration_us - begin)}'" if begin < duration_us else end
-                report.add(
-                    "E501", item.fields["for"].spot, f"this fault ends at {format_duration(begin + lasts)}", note
-                )
-
-
-def _circles(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
-    sound = earliest_moments(scenario.steps)
-    by_line = {item.spot.line: item for item in top.items("steps") if isinstance(item, ParsedMapping)}
+def _check_waiting_cycles(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
+    """Report the first step that can never be due, because steps wait for each other (E505)."""
+    earliest_us = earliest_moments(scenario.steps)
+    blocks_by_line = {block.spot.line: block for block in top.blocks("steps")}
+    step_ids = {step.id for step in scenario.steps}
     for step in scenario.steps:
-        if step.id not in sound and step.after in {other.id for other in scenario.steps}:
-            block = by_line[step.line]
-            written = block.leaf("after")
-            spot = written.spot if written else block.spot
-            said = f"the step '{step.id}' waits for '{step.after}', which waits for it"
-            report.add("E505", spot, said, "give one of them a moment: 'at: ...'")
+        if step.id not in earliest_us and step.after in step_ids:
+            block = blocks_by_line[step.line]
+            after = block.leaf("after")
+            position = after.spot if after else block.spot
+            message = f"the step '{step.id}' waits for '{step.after}', which waits for it"
+            report.add("E505", position, message, "give one of them a moment: 'at: ...'")
             return
 
 
-def _within(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
-    """`within` counts from the step or from `after`; its end lies inside the run."""
-    earliest = earliest_moments(scenario.steps)
+def _check_deadlines(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
+    """Report an expectation whose `within` period begins inside the run and ends after it (E502)."""
+    earliest_us = earliest_moments(scenario.steps)
     faults = {fault.id: fault for fault in scenario.faults}
-    for item in top.items("expect"):
-        within = item.get("within", int) if isinstance(item, ParsedMapping) else None
-        if within is None or not isinstance(item, ParsedMapping):
+    for expectation in top.blocks("expect"):
+        within_us = expectation.get("within", int)
+        if within_us is None:
             continue
-        begin: Micros | None = None
-        moment, outcome, entry = item.get("after", Moment), item.block("outcome"), item.block("eventually")
-        step = outcome.get("step", str) if outcome else entry.get("entry", str) if entry else None
-        if moment is not None and (fault := faults.get(moment.name)) and fault.from_us is not None:
-            begin = fault.from_us + (fault.for_us if moment.edge == "ends" else 0)
-        elif moment is not None:
-            begin = earliest.get(moment.name)
-        elif step is not None:
-            begin = earliest.get(step)
-        if begin is not None and begin <= scenario.duration_us < begin + within:
-            said = f"'within' reaches to {format_duration(begin + within)}, past the end"
-            report.add(
-                "E502", item.fields["within"].spot, said, f"the run ends at {format_duration(scenario.duration_us)}"
-            )
+        start_us = _find_period_start(expectation, earliest_us, faults)
+        if start_us is not None and start_us <= scenario.duration_us < start_us + within_us:
+            message = f"'within' reaches to {format_duration(start_us + within_us)}, past the end"
+            note = f"the run ends at {format_duration(scenario.duration_us)}"
+            report.add("E502", expectation.fields["within"].spot, message, note)
+
+
+def _find_period_start(
+    expectation: ParsedMapping, earliest_us: Mapping[str, Micros], faults: Mapping[str, Fault]
+) -> Micros | None:
+    """Return the earliest time from which `within` counts: that of `after`, or else of the step. None if unknown."""
+    after = expectation.get("after", Moment)
+    if after is not None:
+        fault = faults.get(after.name)
+        if fault is None or fault.from_us is None:
+            return earliest_us.get(after.name)
+        return fault.from_us + fault.for_us if after.edge == "ends" else fault.from_us
+
+    step_id = None
+    if outcome := expectation.block("outcome"):
+        step_id = outcome.get("step", str)
+    elif goal := expectation.block("eventually"):
+        step_id = goal.get("entry", str)
+    return None if step_id is None else earliest_us.get(step_id)
+
+
+def _check_skip_quiet(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
+    """Refuse `skip_quiet` for a plugin (E209): only built-in protocols are known to send just heartbeats when idle."""
+    if not scenario.skip_quiet:
+        return
+    models = [ledger.consensus.model for ledger in scenario.ledgers] or [scenario.consensus.model]
+    unsupported = [model for model in models if MODELS[model].heartbeat_us is None]
+    if unsupported:
+        message = (
+            f"quiet time can be skipped only under the built-in models; what '{unsupported[0]}' does then is unknown"
+        )
+        report.add("E209", top.position_of("skip_quiet"), message, "take 'skip_quiet' away")
