@@ -1,4 +1,7 @@
-"""Captions for steps and faults that have no `say`. The words are in the catalogue's section `caption`."""
+"""Generate the one-line caption of a step or fault whose author wrote none under `say`.
+
+The wording is in the section `caption` of the sentence catalogue.
+"""
 
 from collections.abc import Sequence
 from typing import Final, assert_never
@@ -77,27 +80,29 @@ _say: Final = Section("caption")
 
 
 def step_caption(verb: str, act: StepAction, names: Names, readers: Sequence[OfficeId] = ()) -> str:
-    """One sentence without a full stop, in the language of `names`. `readers` may read the confidential text."""
-    caption = _step(verb, act, names)
+    """Describe a step in the language of `names`, without a full stop. `readers` may read its confidential text."""
+    caption = _describe_step(verb, act, names)
     if readers and not isinstance(act, Deposit):
         caption = _say("readers", step=caption, offices=names.of_offices(readers))
     return caption.text(names.language)
 
 
 def fault_caption(fault: Fault, names: Names) -> str:
-    """One sentence without a full stop, in the language of `names`."""
-    caption = _fault(fault, names)
-    return (_say("on-ledger", fault=caption, ledger=fault.ledger) if fault.ledger else caption).text(names.language)
+    """Describe a fault in the language of `names`, without a full stop."""
+    caption = _describe_fault(fault, names)
+    if fault.ledger:
+        caption = _say("on-ledger", fault=caption, ledger=fault.ledger)
+    return caption.text(names.language)
 
 
-def _step(verb: str, act: StepAction, names: Names) -> Sentence:
+def _describe_step(verb: str, act: StepAction, names: Names) -> Sentence:
     office = names.office(getattr(act, "at_office", ""))
     match act:
         case Register():
-            called = act.words or act.right
+            title = act.words or act.right
             key = "notes" if act.kind in {Kind.WORK, Kind.SECRET} else "files"
-            files = _say(key, party=names.party(act.owner), office=office, kind=act.kind.value, called=called)
-            return _say("transforming", step=files, right=act.transforms) if act.transforms else files
+            filing = _say(key, party=names.party(act.owner), office=office, kind=act.kind.value, called=title)
+            return _say("transforming", step=filing, right=act.transforms) if act.transforms else filing
         case Extend():
             extended = _say("extended", right=act.right, offices=names.of_offices(act.to))
             return _say(f"by-{act.route}", step=extended) if act.route else extended
@@ -117,7 +122,7 @@ def _step(verb: str, act: StepAction, names: Names) -> Sentence:
                 right=act.right,
                 share=share_text(act.share),
                 office=office,
-                goods=_sold(act, names),
+                goods=_describe_assignment_scope(act, names),
             )
         case License():
             return _say(
@@ -159,33 +164,39 @@ def _step(verb: str, act: StepAction, names: Names) -> Sentence:
         case Propose():
             return _say("proposes", office=office, purpose=purpose_of(act.content, names))
         case Vote():
-            sides = {
-                choice: names.of_offices(code for code, cast in act.ballots if cast == choice) for choice in CHOICES
-            }
-            ballots = tuple(_say("side", offices=side, choice=choice) for choice, side in sides.items() if side)
-            return _say("vote", proposal=act.proposal, ballots=ballots)
+            return _describe_vote(act, names)
         case _:
-            return _say(verb, office=office, **_facts(verb, act, names))
+            return _say(verb, office=office, **_collect_placeholders(verb, act, names))
 
 
-def _sold(act: Assign, names: Names) -> str:
-    """The classes and offices to which a sale is limited; empty if there are none."""
+def _describe_vote(vote: Vote, names: Names) -> Sentence:
+    ballots = []
+    for choice in CHOICES:
+        voters = names.of_offices(office for office, ballot in vote.ballots if ballot == choice)
+        if voters:
+            ballots.append(_say("side", offices=voters, choice=choice))
+    return _say("vote", proposal=vote.proposal, ballots=tuple(ballots))
+
+
+def _describe_assignment_scope(act: Assign, names: Names) -> str:
+    """Describe the classes and offices to which an assignment is limited. Empty if it is not limited."""
     goods = _say("for-classes", classes=tuple(act.part_of)) if act.part_of else ""
     return _say("at-offices", goods=goods, offices=names.of_offices(act.territory)) if act.territory else goods
 
 
-def _facts(verb: str, act: RightAct, names: Names) -> dict[str, object]:
-    """The values of an act by attribute, with the names of parties. `goods` tells its classes, if it has any."""
+def _collect_placeholders(verb: str, act: RightAct, names: Names) -> dict[str, object]:
+    """Collect an act's attributes for its caption, with parties by their names and its classes under `goods`."""
     shape = WORDS[verb].word.shape
     assert isinstance(shape, Group), verb
-    facts = {name: getattr(act, name) for key in shape.fields for name in key.attributes}
-    parties = (key.attributes[0] for key in shape.fields if key.shape == Scalar("party"))
-    goods = _say("for-classes", classes=facts["part_of"]) if facts.get("part_of") else ""
-    return facts | {name: names.party(facts[name] or "") for name in parties} | {"goods": goods}
+    placeholders = {name: getattr(act, name) for key in shape.fields for name in key.attributes}
+    party_attributes = (key.attributes[0] for key in shape.fields if key.shape == Scalar("party"))
+    parties = {name: names.party(placeholders[name] or "") for name in party_attributes}
+    goods = _say("for-classes", classes=placeholders["part_of"]) if placeholders.get("part_of") else ""
+    return placeholders | parties | {"goods": goods}
 
 
 def purpose_of(content: Content, names: Names) -> Sentence:
-    """What a motion asks for: `suspend Examplia`."""
+    """Describe what a motion asks for, such as `suspend Examplia`."""
     match content:
         case AdmitOffice(office):
             return _say("admit", office=names.office(office))
@@ -200,9 +211,13 @@ def purpose_of(content: Content, names: Names) -> Sentence:
         case ChangeRules(decision):
             return _say("rule", decision=decision) if decision else _say("rule-of-all")
         case Upgrade() if change := change_of(content):
-            what = "link" + "-notaries" * bool(change.notaries) + "-signatures" * bool(change.signatures)
-            offices = tuple(map(names.office, change.notaries))
-            return _say(what, name=change.link, offices=offices, count=change.signatures)
+            key = "link"
+            if change.notaries:
+                key += "-notaries"
+            if change.signatures:
+                key += "-signatures"
+            notaries = tuple(map(names.office, change.notaries))
+            return _say(key, name=change.link, offices=notaries, count=change.signatures)
         case Upgrade(version) if settings := settings_in(version):
             acts = tuple(_say("signatures-for", act=act, count=count) for act, count in settings.endorse)
             purpose = _say("endorse", acts=acts) if acts else _say("schema", version=settings.schema)
@@ -216,93 +231,102 @@ def purpose_of(content: Content, names: Names) -> Sentence:
             assert_never(content)
 
 
-def _fault(fault: Fault, names: Names) -> Sentence:
-    what = fault.what
-    match what:
+def _describe_fault(fault: Fault, names: Names) -> Sentence:
+    details = fault.what
+    match details:
         case Partition():
-            caption = _partition(what, names)
-            return _say("every", fault=caption, time=format_duration(what.every_us)) if what.every_us else caption
+            caption = _describe_partition(details, names)
+            return _say("every", fault=caption, time=format_duration(details.every_us)) if details.every_us else caption
         case Crash():
-            return _about(what.target, names, f"stopped-{what.at}" if what.at else "stopped")
+            return _describe_with_target(details.target, names, f"stopped-{details.at}" if details.at else "stopped")
         case Busy():
-            return _about(what.target, names, "busy", time=format_duration(what.each_us))
+            return _describe_with_target(details.target, names, "busy", time=format_duration(details.each_us))
         case Insist():
-            key = "insist-elsewhere" if what.elsewhere else "insist"
-            return _about(what.target, names, key, time=format_duration(what.every_us))
+            key = "insist-elsewhere" if details.elsewhere else "insist"
+            return _describe_with_target(details.target, names, key, time=format_duration(details.every_us))
         case Clog():
-            return _say("clog-in-turns" if what.in_turns else "clog", where=_where(what, names))
+            return _say("clog-in-turns" if details.in_turns else "clog", where=_describe_affected_links(details, names))
         case Pause():
-            return _about(what.target, names, "frozen")
+            return _describe_with_target(details.target, names, "frozen")
         case Slow():
-            if what.plus_us:
-                key = "slow-uneven" if what.is_uneven else "slow-plus"
-                return _say(key, where=_where(what, names), time=format_duration(what.plus_us))
-            return _say("slow-times", where=_where(what, names), times=decimal_text(what.times))
+            if details.plus_us:
+                key = "slow-uneven" if details.is_uneven else "slow-plus"
+                return _say(key, where=_describe_affected_links(details, names), time=format_duration(details.plus_us))
+            return _say("slow-times", where=_describe_affected_links(details, names), times=decimal_text(details.times))
         case MessageFault():
-            caption = _say(fault.kind, where=_where(what, names), share=share_text(what.share))
-            return _say("bursts", fault=caption, time=format_duration(what.burst_us)) if what.burst_us else caption
+            caption = _say(fault.kind, where=_describe_affected_links(details, names), share=share_text(details.share))
+            if details.burst_us:
+                return _say("bursts", fault=caption, time=format_duration(details.burst_us))
+            return caption
         case Broker():
-            return _say(f"broker-{what.state}")
+            return _say(f"broker-{details.state}")
         case FullDisk():
-            return _about(what.target, names, "disk-full")
+            return _describe_with_target(details.target, names, "disk-full")
         case DiskFault():
-            return _about(what.target, names, f"disk-{what.how}")
+            return _describe_with_target(details.target, names, f"disk-{details.how}")
         case Skew():
-            return _about(what.target, names, "clock", errors=_clock_errors(what))
+            return _describe_with_target(details.target, names, "clock", errors=_describe_clock_errors(details))
         case Byzantine():
-            ways = tuple(BEHAVIOURS[name] if name in DECEITS else name for name in what.behaviours)
-            return _say("dishonest", office=names.office(what.office), ways=ways)
+            behaviours = tuple(BEHAVIOURS[name] if name in DECEITS else name for name in details.behaviours)
+            return _say("dishonest", office=names.office(details.office), ways=behaviours)
         case RelayFault():
-            who = _say("some-relayers" if what.relayers else "all-relayers", count=what.relayers, link=what.link)
-            if what.signers:
-                offices = names.of_offices(what.signers)
-                return _say("relay-lying-with", who=who, number=what.relayers or 2, offices=offices)
-            return _say(f"relay-{what.how}", who=who, number=what.relayers or 2, time=format_duration(what.delay_us))
+            return _describe_relay_fault(details, names)
         case KeyFault():
-            return _say(f"key-{what.event}", office=names.office(what.office), which=what.role.value)
+            return _say(f"key-{details.event}", office=names.office(details.office), which=details.role.value)
         case _:
-            assert_never(what)
+            assert_never(details)
 
 
-def _partition(what: Partition, names: Names) -> Sentence:
-    if what.isolate is not None:
-        return _about(what.isolate, names, "cut-off")
-    if what.unheard is not None:
-        key = "unheard" if what.deaf else "unheard-anywhere"
-        return _about(what.unheard, names, key, offices=names.of_offices(what.deaf))
-    if what.bridge is not None:
-        return _about(what.bridge, names, "bridge")
-    if what.is_ring:
+def _describe_relay_fault(fault: RelayFault, names: Names) -> Sentence:
+    relayers = _say("some-relayers" if fault.relayers else "all-relayers", count=fault.relayers, link=fault.link)
+    number = fault.relayers or 2  # "all relayers" takes the plural
+    if fault.signers:
+        return _say("relay-lying-with", who=relayers, number=number, offices=names.of_offices(fault.signers))
+    return _say(f"relay-{fault.how}", who=relayers, number=number, time=format_duration(fault.delay_us))
+
+
+def _describe_partition(partition: Partition, names: Names) -> Sentence:
+    if partition.isolate is not None:
+        return _describe_with_target(partition.isolate, names, "cut-off")
+    if partition.unheard is not None:
+        key = "unheard" if partition.deaf else "unheard-anywhere"
+        return _describe_with_target(partition.unheard, names, key, offices=names.of_offices(partition.deaf))
+    if partition.bridge is not None:
+        return _describe_with_target(partition.bridge, names, "bridge")
+    if partition.is_ring:
         return _say("ring")
-    sides = tuple(_say("offices", offices=names.of_offices(group)) for group in what.groups)
+    sides = tuple(_say("offices", offices=names.of_offices(group)) for group in partition.groups)
     return _say("no-message", sides=sides) if len(sides) == 2 else _say("groups", count=len(sides), groups=sides)
 
 
-def _clock_errors(what: Skew) -> tuple[Sentence, ...]:
+def _describe_clock_errors(skew: Skew) -> tuple[Sentence, ...]:
     errors = []
-    if what.by_us:
-        errors.append(_say("clock-ahead" if what.by_us > 0 else "clock-behind", time=format_duration(abs(what.by_us))))
-    if what.drift_ppm:
-        errors.append(_say("clock-fast" if what.drift_ppm > 0 else "clock-slow", drift=abs(what.drift_ppm)))
-    if what.is_frozen:
+    if skew.by_us:
+        errors.append(_say("clock-ahead" if skew.by_us > 0 else "clock-behind", time=format_duration(abs(skew.by_us))))
+    if skew.drift_ppm:
+        errors.append(_say("clock-fast" if skew.drift_ppm > 0 else "clock-slow", drift=abs(skew.drift_ppm)))
+    if skew.is_frozen:
         errors.append(_say("clock-frozen"))
-    if what.coarse_us:
-        errors.append(_say("clock-coarse", time=format_duration(what.coarse_us)))
+    if skew.coarse_us:
+        errors.append(_say("clock-coarse", time=format_duration(skew.coarse_us)))
     return tuple(errors)
 
 
-def _where(what: Clog | Slow | MessageFault, names: Names) -> str:
-    if what.link is not None:
-        return _say("between", first=names.office(what.link[0]), second=names.office(what.link[1]))
-    return "" if what.target is None else _about(what.target, names, "from-and-to")
+def _describe_affected_links(fault: Clog | Slow | MessageFault, names: Names) -> str:
+    if fault.link is not None:
+        return _say("between", first=names.office(fault.link[0]), second=names.office(fault.link[1]))
+    return "" if fault.target is None else _describe_with_target(fault.target, names, "from-and-to")
 
 
-def _about(target: Target, names: Names, key: str, **facts: object) -> Sentence:
-    """A sentence about the target of a fault. The fact `number` lets a template choose singular or plural."""
+def _describe_with_target(target: Target, names: Names, key: str, **placeholders: object) -> Sentence:
+    """Build the sentence `key` about a fault's target. Its placeholder `number` selects singular or plural."""
     if not isinstance(target, TargetRole):
-        subject, number = _say("offices", offices=names.of_offices(target)), len(target)
+        subject = _say("offices", offices=names.of_offices(target))
+        number = len(target)
     elif target.role == "random":
-        subject, number = _say("drawn-one" if target.count == 1 else "drawn", count=target.count), target.count
+        subject = _say("drawn-one" if target.count == 1 else "drawn", count=target.count)
+        number = target.count
     else:
-        subject, number = _say(target.role), 2 if target.role == "all" else 1
-    return _say(key, target=subject, number=number, **facts)
+        subject = _say(target.role)
+        number = 2 if target.role == "all" else 1
+    return _say(key, target=subject, number=number, **placeholders)

@@ -1,4 +1,4 @@
-"""What an answer calls a change to its story: `without the cut line`, `with dating by receipt`."""
+"""Describe a counterfactual (`but_for`) change to a scenario: `without the cut line`, `with dating by receipt`."""
 
 import re
 from collections import Counter
@@ -23,80 +23,97 @@ _say: Final = Section("but-for")
 _EQUAL_VOTES: Final = re.compile(r"\{model: *one-office-one-vote, *quota: *([^,{}]+)\}")
 
 
-def change_name(change: Change, story: Scenario, names: RunNames) -> Sentence:
-    """`story` is the unchanged one, with its random faults drawn."""
+def change_name(change: Change, scenario: Scenario, names: RunNames) -> Sentence:
+    """Describe a change as a phrase. `scenario` is the unchanged one, with its random faults already drawn."""
     if change.kind == "central":
         return _say("central", office=names.office(change.value))
     if change.kind == "setting":
-        return _of_setting(change)
-    what = join_with_and(row_name(name, story, names) for name in change.names)
-    step = next((one for one in story.steps if one.id == change.names[0]), None)
+        return _describe_setting_change(change)
+
+    events = join_with_and(row_name(name, scenario, names) for name in change.names)
+    first_step = next((step for step in scenario.steps if step.id == change.names[0]), None)
     if change.kind == "key":
-        if (change.key, change.value) == ("received_on", ""):
-            return _say("without-receipt", what=what)
-        if change.key == "at_office" and step is not None and step.right:
-            return _say("at-office", what=what, office=names.office(change.value))
-        return _say("with-key" if change.value else "without-key", what=what, key=change.key, value=change.value)
-    if change.names[1:]:
-        return _say("without-all", what=what, count=len(change.names))
-    late = [one.office for one in story.steps if one.verb == "upgrade"]  # an office is late only by such a step
-    if step is not None and step.verb == "upgrade" and late.count(step.office) == 1:
-        return _say("in-time", office=names.office(step.office))
-    if step is not None and is_awaited(step, story):
-        return _say(f"at-once-{step.verb}", office=names.office(step.office), right=names.right(step.right))
-    return _say("without", what=what)
+        return _describe_key_change(change, events, first_step, names)
+    if len(change.names) > 1:
+        return _say("without-all", what=events, count=len(change.names))
+    if first_step is None:
+        return _say("without", what=events)
+
+    # Only an `upgrade` step makes an office late, so without its only one the office is up to date from the start.
+    upgrading_offices = [step.office for step in scenario.steps if step.verb == "upgrade"]
+    if first_step.verb == "upgrade" and upgrading_offices.count(first_step.office) == 1:
+        return _say("in-time", office=names.office(first_step.office))
+    if is_awaited(first_step, scenario):
+        office = names.office(first_step.office)
+        return _say(f"at-once-{first_step.verb}", office=office, right=names.right(first_step.right))
+    return _say("without", what=events)
 
 
-def row_name(name: str, story: Scenario, names: RunNames) -> Sentence:
-    """A step, a fault or a load as a noun that tells it from the others."""
-    return row_names(story, names)(name)
+def _describe_key_change(change: Change, events: Sentence, step: Step | None, names: RunNames) -> Sentence:
+    """Describe a change that sets or removes one key of a step or fault."""
+    if change.key == "received_on" and not change.value:
+        return _say("without-receipt", what=events)
+    if change.key == "at_office" and step is not None and step.right:
+        return _say("at-office", what=events, office=names.office(change.value))
+    return _say("with-key" if change.value else "without-key", what=events, key=change.key, value=change.value)
 
 
-def row_names(story: Scenario, names: RunNames) -> Callable[[str], Sentence]:
-    """`row_name` for many rows of one story."""
-    nouns = dict(_distinct(story.faults, partial(_of_fault, names=names), names))
-    nouns.update(_distinct(story.steps, partial(_of_step, story=story, names=names), names))
-
-    def noun(name: str) -> Sentence:
-        if name in nouns:
-            return nouns[name]
-        if any(one.id == name for one in story.load):
-            return _say("named", what=_say("load"), name=name) if story.load[1:] else _say("load")
-        return _say("random-faults", name=name)
-
-    return noun
-
-
-def _of_setting(change: Change) -> Sentence:
-    key = f"{change.key.removesuffix('.model').replace('.', '-')}-{change.value}"
-    if change.key == "governance" and (equal := _EQUAL_VOTES.fullmatch(change.value)):
-        return _say("equal-votes-with-quota", quota=equal[1].strip())
+def _describe_setting_change(change: Change) -> Sentence:
+    if change.key == "governance" and (equal_votes := _EQUAL_VOTES.fullmatch(change.value)):
+        return _say("equal-votes-with-quota", quota=equal_votes[1].strip())
     if change.key == "governance.quota":
         return _say("quota", quota=change.value)
-    return _say(f"set-{key}") if f"set-{key}" in _say else _say("setting", key=change.key, value=change.value)
+
+    setting = change.key.removesuffix(".model").replace(".", "-")
+    specific_key = f"set-{setting}-{change.value}"
+    if specific_key in _say:
+        return _say(specific_key)
+    return _say("setting", key=change.key, value=change.value)
 
 
-def _distinct(
-    every: Sequence[Event], noun: Callable[[Event], Sentence], names: RunNames
+def row_name(name: str, scenario: Scenario, names: RunNames) -> Sentence:
+    """Describe the step, fault or load with this id by a noun phrase that distinguishes it from the others."""
+    return row_names(scenario, names)(name)
+
+
+def row_names(scenario: Scenario, names: RunNames) -> Callable[[str], Sentence]:
+    """Build a function from the id of a step, fault or load to its noun phrase, for many look-ups in one scenario."""
+    phrases = dict(_disambiguate(scenario.faults, partial(_describe_fault, names=names), names))
+    phrases.update(_disambiguate(scenario.steps, partial(_describe_step, scenario=scenario, names=names), names))
+
+    def describe(name: str) -> Sentence:
+        if name in phrases:
+            return phrases[name]
+        if any(load.id == name for load in scenario.load):
+            return _say("named", what=_say("load"), name=name) if len(scenario.load) > 1 else _say("load")
+        return _say("random-faults", name=name)
+
+    return describe
+
+
+def _disambiguate(
+    events: Sequence[Event], describe: Callable[[Event], Sentence], names: RunNames
 ) -> Iterator[tuple[str, Sentence]]:
-    """Each id with its noun; with its office, or else its id, if another has the same words."""
-    nouns = [(noun(event), OfficeId(getattr(event, "office", ""))) for event in every]
-    alike, alike_at = Counter(what for what, _ in nouns), Counter(nouns)
-    for event, (what, office) in zip(every, nouns, strict=True):
-        if alike[what] == 1:
-            yield event.id, what
-        elif office and alike_at[what, office] == 1:
-            yield event.id, _say("at", what=what, office=names.office(office))
+    """Yield each event's id with its phrase. Where phrases are equal, add the office, or failing that the id."""
+    phrases_with_office = [(describe(event), OfficeId(getattr(event, "office", ""))) for event in events]
+    count_by_phrase = Counter(phrase for phrase, _ in phrases_with_office)
+    count_by_phrase_and_office = Counter(phrases_with_office)
+
+    for event, (phrase, office) in zip(events, phrases_with_office, strict=True):
+        if count_by_phrase[phrase] == 1:
+            yield event.id, phrase
+        elif office and count_by_phrase_and_office[phrase, office] == 1:
+            yield event.id, _say("at", what=phrase, office=names.office(office))
         else:
-            yield event.id, _say("named", what=what, name=event.id)
+            yield event.id, _say("named", what=phrase, name=event.id)
 
 
-def _of_step(step: Step, story: Scenario, names: RunNames) -> Sentence:
+def _describe_step(step: Step, scenario: Scenario, names: RunNames) -> Sentence:
     act = step.act
     if isinstance(act, Recognise) and act.entry_of:
         return _say("recognition", office=names.office(act.at_office), act=names.act(step))
     if isinstance(act, Vote):
-        motion = next(one.act for one in story.steps if one.id == act.proposal)
+        motion = next(candidate.act for candidate in scenario.steps if candidate.id == act.proposal)
         assert isinstance(motion, Propose), motion
         return _say("vote", purpose=names.written(partial(purpose_of, motion.content)))
     if isinstance(act, Propose):
@@ -110,21 +127,24 @@ def _of_step(step: Step, story: Scenario, names: RunNames) -> Sentence:
     return _say("forged", act=names.act(step)) if step.by_thief else names.act(step)
 
 
-def _of_fault(fault: Fault, names: RunNames) -> Sentence:
-    what, kind = fault.what, str(fault.kind)
-    match what:
+def _describe_fault(fault: Fault, names: RunNames) -> Sentence:
+    details = fault.what
+    match details:
         case KeyFault():
-            return _say(f"fault-key-{what.event}", office=names.office(what.office))
+            return _say(f"fault-key-{details.event}", office=names.office(details.office))
         case RelayFault():
-            return _say(f"fault-relay-{what.how}")
+            return _say(f"fault-relay-{details.how}")
         case Broker():
-            return _say(f"fault-broker-{what.state}")
-        case Partition() if what.unheard is not None:
+            return _say(f"fault-broker-{details.state}")
+        case Partition() if details.unheard is not None:
             kind = "lose"
         case _:
-            pass
-    if f"fault-{kind}-of" in _say and isinstance(fault.target, tuple):
-        return _say(f"fault-{kind}-of", offices=names.offices(fault.target))
-    if f"fault-{kind}-of" in _say and fault.target == TargetRole("leader"):
-        return _say(f"fault-{kind}-of", offices=_say("leader"))
+            kind = str(fault.kind)
+
+    key_with_target = f"fault-{kind}-of"
+    if key_with_target in _say:
+        if isinstance(fault.target, tuple):
+            return _say(key_with_target, offices=names.offices(fault.target))
+        if fault.target == TargetRole("leader"):
+            return _say(key_with_target, offices=_say("leader"))
     return _say(f"fault-{kind}")

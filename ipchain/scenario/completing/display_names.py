@@ -17,13 +17,13 @@ class Names(Struct, frozen=True):
     language: Language = ENGLISH
 
     def office(self, code: str) -> str:
-        """The name of an office, or its code."""
+        """Return the name of an office, or its code if the name is unknown."""
         return self.offices.get(code, code)
 
     def of_offices(self, codes: Iterable[str]) -> tuple[str, ...]:
-        """The names of several offices."""
+        """Return the names of several offices."""
         return tuple(self.office(code) for code in codes)
 
     def party(self, name: str) -> str:
-        """The name of a party, without the remark that it is invented."""
+        """Return the name of a party, without the suffix "(invented)"."""
         return self.parties.get(name, name).removesuffix("(invented)").strip()

@@ -1,6 +1,7 @@
-"""Select the built-in guarantees that apply to a scenario.
+"""Select the built-in guarantees (invariants checked in every run) that apply to a scenario.
 
-Some need their subject, such as a motion, a key change, a fault that can miss or an act to endorse.
+A guarantee is left out if the scenario lacks its subject, such as a motion or a key change. This module also decides
+whether the scenario's faults stay within the bounds under which the guarantees are promised.
 """
 
 from collections.abc import Collection
@@ -15,50 +16,86 @@ from ipchain.rights import clauses
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.expectations import BUILT_IN, Always
 from ipchain.scenario.sections.faults import Byzantine, DiskFault, KeyFault, RelayFault
+from ipchain.scenario.sections.ledgers import LedgerLink
 from ipchain.scenario.sections.link_motions import change_of
-from ipchain.scenario.sections.steps import NewStore, Propose, Query, Refound, RightAct, RotateKey, UpgradeOffice
+from ipchain.scenario.sections.steps import NewStore, Propose, Query, Refound, RightAct, RotateKey, Step, UpgradeOffice
 from ipchain.scenario.sections.witness import WITNESS_AGREES
 
+# The names of guarantees, as scenario files and reports write them.
 ON_DECISIONS: Final = "decisions-follow-from-ballots"
-
 ON_ANSWERS: Final = "one-order"
-
 ON_SIGNATURES: Final = "only-liars-accused"
-
 PROTOCOL_RULES: Final = "protocol-rules"
-
 ON_QUORUMS: Final = "no-final-without-quorum"
-
 ON_REGISTERS: Final = "register-rules"
-
 TRUE_DATES: Final = "true-dates"
-
 ON_STRIKES: Final = "faults-strike"
+ON_KEYS: Final = "keys-end-in-time"
+ON_SCHEMAS: Final = "schema-understood"
+ON_ENDORSEMENTS: Final = "endorsed-as-required"
+ON_REFOUNDINGS: Final = "refounded-by-clause"
+AUDITED: Final = "messages-keep-rules"
 
 WITH_RULES: Final = frozenset(("raft", "hotstuff", "pbft", "tendermint"))
-"""Models whose protocol rules have a checker."""
+"""The consensus models whose protocol rules have a checker."""
 
 
-ON_KEYS: Final = "keys-end-in-time"
+def built_in_guarantees(scenario: Scenario) -> tuple[str, ...]:
+    """List the built-in guarantees that apply, in the order of reports. Empty under `built_in: off`."""
+    if not scenario.built_in:
+        return ()
+
+    inapplicable = set()
+    if not scenario.voting and not any(isinstance(step.act, Propose) for step in scenario.steps):
+        inapplicable.add(ON_DECISIONS)
+    if not any(isinstance(step.act, Query) and step.act.latest for step in scenario.steps):
+        inapplicable.add(ON_ANSWERS)
+    if not changes_keys(scenario):
+        inapplicable.add(ON_KEYS)
+    if not MODELS[scenario.consensus.model].message_table.questions:
+        inapplicable.add(ON_SIGNATURES)
+    if not reports_quorums(scenario):
+        inapplicable.add(ON_QUORUMS)
+    if scenario.consensus.model not in WITH_RULES:
+        inapplicable.add(PROTOCOL_RULES)
+    if not any(fault.can_miss or fault.may_target_no_office for fault in scenario.faults):
+        inapplicable.add(ON_STRIKES)
+    if scenario.witness is None:
+        inapplicable.add(WITNESS_AGREES)
+    if not scenario.skip_quiet:
+        inapplicable.add(TRUE_DATES)
+    if not clauses.CHALLENGES.is_in(scenario.law) or not _has_register_acts(scenario):
+        inapplicable.add(ON_REGISTERS)
+    if not first_schemas(scenario):
+        inapplicable.add(ON_SCHEMAS)
+    if not endorsed_acts(scenario):
+        inapplicable.add(ON_ENDORSEMENTS)
+    if not refounds(scenario):
+        inapplicable.add(ON_REFOUNDINGS)
+    return tuple(name for name in BUILT_IN if name not in inapplicable)
+
+
+def _has_register_acts(scenario: Scenario) -> bool:
+    """Return whether a step acts on a right on this ledger, or deposits a text on any ledger."""
+    if any(isinstance(step.act, RightAct) for step in scenario.steps):
+        return True
+    return any(step.is_deposit for step in scenario.whole.steps)
 
 
 def changes_keys(scenario: Scenario) -> bool:
-    """True when a step or a fault changes a key of an office; with a registry, on any ledger."""
-    scenario = scenario.whole if scenario.registry else scenario
-    return any(isinstance(step.act, RotateKey | NewStore) for step in scenario.steps) or any(
-        isinstance(fault.what, KeyFault) for fault in scenario.faults
-    )
-
-
-ON_SCHEMAS: Final = "schema-understood"
-
-ON_ENDORSEMENTS: Final = "endorsed-as-required"
-
-ON_REFOUNDINGS: Final = "refounded-by-clause"
+    """Return whether a step or a fault changes an office's key. With an identity registry, all ledgers count."""
+    if scenario.registry:
+        scenario = scenario.whole
+    if any(isinstance(step.act, RotateKey | NewStore) for step in scenario.steps):
+        return True
+    return any(isinstance(fault.what, KeyFault) for fault in scenario.faults)
 
 
 def first_schemas(scenario: Scenario) -> dict[OfficeId, int]:
-    """The newest schema that each office with an `upgrade` step reads at first. The others are never late."""
+    """Return the newest schema version that each office with an `upgrade` step can read at the start.
+
+    That is the version before its lowest upgrade. Offices without such a step never lag behind.
+    """
     upgrades = sorted(
         (step.act.version, step.act.at_office) for step in scenario.steps if isinstance(step.act, UpgradeOffice)
     )
@@ -66,117 +103,130 @@ def first_schemas(scenario: Scenario) -> dict[OfficeId, int]:
 
 
 def endorsed_acts(scenario: Scenario) -> frozenset[str]:
-    """The acts that may need endorsements at some time. A motion of another ledger counts: this one may follow."""
-    changes = filter(None, (settings_in(step.proposed_version) for step in scenario.whole.steps))
-    counts = (*scenario.governance.settings.endorse, *(pair for change in changes for pair in change.endorse))
-    return frozenset(act for act, count in counts if count > 1)
+    """Find the acts that may need more than one office's signature at some time in the run.
+
+    Motions on other ledgers count too, because this ledger may follow their decisions.
+    """
+    required_signatures = list(scenario.governance.settings.endorse)
+    for step in scenario.whole.steps:
+        if proposed_settings := settings_in(step.proposed_version):
+            required_signatures += proposed_settings.endorse
+    return frozenset(act for act, count in required_signatures if count > 1)
 
 
 def refounds(scenario: Scenario) -> bool:
-    """True if a step uses the emergency clause."""
+    """Return whether a step refounds the ledger under the emergency clause."""
     return any(isinstance(step.act, Refound) for step in scenario.steps)
 
 
-AUDITED: Final = "messages-keep-rules"
-
-
-def is_audited(scenario: Scenario) -> bool:
-    """True if the scenario asks for an audit, and its rules apply: few liars, sound disks, unchanged consensus keys."""
-    return (
-        any(isinstance(one.check, Always) and one.check.guarantee == AUDITED for one in scenario.expect)
-        and is_within_fault_bound(scenario)
-        and not any(isinstance(fault.what, DiskFault | KeyFault) for fault in scenario.faults)
-        and not any(
-            isinstance(step.act, NewStore) or (isinstance(step.act, RotateKey) and step.act.role is KeyRole.CONSENSUS)
-            for step in scenario.steps
-        )
-    )
-
-
-def byzantine_offices(scenario: Scenario) -> frozenset[OfficeId]:
-    """The offices that are Byzantine at some time in the run."""
-    return frozenset(fault.what.office for fault in scenario.faults if isinstance(fault.what, Byzantine))
-
-
-def is_within_fault_bound(scenario: Scenario) -> bool:
-    """False if more offices lie than the model tolerates. Guarantees are then reported, but cannot fail the run."""
-    consensus = scenario.consensus
-    model, liars = MODELS[consensus.model], byzantine_offices(scenario)
-    if model.trust == "may lie":
-        liars = liars.difference(scenario.governance.constitution.non_validators)
-
-    def power(offices: Collection[OfficeId]) -> int:
-        return sum(consensus.power_of(office) for office in scenario.offices if office.code in offices)
-
-    refounded = (step.act.members for step in scenario.steps if isinstance(step.act, Refound))
-    groups = ((liars, consensus.members), *((liars.intersection(members), members) for members in refounded))
-    return all(
-        not power(lying) or (model.trust == "may lie" and power(lying) <= model.tolerated(power(members)))
-        for lying, members in groups
-    )
-
-
-def links_promise(scenario: Scenario) -> bool:
-    """False if lying relayers have as many keys of one ledger's signers as its link needs, or a motion asks for."""
-    faults = [fault.what for fault in scenario.faults]
-    stolen = {one.office for one in faults if isinstance(one, KeyFault) and one.event == "stolen"}
-    for link in scenario.links:
-        lies = [one for one in faults if isinstance(one, RelayFault) and one.link == link.id and one.how == "lying"]
-        held = {office for lie in lies for office in (*lie.signers, *stolen)}
-        changes = [
-            (step.ledger, change)
-            for step in scenario.steps
-            if isinstance(step.act, Propose) and (change := change_of(step.act.content)) and change.link == link.id
-        ]
-        for sender in (ledger for ledger in scenario.ledgers if ledger.name in link.between):
-            named = [one.notaries for ledger, one in changes if ledger == sender.name and one.notaries]
-            asked = [one.signatures for ledger, one in changes if ledger != sender.name and one.signatures]
-            for signers in (link.signers_of(sender), *named):
-                if len(held.intersection(signers)) >= min((link.needed(sender.consensus.model, len(signers)), *asked)):
-                    return False
-    return True
-
-
 def reports_quorums(scenario: Scenario) -> bool:
-    """False for a protocol plugin that does not record the quorums that it counts."""
+    """Return whether the protocol records the quorums that it counts. Only a plugin may fail to."""
     settings = scenario.consensus.settings
     return not isinstance(settings, PluginSettings) or settings.plugin.description.reports_quorums
 
 
+def is_audited(scenario: Scenario) -> bool:
+    """Return whether the scenario asks for an audit of its messages, and the audit's assumptions hold.
+
+    The audit assumes Byzantine offices within the fault bound, intact disks and unchanged consensus keys.
+    """
+    checks = (expectation.check for expectation in scenario.expect)
+    if not any(isinstance(check, Always) and check.guarantee == AUDITED for check in checks):
+        return False
+    if not is_within_fault_bound(scenario):
+        return False
+    if any(isinstance(fault.what, DiskFault | KeyFault) for fault in scenario.faults):
+        return False
+    return not any(_replaces_consensus_key(step) for step in scenario.steps)
+
+
+def _replaces_consensus_key(step: Step) -> bool:
+    if isinstance(step.act, RotateKey):
+        return step.act.role is KeyRole.CONSENSUS
+    return isinstance(step.act, NewStore)
+
+
 def has_short_trace(scenario: Scenario) -> bool:
-    """True under `trace: short`, unless its readers would not all take one office's report for another's."""
-    is_plain = not (byzantine_offices(scenario) or refounds(scenario) or scenario.plugins or scenario.whole.ledgers)
-    return scenario.trace == "short" and is_plain
+    """Return whether `trace: short` is set and takes effect.
+
+    A short trace lets one office's report stand for another's. With Byzantine offices, a refounding, plugins or
+    several ledgers, not every reader of the trace would accept that, so the trace stays full.
+    """
+    needs_full_trace = byzantine_offices(scenario) or refounds(scenario) or scenario.plugins or scenario.whole.ledgers
+    return scenario.trace == "short" and not needs_full_trace
 
 
-def built_in_guarantees(scenario: Scenario) -> tuple[str, ...]:
-    """Their names in the order of reports; none when the scenario says `built_in: off`."""
-    if not scenario.built_in:
-        return ()
-    idle = set()
-    if not scenario.voting and not any(isinstance(step.act, Propose) for step in scenario.steps):
-        idle.add(ON_DECISIONS)
-    if not any(isinstance(step.act, Query) and step.act.latest for step in scenario.steps):
-        idle.add(ON_ANSWERS)
-    if not changes_keys(scenario):
-        idle.add(ON_KEYS)
-    if not MODELS[scenario.consensus.model].message_table.questions:
-        idle.add(ON_SIGNATURES)
-    if not reports_quorums(scenario):
-        idle.add(ON_QUORUMS)
-    if scenario.consensus.model not in WITH_RULES:
-        idle.add(PROTOCOL_RULES)
-    if not any(fault.can_miss or fault.may_target_no_office for fault in scenario.faults):
-        idle.add(ON_STRIKES)
-    if scenario.witness is None:
-        idle.add(WITNESS_AGREES)
-    if not scenario.skip_quiet:
-        idle.add(TRUE_DATES)
-    has_acts = any(isinstance(step.act, RightAct) for step in scenario.steps)
-    if not clauses.CHALLENGES.is_in(scenario.law) or not (
-        has_acts or any(step.is_deposit for step in scenario.whole.steps)
-    ):
-        idle.add(ON_REGISTERS)
-    subjects = {ON_SCHEMAS: first_schemas, ON_ENDORSEMENTS: endorsed_acts, ON_REFOUNDINGS: refounds}
-    idle.update(name for name, subject in subjects.items() if not subject(scenario))
-    return tuple(name for name in BUILT_IN if name not in idle)
+def byzantine_offices(scenario: Scenario) -> frozenset[OfficeId]:
+    """Find the offices that are Byzantine at some time in the run."""
+    return frozenset(fault.what.office for fault in scenario.faults if isinstance(fault.what, Byzantine))
+
+
+def is_within_fault_bound(scenario: Scenario) -> bool:
+    """Return whether the model tolerates the Byzantine voting power, initially and after each refounding.
+
+    If it does not, guarantees are still reported, but cannot fail the run.
+    """
+    consensus = scenario.consensus
+    model = MODELS[consensus.model]
+    tolerates_byzantine = model.trust == "may lie"
+    byzantine = byzantine_offices(scenario)
+    if tolerates_byzantine:
+        byzantine = byzantine.difference(scenario.governance.constitution.non_validators)
+
+    def sum_power(offices: Collection[OfficeId]) -> int:
+        return sum(consensus.power_of(office) for office in scenario.offices if office.code in offices)
+
+    def is_tolerated(faulty: Collection[OfficeId], members: Collection[OfficeId]) -> bool:
+        faulty_power = sum_power(faulty)
+        if not faulty_power:
+            return True
+        return tolerates_byzantine and faulty_power <= model.tolerated(sum_power(members))
+
+    if not is_tolerated(byzantine, consensus.members):
+        return False
+    later_memberships = (step.act.members for step in scenario.steps if isinstance(step.act, Refound))
+    return all(is_tolerated(byzantine.intersection(members), members) for members in later_memberships)
+
+
+def links_promise(scenario: Scenario) -> bool:
+    """Return whether the Byzantine relayers of every link hold too few keys to forge a ledger's proof."""
+    return not any(_can_forge_proof(link, scenario) for link in scenario.links)
+
+
+def _can_forge_proof(link: LedgerLink, scenario: Scenario) -> bool:
+    """Return whether Byzantine relayers hold as many signers' keys as the link needs, now or after a motion."""
+    compromised_offices = _find_compromised_signers(link, scenario)
+
+    proposed_changes = []
+    for step in scenario.steps:
+        change = change_of(step.act.content) if isinstance(step.act, Propose) else None
+        if change and change.link == link.id:
+            proposed_changes.append((step.ledger, change))
+
+    for sender in scenario.ledgers:
+        if sender.name not in link.between:
+            continue
+        # The sending ledger chooses its notaries; the receiving one, how many signatures it requires.
+        proposed_notaries = [
+            change.notaries for ledger, change in proposed_changes if ledger == sender.name and change.notaries
+        ]
+        proposed_thresholds = [
+            change.signatures for ledger, change in proposed_changes if ledger != sender.name and change.signatures
+        ]
+        for signers in (link.signers_of(sender), *proposed_notaries):
+            lowest_threshold = min((link.needed(sender.consensus.model, len(signers)), *proposed_thresholds))
+            if len(compromised_offices.intersection(signers)) >= lowest_threshold:
+                return True
+    return False
+
+
+def _find_compromised_signers(link: LedgerLink, scenario: Scenario) -> set[OfficeId]:
+    """Find the offices whose keys the link's Byzantine relayers hold: those that the fault names, and stolen ones."""
+    faults = [fault.what for fault in scenario.faults]
+    stolen_keys = {fault.office for fault in faults if isinstance(fault, KeyFault) and fault.event == "stolen"}
+
+    offices: set[OfficeId] = set()
+    for fault in faults:
+        if isinstance(fault, RelayFault) and fault.link == link.id and fault.how == "lying":
+            offices.update(fault.signers, stolen_keys)
+    return offices

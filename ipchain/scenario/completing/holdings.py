@@ -1,17 +1,17 @@
-"""Read the holdings of a scenario, and find the rights and parties that its steps and expectations refer to.
+"""Import a scenario's holdings, the existing rights in offices' register files, and resolve references to them.
 
-A step may name a right by its full name, its number or its registration number. The right has that spelling on the
-ledger.
+A step may name an imported right by its full name, its number or its registration number. The right then has that
+spelling on the ledger. `top` is the top-level mapping of the scenario file.
 """
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import fields, replace
 from datetime import date
 from functools import lru_cache
 from typing import Final
 
-from ipchain.names import OfficeId, RightId
+from ipchain.names import Micros, OfficeId, PartyId, RightId
 from ipchain.problems import InvalidValue, Position, ScenarioError, truncate
 from ipchain.register_files.cells import number_key
 from ipchain.register_files.reading import read_register
@@ -30,301 +30,449 @@ from ipchain.scenario.reading.parsed import Leaf, ParsedMapping, ProblemReport, 
 from ipchain.scenario.sections.holdings import SKIP, SOURCE, Holdings
 from ipchain.scenario.sections.identities import registries_in
 from ipchain.scenario.sections.ledgers import check_name
-from ipchain.scenario.sections.steps import Assign, License, Register
+from ipchain.scenario.sections.steps import Assign, License, Register, Step
 from ipchain.scenario.yaml.values import name as checked_name
 from ipchain.suggestions import did_you_mean, format_short_list
 from ipchain.version import VERSION
 
-_ROWS_SHOWN: Final = 10
+_MAX_LISTED_REFUSALS: Final = 10
 
 Reach = Mapping[str, Sequence[str]]
-"""By the name of each right that no step files, the offices where it stands; `[""]` where that is unknown."""
+"""The offices where each referenced right that no step files is registered; `[""]` if they are unknown."""
 
 Seats = Mapping[str, Sequence[OfficeId]]
-"""The offices of each of several ledgers."""
+"""The offices of each ledger. Empty if the scenario has only one ledger."""
 _ONE_LEDGER: Final[Seats] = {}
+
+_Records = Mapping[RightId, tuple[OfficeId, ParsedRight]]
+"""Every imported record with its office, by the full name of its right."""
 
 
 def with_holdings(
-    scenario: Scenario, top: ParsedMapping, found: ScenarioSource, report: ProblemReport, seats: Seats = _ONE_LEDGER
+    scenario: Scenario,
+    top: ParsedMapping,
+    scenario_source: ScenarioSource,
+    report: ProblemReport,
+    offices_by_ledger: Seats = _ONE_LEDGER,
 ) -> tuple[Scenario, Reach]:
-    """The scenario with its holdings. Reports every reference to a right that is neither held nor filed."""
-    written = top.block("holdings") or ParsedMapping(top.spot)
+    """Return the scenario with its holdings, and the offices of each imported right that it refers to.
+
+    Report every reference to a right that is neither imported nor filed.
+    """
+    section = top.block("holdings") or ParsedMapping(top.spot)
     laws = {office.code: office_law(office.legal) for office in scenario.offices}
-    sources = [_source(OfficeId(code), written, found, report) for code in written.fields if code in laws]
-    sources = [replace(one, ledger=_ledger_of(one, top, seats, report)) for one in sources]
-    readings = {
-        one.office: _reading(one, sources, written, laws[one.office], scenario, found, report) for one in sources
+    sources = [
+        _parse_source(OfficeId(code), section, scenario_source, report) for code in section.fields if code in laws
+    ]
+    sources = [replace(source, ledger=_choose_ledger(source, top, offices_by_ledger, report)) for source in sources]
+    registers = {
+        source.office: _load_register(source, sources, section, laws[source.office], scenario, scenario_source, report)
+        for source in sources
     }
-    held = {
-        right_name(office, taken): (office, taken)
-        for office, reading in readings.items()
-        for taken in (reading.taken if reading else ())
-    }
-    every = [leaf for value in top.fields.values() for leaf in leaves(value)]
-    filed = {leaf.text: leaf for leaf in every if leaf.kind == "new-right"}
-    wanted = [leaf for leaf in every if leaf.kind == "right" and leaf.text not in filed]
-    reach: dict[str, Sequence[str]] = {leaf.text: [""] for leaf in wanted}
-    is_complete = written.is_whole() and len(sources) == len(written.fields) and all(readings.values())
-    spellings = _spellings(wanted, held, readings, list(filed), report) if is_complete else {}
-    for name in filed.keys() & held.keys():
-        said = f"the right '{name}' is filed, and stands in {held[RightId(name)][1].file} too"
-        report.add("E408", filed[name].spot, said, "give the filing another name")
-    party, holdings = party_names(scenario.parties), []
+    records = _index_records(registers)
+
+    scalars = [leaf for value in top.fields.values() for leaf in leaves(value)]
+    filings = {leaf.text: leaf for leaf in scalars if leaf.kind == "new-right"}
+    references = [leaf for leaf in scalars if leaf.kind == "right" and leaf.text not in filings]
+    is_complete = section.is_whole() and len(sources) == len(section.fields) and all(registers.values())
+    spellings = _resolve_references(references, records, registers, list(filings), report) if is_complete else {}
+    for name in filings.keys() & records.keys():
+        _, record = records[RightId(name)]
+        message = f"the right '{name}' is filed, and stands in {record.file} too"
+        report.add("E408", filings[name].spot, message, "give the filing another name")
+
+    resolve_party = party_names(scenario.parties)
+    offices_by_right: dict[str, Sequence[str]] = {leaf.text: [""] for leaf in references}
+    all_holdings = []
     for source in sources:
-        office, reading = source.office, readings[source.office]
-        if reading is None:
-            holdings.append(source)
+        register = registers[source.office]
+        if register is None:
+            all_holdings.append(source)
             continue
-        here = set(seats.get(source.ledger, laws)) - {office}
-        further = {kind.value: {code for code in here if kind in laws[code].kinds} for kind in Kind}
-        if abroad := {code for one in reading.taken for code in one.territory if code in laws} - here - {office}:
-            said = f"rights of {office} also stand at {format_short_list(sorted(abroad))}, which '{source.ledger}' does not seat"
-            report.add("W630", written.position_of(office), said, "", "These parts are left out; 'extend' makes one.")
-        own = {spellings.get(name, name): taken for name, (at, taken) in held.items() if at == office}
-        rights = tuple(holding_of(taken, name, party, office, further[taken.kind]) for name, taken in own.items())
-        more = (particulars_of(own[one.right], one, party, office, spellings) for one in rights)
-        particulars = tuple(filter(None, more)) if laws[office].has(clauses.PARTICULARS) else ()
-        named = [right for right in rights if right.right in reach]
-        reach |= {right.right: (office, *right.territory) for right in named}
-        names = tuple(right.right for right in named)
-        holdings.append(
-            replace(
-                source,
-                named=names,
-                rights=rights,
-                particulars=particulars,
-                refused=reading.refused,
-                notes=reading.notes,
-            )
-        )
-    parsed = tuple(filter(None, readings.values()))
-    return replace(scenario, holdings=tuple(holdings), parsed_registers=parsed), reach
+
+        peers = set(offices_by_ledger.get(source.ledger, laws)) - {source.office}
+        outside_offices = set(laws) - peers - {source.office}
+        _warn_of_parts_on_other_ledgers(source, register, outside_offices, section, report)
+        holdings = _convert_records(source, records, spellings, resolve_party, laws, peers)
+
+        referenced = [holding for holding in holdings.rights if holding.right in offices_by_right]
+        offices_by_right |= {holding.right: (source.office, *holding.territory) for holding in referenced}
+        referenced_names = tuple(holding.right for holding in referenced)
+        all_holdings.append(replace(holdings, named=referenced_names, refused=register.refused, notes=register.notes))
+
+    parsed_registers = tuple(filter(None, registers.values()))
+    return replace(scenario, holdings=tuple(all_holdings), parsed_registers=parsed_registers), offices_by_right
 
 
-def _ledger_of(source: Holdings, top: ParsedMapping, seats: Seats, report: ProblemReport) -> str:
-    """The ledger on which the office enters its rights. A registry gets them only if the file says so."""
-    written = top.block("holdings")
-    assert written is not None
-    block, spot = written.block(source.office), written.position_of(source.office)
-    named = block.leaf("ledger") if block else None
-    own = [name for name, offices in seats.items() if source.office in offices]
-    if named is None:
-        own = [name for name in own if name not in registries_in(top)] or own
-        if len(own) > 1:
-            said = (
-                f"{source.office} sits on {format_short_list(own)}, and its holdings do not say which ledger is meant"
-            )
-            report.add("E413", spot, said, f"add 'ledger: {own[0]}'")
-        return own[0] if own else ""
-    if check_name(named, "ledger", seats, report) and named.text not in own:
-        report.add("E413", named.spot, f"{source.office} does not sit on '{named.text}'", "take 'ledger' away")
-    return named.text
+def _index_records(registers: Mapping[OfficeId, ParsedRegister | None]) -> _Records:
+    records = {}
+    for office, register in registers.items():
+        if register is not None:
+            records.update({right_name(office, record): (office, record) for record in register.taken})
+    return records
 
 
-def _source(office: OfficeId, written: ParsedMapping, found: ScenarioSource, report: ProblemReport) -> Holdings:
-    block = written.block(office)
+def _warn_of_parts_on_other_ledgers(
+    source: Holdings,
+    register: ParsedRegister,
+    outside_offices: set[OfficeId],
+    section: ParsedMapping,
+    report: ProblemReport,
+) -> None:
+    """Warn if imported rights also cover offices that are not on the source's ledger (W630)."""
+    covered_offices = {code for record in register.taken for code in record.territory if code in outside_offices}
+    if not covered_offices:
+        return
+    offices = format_short_list(sorted(covered_offices))
+    message = f"rights of {source.office} also stand at {offices}, which '{source.ledger}' does not seat"
+    report.add("W630", section.position_of(source.office), message, "", "These parts are left out; 'extend' makes one.")
+
+
+def _convert_records(
+    source: Holdings,
+    records: _Records,
+    spellings: Mapping[RightId, RightId],
+    resolve_party: Callable[[str], PartyId],
+    laws: Mapping[OfficeId, OfficeLaw],
+    peers: set[OfficeId],
+) -> Holdings:
+    """Add the office's records to `source`, as it will enter them. `peers` are the other offices on its ledger."""
+    office = source.office
+    own_records = {
+        spellings.get(name, name): record
+        for name, (record_office, record) in records.items()
+        if record_office == office
+    }
+    peers_by_kind = {kind.value: {peer for peer in peers if kind in laws[peer].kinds} for kind in Kind}
+    rights = tuple(
+        holding_of(record, name, resolve_party, office, peers_by_kind[record.kind])
+        for name, record in own_records.items()
+    )
+    if not laws[office].has(clauses.PARTICULARS):
+        return replace(source, rights=rights, particulars=())
+
+    particulars = (
+        particulars_of(own_records[holding.right], holding, resolve_party, office, spellings) for holding in rights
+    )
+    return replace(source, rights=rights, particulars=tuple(filter(None, particulars)))
+
+
+def _choose_ledger(source: Holdings, top: ParsedMapping, offices_by_ledger: Seats, report: ProblemReport) -> str:
+    """Choose the ledger on which the office enters its rights. Empty if the scenario has only one.
+
+    The identity registry is chosen only if the file names it, or if the office is on no other ledger.
+    """
+    section = top.block("holdings")
+    assert section is not None
+    block = section.block(source.office)
+    stated_ledger = block.leaf("ledger") if block else None
+    own_ledgers = [name for name, offices in offices_by_ledger.items() if source.office in offices]
+
+    if stated_ledger is not None:
+        if check_name(stated_ledger, "ledger", offices_by_ledger, report) and stated_ledger.text not in own_ledgers:
+            message = f"{source.office} does not sit on '{stated_ledger.text}'"
+            report.add("E413", stated_ledger.spot, message, "take 'ledger' away")
+        return stated_ledger.text
+
+    candidates = [name for name in own_ledgers if name not in registries_in(top)] or own_ledgers
+    if len(candidates) > 1:
+        ledgers = format_short_list(candidates)
+        message = f"{source.office} sits on {ledgers}, and its holdings do not say which ledger is meant"
+        report.add("E413", section.position_of(source.office), message, f"add 'ledger: {candidates[0]}'")
+    return candidates[0] if candidates else ""
+
+
+def _parse_source(
+    office: OfficeId, section: ParsedMapping, scenario_source: ScenarioSource, report: ProblemReport
+) -> Holdings:
+    """Parse which files an office imports and how to read them. The result has no rights yet."""
+    block = section.block(office)
     if block is None:
-        return Holdings(office=office, files=tuple(dict.fromkeys(written.values(office, str))))
-    if not {"files", "named"} & block.key_positions.keys():
+        return Holdings(office=office, files=tuple(dict.fromkeys(section.values(office, str))))
+    if "files" not in block.key_positions and "named" not in block.key_positions:
         report.add("E203", block.spot, f"the holdings of {office} name no file", "write 'files: marks.csv'")
+
     source = Holdings(office=office, **read_fields(SOURCE.fields, block, Context(report)))
-    is_whole = block.is_whole() and not source.mapping
     if source.mapping:
-        spot = block.fields["mapping"].spot
-        try:
-            source, is_whole = (
-                replace(with_mapping(source, source.mapping, found.neighbour), mapping=""),
-                block.is_whole(),
-            )
-        except NotReadable as refused:
-            report.add("E103", spot, str(refused), "name a file in this folder or below")
-        except UnreadableRegister as error:
-            report.add("E320", spot, error.message, error.remedy)
-        except ScenarioError as error:
-            report.problems.extend(error.problems)
-    # With a wrong key, the files would be read in a way that the author did not mean.
-    return source if is_whole else replace(source, files=())
+        mapped_source = _apply_mapping(source, block.fields["mapping"].spot, scenario_source, report)
+        if mapped_source is None:
+            return replace(source, files=())
+        source = mapped_source
+    # With an invalid key, the files would be read in a way that the author did not mean.
+    return source if block.is_whole() else replace(source, files=())
 
 
-def _reading(
+def _apply_mapping(
+    source: Holdings, position: Position, scenario_source: ScenarioSource, report: ProblemReport
+) -> Holdings | None:
+    """Merge the source's mapping file into it. Report and return None if that file cannot be used."""
+    try:
+        return replace(with_mapping(source, source.mapping, scenario_source.neighbour), mapping="")
+    except NotReadable as error:
+        report.add("E103", position, str(error), "name a file in this folder or below")
+    except UnreadableRegister as error:
+        report.add("E320", position, error.message, error.remedy)
+    except ScenarioError as error:
+        report.problems.extend(error.problems)
+    return None
+
+
+def _load_register(
     source: Holdings,
     sources: Sequence[Holdings],
-    written: ParsedMapping,
+    section: ParsedMapping,
     law: OfficeLaw,
     scenario: Scenario,
-    found: ScenarioSource,
+    scenario_source: ScenarioSource,
     report: ProblemReport,
 ) -> ParsedRegister | None:
-    """None if there are no files, or they cannot be read."""
-    block = written.block(source.office)
-    named = block.items("files") if block else written.items(source.office)
-    if not source.files or not named or not found.reads_holdings:
+    """Parse the register files of one office. Return None if there are none, or if they cannot be read."""
+    block = section.block(source.office)
+    file_entries = block.items("files") if block else section.items(source.office)
+    if not source.files or not file_entries or not scenario_source.reads_holdings:
         return None
-    spot = named[0].spot
-    hints = Hints(**{one.name: getattr(source, one.name) for one in fields(Hints)})
-    shared = tuple(one.office for one in sources if one is not source and one.files == source.files)
+
+    position = file_entries[0].spot
+    hints = Hints(**{field.name: getattr(source, field.name) for field in fields(Hints)})
+    shared_with = tuple(peer.office for peer in sources if peer is not source and peer.files == source.files)
     try:
-        files = tuple(dict(_files(source.files, found)).items())
-        reading = _read_once(_Request(files, hints, law, scenario.calendar, shared), found.stored_registers)
-    except NotReadable as refused:
-        report.add("E103", spot, str(refused), "name a file in this folder or below")
+        files = tuple(dict(_read_files(source.files, scenario_source)).items())
+        request = _ReadRequest(files, hints, law, scenario.calendar, shared_with)
+        register = _read_once(request, scenario_source.stored_registers)
+    except NotReadable as error:
+        report.add("E103", position, str(error), "name a file in this folder or below")
         return None
     except UnreadableRegister as error:
-        report.add("E320", spot, error.message, error.remedy, *(f"{line}." for line in error.further))
+        report.add("E320", position, error.message, error.remedy, *(f"{line}." for line in error.further))
         return None
-    _report_refusals(source, reading, scenario.calendar, spot, report)
-    return reading
+
+    _report_refusals(source, register, scenario.calendar, position, report)
+    return register
 
 
-def _files(names: Sequence[str], found: ScenarioSource) -> Iterator[File]:
+def _read_files(names: Sequence[str], scenario_source: ScenarioSource) -> Iterator[File]:
+    """Yield the name and content of each file. A name may also be that of a folder."""
     size_bytes = 0
     for name in names:
-        for count, file in enumerate(found.folder(name.removesuffix("/")) or (name,)):
-            raw = found.neighbour(file)
-            size_bytes += len(raw)
+        file_names = scenario_source.folder(name.removesuffix("/")) or (name,)
+        for count, file_name in enumerate(file_names):
+            content = scenario_source.neighbour(file_name)
+            size_bytes += len(content)
             if size_bytes > MOST_BYTES or count > MOST_FILES:
-                said = f"the register has more than {MOST_BYTES >> 20} MiB or {MOST_FILES:,} files"
-                raise UnreadableRegister(said, "take a part of it")
-            yield file, raw
+                message = f"the register has more than {MOST_BYTES >> 20} MiB or {MOST_FILES:,} files"
+                raise UnreadableRegister(message, "take a part of it")
+            yield file_name, content
 
 
-class _Request:
-    """The arguments of a reading, as a key of the cache. A law cannot be hashed; only its kinds of right count."""
+class _ReadRequest:
+    """The arguments of `read_register` as a cache key. A law is not hashable; only its office and kinds count."""
 
     def __init__(
-        self, files: tuple[File, ...], hints: Hints, law: OfficeLaw, today: date, shared: tuple[str, ...]
+        self, files: tuple[File, ...], hints: Hints, law: OfficeLaw, today: date, shared_with: tuple[str, ...]
     ) -> None:
         self.arguments = (files, hints, law, today)
-        self.office, self.shared = law.office, shared
-        self._key = (files, hints, law.office, frozenset(law.kinds), today, shared)
+        self.office = law.office
+        self.shared = shared_with
+        self._key = (files, hints, law.office, frozenset(law.kinds), today, shared_with)
 
     def __hash__(self) -> int:
         return len(self.arguments[0])
 
     def __eq__(self, other: object) -> bool:
-        return isinstance(other, _Request) and self._key == other._key
+        return isinstance(other, _ReadRequest) and self._key == other._key
 
 
 @lru_cache(maxsize=4)
-def _read_once(request: _Request, stored_registers: bytes) -> ParsedRegister:
-    """Take the stored records, or else parse the files.
+def _read_once(request: _ReadRequest, stored_registers: bytes) -> ParsedRegister:
+    """Return the records that a stored run has for these files, or else parse the files.
 
-    Cached, because every cell of a comparison and every try of shrinking loads its scenario again.
+    Cached, because every cell of a comparison and every attempt at shrinking loads its scenario again.
     """
     files, hints, law, today = request.arguments
     source = identify_source(request.office, files, hints, today, law.kinds, request.shared)
-    for register in decode_registers(stored_registers) if stored_registers else ():
-        if register.source == source:
-            return register
-    reading = read_register(files, hints, law, today, office=request.office, shared_with=request.shared)
-    return ParsedRegister(VERSION, source, reading.notes, reading.refused, reading.taken)
+    if stored_registers:
+        for register in decode_registers(stored_registers):
+            if register.source == source:
+                return register
+
+    result = read_register(files, hints, law, today, office=request.office, shared_with=request.shared)
+    return ParsedRegister(VERSION, source, result.notes, result.refused, result.taken)
 
 
 def _report_refusals(
-    source: Holdings, reading: ParsedRegister, today: date, spot: Position, report: ProblemReport
+    source: Holdings, register: ParsedRegister, today: date, position: Position, report: ProblemReport
 ) -> None:
-    refused, records = reading.refused, len(reading.refused) + len(reading.taken)
-    said = f"{len(refused):,} of the {records:,} records of {source.office} cannot be read"
-    rows = [f"{one}." for one in refused[:_ROWS_SHOWN]]
-    if len(refused) > len(rows):
-        rows.append(f"All of them: ipchain import FILE... --office {source.office} --calendar {today} -v")
-    if refused and (source.unreadable != SKIP or not reading.taken):
-        note = f"correct them{', or take the others with' if reading.taken else ''}"
-        skip = f" '{source.office}: {{files: [...], unreadable: skip}}'" if reading.taken else ""
-        report.add("E321", spot, said, note + skip, *rows)
+    """Report unreadable records as an error (E321). If they may be skipped, warn only of over a tenth (W630)."""
+    refusals = register.refused
+    record_count = len(refusals) + len(register.taken)
+    message = f"{len(refusals):,} of the {record_count:,} records of {source.office} cannot be read"
+    details = [f"{refusal}." for refusal in refusals[:_MAX_LISTED_REFUSALS]]
+    if len(refusals) > len(details):
+        details.append(f"All of them: ipchain import FILE... --office {source.office} --calendar {today} -v")
+
+    if refusals and (source.unreadable != SKIP or not register.taken):
+        remedy = "correct them"
+        if register.taken:
+            remedy += f", or take the others with '{source.office}: {{files: [...], unreadable: skip}}'"
+        report.add("E321", position, message, remedy, *details)
         return
-    if len(refused) * 10 > records:
-        report.add("W630", spot, f"{said}, and are left out", "", *rows[:3])
-    if assumed := [note for note in reading.notes if not note.startswith("co-owners")]:
-        said = f"the files of {source.office} leave something open"
-        report.add("W630", spot, said, "", *(f"{note}." for note in assumed))
+
+    if len(refusals) * 10 > record_count:
+        report.add("W630", position, f"{message}, and are left out", "", *details[:3])
+    if assumptions := [note for note in register.notes if not note.startswith("co-owners")]:
+        message = f"the files of {source.office} leave something open"
+        report.add("W630", position, message, "", *(f"{note}." for note in assumptions))
 
 
-def _spellings(
-    wanted: Sequence[Leaf],
-    held: Mapping[RightId, tuple[OfficeId, ParsedRight]],
-    readings: Mapping[OfficeId, ParsedRegister | None],
-    filed: Sequence[str],
+def _resolve_references(
+    references: Sequence[Leaf],
+    records: _Records,
+    registers: Mapping[OfficeId, ParsedRegister | None],
+    filed_rights: Sequence[str],
     report: ProblemReport,
 ) -> dict[RightId, RightId]:
-    """By full name, how the scenario spells each held right that it refers to."""
+    """Map the full name of each referenced right to the scenario's spelling of it. Report what does not resolve."""
+    rights_by_registration: dict[RightId, list[RightId]] = {}
+    for right, (office, record) in records.items():
+        if record.registration_number:
+            rights_by_registration.setdefault(right_name(office, record, record.registration_number), []).append(right)
+
     spellings: dict[RightId, RightId] = {}
-    registered: dict[RightId, list[RightId]] = {}
-    for right, (office, taken) in held.items():
-        if taken.registration_number:
-            registered.setdefault(right_name(office, taken, taken.registration_number), []).append(right)
-    for leaf in wanted:
+    for leaf in references:
+        matches = _find_matching_rights(leaf.text, records, rights_by_registration, registers)
+        if not matches:
+            _report_unknown_right(leaf, records, registers, filed_rights, report)
+            continue
+
         text = truncate(leaf.text)
-        meant = (
-            [RightId(leaf.text)]
-            if leaf.text in held
-            else [one for one in _full_names(leaf.text, readings) if one in held]
-        )
-        if not meant:
-            meant = [right for name in _full_names(leaf.text, readings) for right in registered.get(name, ())]
-        if len(meant) > 1:
-            report.add("E403", leaf.spot, f"several rights have the number '{text}'", f"write {' or '.join(meant)}")
-        elif meant and leaf.text != meant[0] and isinstance(checked_name(leaf.text), InvalidValue):
-            report.add("E308", leaf.spot, f"'{text}' is not a name", f"write '{meant[0]}'")
-        elif meant and spellings.setdefault(meant[0], RightId(leaf.text)) != leaf.text:
-            report.add("E408", leaf.spot, f"the right '{text}' has two names here", f"write '{spellings[meant[0]]}'")
-        elif not meant:
-            key = number_key(re.sub(r"^[A-Z]{2}-", "", leaf.text))
-            refused = (one for reading in readings.values() if reading for one in reading.refused)
-            cause = [f"Not taken: {one}." for one in refused if one.number and number_key(one.number) == key]
-            known = (
-                f"Known here: {format_short_list([*filed[:6], *list(held)[:3]])} and the other numbers of the holdings."
-            )
-            note = ""
-            if len(report.problems) < 100:
-                note = _by_words(leaf.text, held) or did_you_mean(leaf.text, filed)
-            report.add("E403", leaf.spot, f"there is no right '{text}'", note, *(cause[:1] or [known]))
+        full_name = matches[0]
+        if len(matches) > 1:
+            report.add("E403", leaf.spot, f"several rights have the number '{text}'", f"write {' or '.join(matches)}")
+        elif leaf.text != full_name and isinstance(checked_name(leaf.text), InvalidValue):
+            report.add("E308", leaf.spot, f"'{text}' is not a name", f"write '{full_name}'")
+        elif full_name not in spellings:
+            spellings[full_name] = RightId(leaf.text)
+        elif spellings[full_name] != leaf.text:
+            report.add("E408", leaf.spot, f"the right '{text}' has two names here", f"write '{spellings[full_name]}'")
     return spellings
 
 
-def _by_words(text: str, held: Mapping[RightId, tuple[OfficeId, ParsedRight]]) -> str:
-    """The advice for somebody who names an existing mark by its words; empty if none has them."""
+def _find_matching_rights(
+    text: str,
+    records: _Records,
+    rights_by_registration: Mapping[RightId, Sequence[RightId]],
+    offices: Iterable[OfficeId],
+) -> list[RightId]:
+    """Find the rights that have `text` as their full name, else as their number, else as their registration number."""
+    if text in records:
+        return [RightId(text)]
+    candidates = list(_expand_number(text, offices))
+    if matches := [name for name in candidates if name in records]:
+        return matches
+    return [right for name in candidates for right in rights_by_registration.get(name, ())]
+
+
+def _expand_number(text: str, offices: Iterable[OfficeId]) -> Iterator[RightId]:
+    """Yield each full name that a number may stand for, whether or not it is prefixed with office and kind."""
+    for office in offices:
+        number = text.removeprefix(f"{office}-")
+        for kind in Kind:
+            prefix = "" if kind is Kind.TRADE_MARK else f"{kind.value}-"
+            yield RightId(f"{office}-{prefix}{number_key(number.removeprefix(prefix))}")
+
+
+def _report_unknown_right(
+    leaf: Leaf,
+    records: _Records,
+    registers: Mapping[OfficeId, ParsedRegister | None],
+    filed_rights: Sequence[str],
+    report: ProblemReport,
+) -> None:
+    """Report a reference that matches no right (E403). If a record with its number was refused, say why."""
+    number = number_key(re.sub(r"^[A-Z]{2}-", "", leaf.text))
+    refusals = (refusal for register in registers.values() if register for refusal in register.refused)
+    matching_refusals = [refusal for refusal in refusals if refusal.number and number_key(refusal.number) == number]
+    if matching_refusals:
+        advice = f"Not taken: {matching_refusals[0]}."
+    else:
+        examples = format_short_list([*filed_rights[:6], *list(records)[:3]])
+        advice = f"Known here: {examples} and the other numbers of the holdings."
+
+    suggestion = ""
+    if len(report.problems) < 100:
+        suggestion = _suggest_number_of_mark(leaf.text, records) or did_you_mean(leaf.text, filed_rights)
+    report.add("E403", leaf.spot, f"there is no right '{truncate(leaf.text)}'", suggestion, advice)
+
+
+def _suggest_number_of_mark(text: str, records: _Records) -> str:
+    """Advise an author who names an imported mark by its words. Empty if no mark has these words."""
     words = normalise_mark(text.replace("-", " "))
-    rights = [right for right, (_, taken) in held.items() if normalise_mark(taken.words.replace("-", " ")) == words]
+    rights = [
+        right for right, (_, record) in records.items() if normalise_mark(record.words.replace("-", " ")) == words
+    ]
     return f"write the number of this mark: {format_short_list(rights, 5)}" if rights else ""
 
 
-def _full_names(text: str, offices: Mapping[OfficeId, object]) -> Iterator[RightId]:
-    """What a number may stand for, with or without its office and kind."""
-    for office in offices:
-        rest = text.removeprefix(f"{office}-")
-        for kind in Kind:
-            prefix = "" if kind is Kind.TRADE_MARK else f"{kind.value}-"
-            yield RightId(f"{office}-{prefix}{number_key(rest.removeprefix(prefix))}")
-
-
 def check_steps(scenario: Scenario, top: ParsedMapping, report: ProblemReport) -> None:
-    """Report holdings that wait in a circle or come too late, numbers that are taken, and sellers who own nothing."""
-    written = top.block("holdings") or ParsedMapping(top.spot)
-    steps = {step.id: step for step in scenario.steps}
-    spots = {block.spot.line: block.spot for block in top.blocks("steps")}
-    for one in scenario.holdings:
-        block = written.block(one.office)
-        if block and one.at_us and one.at_us >= scenario.duration_us:
-            report.add("E501", block.fields["at"].spot, "this happens after the end", "write an earlier moment")
-        awaited, seen = steps.get(one.after or ""), set()
-        while block and awaited is not None and awaited.id not in seen:
-            seen.add(awaited.id)
-            if getattr(awaited.act, "right", None) in one.named:
-                said = f"the holdings of {one.office} wait for '{awaited.id}', which needs one of their rights"
-                report.add("E505", block.fields["after"].spot, said, "name an earlier step")
-            awaited = steps.get(awaited.after or "")
-        rights = {right.right: right for right in one.rights if right.right in one.named}
-        numbers = {(right.kind, right.number) for right in one.rights} if not one.is_at_start else set()
-        for step in scenario.steps:
-            act, spot = step.act, spots.get(step.line, top.spot)
-            if isinstance(act, Register) and act.at_office == one.office and (act.kind.value, act.number) in numbers:
-                said = f"the number '{truncate(act.number)}' stands in the holdings of {one.office}, which come later"
-                report.add("E408", spot, said, "give the filing another number")
-            # After the first dealing, the owners are no longer those of the file.
-            if isinstance(act, Assign | License) and (right := rights.pop(act.right, None)):
-                giver = act.assignor if isinstance(act, Assign) else act.licensor
-                if giver not in right.owners:
-                    said = f"'{giver}' does not own '{act.right}'; the file names {format_short_list(map(truncate, right.owners))}"
-                    report.add("W631", spot, said, "", "A party is an owner of the file if it has that owner's name.")
+    """Check the timing of each office's import, and that the steps agree with the imported rights."""
+    section = top.block("holdings") or ParsedMapping(top.spot)
+    steps_by_id = {step.id: step for step in scenario.steps}
+    positions_by_line = {block.spot.line: block.spot for block in top.blocks("steps")}
+    for holdings in scenario.holdings:
+        if block := section.block(holdings.office):
+            _check_import_time(holdings, block, steps_by_id, scenario.duration_us, report)
+        _check_numbers_and_owners(holdings, scenario.steps, positions_by_line, top.spot, report)
+
+
+def _check_import_time(
+    holdings: Holdings,
+    block: ParsedMapping,
+    steps_by_id: Mapping[str, Step],
+    duration_us: Micros,
+    report: ProblemReport,
+) -> None:
+    """Report an import that is due after the run (E501), or that waits for a step which needs its rights (E505)."""
+    if holdings.at_us and holdings.at_us >= duration_us:
+        report.add("E501", block.fields["at"].spot, "this happens after the end", "write an earlier moment")
+
+    visited_ids = set()
+    awaited = steps_by_id.get(holdings.after or "")
+    while awaited is not None and awaited.id not in visited_ids:
+        visited_ids.add(awaited.id)
+        if getattr(awaited.act, "right", None) in holdings.named:
+            message = f"the holdings of {holdings.office} wait for '{awaited.id}', which needs one of their rights"
+            report.add("E505", block.fields["after"].spot, message, "name an earlier step")
+        awaited = steps_by_id.get(awaited.after or "")
+
+
+def _check_numbers_and_owners(
+    holdings: Holdings,
+    steps: Sequence[Step],
+    positions_by_line: Mapping[int, Position],
+    default_position: Position,
+    report: ProblemReport,
+) -> None:
+    """Report a filing whose number a later import needs (E408), and a first dealing by a non-owner (W631)."""
+    office = holdings.office
+    rights_without_dealing = {holding.right: holding for holding in holdings.rights if holding.right in holdings.named}
+    reserved_numbers = set()
+    if not holdings.is_at_start:
+        reserved_numbers = {(holding.kind, holding.number) for holding in holdings.rights}
+
+    for step in steps:
+        act = step.act
+        position = positions_by_line.get(step.line, default_position)
+        if isinstance(act, Register) and act.at_office == office and (act.kind.value, act.number) in reserved_numbers:
+            message = f"the number '{truncate(act.number)}' stands in the holdings of {office}, which come later"
+            report.add("E408", position, message, "give the filing another number")
+
+        # After the first dealing, the owners are no longer those of the register file.
+        if isinstance(act, Assign | License) and act.right in rights_without_dealing:
+            holding = rights_without_dealing.pop(act.right)
+            grantor = act.assignor if isinstance(act, Assign) else act.licensor
+            if grantor not in holding.owners:
+                owners = format_short_list(map(truncate, holding.owners))
+                message = f"'{grantor}' does not own '{act.right}'; the file names {owners}"
+                report.add(
+                    "W631", position, message, "", "A party is an owner of the file if it has that owner's name."
+                )

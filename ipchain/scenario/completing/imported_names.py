@@ -1,4 +1,4 @@
-"""The names that imported rights and their parties have on the ledger.
+"""Convert the records of a register file into ledger entries, and name their rights and parties.
 
 A right is named after its office and number: `GB-UK00003171385`, `CH-70001-2022`, `AU-patent-2019100001`. A party keeps
 the name that the file gives it, unless the scenario has a party of that name.
@@ -17,79 +17,117 @@ from ipchain.rights.legal_profile import Kind
 from ipchain.scenario.data.offices import Party
 
 
-def right_name(office: str, taken: ParsedRight, number: str = "") -> RightId:
-    """The name of a right of this office's register, or what it would be under another `number`."""
-    kind = "" if taken.kind == Kind.TRADE_MARK.value else f"{taken.kind}-"
-    return RightId(f"{office}-{kind}{number_key(number or taken.number)}")
+def right_name(office: str, record: ParsedRight, number: str = "") -> RightId:
+    """Return the full name of a right in this office's register, or the name it would have under another `number`."""
+    kind_prefix = "" if record.kind == Kind.TRADE_MARK.value else f"{record.kind}-"
+    return RightId(f"{office}-{kind_prefix}{number_key(number or record.number)}")
 
 
 def party_names(parties: Iterable[Party]) -> Callable[[str], PartyId]:
-    """A function from a name in a file to the party. Case, spacing and the remark `(invented)` do not count."""
-    by_name = {_plain(party.name): party.id for party in parties}
+    """Build a function from a name in a file to a party id. It ignores case, spacing and the suffix `(invented)`."""
+    ids_by_name = {_normalise_name(party.name): party.id for party in parties}
     ids = {party.id for party in parties}
 
-    def party(name: str) -> PartyId:
+    def resolve_party(name: str) -> PartyId:
+        if party_id := ids_by_name.get(_normalise_name(name)):
+            return party_id
         # A stranger whose name is the id of a party must not become that party.
-        return by_name.get(_plain(name)) or PartyId(f"{name} (imported)" if name in ids else name)
+        return PartyId(f"{name} (imported)" if name in ids else name)
 
-    return party if ids else PartyId
+    return resolve_party if ids else PartyId
 
 
 def holding_of(
-    taken: ParsedRight, right: RightId, party: Callable[[str], PartyId], office: str, further: Collection[OfficeId]
+    record: ParsedRight,
+    right: RightId,
+    resolve_party: Callable[[str], PartyId],
+    office: str,
+    peers: Collection[OfficeId],
 ) -> Holding:
-    """The right as its office enters it. Of its territory and its licences, only what concerns `further` stays."""
-    territory = tuple(OfficeId(code) for code in taken.territory if code in further)
-    licences = (
-        HeldLicence(party(one.licensee), one.exclusive, _day(one.start), _day(one.end), covered)
-        for one, covered in _licences(taken, (office, *territory))
-    )
+    """Build the right as its office enters it. Its territory and licences are restricted to `office` and `peers`."""
+    territory = tuple(OfficeId(code) for code in record.territory if code in peers)
+    owners = tuple(dict.fromkeys(map(resolve_party, record.owners)))
+
+    licences = []
+    for licence, covered_offices in _select_licences(record, (office, *territory)):
+        licensee = resolve_party(licence.licensee)
+        start, end = _to_ordinal(licence.start), _to_ordinal(licence.end)
+        licences.append(HeldLicence(licensee, licence.exclusive, start, end, covered_offices))
+
     return Holding(
-        right, taken.kind, taken.number, taken.state, tuple(dict.fromkeys(map(party, taken.owners))), taken.words,
-        taken.classes, _day(taken.filed or taken.registered), _day(taken.published), _day(taken.registered),
-        _day(taken.expires), territory, tuple(licences),
-    )  # fmt: skip
+        right,
+        record.kind,
+        record.number,
+        record.state,
+        owners,
+        record.words,
+        record.classes,
+        _to_ordinal(record.filed or record.registered),
+        _to_ordinal(record.published),
+        _to_ordinal(record.registered),
+        _to_ordinal(record.expires),
+        territory,
+        tuple(licences),
+    )
 
 
 def particulars_of(
-    taken: ParsedRight,
+    record: ParsedRight,
     holding: Holding,
-    party: Callable[[str], PartyId],
+    resolve_party: Callable[[str], PartyId],
     office: str,
     spellings: Mapping[RightId, RightId],
 ) -> Particulars | None:
-    """None if the right has none. Of several priorities, the earliest counts."""
-    if not (taken.priorities or taken.basic_marks or taken.pledges or taken.licences):
+    """Collect a right's priority claim, basic mark, pledges and licensed classes. None if it has none of them.
+
+    Of several priority claims, the earliest counts.
+    """
+    if not (record.priorities or record.basic_marks or record.pledges or record.licences):
         return None
-    claims = (one for one in taken.priorities if 0 < _day(one.filed) <= holding.filed_on)
-    priority = min(claims, key=lambda one: _day(one.filed), default=None)
-    basic = next((one for one in taken.basic_marks if one.office != office and taken.kind == "trade-mark"), None)
-    goods = tuple(one.classes for one, _ in _licences(taken, (office, *holding.territory)))
 
-    def name(earlier: EarlierFiling | None) -> RightId:
-        full = RightId(f"{earlier.office or UNKNOWN_OFFICE}-{number_key(earlier.number)}" if earlier else "")
-        return spellings.get(full, full)
+    valid_claims = (claim for claim in record.priorities if 0 < _to_ordinal(claim.filed) <= holding.filed_on)
+    priority = min(valid_claims, key=lambda claim: _to_ordinal(claim.filed), default=None)
+    priority_day = _to_ordinal(priority.filed) if priority else 0
 
-    found = Particulars(
-        holding.right, name(priority), _day(priority.filed) if priority else 0, name(basic),
-        (basic.office or UNKNOWN_OFFICE) if basic else "",
-        tuple(HeldPledge(party(one.pledgee), _day(one.entered), one.classes) for one in taken.pledges),
-        goods if any(goods) else (),
-    )  # fmt: skip
-    return None if found == Particulars(holding.right) else found
+    basic_mark = None
+    if record.kind == "trade-mark":
+        basic_mark = next((mark for mark in record.basic_marks if mark.office != office), None)
+    office_of_origin = (basic_mark.office or UNKNOWN_OFFICE) if basic_mark else ""
+
+    pledges = tuple(
+        HeldPledge(resolve_party(pledge.pledgee), _to_ordinal(pledge.entered), pledge.classes)
+        for pledge in record.pledges
+    )
+    licensed_classes = tuple(licence.classes for licence, _ in _select_licences(record, (office, *holding.territory)))
+
+    particulars = Particulars(
+        holding.right,
+        _name_earlier_filing(priority, spellings),
+        priority_day,
+        _name_earlier_filing(basic_mark, spellings),
+        office_of_origin,
+        pledges,
+        licensed_classes if any(licensed_classes) else (),
+    )
+    return None if particulars == Particulars(holding.right) else particulars
 
 
-def _licences(taken: ParsedRight, offices: Collection[str]) -> Iterator[tuple[Licence, tuple[OfficeId, ...]]]:
-    """The licences that concern these offices, each with those that it names."""
-    for one in taken.licences:
-        covered = tuple(OfficeId(code) for code in one.territory if code in offices)
-        if covered or not one.territory:
-            yield one, covered
+def _name_earlier_filing(filing: EarlierFiling | None, spellings: Mapping[RightId, RightId]) -> RightId:
+    full_name = RightId(f"{filing.office or UNKNOWN_OFFICE}-{number_key(filing.number)}" if filing else "")
+    return spellings.get(full_name, full_name)
 
 
-def _day(day: date | None) -> int:
+def _select_licences(record: ParsedRight, offices: Collection[str]) -> Iterator[tuple[Licence, tuple[OfficeId, ...]]]:
+    """Yield the licences that cover any of these offices or name no territory, each with the offices that it covers."""
+    for licence in record.licences:
+        covered_offices = tuple(OfficeId(code) for code in licence.territory if code in offices)
+        if covered_offices or not licence.territory:
+            yield licence, covered_offices
+
+
+def _to_ordinal(day: date | None) -> int:
     return day.toordinal() if day else 0
 
 
-def _plain(name: str) -> str:
+def _normalise_name(name: str) -> str:
     return normalise_mark(name.removesuffix("(invented)"))

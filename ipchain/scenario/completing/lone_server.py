@@ -1,4 +1,4 @@
-"""`consensus: {model: hub, alone: yes}`: a baseline without replication.
+"""Support `consensus: {model: hub, alone: yes}`, a baseline of one server without replication.
 
 Only the hub runs. The other offices keep their load, whose clients send it to the hub.
 """
@@ -10,42 +10,47 @@ from ipchain.names import OfficeId
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.parsed import ParsedMapping, ProblemReport, leaves
 
-_NEED_THEIR_OFFICE: Final = ("steps", "faults", "expect", "governance", "witness")
+_SECTIONS_NEEDING_RUNNING_OFFICES: Final = ("steps", "faults", "expect", "governance", "witness")
 _OFFICE_KINDS: Final = frozenset({"office", "office-or-all", "office-or-any", "concerned-office", "selection"})
 
 
 def lone_server(top: ParsedMapping, offices: tuple[OfficeId, ...], report: ProblemReport) -> OfficeId | None:
-    """The only office that runs; None if all do. Reports whatever needs another one."""
-    block = top.block("consensus")
-    if block is None or block.get("model", str) != "hub" or not block.get("alone", bool) or not offices:
+    """Return the only office that runs, or None if all do. Report everything that needs another office (E401)."""
+    consensus = top.block("consensus")
+    if consensus is None or not offices:
         return None
-    server = next((office for office in offices if office == block.get("first_leader", str)), offices[0])
-    named = [
-        (leaf.text, leaf.spot)
-        for key in _NEED_THEIR_OFFICE
-        if key in top.fields
-        for leaf in leaves(top.fields[key])
-        if leaf.kind in _OFFICE_KINDS
-    ]
-    named += holdings.key_positions.items() if (holdings := top.block("holdings")) else ()
-    for code, spot in named:
+    if consensus.get("model", str) != "hub" or not consensus.get("alone", bool):
+        return None
+    first_leader = consensus.get("first_leader", str)
+    server = next((office for office in offices if office == first_leader), offices[0])
+
+    references = []
+    for section in _SECTIONS_NEEDING_RUNNING_OFFICES:
+        if section in top.fields:
+            references += [(leaf.text, leaf.spot) for leaf in leaves(top.fields[section]) if leaf.kind in _OFFICE_KINDS]
+    if holdings := top.block("holdings"):
+        references += holdings.key_positions.items()
+
+    for code, position in references:
         if code != server and code in offices:
-            said = f"{code} does not run: with 'alone', only {server} does"
-            report.add("E401", spot, said, f"write {server}; only 'load' can come from other offices")
+            message = f"{code} does not run: with 'alone', only {server} does"
+            report.add("E401", position, message, f"write {server}; only 'load' can come from other offices")
     return server
 
 
 def check_not_alone(top: ParsedMapping, report: ProblemReport) -> None:
     """Report `alone` in a scenario with several ledgers."""
     ledgers = top.block("ledgers") or ParsedMapping(top.spot)
-    for owner in (top, *filter(None, map(ledgers.block, ledgers.fields))):
-        if (block := owner.block("consensus")) and block.get("alone", bool):
-            said = "'alone' is for a scenario with one ledger"
-            report.add("E209", block.position_of("alone"), said, "give this ledger a single office instead")
+    ledger_blocks = filter(None, map(ledgers.block, ledgers.fields))
+    for block in (top, *ledger_blocks):
+        consensus = block.block("consensus")
+        if consensus and consensus.get("alone", bool):
+            message = "'alone' is for a scenario with one ledger"
+            report.add("E209", consensus.position_of("alone"), message, "give this ledger a single office instead")
 
 
 def alone(scenario: Scenario, server: OfficeId) -> Scenario:
-    """The scenario in which only this office runs."""
+    """Reduce the scenario to this office, and keep the full list of offices in `alone_among`."""
     return replace(
         scenario,
         offices=tuple(office for office in scenario.offices if office.code == server),

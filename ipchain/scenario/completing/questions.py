@@ -1,4 +1,7 @@
-"""The questions of a scenario: those under `ask`, else that of the check under `answers`, else of its last step."""
+"""Decide which questions the report of a run answers.
+
+They are those under `ask`. Without `ask`, one is derived from the expectation marked `answers`, or from the last step.
+"""
 
 from typing import Final
 
@@ -10,72 +13,78 @@ from ipchain.scenario.sections.law_expectations import DealEnds, LegalEffect, Ow
 from ipchain.scenario.sections.questions import Question
 from ipchain.scenario.sections.steps import Challenge, Recognise, Register, Step, Vote
 
-_ON_TITLE: Final = frozenset({"assign", "record", "seize", "insolvency", "discharge"})
-_ON_STATUS: Final = frozenset(
+_TITLE_VERBS: Final = frozenset({"assign", "record", "seize", "insolvency", "discharge"})
+_STATUS_VERBS: Final = frozenset(
     {"register", "extend", "renew", "restore", "pay", "surrender", "oppose", "challenge", "decide", "advertise"}
     | {"grant", "refuse", "use", "death"}
 )
 
 
 def questions_of(scenario: Scenario) -> tuple[Question, ...]:
-    """At least one. One of several ledgers is asked whether it stayed one."""
+    """List the questions of a scenario, at least one. One ledger of several is asked only whether its copies agree."""
     if scenario.part_of is not None:
         return (Question("always", guarantee="same-ledger"),)
     if scenario.ask:
         return scenario.ask
-    named = next((one for one in scenario.expect if one.answers), None)
-    question = (named and question_of_check(named, scenario)) or _of_story(scenario)
-    return (replace(question, but_for=(f"central={named.central}",)) if named and named.central else question,)
+
+    headline = next((expectation for expectation in scenario.expect if expectation.answers), None)
+    if headline is None:
+        return (_derive_default_question(scenario),)
+    question = question_of_check(headline, scenario) or _derive_default_question(scenario)
+    if headline.central:
+        question = replace(question, but_for=(f"central={headline.central}",))
+    return (question,)
 
 
 def question_of_check(expectation: Expectation, scenario: Scenario) -> Question | None:
     """Derive the question that an expectation answers; None for a kind of check that has none."""
-    question = None
-    match check := expectation.check:
+    check = expectation.check
+    match check:
         case Always():
-            question = Question("always", guarantee=check.guarantee)
+            return Question("always", guarantee=check.guarantee)
         case Outcome():
-            question = Question("outcome", step=check.step)
+            return Question("outcome", step=check.step)
         case AtEnd(right=str()):
-            question = _of_record(check, scenario)
+            return _derive_from_final_state(check, scenario)
         case Limit():
             office = check.at_office or ""
-            question = Question("metric", name=check.metric, stat=check.stat, at_office=office, like=expectation)
+            return Question("metric", name=check.metric, stat=check.stat, at_office=office, like=expectation)
         case Decision():
-            question = Question("decision", proposal=check.proposal)
+            return Question("decision", proposal=check.proposal)
         case LegalEffect():
-            question = Question("legal_effect", of=check.step)
+            return Question("legal_effect", of=check.step)
         case DealEnds():
-            question = Question("outcome", deal=check.deal)
+            return Question("outcome", deal=check.deal)
         case Settles():
-            question = Question("settles", right=check.right)
+            return Question("settles", right=check.right)
         case RanksFrom():
-            question = Question("ranks_from", right=check.right, at_office=check.at_office or "")
+            return Question("ranks_from", right=check.right, at_office=check.at_office or "")
         case ReadBy():
-            question = Question("confidential", of=check.step)
+            return Question("confidential", of=check.step)
         case Owed():
-            question = Question("owed", by=check.by, right=check.right or "")
-        case _ if expectation.kind == "power" and (motions := [s.id for s in scenario.steps if s.verb == "propose"]):
-            question = Question("power", proposal=motions[-1])
+            return Question("owed", by=check.by, right=check.right or "")
+        case _ if expectation.kind == "power":
+            motion_ids = [step.id for step in scenario.steps if step.verb == "propose"]
+            return Question("power", proposal=motion_ids[-1]) if motion_ids else None
         case _:
-            pass
-    return question
+            return None
 
 
-def _of_record(check: AtEnd, scenario: Scenario) -> Question:
+def _derive_from_final_state(check: AtEnd, scenario: Scenario) -> Question:
     right = check.right or ""
     if (check.owner, check.owner_in_law, check.pledgees) != (None, None, None):
         return Question("owner", right=right)
-    licences = [step.id for step in scenario.steps if (step.verb, step.right) == ("license", right)]
-    if licences and check.licensees is not None and check.status is None:
-        return Question("legal_effect", of=licences[-1])
+    licence_ids = [step.id for step in scenario.steps if (step.verb, step.right) == ("license", right)]
+    if licence_ids and check.licensees is not None and check.status is None:
+        return Question("legal_effect", of=licence_ids[-1])
     return Question("status", right=right)
 
 
-def _of_story(scenario: Scenario) -> Question:
+def _derive_default_question(scenario: Scenario) -> Question:
+    """Ask about the last step other than a jump, or else about whatever else the scenario contains."""
     steps = [step for step in scenario.steps if step.verb != "jump"]
     if steps:
-        return _of_step(steps[-1], scenario)
+        return _derive_from_step(steps[-1], scenario)
     if scenario.voting:
         return Question("metric", name="deadlock_rate")
     if scenario.holdings and not scenario.load:
@@ -83,16 +92,28 @@ def _of_story(scenario: Scenario) -> Question:
     return Question("always", guarantee="nothing-lost" if scenario.faults else "same-ledger")
 
 
-def _of_step(step: Step, scenario: Scenario) -> Question:
-    """A sale asks for the owner, a licence for its effect, a renewal for the status; most others, how they ended."""
-    act, right = step.act, step.right
-    if isinstance(act, Vote) or step.verb == "propose":
-        return Question("decision", proposal=act.proposal if isinstance(act, Vote) else step.id)
-    if step.verb in {"license", "pledge"} or (isinstance(act, Recognise) and act.entry_of):
-        return Question("legal_effect", of=act.entry_of if isinstance(act, Recognise) else step.id)
+def _derive_from_step(step: Step, scenario: Scenario) -> Question:
+    """Ask what a step is about: the owner after an assignment, the effect of a licence, the status after a renewal."""
+    act = step.act
+    if isinstance(act, Vote):
+        return Question("decision", proposal=act.proposal)
+    if step.verb == "propose":
+        return Question("decision", proposal=step.id)
+    if isinstance(act, Recognise) and act.entry_of:
+        return Question("legal_effect", of=act.entry_of)
+    if step.verb in {"license", "pledge"}:
+        return Question("legal_effect", of=step.id)
     if isinstance(act, Register) and (act.priority_of or act.transforms):
-        return Question("ranks_from", right=right)
-    claims = (one.act for one in scenario.steps if one.right == right and step.verb in {"challenge", "decide"})
-    if step.verb in _ON_TITLE or any(isinstance(one, Challenge) and one.ground == "title" for one in claims):
-        return Question("owner", right=right)
-    return Question("status", right=right) if step.verb in _ON_STATUS else Question("outcome", step=step.id)
+        return Question("ranks_from", right=step.right)
+    if step.verb in _TITLE_VERBS:
+        return Question("owner", right=step.right)
+    if step.verb in {"challenge", "decide"} and _is_title_challenged(step.right, scenario):
+        return Question("owner", right=step.right)
+    if step.verb in _STATUS_VERBS:
+        return Question("status", right=step.right)
+    return Question("outcome", step=step.id)
+
+
+def _is_title_challenged(right: str, scenario: Scenario) -> bool:
+    acts = (step.act for step in scenario.steps if step.right == right)
+    return any(isinstance(act, Challenge) and act.ground == "title" for act in acts)

@@ -1,4 +1,4 @@
-"""Give each load that has `replay` the acts of its table, and begin the calendar in time for them."""
+"""Read the table of dated acts for each load that has `replay`, and start the calendar early enough for them."""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -12,34 +12,37 @@ from ipchain.scenario.sections.steps import Load
 
 
 def with_acts(loads: Sequence[Load], top: ParsedMapping, fetch: Fetch, report: ProblemReport) -> tuple[Load, ...]:
-    """The loads in their order. Reports a table that cannot be read, or that takes longer than its load."""
-    return tuple(_replayed(load, top, fetch, report) if load.replay else load for load in loads)
+    """Add its acts to each load that replays a table. Report a table that is unreadable or outlasts its load."""
+    return tuple(_read_replay_table(load, top, fetch, report) if load.replay else load for load in loads)
 
 
 def from_first_act(scenario: Scenario, top: ParsedMapping, report: ProblemReport) -> Scenario:
-    """Without `calendar`, the run begins on the day of the first act. Reports a `calendar` after that day."""
-    first = min((load.acts[0].day for load in scenario.load if load.acts), default=None)
-    if first is None:
+    """Start the run on the day of the first replayed act, unless `calendar` is set. Report a later `calendar`."""
+    first_day = min((load.acts[0].day for load in scenario.load if load.acts), default=None)
+    if first_day is None:
         return scenario
     if "calendar" not in top.key_positions:
-        return replace(scenario, calendar=first)
-    if first < scenario.calendar:
-        said = f"the first act to replay is of {first}, and the calendar cannot go back"
-        report.add("E503", top.position_of("calendar"), said, f"write 'calendar: {first}', or take the key away")
+        return replace(scenario, calendar=first_day)
+    if first_day < scenario.calendar:
+        message = f"the first act to replay is of {first_day}, and the calendar cannot go back"
+        report.add("E503", top.position_of("calendar"), message, f"write 'calendar: {first_day}', or take the key away")
     return scenario
 
 
-def _replayed(load: Load, top: ParsedMapping, fetch: Fetch, report: ProblemReport) -> Load:
+def _read_replay_table(load: Load, top: ParsedMapping, fetch: Fetch, report: ProblemReport) -> Load:
     from ipchain.scenario.data.dated_acts import read_acts  # noqa: PLC0415 - the readers slow every start
 
-    leaves = (block.leaf("replay") for block in top.blocks("load"))
-    leaf = next(one for one in leaves if one is not None and one.value == load.replay)
-    raw = fetch(leaf)
-    try:
-        load = load if raw is None else replace(load, acts=read_acts(raw, leaf.text, load.at_offices))
-    except ScenarioError as error:
-        report.problems.extend(error.problems)
+    replay_leaves = (block.leaf("replay") for block in top.blocks("load"))
+    table_leaf = next(leaf for leaf in replay_leaves if leaf is not None and leaf.value == load.replay)
+    content = fetch(table_leaf)
+    if content is not None:
+        try:
+            load = replace(load, acts=read_acts(content, table_leaf.text, load.at_offices))
+        except ScenarioError as error:
+            report.problems.extend(error.problems)
+
     if load.acts and load.from_us + load.replay_us > load.until_us:
-        said = f"at this rate the {len(load.acts):,} acts take {format_duration(load.replay_us)}, longer than the load lasts"
-        report.add("E503", leaf.spot, said, "write a higher 'rate', or a later end")
+        replay_time = format_duration(load.replay_us)
+        message = f"at this rate the {len(load.acts):,} acts take {replay_time}, longer than the load lasts"
+        report.add("E503", table_leaf.spot, message, "write a higher 'rate', or a later end")
     return load

@@ -1,4 +1,4 @@
-"""What an answer calls the offices, parties, rights and steps of a scenario, in every language."""
+"""Name the offices, parties, rights and steps of a scenario for the sentences of a report, in every language."""
 
 from collections import Counter, defaultdict
 from collections.abc import Callable, Iterable
@@ -29,98 +29,108 @@ from ipchain.sentences.translation import translated
 
 
 def names_of(scenario: Scenario, language: Language = ENGLISH) -> Names:
-    """The names of the scenario's offices and parties. English uses the short name of an office."""
-    offices: dict[str, str] = {
-        one.code: one.name if language == ENGLISH else one.names.get(language) or translated(one.name, language)
-        for one in scenario.offices
-    }
+    """Collect the names of the scenario's offices and parties in one language. English uses an office's short name."""
+    offices: dict[str, str] = {}
+    for office in scenario.offices:
+        if language == ENGLISH:
+            offices[office.code] = office.name
+        else:
+            offices[office.code] = office.names.get(language) or translated(office.name, language)
     return Names(offices, {party.id: party.name for party in scenario.parties}, language)
 
 
 class RunNames:
-    """`filings` are the rights that steps file, and `held` the existing rights that the scenario names.
+    """Turns the codes and ids of a scenario into translatable noun phrases.
 
-    Each name keeps its code as a fact, so that a test can tell what a sentence speaks of.
+    Each phrase also carries its code, so that a test can tell what a sentence refers to.
+    `filings` has the rights that steps file, and `held` the imported rights that the scenario names.
     """
 
     def __init__(self, scenario: Scenario) -> None:
         self._names = {language: names_of(scenario.whole, language) for language in LANGUAGES}
         self._steps = {step.id: step for step in scenario.whole.steps}
-        self._invented = {office.code for office in scenario.whole.offices if office.invented}
-        self._of_unknown_law = {office.code for office in scenario.whole.offices if not office.legal.is_known}
-        self.filings = _filings(scenario)
-        self._filed_anywhere = _filings(scenario.whole)
-        named = {name for one in scenario.holdings for name in one.named}
+        self._invented_offices = {office.code for office in scenario.whole.offices if office.invented}
+        self._offices_with_unknown_law = {office.code for office in scenario.whole.offices if not office.legal.is_known}
+
+        self.filings = _collect_filings(scenario)
+        self._filings_on_all_ledgers = _collect_filings(scenario.whole)
+        named_rights = {name for holdings in scenario.holdings for name in holdings.named}
+        imported_rights = (holding for holdings in scenario.holdings for holding in holdings.rights)
         self.held: dict[str, Holding] = {
-            right.right: right for one in scenario.holdings for right in one.rights if right.right in named
+            holding.right: holding for holding in imported_rights if holding.right in named_rights
         }
-        self._owners_of_words: dict[str, set[str]] = defaultdict(set)
+
+        # These tell whether a mark's words are enough to identify it.
+        self._owners_by_words: dict[str, set[str]] = defaultdict(set)
         for filing in self.filings.values():
-            self._owners_of_words[normalise_mark(filing.words)].add(filing.owner)
-        places = Counter((normalise_mark(one.words), one.at_office) for one in self.filings.values())
-        self._twice_at_one_office = {words for (words, _), count in places.items() if count > 1}
-        self._times_filed = Counter(words for words, _ in places)
+            self._owners_by_words[normalise_mark(filing.words)].add(filing.owner)
+        filing_counts = Counter((normalise_mark(filing.words), filing.at_office) for filing in self.filings.values())
+        self._words_repeated_at_an_office = {words for (words, _), count in filing_counts.items() if count > 1}
+        self._office_count_by_words = Counter(words for words, _ in filing_counts)
 
     def written(self, write: Callable[[Names], str]) -> LocalizedText:
-        """Call `write` once per language, with the names that the offices have in it."""
+        """Build a text in every language, by calling `write` with the names in that language."""
         return in_every_language(lambda language: translate(write(self._names[language]), language))
 
     def office(self, code: str) -> Sentence:
-        """The name of an office."""
+        """Name an office."""
         return answer_clause("plain", text=self.written(lambda names: names.office(code)), office=code)
 
     def offices(self, codes: Iterable[str]) -> Sentence:
-        """Several offices, each once."""
+        """Name several offices, without repeating any."""
         return join_with_and(map(self.office, dict.fromkeys(codes)))
 
     def marked(self, code: OfficeId, *, unverified: bool) -> Sentence:
-        """The name of an office, marked if its law is unknown, or what is said of it rests on an unverified fact."""
-        if code in self._of_unknown_law:
+        """Name an office, with a caveat if its law is unknown or the statement rests on an unverified fact."""
+        if code in self._offices_with_unknown_law:
             return answer_clause("unknown-law", what=self.office(code))
         if not unverified:
             return self.office(code)
-        return answer_clause("invented-law" if code in self._invented else "unverified", what=self.office(code))
+        return answer_clause("invented-law" if code in self._invented_offices else "unverified", what=self.office(code))
 
     def party(self, name: str) -> Sentence:
-        """The name of a party."""
-        return answer_clause("plain", text=make_literal_clause(self._names[ENGLISH].party(name) or name), party=name)
+        """Name a party."""
+        display_name = self._names[ENGLISH].party(name) or name
+        return answer_clause("plain", text=make_literal_clause(display_name), party=name)
 
     def right(self, name: str) -> Sentence:
-        """A mark by its words, any other right by its name in the file."""
-        return answer_clause("plain", text=self._right(name), right=name)
+        """Name a trade mark by its words, and any other right by its name in the scenario file."""
+        return answer_clause("plain", text=self._describe_right(name), right=name)
 
     def right_alone(self, name: str) -> Sentence:
-        """For a sentence that names no office: a mark that was filed at several also has its name in the file."""
-        return answer_clause("plain", text=self._right(name, is_alone=True), right=name)
+        """Name a right in a sentence that names no office. A mark filed at several offices also gets its id."""
+        return answer_clause("plain", text=self._describe_right(name, without_office=True), right=name)
 
-    def _right(self, name: str, *, is_alone: bool = False) -> Sentence:
-        filing = self._filed_anywhere.get(name)
+    def _describe_right(self, name: str, *, without_office: bool = False) -> Sentence:
+        filing = self._filings_on_all_ledgers.get(name)
         if filing is not None and filing.kind is Kind.TRADE_MARK and filing.words.strip():
-            words = normalise_mark(filing.words)
-            is_ambiguous = len(self._owners_of_words[words]) > 1 or words in self._twice_at_one_office
-            is_ambiguous = is_ambiguous or (is_alone and self._times_filed[words] > 1)
-            return (
-                answer_clause("named-mark", words=make_literal_clause(filing.words), name=name)
-                if is_ambiguous
-                else make_literal_clause(filing.words)
-            )
-        if (held := self.held.get(name)) and held.kind == Kind.TRADE_MARK.value and held.words:
-            return make_literal_clause(held.words)
+            words = make_literal_clause(filing.words)
+            if self._is_ambiguous(normalise_mark(filing.words), without_office=without_office):
+                return answer_clause("named-mark", words=words, name=name)
+            return words
+
+        holding = self.held.get(name)
+        if holding and holding.kind == Kind.TRADE_MARK.value and holding.words:
+            return make_literal_clause(holding.words)
         return answer_clause("quoted", name=name)
 
-    def act(self, step: Step) -> Sentence:
-        """A step as a noun: `the sale of AURORA to Borealis`."""
-        return answer_clause("plain", text=self._act(step), step=step.id)
+    def _is_ambiguous(self, words: str, *, without_office: bool) -> bool:
+        """Return whether these normalised words could mean more than one filed mark."""
+        if len(self._owners_by_words[words]) > 1 or words in self._words_repeated_at_an_office:
+            return True
+        return without_office and self._office_count_by_words[words] > 1
 
-    def _act(self, step: Step) -> Sentence:
+    def act(self, step: Step) -> Sentence:
+        """Name a step with a noun phrase, such as `the sale of AURORA to Borealis`."""
+        return answer_clause("plain", text=self._describe_act(step), step=step.id)
+
+    def _describe_act(self, step: Step) -> Sentence:
         act = step.act
         match act:
             case Recognise() if act.entry_of:
-                return self._act(self._steps[act.entry_of])
+                return self._describe_act(self._steps[act.entry_of])
             case Assign():
-                whole = "act-sale" if act.share == 1 else "act-share-sale"
-                key = "act-part-sale" if act.part_of or act.territory else whole
-                key = "act-inheritance" if act.inherited else "act-ordered-transfer" if act.ordered else key
+                key = _choose_assignment_key(act)
                 return answer_clause(key, right=self.right(act.right), to=self.party(act.assignee))
             case License():
                 key = "act-exclusive-licence" if act.exclusive else "act-licence"
@@ -141,9 +151,21 @@ class RunNames:
                 return answer_clause("act-step", step=step.id)
 
 
-def _filings(scenario: Scenario) -> dict[str, Register]:
-    found: dict[str, Register] = {}
+def _choose_assignment_key(assignment: Assign) -> str:
+    """Choose the catalogue sentence that describes this kind of assignment."""
+    if assignment.inherited:
+        return "act-inheritance"
+    if assignment.ordered:
+        return "act-ordered-transfer"
+    if assignment.part_of or assignment.territory:
+        return "act-part-sale"
+    return "act-sale" if assignment.share == 1 else "act-share-sale"
+
+
+def _collect_filings(scenario: Scenario) -> dict[str, Register]:
+    """Map each right that a step files to its first filing."""
+    filings: dict[str, Register] = {}
     for step in scenario.steps:
         if isinstance(step.act, Register):
-            found.setdefault(step.act.right, step.act)
-    return found
+            filings.setdefault(step.act.right, step.act)
+    return filings

@@ -1,4 +1,4 @@
-"""The settings that differ from their default, each as a sentence and as a noun."""
+"""Describe the settings of a scenario that differ from their defaults, each as a clause and as a noun phrase."""
 
 from typing import Final, NamedTuple
 
@@ -14,11 +14,14 @@ from ipchain.sentences.sentence import Section, Sentence
 from ipchain.sentences.translation import translated
 
 _say: Final = Section("settings")
-_WORDS: Final = ("word-option", "word-decision", "word-verb")
+_WORD_SECTIONS: Final = ("word-option", "word-decision", "word-verb")
 
 
 class Named(NamedTuple):
-    """`said` is a clause, such as `an act counts from the ledger's day`; `noun` is `the dating rule`."""
+    """A setting in words.
+
+    `said` is a clause, such as "an act counts from the ledger's day". `noun` is its name, such as "the dating rule".
+    """
 
     setting: Setting
     said: Sentence
@@ -26,65 +29,93 @@ class Named(NamedTuple):
 
 
 def settings_of(scenario: Scenario) -> tuple[Named, ...]:
-    """Also those that are switched off; not those that a comparison varies. A scenario without a file has none."""
+    """Describe the settings that differ from their default or are switched off, except those that a comparison varies.
+
+    A scenario without a source file has none.
+    """
     if not scenario.whole.source:
         return ()
     axes = scenario.compare.axes if scenario.compare else ()
-    varied = {key for axis in axes for key in (axis.key, *axis.sets)} | {key for key, _ in scenario.cell}
-    found = (one for one in written_settings(written_tree(scenario.whole)) if one.path[0] not in varied)
-    wording = _Wording(scenario.whole)
-    return tuple(wording.named(one) for one in found if not one.is_default or one.name in scenario.switched_off)
+    varied_keys = {key for axis in axes for key in (axis.key, *axis.sets)}
+    varied_keys.update(key for key, _ in scenario.cell)
+
+    settings = written_settings(written_tree(scenario.whole))
+    describer = _SettingDescriber(scenario.whole)
+    descriptions = []
+    for setting in settings:
+        if setting.path[0] in varied_keys:
+            continue
+        if not setting.is_default or setting.name in scenario.switched_off:
+            descriptions.append(describer.describe(setting))
+    return tuple(descriptions)
 
 
-class _Wording:
+class _SettingDescriber:
     def __init__(self, scenario: Scenario) -> None:
         self._names = RunNames(scenario)
-        self._codes = {one.code for one in scenario.listed_offices}
+        self._office_codes = {office.code for office in scenario.listed_offices}
 
-    def named(self, setting: Setting) -> Named:
-        """By the most special sentence that the catalogue has; else by the label of its key."""
-        *_, above, last = ("", *(part for part in setting.name.split(".") if part != setting.of))
-        key, data, label = f"{above}-{last}".lstrip("-"), data_of(setting.node), _label(last, setting.key.meaning)
-        details = data if isinstance(data, dict) else {}
-        facts = {"label": label, "value": self._value(data, key)}
-        word = details.get("model", "") if details else data
-        if key == "dated_by" and "at_most" in details:
-            said = _say("dated_by-at_most", value=self._value(details["at_most"]))
-        else:
-            said = _say(next(one for one in (f"{key}-{word}", key, "other") if one in _say), **facts)
+    def describe(self, setting: Setting) -> Named:
+        """Describe a setting with the catalogue's most specific sentence, or else with the label of its key."""
+        name_parts = [part for part in setting.name.split(".") if part != setting.of]
+        *_, parent_name, own_name = ("", *name_parts)
+        key = f"{parent_name}-{own_name}".lstrip("-")
+        label = _translate_label(own_name, setting.key.meaning)
+
+        clause = self._build_clause(key, label, data_of(setting.node))
         noun = _say(f"name-{key}") if f"name-{key}" in _say else _say("name-other", label=label)
         if not setting.of:
-            return Named(setting, said, noun)
-        of = _say(f"of-{setting.path[0]}", name=self._value(setting.of) if above == "offices" else setting.of)
-        return Named(setting, _say("said-of", of=of, said=said), _say("name-of", of=of, name=noun))
+            return Named(setting, clause, noun)
 
-    def _value(self, data: Data, of: str = "") -> Sentence:
+        # The setting belongs to one office, ledger or link.
+        scope_name = self._describe_value(setting.of) if parent_name == "offices" else setting.of
+        scope = _say(f"of-{setting.path[0]}", name=scope_name)
+        return Named(setting, _say("said-of", of=scope, said=clause), _say("name-of", of=scope, name=noun))
+
+    def _build_clause(self, key: str, label: Sentence, data: Data) -> Sentence:
+        value = self._describe_value(data, key)
+        details = data if isinstance(data, dict) else {}
+        if key == "dated_by" and "at_most" in details:
+            return _say("dated_by-at_most", value=self._describe_value(details["at_most"]))
+
+        choice = details.get("model", "") if details else data
+        sentence_key = next(candidate for candidate in (f"{key}-{choice}", key, "other") if candidate in _say)
+        return _say(sentence_key, label=label, value=value)
+
+    def _describe_value(self, data: Data, setting_key: str = "") -> Sentence:
         if isinstance(data, list):
-            return join_with_and(map(self._value, data))
+            return join_with_and(map(self._describe_value, data))
         if isinstance(data, dict):
-            pairs = (
-                _say("pair" if isinstance(one, str) else "group", key=self._key(key, of), value=self._value(one))
-                for key, one in data.items()
-            )
+            pairs = []
+            for key, value in data.items():
+                template = "pair" if isinstance(value, str) else "group"
+                pairs.append(
+                    _say(template, key=self._describe_key(key, setting_key), value=self._describe_value(value))
+                )
             return _say("pairs", pairs=tuple(pairs))
-        return self._names.office(data) if data in self._codes else _word(data) or _say("amount", text=data)
+        if data in self._office_codes:
+            return self._names.office(data)
+        return _translate_keyword(data) or _say("amount", text=data)
 
-    def _key(self, key: str, of: str) -> Sentence:
-        if f"label-{of}-{key}" in _say:
-            return _say(f"label-{of}-{key}")
-        return self._names.office(key) if key in self._codes else _word(key) or _label(key, key)
-
-
-def _word(code: str) -> Sentence | None:
-    table = next((one for one in _WORDS if find("zh", one, code) or find("en", one, code)), None)
-    return (
-        None
-        if table is None
-        else make_literal_clause(in_every_language(lambda language: find(language, table, code) or code))
-    )
+    def _describe_key(self, key: str, setting_key: str) -> Sentence:
+        if f"label-{setting_key}-{key}" in _say:
+            return _say(f"label-{setting_key}-{key}")
+        if key in self._office_codes:
+            return self._names.office(key)
+        return _translate_keyword(key) or _translate_label(key, key)
 
 
-def _label(key: str, meaning: str) -> Sentence:
+def _translate_keyword(keyword: str) -> Sentence | None:
+    """Translate an option, decision or verb of the scenario format. None if the catalogue does not have it."""
+    section = next((name for name in _WORD_SECTIONS if find("zh", name, keyword) or find("en", name, keyword)), None)
+    if section is None:
+        return None
+    return make_literal_clause(in_every_language(lambda language: find(language, section, keyword) or keyword))
+
+
+def _translate_label(key: str, meaning: str) -> Sentence:
+    """Translate the label of a key, or its `meaning` where the catalogue has no label."""
+
     def write(language: Language) -> str:
         return find(language, "word-slot", key) or translated(meaning, language)
 
