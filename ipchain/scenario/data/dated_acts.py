@@ -27,92 +27,118 @@ from ipchain.scenario.sections.load_shape import DatedAct
 from ipchain.scenario.yaml import values
 from ipchain.suggestions import format_short_list
 
-_HEADER: Final = "date,act,office,right,party"
-_COLUMNS: Final = {
+_EXAMPLE_HEADER: Final = "date,act,office,right,party"
+_COLUMN_NAMES: Final = {
     "date": ("date", "day"),
     "act": ("act", "action", "event", "verb"),
     "office": ("office", "at office"),
     "right": ("right", "number"),
     "party": ("party",),
 }
-_ACTS: Final = {
+_VERB_BY_ACT_NAME: Final = {
     **dict.fromkeys(("register", "filing", "application", "registration"), "register"),
     **dict.fromkeys(("assign", "sale", "assignment", "transfer"), "assign"),
     **dict.fromkeys(("license", "licence"), "license"),
     **dict.fromkeys(("renew", "renewal"), "renew"),
 }
-_MOST_PROBLEMS: Final = 20
+_MAX_PROBLEMS: Final = 20
 _INVISIBLE: Final = re.compile(r"\x1b\[[\d;]*m|[\0\u00ad\u200b\u2060]")
-"""Colour codes, padding and marks without width. They would make two rights or parties of one."""
+"""Terminal colour codes, padding and zero-width characters. They would make one right or party look like two."""
 
 
 def read_acts(raw: bytes, name: str, offices: Collection[OfficeId]) -> tuple[DatedAct, ...]:
-    """The acts in order of time. Raises ScenarioError."""
-    table = read_table(raw, name, lambda header: "act" in _columns(header), example=_HEADER)
-    columns = _columns(table.header.cells)
-    missing = [key for key in ("date", "act", "office", "right") if key not in columns]
-    if missing or not table.rows:
-        said = f"the table has no column '{missing[0]}'" if missing else "the table has no acts"
-        raise ScenarioError([table.problem(table.header, InvalidValue("E203", said, f"write it like '{_HEADER}'"))])
-    dates = DateReader(order_shown(row.cell(columns["date"]) for row in table.rows), date.max, is_stated=False)
+    """Read the acts of a table in chronological order. Raises ScenarioError."""
+    table = read_table(raw, name, lambda header: "act" in _find_columns(header), example=_EXAMPLE_HEADER)
+    columns = _find_columns(table.header.cells)
+    missing_columns = [key for key in ("date", "act", "office", "right") if key not in columns]
+    if missing_columns or not table.rows:
+        message = f"the table has no column '{missing_columns[0]}'" if missing_columns else "the table has no acts"
+        invalid = InvalidValue("E203", message, f"write it like '{_EXAMPLE_HEADER}'")
+        raise ScenarioError([table.problem(table.header, invalid)])
+
+    date_order = order_shown(row.cell(columns["date"]) for row in table.rows)
+    date_reader = DateReader(date_order, date.max, is_stated=False)
     problems: list[Problem] = []
-    dated: list[DatedAct] = []
+    acts: list[DatedAct] = []
     for row in table.rows:
-        read = _act(row, columns, dates, offices)
+        parsed = _parse_act(row, columns, date_reader, offices)
         if len(row.cells) > table.header.width:
-            read = InvalidValue("E203", "this row has more values than the header", "put a text with a comma in quotes")
-        if not isinstance(read, InvalidValue):
-            dated.append(read)
-        elif len(problems) < _MOST_PROBLEMS:
-            problems.append(table.problem(row, read))
+            remedy = "put a text with a comma in quotes"
+            parsed = InvalidValue("E203", "this row has more values than the header", remedy)
+        if not isinstance(parsed, InvalidValue):
+            acts.append(parsed)
+        elif len(problems) < _MAX_PROBLEMS:
+            problems.append(table.problem(row, parsed))
     if problems:
         raise ScenarioError(problems)
-    dated.sort(key=lambda act: act.day)
-    first, days = dated[0].day, (dated[-1].day - dated[0].day).days + 1
-    totals, before, acts = Counter(act.day for act in dated), Counter[date](), []
-    for act in dated:
-        acts.append(act._replace(place=((act.day - first).days + Fraction(before[act.day], totals[act.day])) / days))
-        before[act.day] += 1
-    return tuple(acts)
+
+    acts.sort(key=lambda act: act.day)
+    return _spread_over_days(acts)
 
 
-def _columns(header: Sequence[str]) -> dict[str, int]:
-    names = [" ".join(header_words(cell)) for cell in header]
-    return {key: names.index(word) for key, words in _COLUMNS.items() for word in words[::-1] if word in names}
+def _spread_over_days(acts: Sequence[DatedAct]) -> tuple[DatedAct, ...]:
+    """Set the `place` of each sorted act: its time as a fraction of the period that the table covers."""
+    first_day = acts[0].day
+    day_count = (acts[-1].day - first_day).days + 1
+    total_by_day = Counter(act.day for act in acts)
+
+    placed_by_day = Counter[date]()
+    placed_acts = []
+    for act in acts:
+        time_of_day = Fraction(placed_by_day[act.day], total_by_day[act.day])
+        elapsed_days = (act.day - first_day).days + time_of_day
+        placed_acts.append(act._replace(place=elapsed_days / day_count))
+        placed_by_day[act.day] += 1
+    return tuple(placed_acts)
 
 
-def _act(
-    row: TableRow, columns: dict[str, int], dates: DateReader, offices: Collection[OfficeId]
+def _find_columns(header: Sequence[str]) -> dict[str, int]:
+    """Find the index of each known column. If several of its names occur, the first in `_COLUMN_NAMES` wins."""
+    titles = [" ".join(header_words(cell)) for cell in header]
+    columns = {}
+    for key, names in _COLUMN_NAMES.items():
+        for name in names:
+            if name in titles:
+                columns[key] = titles.index(name)
+                break
+    return columns
+
+
+def _parse_act(
+    row: TableRow, columns: dict[str, int], date_reader: DateReader, offices: Collection[OfficeId]
 ) -> DatedAct | InvalidValue:
-    cells = {key: _plain(row.cell(column)) for key, column in columns.items()}
+    cells = {key: _clean_cell(row.cell(column)) for key, column in columns.items()}
     try:
-        day = dates.read("date", cells["date"])
+        day = date_reader.read("date", cells["date"])
     except InvalidField as error:
         return InvalidValue("E302", f"'{truncate(error.value)}': {error.why}", "write it like '2025-03-04'")
     try:
-        right, party = intact_number(cells["right"]), intact_text("party", cells.get("party", ""))
+        right = intact_number(cells["right"])
+        party = intact_text("party", cells.get("party", ""))
     except InvalidField as error:
         return InvalidValue("E302", f"'{truncate(error.value)}': {error.why}", error.remedy)
     if day is None or not cells["right"]:
         return InvalidValue("E203", f"this row has no {'date' if day is None else 'right'}", "add it")
-    verb, office = _ACTS.get(cells["act"].casefold()), OfficeId(cells["office"].upper())
+
+    verb = _VERB_BY_ACT_NAME.get(cells["act"].casefold())
     if verb is None:
-        return InvalidValue(
-            "E205", f"there is no act '{truncate(cells['act'])}'", "write filing, sale, licence or renewal"
-        )
+        message = f"there is no act '{truncate(cells['act'])}'"
+        return InvalidValue("E205", message, "write filing, sale, licence or renewal")
+    office = OfficeId(cells["office"].upper())
     if offices and office not in offices:
-        said = f"'{truncate(cells['office'])}' is no office of this load"
-        return InvalidValue("E401", said, f"its offices: {format_short_list(offices)}")
-    return DatedAct(Fraction(0), verb, office, _name(right), _name(party), day)
+        message = f"'{truncate(cells['office'])}' is no office of this load"
+        return InvalidValue("E401", message, f"its offices: {format_short_list(offices)}")
+    return DatedAct(Fraction(0), verb, office, _make_valid_name(right), _make_valid_name(party), day)
 
 
-def _plain(cell: str) -> str:
+def _clean_cell(cell: str) -> str:
     return " ".join(_INVISIBLE.sub("", normalize("NFKC", cell)).split())
 
 
-def _name(text: str) -> str:
-    """The text if it is a name of a scenario; else a name that no other text gets."""
+def _make_valid_name(text: str) -> str:
+    """Return the text if a scenario allows it as a name. Otherwise derive a name, kept unique by a hash."""
     if not text or isinstance(values.name(text), str):
         return text
+    slug = re.sub(r"[^A-Za-z0-9]+", "-", text).strip("-")[:40]
     digest = hashlib.sha256(text.encode(errors="replace")).hexdigest()[:12]
-    return f"{re.sub(r'[^A-Za-z0-9]+', '-', text).strip('-')[:40]}-{digest}".lstrip("-")
+    return f"{slug}-{digest}".lstrip("-")

@@ -20,15 +20,15 @@ from ipchain.register_files.delimited import NumberReader, Table, TableRow, head
 from ipchain.scenario.data.offices import names_of
 from ipchain.scenario.yaml.guard import SCENARIO
 
-_HEADER: Final = "from,to,one_way_ms"
+_EXAMPLE_HEADER: Final = "from,to,one_way_ms"
 _CODE: Final = re.compile(r"[A-Za-z]{2}|[A-Z][0-9]")
-_FROM: Final = frozenset({"from", "source", "src", "origin", "sender"})
-_TO: Final = frozenset({"to", "destination", "dest", "dst", "target", "receiver"})
+_SENDER_WORDS: Final = frozenset({"from", "source", "src", "origin", "sender"})
+_RECEIVER_WORDS: Final = frozenset({"to", "destination", "dest", "dst", "target", "receiver"})
 _ROUND_TRIP: Final = re.compile(r"\b(?:rtts?|round ?trips?|pings?|two ?way)\b")
 _ONE_WAY: Final = re.compile(r"\b(?:one ?way|owd)\b")
 _AVERAGES: Final = frozenset({"avg", "average", "mean"})
 _MEDIANS: Final = frozenset({"median", "p50"})
-_NO_DELAY: Final = re.compile(
+_OTHER_STATISTIC: Final = re.compile(
     r"\b(?:min(?:imum)?|max(?:imum)?|best|worst|p(?!50)\d+|m?dev|std?(?:dev)?|sd|var\w*|jitter|loss|count|samples|sent)\b"
 )
 _UNITS_NS: Final[Mapping[str, int]] = {
@@ -39,7 +39,7 @@ _UNITS_NS: Final[Mapping[str, int]] = {
 }
 _NOT_MEASURED: Final = frozenset({"", "-", "--", "\u2013", "\u2014", "x", "na", "n/a", "#n/a", "nan", "null"})
 _LOST: Final = frozenset({"lost", "timeout", "timed out", "*"})
-_SAMPLES: Final = "With 'shape: measured', all rows of a pair are its samples."
+_SAMPLES_ADVICE: Final = "With 'shape: measured', all rows of a pair are its samples."
 
 
 class Samples(NamedTuple):
@@ -60,7 +60,7 @@ class Samples(NamedTuple):
 
 
 class _Measurement(NamedTuple):
-    """One cell of delay. `label` holds the words that give its unit and direction."""
+    """One cell that holds a delay. `label` has the words that give its unit, and say whether it is a round trip."""
 
     row: TableRow
     sender: str
@@ -70,171 +70,227 @@ class _Measurement(NamedTuple):
 
 
 def read_delays(raw: bytes, name: str) -> Mapping[tuple[OfficeId, OfficeId], Micros]:
-    """One-way delays by (sender, receiver). Raises ScenarioError with all errors; they call the table `name`."""
-    table = _table(raw, name)
+    """Read the one-way delays by (sender, receiver). Raises ScenarioError with all errors, which refer to `name`."""
+    table = _read_delay_table(raw, name)
     numbers = NumberReader(table)
     problems: list[Problem] = []
     delays: dict[tuple[OfficeId, OfficeId], Micros] = {}
-    for one in _measurements(table, problems):
-        pair = OfficeId(one.sender.upper()), OfficeId(one.receiver.upper())
-        read = _invalid_code(one.sender, table) or _invalid_code(one.receiver, table) or _delay_us(one, numbers)
-        if isinstance(read, int) and delays.setdefault(pair, read) != read:
-            said = f"the way from {pair[0]} to {pair[1]} stands twice"
-            read = InvalidValue("E104", said, "take one of the two away", (_SAMPLES,))
-        if isinstance(read, InvalidValue):
-            problems.append(table.problem(one.row, read))
+    for measurement in _read_measurements(table, problems):
+        sender, receiver = _get_office_pair(measurement)
+        parsed = _check_codes(measurement, table) or _parse_delay_us(measurement, numbers)
+        if isinstance(parsed, int) and delays.setdefault((sender, receiver), parsed) != parsed:
+            message = f"the way from {sender} to {receiver} stands twice"
+            parsed = InvalidValue("E104", message, "take one of the two away", (_SAMPLES_ADVICE,))
+        if isinstance(parsed, InvalidValue):
+            problems.append(table.problem(measurement.row, parsed))
+
     if problems:
         raise ScenarioError(problems)
     return delays
 
 
 def read_samples(raw: bytes, name: str) -> Mapping[tuple[OfficeId, OfficeId], Samples]:
-    """Like `read_delays`, but a pair may have many rows, and a cell may say `lost`."""
-    table = _table(raw, name)
+    """Read a table like `read_delays`, but allow many rows for a pair, and cells that say `lost`."""
+    table = _read_delay_table(raw, name)
     numbers = NumberReader(table)
     problems: list[Problem] = []
     delays: dict[tuple[OfficeId, OfficeId], list[Micros]] = {}
-    lost: dict[tuple[OfficeId, OfficeId], list[TableRow]] = {}
-    for one in _measurements(table, problems):
-        pair = OfficeId(one.sender.upper()), OfficeId(one.receiver.upper())
-        invalid, text = _invalid_code(one.sender, table) or _invalid_code(one.receiver, table), one.cell.casefold()
-        if invalid is None and (text in _LOST or text.rpartition(" ")[0] in _LOST):
-            lost.setdefault(pair, []).append(one.row)
-        elif isinstance(read := invalid or _delay_us(one, numbers), InvalidValue):
-            problems.append(table.problem(one.row, read))
-        elif read is not None:
-            delays.setdefault(pair, []).append(read)
-    for pair, rows in lost.items():
-        if pair not in delays:
-            said = f"every message from {pair[0]} to {pair[1]} was lost, so that way has no delay"
-            problems.append(table.problem(rows[0], InvalidValue("E302", said, "add a row with a delay")))
+    lost_rows: dict[tuple[OfficeId, OfficeId], list[TableRow]] = {}
+    for measurement in _read_measurements(table, problems):
+        pair = _get_office_pair(measurement)
+        invalid_code = _check_codes(measurement, table)
+        if invalid_code is None and _is_lost(measurement.cell):
+            lost_rows.setdefault(pair, []).append(measurement.row)
+            continue
+
+        parsed = invalid_code or _parse_delay_us(measurement, numbers)
+        if isinstance(parsed, InvalidValue):
+            problems.append(table.problem(measurement.row, parsed))
+        elif parsed is not None:
+            delays.setdefault(pair, []).append(parsed)
+
+    for (sender, receiver), rows in lost_rows.items():
+        if (sender, receiver) not in delays:
+            message = f"every message from {sender} to {receiver} was lost, so that way has no delay"
+            problems.append(table.problem(rows[0], InvalidValue("E302", message, "add a row with a delay")))
     if problems:
         raise ScenarioError(problems)
-    return {pair: Samples(tuple(sorted(found)), len(lost.get(pair, ()))) for pair, found in delays.items()}
+    return {pair: Samples(tuple(sorted(samples)), len(lost_rows.get(pair, ()))) for pair, samples in delays.items()}
 
 
-def _table(raw: bytes, name: str) -> Table:
+def _get_office_pair(measurement: _Measurement) -> tuple[OfficeId, OfficeId]:
+    return OfficeId(measurement.sender.upper()), OfficeId(measurement.receiver.upper())
+
+
+def _is_lost(cell: str) -> bool:
+    """Return whether the cell marks a lost message. A unit may follow the word."""
+    text = cell.casefold()
+    return text in _LOST or text.rpartition(" ")[0] in _LOST
+
+
+def _read_delay_table(raw: bytes, name: str) -> Table:
     if len(raw) > SCENARIO.size_bytes:
-        said = f"the table is too large: {len(raw):,} bytes; {SCENARIO.size_bytes >> 20} MiB are allowed"
-        raise ScenarioError([Problem("E107", Position(Source(name, ()), 1, 1), said)])
-    return read_table(raw, name, _pair_columns, _is_matrix, example=_HEADER)
+        message = f"the table is too large: {len(raw):,} bytes; {SCENARIO.size_bytes >> 20} MiB are allowed"
+        raise ScenarioError([Problem("E107", Position(Source(name, ()), 1, 1), message)])
+    return read_table(raw, name, _find_pair_columns, _is_matrix, example=_EXAMPLE_HEADER)
 
 
-def _measurements(table: Table, problems: list[Problem]) -> Iterator[_Measurement]:
-    columns = _pair_columns(table.header.cells)
-    return _list(table, *columns, problems) if columns else _matrix(table, problems)
+def _read_measurements(table: Table, problems: list[Problem]) -> Iterator[_Measurement]:
+    columns = _find_pair_columns(table.header.cells)
+    return _read_pair_list(table, *columns, problems) if columns else _read_matrix(table, problems)
 
 
-def _pair_columns(header: Sequence[str]) -> tuple[int, int] | None:
-    """The columns of sender and receiver: `from` or `source office`, but not `source ip`."""
-    names = [
-        " ".join(word for word in header_words(cell) if word not in {"office", "code", "node", "site"})
-        for cell in header
-    ]
-    sender, receiver = (next((at for at, name in enumerate(names) if name in known), None) for known in (_FROM, _TO))
-    return None if sender is None or receiver is None else (sender, receiver)
+def _find_pair_columns(header: Sequence[str]) -> tuple[int, int] | None:
+    """Find the columns of sender and receiver, named like `from` or `source office`, but not `source ip`."""
+    titles = []
+    for cell in header:
+        words = [word for word in header_words(cell) if word not in {"office", "code", "node", "site"}]
+        titles.append(" ".join(words))
+
+    sender_column = next((index for index, title in enumerate(titles) if title in _SENDER_WORDS), None)
+    receiver_column = next((index for index, title in enumerate(titles) if title in _RECEIVER_WORDS), None)
+    if sender_column is None or receiver_column is None:
+        return None
+    return sender_column, receiver_column
 
 
 def _is_matrix(header: Sequence[str]) -> bool:
-    codes = sum(bool(_CODE.fullmatch(cell)) for cell in header)
-    others = [cell for cell in header if cell and not _CODE.fullmatch(cell)]
-    return codes >= max(2, len(others)) and not any(cell[0].isdigit() for cell in others)
+    """Return whether the row consists mostly of office codes, and has no numbers."""
+    code_count = sum(bool(_CODE.fullmatch(cell)) for cell in header)
+    other_cells = [cell for cell in header if cell and not _CODE.fullmatch(cell)]
+    return code_count >= max(2, len(other_cells)) and not any(cell[0].isdigit() for cell in other_cells)
 
 
-def _units_row(table: Table) -> TableRow | None:
-    """The row under the header, if it holds only units."""
-    first = table.rows[0] if table.rows else None
-    return first if first and all(cell.strip("[]()%") in {*_UNITS_NS, "", "-"} for cell in first.cells) else None
+def _find_units_row(table: Table) -> TableRow | None:
+    """Return the row under the header if it holds only units."""
+    if not table.rows:
+        return None
+    first_row = table.rows[0]
+    has_only_units = all(cell.strip("[]()%") in {*_UNITS_NS, "", "-"} for cell in first_row.cells)
+    return first_row if has_only_units else None
 
 
-def _data_rows(table: Table) -> list[TableRow]:
-    """The rows without comments, and without the notes and totals below the last row that names an office."""
-    rows = [row for row in table.rows[1 if _units_row(table) else 0 :] if not row.cells[0].startswith("#")]
-    named = [at for at, row in enumerate(rows) if any(map(_CODE.fullmatch, row.cells))]
-    return rows[: named[-1] + 1] if named else rows
+def _list_data_rows(table: Table) -> list[TableRow]:
+    """List the rows without comments, and without the notes and totals below the last row that names an office."""
+    first_index = 1 if _find_units_row(table) else 0
+    rows = [row for row in table.rows[first_index:] if not row.cells[0].startswith("#")]
+    indexes_with_code = [index for index, row in enumerate(rows) if any(map(_CODE.fullmatch, row.cells))]
+    return rows[: indexes_with_code[-1] + 1] if indexes_with_code else rows
 
 
-def _list(table: Table, sender: int, receiver: int, problems: list[Problem]) -> Iterator[_Measurement]:
-    units = _units_row(table) or TableRow(0, ())
-    labels = [" ".join(header_words(f"{cell} {units.cell(at)}")) for at, cell in enumerate(table.header.cells)]
-    delay = _delay_column(labels, table)
-    unit = next((at for at, label in enumerate(labels) if label in {"unit", "units"}), len(labels))
-    for row in _data_rows(table):
-        if len(row.cells) > len(labels) or (len(row.cells) <= delay and row.cell(sender) != row.cell(receiver)):
-            problems.append(_wrong_length(table, row, len(labels)))
-        else:
-            cell = row.cell(delay) and f"{row.cell(delay)} {row.cell(unit)}".strip()
-            yield _Measurement(row, _plain(row.cell(sender)), _plain(row.cell(receiver)), cell, labels[delay])
+def _read_pair_list(
+    table: Table, sender_column: int, receiver_column: int, problems: list[Problem]
+) -> Iterator[_Measurement]:
+    """Yield the measurements of a table that has one row per sender and receiver."""
+    units = _find_units_row(table) or TableRow(0, ())
+    labels = [" ".join(header_words(f"{cell} {units.cell(index)}")) for index, cell in enumerate(table.header.cells)]
+    delay_column = _choose_delay_column(labels, table)
+    # Without a column of units, the index lies past the last cell, which reads as empty.
+    unit_column = next((index for index, label in enumerate(labels) if label in {"unit", "units"}), len(labels))
+
+    for row in _list_data_rows(table):
+        sender, receiver = row.cell(sender_column), row.cell(receiver_column)
+        is_too_short = len(row.cells) <= delay_column and sender != receiver
+        if is_too_short or len(row.cells) > len(labels):
+            problems.append(_describe_wrong_length(table, row, len(labels)))
+            continue
+
+        delay = row.cell(delay_column)
+        if delay:
+            delay = f"{delay} {row.cell(unit_column)}".strip()
+        yield _Measurement(row, _normalise_code(sender), _normalise_code(receiver), delay, labels[delay_column])
 
 
-def _delay_column(labels: Sequence[str], table: Table) -> int:
-    """The best column of delays: one way before round trip, then a plain value before a mean before a median."""
+def _choose_delay_column(labels: Sequence[str], table: Table) -> int:
+    """Choose the column of delays: one way before round trip, then a plain value before a mean before a median."""
     ranks = {}
-    for at, label in enumerate(labels):
+    for index, label in enumerate(labels):
+        if _OTHER_STATISTIC.search(label):
+            continue
         words = set(label.split())
-        if not _NO_DELAY.search(label) and (_ONE_WAY.search(label) or _ROUND_TRIP.search(label) or "delay" in words):
-            ranks[at] = (
-                not _ONE_WAY.search(label),
-                not _ROUND_TRIP.search(label),
-                bool(words & _MEDIANS),
-                bool(words & _AVERAGES),
-            )
-    first = min(ranks.values(), default=None)
-    best = [at for at, rank in ranks.items() if rank == first]
-    if len(best) == 1:
-        return best[0]
-    if best:
-        one, other = (truncate(table.header.cells[at]) for at in best[:2])
-        invalid = InvalidValue("E208", f"both '{one}' and '{other}' can be the delay", "take one of the two away")
+        is_one_way = bool(_ONE_WAY.search(label))
+        is_round_trip = bool(_ROUND_TRIP.search(label))
+        if is_one_way or is_round_trip or "delay" in words:
+            ranks[index] = (not is_one_way, not is_round_trip, bool(words & _MEDIANS), bool(words & _AVERAGES))
+
+    best_rank = min(ranks.values(), default=None)
+    best_columns = [index for index, rank in ranks.items() if rank == best_rank]
+    if len(best_columns) == 1:
+        return best_columns[0]
+
+    if best_columns:
+        first, second = (truncate(table.header.cells[index]) for index in best_columns[:2])
+        invalid = InvalidValue("E208", f"both '{first}' and '{second}' can be the delay", "take one of the two away")
     else:
-        said = "no column says whether it holds one-way delays or round trips"
-        invalid = InvalidValue("E203", said, "name the column 'one_way_ms' or 'rtt_ms'")
+        message = "no column says whether it holds one-way delays or round trips"
+        invalid = InvalidValue("E203", message, "name the column 'one_way_ms' or 'rtt_ms'")
     raise ScenarioError([table.problem(table.header, invalid)])
 
 
-def _matrix(table: Table, problems: list[Problem]) -> Iterator[_Measurement]:
-    """Rows are senders, unless the corner reads "to/from". The diagonal is ignored, and one triangle is enough."""
-    rows, header = _data_rows(table), table.header.cells
-    names = next((at for row in rows for at, cell in enumerate(row.cells) if _CODE.fullmatch(cell) and cell != "NA"), 0)
-    if names >= len(header) or any(row.cell(names) == header[names] != "" for row in rows):
-        header = (*header[:names], "", *header[names:])  # R leaves out the corner cell
-    words = header_words(header[names])
-    # In a title, "US" is an office and the "s" of "Monday's" no unit.
-    titles = re.sub(
-        r"\bUS\b|['\u2019]s\b",
-        "",
-        " ".join(cell for row in (*table.titles, _units_row(table)) if row for cell in row.cells),
-    )
-    label = " ".join((*words, *header_words(titles)))
+def _read_matrix(table: Table, problems: list[Problem]) -> Iterator[_Measurement]:
+    """Yield the measurements of a matrix. Rows are senders, unless the corner cell reads "to/from".
+
+    The diagonal is ignored, and one triangle is enough.
+    """
+    rows = _list_data_rows(table)
+    header = table.header.cells
+    code_column = _find_code_column(rows)
+    if code_column >= len(header) or any(row.cell(code_column) == header[code_column] != "" for row in rows):
+        header = (*header[:code_column], "", *header[code_column:])  # the R language omits the corner cell
+
+    corner_words = header_words(header[code_column])
+    label = " ".join((*corner_words, *header_words(_read_title(table))))
     if _ONE_WAY.search(label) and _ROUND_TRIP.search(label):
-        said = "the title speaks of one-way delays and of round trips"
-        problems.append(table.problem(table.header, InvalidValue("E208", said, "take one of the two away")))
-    is_transposed = bool(words) and words[0] in _TO and not _FROM.isdisjoint(words)
+        message = "the title speaks of one-way delays and of round trips"
+        problems.append(table.problem(table.header, InvalidValue("E208", message, "take one of the two away")))
+    names_receiver_first = bool(corner_words) and corner_words[0] in _RECEIVER_WORDS
+    is_transposed = names_receiver_first and not _SENDER_WORDS.isdisjoint(corner_words)
+
     for row in rows:
         if len(row.cells) > len(header):
-            problems.append(_wrong_length(table, row, len(header)))
+            problems.append(_describe_wrong_length(table, row, len(header)))
             continue
-        office = row.cell(names)
-        for at, (column, cell) in enumerate(zip(header, row.cells, strict=False)):
-            if at != names and _CODE.fullmatch(column) and column.upper() != office.upper():
-                ends = (column, office) if is_transposed else (office, column)
-                yield _Measurement(row, *ends, cell, label)
+        row_office = row.cell(code_column)
+        for index, (column_office, cell) in enumerate(zip(header, row.cells, strict=False)):
+            if index != code_column and _CODE.fullmatch(column_office) and column_office.upper() != row_office.upper():
+                sender, receiver = (column_office, row_office) if is_transposed else (row_office, column_office)
+                yield _Measurement(row, sender, receiver, cell, label)
 
 
-def _wrong_length(table: Table, row: TableRow, columns: int) -> Problem:
-    said = f"a line has {columns} values, this one {len(row.cells)}"
-    return table.problem(
-        row, InvalidValue("E203", said, f"write one value for each column of line {table.header.line}")
-    )
+def _find_code_column(rows: Sequence[TableRow]) -> int:
+    """Find the column of a matrix that names each row's office. "NA" is skipped, since it may be a missing value."""
+    for row in rows:
+        for index, cell in enumerate(row.cells):
+            if _CODE.fullmatch(cell) and cell != "NA":
+                return index
+    return 0
 
 
-def _plain(code: str) -> str:
-    """A code in full-width letters, as East Asian keyboards type it, in ASCII."""
-    plain = normalize("NFKC", code)
-    return plain if _CODE.fullmatch(plain) else code
+def _read_title(table: Table) -> str:
+    """Join the title rows and the row of units, without the words that only look like units."""
+    rows = filter(None, (*table.titles, _find_units_row(table)))
+    title = " ".join(cell for row in rows for cell in row.cells)
+    # "US" is an office, not microseconds, and the "s" of "Monday's" is not seconds.
+    return re.sub(r"\bUS\b|['\u2019]s\b", "", title)
 
 
-def _invalid_code(cell: str, table: Table) -> InvalidValue | None:
+def _describe_wrong_length(table: Table, row: TableRow, column_count: int) -> Problem:
+    message = f"a line has {column_count} values, this one {len(row.cells)}"
+    remedy = f"write one value for each column of line {table.header.line}"
+    return table.problem(row, InvalidValue("E203", message, remedy))
+
+
+def _normalise_code(code: str) -> str:
+    """Convert a code in full-width letters, as East Asian keyboards type it, to ASCII."""
+    normalised = normalize("NFKC", code)
+    return normalised if _CODE.fullmatch(normalised) else code
+
+
+def _check_codes(measurement: _Measurement, table: Table) -> InvalidValue | None:
+    return _check_code(measurement.sender, table) or _check_code(measurement.receiver, table)
+
+
+def _check_code(cell: str, table: Table) -> InvalidValue | None:
     if _CODE.fullmatch(cell):
         return None
     if table.is_encoding_guessed and not cell.isascii():
@@ -244,19 +300,26 @@ def _invalid_code(cell: str, table: Table) -> InvalidValue | None:
     return InvalidValue("E401", f"'{truncate(cell)}' is no ST.3 code", note)
 
 
-def _delay_us(one: _Measurement, numbers: NumberReader) -> Micros | InvalidValue | None:
-    """The one-way delay, rounded to microseconds; None for a gap, and for an office's loopback."""
-    text = one.cell.casefold()
+def _parse_delay_us(measurement: _Measurement, numbers: NumberReader) -> Micros | InvalidValue | None:
+    """Parse the one-way delay, rounded to microseconds. None for a missing value and for an office's loopback."""
+    text = measurement.cell.casefold()
     if text in _NOT_MEASURED:
         return None
-    own_unit = max((unit for unit in _UNITS_NS if text.endswith(unit)), key=len, default="")
-    number = numbers.read(text.removesuffix(own_unit).strip() or text)
+    unit_in_cell = max((unit for unit in _UNITS_NS if text.endswith(unit)), key=len, default="")
+    number = numbers.read(text.removesuffix(unit_in_cell).strip() or text)
     if isinstance(number, InvalidValue):
         return number
-    unit = own_unit or next((unit for unit in _UNITS_NS if unit in one.label.split()), "ms")
-    trips = 2 if _ROUND_TRIP.search(one.label) and not _ONE_WAY.search(one.label) else 1
-    delay_us = round(number * _UNITS_NS[unit] / 1_000 / trips)
-    if one.sender.upper() == one.receiver.upper():
-        invalid = InvalidValue("E302", "an office has no delay to itself", "take the line away")
-        return None if 0 <= delay_us < MILLISECOND else invalid
-    return delay_us if 0 < delay_us <= MINUTE else InvalidValue("E302", "a delay is above 0 and at most 60 seconds")
+
+    label = measurement.label
+    unit = unit_in_cell or next((unit for unit in _UNITS_NS if unit in label.split()), "ms")
+    leg_count = 2 if _ROUND_TRIP.search(label) and not _ONE_WAY.search(label) else 1
+    delay_us = round(number * _UNITS_NS[unit] / 1_000 / leg_count)
+
+    is_loopback = measurement.sender.upper() == measurement.receiver.upper()
+    if is_loopback:
+        if 0 <= delay_us < MILLISECOND:
+            return None
+        return InvalidValue("E302", "an office has no delay to itself", "take the line away")
+    if 0 < delay_us <= MINUTE:
+        return delay_us
+    return InvalidValue("E302", "a delay is above 0 and at most 60 seconds")

@@ -1,7 +1,7 @@
-"""The delay of a fibre link between two cities, in whole microseconds that are the same on every platform.
+"""Compute the delay of a fibre link between two cities, in whole microseconds that are the same on every platform.
 
-A trace must not depend on the platform's `sin`, so the great circle uses integers in units of 10^-18 and short series
-for sine, cosine and arctangent. The haversine formula (Sinnott 1984) stays accurate for nearby cities.
+A trace must not depend on the platform's `sin`, so the great circle uses fixed-point integers in units of 10^-18 and
+short series for sine, cosine and arctangent. The haversine formula (Sinnott 1984) stays accurate for nearby cities.
 
 Light in fibre travels at two thirds of its speed in vacuum. The detour factor 1.6 and the minimum delay are
 illustrative; they give round trips of about 55 ms for EM-RU, 230 ms for RU-AU and 280 ms for EM-AU.
@@ -24,17 +24,17 @@ FIBRE_SHARE: Final = Fraction(2, 3)
 """Speed in fibre as a share of light in vacuum; refractive index about 1.5."""
 
 CABLE_DETOUR: Final = Fraction(8, 5)
-"""Length of the cable over the great circle; illustrative."""
+"""Ratio of the cable's length to the great-circle distance; illustrative."""
 
 LEAST_DELAY_US: Final = 500
 """Delay between two offices of one city; illustrative."""
 
-_ONE: Final = 10**18
+_SCALE: Final = 10**18
 _PI: Final = 3_141_592_653_589_793_238
 _HALF_TURN_UDEG: Final = 180_000_000
 
 
-@lru_cache(maxsize=2 * 128**2)  # every pair of the most offices, with room to spare
+@lru_cache(maxsize=2 * 128**2)  # all pairs of the maximum of 128 offices, with room to spare
 def one_way_delay_us(
     lat1_udeg: int,
     lon1_udeg: int,
@@ -45,38 +45,41 @@ def one_way_delay_us(
     share: Fraction = FIBRE_SHARE,
     least_us: Micros = LEAST_DELAY_US,
 ) -> Micros:
-    """Microseconds one way between two places, rounded to the nearest, at least `least_us`.
+    """Return the one-way delay between two places, rounded to the nearest microsecond and at least `least_us`.
 
-    Places are in millionths of a degree, north and east positive; latitudes lie within +-90 degrees.
+    Coordinates are in millionths of a degree, north and east positive; latitudes lie within +-90 degrees.
+    `share` is the signal's speed as a share of the speed of light.
     """
     metres = distance_m(lat1_udeg, lon1_udeg, lat2_udeg, lon2_udeg)
     return max(least_us, round(metres * detour / (share * LIGHT_M_PER_S) * 1_000_000))
 
 
 def distance_m(lat1_udeg: int, lon1_udeg: int, lat2_udeg: int, lon2_udeg: int) -> int:
-    """Metres along the great circle between two places, rounded down; at most half the circumference."""
-    across = _sine(_radians(lat2_udeg - lat1_udeg) // 2)
-    along = _sine(_radians(lon2_udeg - lon1_udeg) // 2)
-    width = _times(_cosine(_radians(lat1_udeg)), _cosine(_radians(lat2_udeg)))
-    haversine = min(_ONE, _times(across, across) + _times(width, _times(along, along)))
+    """Return the great-circle distance between two places in metres, rounded down; at most half the circumference."""
+    latitude_sine = _sine(_to_radians(lat2_udeg - lat1_udeg) // 2)
+    longitude_sine = _sine(_to_radians(lon2_udeg - lon1_udeg) // 2)
+    cosine_product = _multiply(_cosine(_to_radians(lat1_udeg)), _cosine(_to_radians(lat2_udeg)))
+    latitude_term = _multiply(latitude_sine, latitude_sine)
+    longitude_term = _multiply(cosine_product, _multiply(longitude_sine, longitude_sine))
+    haversine = min(_SCALE, latitude_term + longitude_term)
     # angle = 2 atan(sqrt(h) / sqrt(1 - h))
-    angle = 2 * _arctangent_of(isqrt(haversine * _ONE), isqrt((_ONE - haversine) * _ONE))
-    return angle * EARTH_RADIUS_M // _ONE
+    angle = 2 * _arctangent(isqrt(haversine * _SCALE), isqrt((_SCALE - haversine) * _SCALE))
+    return angle * EARTH_RADIUS_M // _SCALE
 
 
-def _radians(udeg: int) -> int:
+def _to_radians(udeg: int) -> int:
     return udeg * _PI // _HALF_TURN_UDEG
 
 
-def _times(first: int, second: int) -> int:
-    return first * second // _ONE
+def _multiply(first: int, second: int) -> int:
+    return first * second // _SCALE
 
 
 def _sine(angle: int) -> int:
-    """Taylor series; angles here lie within +-pi, where 30 powers leave less than 10^-17."""
+    """Sum the Taylor series. Angles here lie within +-pi, where 30 powers leave an error below 10^-17."""
     term = total = angle
     for power in range(3, 31, 2):
-        term = -_times(_times(term, angle), angle) // (power * (power - 1))
+        term = -_multiply(_multiply(term, angle), angle) // (power * (power - 1))
         total += term
     return total
 
@@ -85,17 +88,17 @@ def _cosine(angle: int) -> int:
     return _sine(_PI // 2 - angle)
 
 
-def _arctangent_of(rise: int, run: int) -> int:
-    """The angle between 0 and pi/2 whose tangent is rise / run; both at least 0, not both 0."""
+def _arctangent(rise: int, run: int) -> int:
+    """Return the angle between 0 and pi/2 whose tangent is rise / run. Both are at least 0, and not both are 0."""
     if rise > run:
-        return _PI // 2 - _arctangent_of(run, rise)
-    slope = rise * _ONE // run
+        return _PI // 2 - _arctangent(run, rise)
+    slope = rise * _SCALE // run
     halvings = 3
     for _ in range(halvings):  # atan(x) = 2 atan(x / (1 + sqrt(1 + x^2))): three times brings x below 0.1
-        slope = slope * _ONE // (_ONE + isqrt(_ONE * _ONE + slope * slope))
+        slope = slope * _SCALE // (_SCALE + isqrt(_SCALE * _SCALE + slope * slope))
     power = total = slope
-    square = _times(slope, slope)
+    square = _multiply(slope, slope)
     for divisor in range(3, 21, 2):
-        power = -_times(power, square)
+        power = -_multiply(power, square)
         total += power // divisor
     return total << halvings

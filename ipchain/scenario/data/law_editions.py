@@ -1,14 +1,15 @@
-"""Names the law of a ledger exactly, so that later changes of the office files cannot change its replay.
+"""Pin the law of a ledger exactly, so that later changes to the office files cannot change its replay.
 
-An edition, such as `2026-12`, is a frozen copy of all legal facts (`nodes/law-editions.csv`). A law is written as an
-edition, followed by the facts that differ from it, if any, as JSON:
+An edition, such as `2026-12`, is a frozen copy of all legal facts (`nodes/law-editions.csv`). A law is a text: an
+edition, followed by its corrections, if any, as JSON. A correction is a fact that differs from the edition:
 
     2026-12 {"PL": {"licence.effect": ["third_party", "Source", "2027-01-01", "verified", "note"]}}
 
-An office of `nodes/st3.csv` without any fact has unknown law, also after it has got a file.
 An empty list removes a fact. Resolved scenarios, consortium files, recordings and motions all carry this text.
+If it has no fact about an office of `nodes/st3.csv`, that office's law is unknown, even once the office has a file.
 
-Articles are not frozen and reach no trace: a fact has that of the installed file, if value and source are the same.
+The cited article of a statute is not frozen and reaches no trace. A fact takes its article from the installed office
+file, if value and source are the same there.
 """
 
 import csv
@@ -37,10 +38,10 @@ from ipchain.scenario.yaml.tree import MapNode, Node, ScalarNode, read_tree
 from ipchain.sentences.citation import with_article
 
 INVENTED: Final = "invented"
-"""The name under which all invented offices share their facts."""
+"""The key under which all invented offices share their facts. The key of a real office is its code."""
 
 Facts = Mapping[str, tuple[str, ...]]
-"""One office's facts by path, each with the texts of `FACT_KEYS`."""
+"""One office's facts by dotted path. Each is (value, source, as_of, confidence, note), in the order of `FACT_KEYS`."""
 
 
 class InvalidLaw(UsageError):
@@ -61,60 +62,71 @@ class LawChange(NamedTuple):
 
 
 def installed_law(offices: Iterable[OfficeId], edition: str = NEWEST_EDITION) -> str:
-    """Return an edition, corrected by the values that the installed files of these offices state."""
-    found = {name: facts for name in sorted(set(map(_name, offices))) if (facts := _other_values(name, edition))}
-    return f"{edition} {json.dumps(found)}" if found else edition
+    """Write the law of these offices: the edition, corrected where their installed files state other values."""
+    corrections_by_office = {}
+    for office_key in sorted(set(map(_get_office_key, offices))):
+        if changed_facts := _find_changed_values(office_key, edition):
+            corrections_by_office[office_key] = changed_facts
+    return f"{edition} {json.dumps(corrections_by_office)}" if corrections_by_office else edition
 
 
-def _other_values(name: str, edition: str) -> Facts:
-    """A better source for the same value is no new law, and asks no ledger to adopt one."""
-    frozen = _editions()[edition].get(name, {})
+def _find_changed_values(office_key: str, edition: str) -> Facts:
+    """Find the corrections that change a value. A better source alone is no new law that a ledger must adopt."""
+    frozen_facts = _editions()[edition].get(office_key, {})
+    changed_facts = {}
+    for path, fact in corrections(office_key, edition).items():
+        general_path = path.partition("_by_kind")[0]
+        frozen_fact = frozen_facts.get(path) or frozen_facts.get(general_path, ())
+        if fact[:1] != frozen_fact[:1]:  # a slice, because an absent fact is empty
+            changed_facts[path] = fact
+    return changed_facts
+
+
+def corrections(office_key: str, edition: str = NEWEST_EDITION) -> Facts:
+    """Find the facts in which an installed file differs from an edition. Facts newer than the edition are ignored."""
+    frozen_facts = _editions()[edition].get(office_key, {})
+    installed_facts = _installed(office_key)
+    comparable_facts = installed_facts if edition >= EDITION_2027 else _without_facts_of_2027(installed_facts)
+    paths = sorted({*frozen_facts, *comparable_facts})
     return {
-        path: fact
-        for path, fact in corrections(name, edition).items()
-        if fact[:1] != (frozen.get(path) or frozen.get(path.partition("_by_kind")[0], ()))[:1]
+        path: installed_facts.get(path, ()) for path in paths if frozen_facts.get(path) != installed_facts.get(path)
     }
 
 
-def corrections(name: str, edition: str = NEWEST_EDITION) -> Facts:
-    """Return the facts in which an installed file differs from an edition, as far as that has such facts."""
-    frozen, installed = _editions()[edition].get(name, {}), _installed(name)
-    paths = sorted({*frozen, *(installed if edition >= EDITION_2027 else _before_2027(installed))})
-    return {path: installed.get(path, ()) for path in paths if frozen.get(path) != installed.get(path)}
-
-
 def corrections_in(law: str, office: OfficeId) -> Facts:
-    """Return the facts of an office that a law states after its edition. Raises InvalidLaw."""
+    """Parse the corrections that a law states for one office. Raises InvalidLaw."""
+    corrections_json = law.partition(" ")[2] or "{}"
     try:
-        stated = msgspec.json.decode(law.partition(" ")[2] or "{}", type=dict[str, dict[str, tuple[str, ...]]])
+        corrections_by_office = msgspec.json.decode(corrections_json, type=dict[str, dict[str, tuple[str, ...]]])
     except msgspec.MsgspecError as error:
         raise InvalidLaw(f"the corrections after the edition cannot be read: {error}") from error
-    return stated.get(_name(office), {})
+    return corrections_by_office.get(_get_office_key(office), {})
 
 
 def profiles_under(law: str, offices: Iterable[OfficeId]) -> dict[OfficeId, LegalProfile]:
     """Return the profile of each office under a law. Raises UnknownEdition and InvalidLaw."""
-    return {office: with_non_members(_profile(law, office), law) for office in offices}
+    return {office: with_non_members(_build_profile(law, office), law) for office in offices}
 
 
 def with_non_members(profile: LegalProfile, law: str) -> LegalProfile:
     """Add the states outside the Madrid and Hague systems. WIPO's file lists them, and every register needs them."""
     if not profile.has(ENTITLEMENT):
         return profile
-    listed = _profile(law, INTERNATIONAL_BUREAU).facts
-    shared = {path: fact for path, fact in listed.items() if path.endswith(".non_members")}
-    return msgspec.structs.replace(profile, facts={**profile.facts, **shared})
+    wipo_facts = _build_profile(law, INTERNATIONAL_BUREAU).facts
+    non_member_facts = {path: fact for path, fact in wipo_facts.items() if path.endswith(".non_members")}
+    return msgspec.structs.replace(profile, facts={**profile.facts, **non_member_facts})
 
 
 def non_members(profile: LegalProfile) -> frozenset[OfficeId]:
-    """The states that are outside the Madrid or the Hague system."""
+    """Find the states that are outside the Madrid or the Hague system."""
     return frozenset().union(*(fact.value for path, fact in profile.facts.items() if path.endswith(".non_members")))
 
 
 def adopted_profiles(version: str, offices: Iterable[OfficeId]) -> dict[OfficeId, LegalProfile] | None:
     """Return the profiles that an `upgrade` adopts; None if its version is no valid law. Raises UnknownEdition."""
     try:
-        return profiles_under(law, offices) if (law := law_in(version)) else None
+        law = law_in(version)
+        return profiles_under(law, offices) if law else None
     except InvalidLaw:
         return None
 
@@ -122,10 +134,11 @@ def adopted_profiles(version: str, offices: Iterable[OfficeId]) -> dict[OfficeId
 def changes(before: str, after: str, offices: Iterable[OfficeId]) -> Iterator[LawChange]:
     """Yield the values that differ between two laws. Raises UnknownEdition and InvalidLaw."""
     for office in offices:
-        old, new = ({path: fact[0] for path, fact in _facts(law, office).items()} for law in (before, after))
-        for path in sorted({*old, *new}):
-            if old.get(path) != new.get(path):
-                yield LawChange(office, path, old.get(path, ""), new.get(path, ""))
+        old_values = {path: fact[0] for path, fact in _resolve_facts(before, office).items()}
+        new_values = {path: fact[0] for path, fact in _resolve_facts(after, office).items()}
+        for path in sorted({*old_values, *new_values}):
+            if old_values.get(path) != new_values.get(path):
+                yield LawChange(office, path, old_values.get(path, ""), new_values.get(path, ""))
 
 
 def cited_values(office: OfficeId) -> Iterator[str]:
@@ -140,100 +153,138 @@ def edition_of(law: str) -> str:
 
 
 @lru_cache(maxsize=256)
-def _profile(law: str, office: OfficeId) -> LegalProfile:
-    """Write the facts as an office file and read that, so that both pass the same checks."""
-    if not (facts := _facts(law, office)) and office in listed_offices():
+def _build_profile(law: str, office: OfficeId) -> LegalProfile:
+    """Build a profile by writing the facts as an office file and parsing that, so that both pass the same checks."""
+    facts = _resolve_facts(law, office)
+    if not facts and office in listed_offices():
         return unknown_profile(office, edition_of(law))
-    groups: dict[str, Any] = {}
-    installed = _with_articles(_name(office))
-    for path, fact in facts.items():
-        group = groups
-        for key in path.split("."):
-            group = group.setdefault(key, {})
-        group.update((key, text) for key, text in zip(FACT_KEYS, fact, strict=True) if text)
-        if (cited := installed.get(path, ()))[:2] == fact[:2] and cited[-1]:
-            group[ARTICLE] = cited[-1]
+    document = _nest_facts(facts, _with_articles(_get_office_key(office)))
+
     problems: list[Problem] = []
     try:
-        file = form(read_tree(msgspec.json.encode(groups), "law"), "the law", LAW_KEYS, problems)
+        file = form(read_tree(msgspec.json.encode(document), "law"), "the law", LAW_KEYS, problems)
     except ScenarioError as error:
-        file, problems = None, list(error.problems)
+        file = None
+        problems = list(error.problems)
     profile = legal_profile(office, file, edition_of(law)) if file else None
     if problems or profile is None:
         raise InvalidLaw(f"the law of {office} is invalid: {problems[0].message}")
     return profile
 
 
-def _facts(law: str, office: OfficeId) -> Facts:
+def _nest_facts(facts: Facts, installed_facts: Facts) -> dict[str, Any]:
+    """Turn dotted paths into the nested groups of an office file, and add the articles of `installed_facts`."""
+    document: dict[str, Any] = {}
+    for path, fact in facts.items():
+        group = document
+        for key in path.split("."):
+            group = group.setdefault(key, {})
+        group.update((key, text) for key, text in zip(FACT_KEYS, fact, strict=True) if text)
+
+        installed_fact = installed_facts.get(path, ())
+        has_same_value_and_source = installed_fact[:2] == fact[:2]
+        if has_same_value_and_source and installed_fact[-1]:
+            group[ARTICLE] = installed_fact[-1]
+    return document
+
+
+def _resolve_facts(law: str, office: OfficeId) -> Facts:
+    """Apply a law's corrections to its edition, for one office. Raises UnknownEdition and InvalidLaw."""
     edition = edition_of(law)
     if edition not in EDITIONS:
-        known = ", ".join(EDITIONS)
+        known_editions = ", ".join(EDITIONS)
         raise UnknownEdition(
-            f"this version of ipchain has no law edition '{truncate(edition)}', only {known}; upgrade it"
+            f"this version of ipchain has no law edition '{truncate(edition)}', only {known_editions}; upgrade it"
         )
-    name = _name(office)
-    corrected = corrections_in(law, office)
-    for path, fact in corrected.items():
-        keys = path.split(".")
-        if len(fact) not in {0, len(FACT_KEYS)} or len(keys) > MOST_DEPTH or set(keys) & {*FACT_KEYS, ARTICLE}:
-            raise InvalidLaw(f"'{truncate(path)}' must be the path of a fact, with {', '.join(FACT_KEYS)}")
-        if came_with_2027(path) and edition < EDITION_2027:
-            raise InvalidLaw(f"the law {edition} has no fact '{path}'; it came with {EDITION_2027}")
-    facts = {**_editions()[edition].get(name, {}), **corrected}
+
+    corrected_facts = corrections_in(law, office)
+    for path, fact in corrected_facts.items():
+        _check_correction(path, fact, edition)
+
+    office_key = _get_office_key(office)
+    facts = {**_editions()[edition].get(office_key, {}), **corrected_facts}
+    if facts:
+        return {path: fact for path, fact in facts.items() if fact}
+
     # Data of the first release may name an office that its user added, and records nothing about it.
-    if not facts and edition == FIRST_EDITION and (installed := _installed(name)):
-        return _before_2027(installed)
-    if not facts and office not in listed_offices():
+    if edition == FIRST_EDITION and (installed_facts := _installed(office_key)):
+        return _without_facts_of_2027(installed_facts)
+    if office not in listed_offices():
         raise InvalidLaw(f"the law {edition} does not know the office {office}")
-    return {path: fact for path, fact in facts.items() if fact}
+    return {}
 
 
-def _before_2027(facts: Facts) -> Facts:
-    """Without the facts of the edition 2027-01, and the kinds of right that came with it: those that say `kept_by`."""
-    kinds = {path.split(".")[1] for path in facts if path.endswith(".kept_by")}
-    return {path: one for path, one in facts.items() if not came_with_2027(path) and kinds.isdisjoint(path.split("."))}
+def _check_correction(path: str, fact: tuple[str, ...], edition: str) -> None:
+    """Raise InvalidLaw for a correction that is malformed, or whose fact the edition cannot have."""
+    keys = path.split(".")
+    has_valid_length = len(fact) in {0, len(FACT_KEYS)}
+    uses_reserved_key = any(key in FACT_KEYS or key == ARTICLE for key in keys)
+    if not has_valid_length or len(keys) > MOST_DEPTH or uses_reserved_key:
+        raise InvalidLaw(f"'{truncate(path)}' must be the path of a fact, with {', '.join(FACT_KEYS)}")
+    if came_with_2027(path) and edition < EDITION_2027:
+        raise InvalidLaw(f"the law {edition} has no fact '{path}'; it came with {EDITION_2027}")
 
 
-def _name(office: OfficeId) -> str:
+def _without_facts_of_2027(facts: Facts) -> Facts:
+    """Drop the facts that edition 2027-01 introduced, and the kinds of right that it added: those with `kept_by`."""
+    new_kinds = {path.split(".")[1] for path in facts if path.endswith(".kept_by")}
+    return {
+        path: fact for path, fact in facts.items() if not came_with_2027(path) and new_kinds.isdisjoint(path.split("."))
+    }
+
+
+def _get_office_key(office: OfficeId) -> str:
     return INVENTED if office in ALL_INVENTED_CODES else office
 
 
 @cache
 def _editions() -> Mapping[str, Mapping[str, Facts]]:
-    """Read the facts by edition and office. A row also holds for later editions; one without a value removes.
+    """Read the frozen facts, by edition and office key.
 
-    A text `=` is that of the edition before.
+    A row also holds for all later editions. A row with empty cells removes its fact, and a cell `=` repeats the text
+    of the previous edition.
     """
     editions: dict[str, dict[str, dict[str, tuple[str, ...]]]] = {edition: {} for edition in EDITIONS}
-    _, *rows = csv.reader((shipped("nodes") / "law-editions.csv").read_text(encoding="utf-8").splitlines())
-    for since, name, path, *fact in rows:
-        for edition in EDITIONS[EDITIONS.index(since) :]:
-            facts = editions[edition].setdefault(name, {})
-            if "=" in fact:
-                facts[path] = tuple(old if new == "=" else new for old, new in zip(facts[path], fact, strict=True))
-            elif any(fact):
-                facts[path] = tuple(fact)
+    _header, *rows = csv.reader((shipped("nodes") / "law-editions.csv").read_text(encoding="utf-8").splitlines())
+    for first_edition, office_key, path, *cells in rows:
+        for edition in EDITIONS[EDITIONS.index(first_edition) :]:
+            facts = editions[edition].setdefault(office_key, {})
+            if "=" in cells:
+                facts[path] = tuple(old if new == "=" else new for old, new in zip(facts[path], cells, strict=True))
+            elif any(cells):
+                facts[path] = tuple(cells)
             else:
                 del facts[path]
     return editions
 
 
-def _installed(name: str) -> Facts:
-    return {path: fact[:-1] for path, fact in _with_articles(name).items()}
+def _installed(office_key: str) -> Facts:
+    """Read the facts of an installed office file, without their articles."""
+    return {path: fact[:-1] for path, fact in _with_articles(office_key).items()}
 
 
 @cache
-def _with_articles(name: str) -> Facts:
-    if name != INVENTED and name not in known_codes():
+def _with_articles(office_key: str) -> Facts:
+    """Read the facts of an installed office file, each with its article appended. Empty if there is no file."""
+    if office_key != INVENTED and office_key not in known_codes():
         return {}
-    tree = law_tree("invented.yaml" if name == INVENTED else f"offices/{name}.yaml")
-    return dict(fact for key in LAW_KEYS if isinstance(tree, MapNode) for fact in _flattened(key, tree.get(key)))
+    tree = law_tree("invented.yaml" if office_key == INVENTED else f"offices/{office_key}.yaml")
+    if not isinstance(tree, MapNode):
+        return {}
+
+    facts: dict[str, tuple[str, ...]] = {}
+    for key in LAW_KEYS:
+        facts.update(_flatten_facts(key, tree.get(key)))
+    return facts
 
 
-def _flattened(path: str, node: Node | None) -> Iterator[tuple[str, tuple[str, ...]]]:
-    if isinstance(node, MapNode) and node.get("value") is not None:
-        texts = map(node.get, (*FACT_KEYS, ARTICLE))
-        yield path, tuple(one.text if isinstance(one, ScalarNode) else "" for one in texts)
-    elif isinstance(node, MapNode):
-        for entry in node.entries:
-            yield from _flattened(f"{path}.{entry.key.text}", entry.value)
+def _flatten_facts(path: str, node: Node | None) -> Iterator[tuple[str, tuple[str, ...]]]:
+    """Yield the facts at or below a node, with their dotted paths. A mapping with a `value` is a fact."""
+    if not isinstance(node, MapNode):
+        return
+    if node.get("value") is not None:
+        fields = map(node.get, (*FACT_KEYS, ARTICLE))
+        yield path, tuple(field.text if isinstance(field, ScalarNode) else "" for field in fields)
+        return
+    for entry in node.entries:
+        yield from _flatten_facts(f"{path}.{entry.key.text}", entry.value)

@@ -1,4 +1,7 @@
-"""A mapping file says how to read a register. It has the keys of `holdings` that do so."""
+"""Read and draft mapping files, which say how the columns and words of a register file are to be understood.
+
+A mapping file has those keys of a scenario's `holdings` that are also fields of `Hints`.
+"""
 
 import json
 from collections.abc import Callable, Iterator, Mapping
@@ -20,89 +23,127 @@ from ipchain.scenario.yaml.writing import quoted
 from ipchain.suggestions import format_short_list
 
 SUFFIX: Final = ".mapping.yaml"
-MAPPING: Final = Group("mapping", tuple(key for key in SOURCE.fields if key.key in {one.name for one in fields(Hints)}))
-_USUAL: Final = ("number", "owner", "status", "words", "filed", "registered", "expires", "classes")
-_OFFERED: Final = {
+_HINT_NAMES: Final = frozenset(field.name for field in fields(Hints))
+MAPPING: Final = Group("mapping", tuple(field for field in SOURCE.fields if field.key in _HINT_NAMES))
+_COMMON_FIELDS: Final = ("number", "owner", "status", "words", "filed", "registered", "expires", "classes")
+_OPTIONAL_KEY_HELP: Final = {
     "kind": f"one of {format_short_list(kind.value for kind in Kind)}, for records that do not show theirs",
     "status": "the state of records that have none",
     "owner_separator": 'what stands between the owners in one cell, such as ",", or none',
     "owner_address": "yes, if an address follows each name",
 }
-_MOST_OWNERS: Final = 1_000
-_MOST_OWNER_BYTES: Final = MOST_BYTES // 2
+_MAX_OWNER_LINES: Final = 1_000
+_MAX_OWNER_BYTES: Final = MOST_BYTES // 2
 Own = TypeVar("Own", bound=Hints)
 
 
-def with_mapping(own: Own, name: str, read_file: Callable[[str], bytes]) -> Own:
-    """What `own` leaves open, from a file or a shipped mapping. Raises ScenarioError and UnreadableRegister."""
-    shipped = {one.name.removesuffix(SUFFIX): one for one in (files("ipchain.register_files") / "mappings").iterdir()}
-    if "." not in name and name not in shipped:
-        remedy = f"name a file such as marks{SUFFIX}, or one of {format_short_list(sorted(shipped))}"
-        raise UnreadableRegister(f"there is no mapping '{truncate(name)}'", remedy)
-    parsed = repaired_tree(shipped[name].read_bytes() if name in shipped else read_file(name), name, allow_large=False)
+def with_mapping(hints: Own, name: str, read_file: Callable[[str], bytes]) -> Own:
+    """Fill in what `hints` leaves open from a mapping file or a shipped mapping.
+
+    Raises ScenarioError and UnreadableRegister.
+    """
+    parsed = repaired_tree(_read_mapping(name, read_file), name, allow_large=False)
     report = ProblemReport([*parsed.problems])
     block = read(parsed.tree, MAPPING, report) if parsed.tree else None
     if block is None or has_errors(report.problems):
         raise ScenarioError(report.problems)
-    said = read_fields(MAPPING.fields, block, Context(report))
-    said.setdefault("unclear_owners", REFUSE)
-    for key, value in said.items():
-        first = getattr(own, key)
-        if isinstance(value, tuple):
-            said[key] = (*(one for one in value if key == "ignore" or one[0] not in dict(first)), *first)
-        elif first != getattr(Hints(), key):
-            said[key] = first
-    return replace(own, **said)
+
+    merged = read_fields(MAPPING.fields, block, Context(report))
+    merged.setdefault("unclear_owners", REFUSE)
+    for key, mapped_value in merged.items():
+        own_value = getattr(hints, key)
+        if not isinstance(mapped_value, tuple):
+            if own_value != getattr(Hints(), key):
+                merged[key] = own_value
+        elif key == "ignore":
+            merged[key] = (*mapped_value, *own_value)
+        else:  # pairs, of which those in `hints` take precedence
+            new_pairs = [pair for pair in mapped_value if pair[0] not in dict(own_value)]
+            merged[key] = (*new_pairs, *own_value)
+    return replace(hints, **merged)
+
+
+def _read_mapping(name: str, read_file: Callable[[str], bytes]) -> bytes:
+    folder = files("ipchain.register_files") / "mappings"
+    shipped = {file.name.removesuffix(SUFFIX): file for file in folder.iterdir()}
+    if name in shipped:
+        return shipped[name].read_bytes()
+    if "." not in name:
+        remedy = f"name a file such as marks{SUFFIX}, or one of {format_short_list(sorted(shipped))}"
+        raise UnreadableRegister(f"there is no mapping '{truncate(name)}'", remedy)
+    return read_file(name)
 
 
 def mapping_lines(survey: Survey, hints: Hints) -> Iterator[str]:
-    """The guess as a file. What is open, and every place with its first values, stand in comments."""
-    sure = (*hints.columns, *(pair for sheet in survey.sheets for pair in sheet.guessed))
-    columns = [*(pair for pair in sure if pair[0] not in dict(survey.guess)), *survey.guess]
-    records = hints.records or next((sheet.records for sheet in survey.sheets if sheet.records), "")
+    """Yield the lines of a guessed mapping file. Open questions and sample values of each column are comments."""
     yield "# A guess. Correct it, and name this file with --mapping, or with 'mapping' in a scenario's holdings."
     yield from (f"# To check: {point}" for point in survey.points)
-    given = write_fields(
-        MAPPING.fields, replace(survey.likely_hints(), records=records, columns=(), statuses=(), kinds=(), owners=())
-    )
-    yield from (f"{key}: {text}" for key, text in given.items())
-    yield from (f"# {key}: {text}" for key, text in _OFFERED.items() if key not in given)
+    yield from _draft_simple_keys(survey, hints)
+    yield from _draft_columns(survey, hints)
+    yield from _draft_word_meanings(survey, hints, "statuses", "status", [*STATES, NO_STATE])
+    yield from _draft_word_meanings(survey, hints, "kinds", "kind", [kind.value for kind in Kind])
+    yield from _draft_owners(hints, survey.likely_owners)
+    yield from _list_sample_values(survey)
+
+
+def _draft_simple_keys(survey: Survey, hints: Hints) -> Iterator[str]:
+    records = hints.records or next((sheet.records for sheet in survey.sheets if sheet.records), "")
+    simple_hints = replace(survey.likely_hints(), records=records, columns=(), statuses=(), kinds=(), owners=())
+    values = write_fields(MAPPING.fields, simple_hints)
+    yield from (f"{key}: {text}" for key, text in values.items())
+    yield from (f"# {key}: {text}" for key, text in _OPTIONAL_KEY_HELP.items() if key not in values)
+
+
+def _draft_columns(survey: Survey, hints: Hints) -> Iterator[str]:
+    known_columns = (*hints.columns, *(pair for sheet in survey.sheets for pair in sheet.guessed))
+    columns = [*(pair for pair in known_columns if pair[0] not in dict(survey.guess)), *survey.guess]
     yield f"# The fields are {', '.join(FIELDS)}."
     yield "columns:" if columns else "columns: {}"
     yield from (f"  {field}: {text}" for field, text in columns_by_field(columns).items())
-    unread = (field for field in _USUAL if field not in {*dict(columns), *survey.used.values()})
-    if names := format_short_list(unread):
-        yield f"# Add to the columns, if the files have them: {names}."
-    states, kinds = [*STATES, NO_STATE], [kind.value for kind in Kind]
-    for key, field, choices in (("statuses", "status", states), ("kinds", "kind", kinds)):
-        # While several places are possible, none of their words needs a meaning yet.
-        is_chosen = not survey.choices.get(field, ())[1:]
-        if pairs := [*getattr(hints, key), *((word, "") for word in survey.unknown(field) if is_chosen)]:
-            yield f"{key}:  # each is one of {', '.join(choices)}"
-            yield from (f"  {quoted(word, in_flow=True)}: {meaning}".rstrip() for word, meaning in pairs)
-        else:
-            yield f"# {key}: {{WORD: MEANING}}, for the words of a column that you add; {format_short_list(choices, 30)}"
-    yield from _owner_lines(hints, survey.likely_owners)
-    yield "# The columns, their first values, and what they are read as without this file:"
-    for name in dict.fromkeys((*survey.used, *survey.values)):
-        most = 3 if survey.values.get(name, [])[30:] else 30  # all of what may be statuses
-        gaps = ", sometimes empty" * (name in survey.gaps)
-        yield f"#   {survey.samples([name], values=most)}{gaps}  {survey.used.get(name, '')}".rstrip()
+
+    mapped_fields = {*dict(columns), *survey.used.values()}
+    if missing_fields := format_short_list(field for field in _COMMON_FIELDS if field not in mapped_fields):
+        yield f"# Add to the columns, if the files have them: {missing_fields}."
 
 
-def _owner_lines(hints: Hints, guesses: Mapping[str, Names]) -> Iterator[str]:
-    """A guess stands in a comment, so that it counts only after somebody has read it."""
+def _draft_word_meanings(survey: Survey, hints: Hints, key: str, field: str, choices: list[str]) -> Iterator[str]:
+    """Yield the table from the words in the column of `field` to `choices`. Unknown words get an empty meaning."""
+    # While several columns are possible, none of their words needs a meaning yet.
+    is_column_chosen = len(survey.choices.get(field, ())) <= 1
+    blank_meanings = [(word, "") for word in survey.unknown(field) if is_column_chosen]
+    meanings = [*getattr(hints, key), *blank_meanings]
+    if not meanings:
+        yield f"# {key}: {{WORD: MEANING}}, for the words of a column that you add; {format_short_list(choices, 30)}"
+        return
+    yield f"{key}:  # each is one of {', '.join(choices)}"
+    yield from (f"  {quoted(word, in_flow=True)}: {meaning}".rstrip() for word, meaning in meanings)
+
+
+def _draft_owners(hints: Hints, guesses: Mapping[str, Names]) -> Iterator[str]:
+    """Yield the table of owners. A guess is commented out, so that it counts only after somebody has read it."""
     if not guesses and not hints.owners:
         return
     yield "# Unclear owners refuse their records. Correct the names in [ ] and take the # away,"
     yield f"# or say 'unclear_owners: {TAKE}' if each text is right, with ';' between its owners."
     yield "owners: {"
-    left = _MOST_OWNER_BYTES
-    for at, (text, names) in enumerate((*hints.owners, *guesses.items())):
-        line = f"  {'# ' * (text in guesses)}{quoted(text, in_flow=True)}: {json.dumps(names, ensure_ascii=False)},"
-        left -= len(line.encode(errors="replace"))
-        if (left < 0 or at >= _MOST_OWNERS) and text in guesses:
+
+    remaining_bytes = _MAX_OWNER_BYTES
+    for index, (text, names) in enumerate((*hints.owners, *guesses.items())):
+        is_guess = text in guesses
+        comment_mark = "# " if is_guess else ""
+        line = f"  {comment_mark}{quoted(text, in_flow=True)}: {json.dumps(names, ensure_ascii=False)},"
+        remaining_bytes -= len(line.encode(errors="replace"))
+        if is_guess and (remaining_bytes < 0 or index >= _MAX_OWNER_LINES):
             yield "  # There is no room for the others: correct them in the register."
             break
         yield line
     yield "  }"
+
+
+def _list_sample_values(survey: Survey) -> Iterator[str]:
+    yield "# The columns, their first values, and what they are read as without this file:"
+    for column in dict.fromkeys((*survey.used, *survey.values)):
+        # A column with few values may hold statuses, so all of them are shown.
+        max_values = 3 if len(survey.values.get(column, [])) > 30 else 30
+        gap_note = ", sometimes empty" if column in survey.gaps else ""
+        yield f"#   {survey.samples([column], values=max_values)}{gap_note}  {survey.used.get(column, '')}".rstrip()

@@ -1,4 +1,4 @@
-"""`offices: 100`: a number in place of the list stands for so many invented offices, spread over the real cities."""
+"""Expand a count such as `offices: 100` into that many invented offices, spread over the cities of real ones."""
 
 from itertools import cycle
 from typing import Final
@@ -8,42 +8,60 @@ from ipchain.scenario.reading.binding import TRIAL
 from ipchain.scenario.reading.scalars import office_count
 from ipchain.scenario.yaml.tree import Entry, MapNode, Node, ScalarNode
 
-_SECOND_IN_ITS_CITY: Final = "EP"
-"""Munich counts once, for DE."""
+_SECOND_OFFICE_IN_MUNICH: Final = "EP"
+"""Skipped, so that Munich counts once, for DE."""
 
 
 def with_counted_offices(top: MapNode) -> MapNode:
-    """The tree with the offices written out, also in variants. The reader reports a wrong number."""
+    """Expand each count of offices in a scenario's YAML tree, also in variants. The reader reports an invalid count."""
     variants = top.get("variants")
-    if isinstance(variants, MapNode) and isinstance(varied := variants.get("offices"), MapNode):
-        each = MapNode(varied.spot, tuple(Entry(one.key, _offices(one.value)) for one in varied.entries))
-        top = _replaced(top, "variants", _replaced(variants, "offices", each))
-    if isinstance(variants := top.get("variants"), MapNode) and isinstance(trials := variants.get(TRIAL), MapNode):
-        counted = (
-            Entry(one.key, with_counted_offices(one.value)) if isinstance(one.value, MapNode) else one
-            for one in trials.entries
-        )
-        top = _replaced(top, "variants", _replaced(variants, TRIAL, MapNode(trials.spot, tuple(counted))))
-    written = top.get("offices")
-    return _replaced(top, "offices", _offices(written)) if isinstance(written, ScalarNode) else top
+    if isinstance(variants, MapNode):
+        top = _expand_in_variants(top, variants)
+
+    offices = top.get("offices")
+    if isinstance(offices, ScalarNode):
+        return _replace_value(top, "offices", _expand_count(offices))
+    return top
 
 
-def _replaced(group: MapNode, key: str, value: Node) -> MapNode:
-    return MapNode(group.spot, tuple(Entry(one.key, value) if one.key.text == key else one for one in group.entries))
+def _expand_in_variants(top: MapNode, variants: MapNode) -> MapNode:
+    office_variants = variants.get("offices")
+    if isinstance(office_variants, MapNode):
+        entries = tuple(Entry(entry.key, _expand_count(entry.value)) for entry in office_variants.entries)
+        variants = _replace_value(variants, "offices", MapNode(office_variants.spot, entries))
+        top = _replace_value(top, "variants", variants)
+
+    trials = variants.get(TRIAL)
+    if isinstance(trials, MapNode):
+        entries = tuple(map(_expand_in_trial, trials.entries))
+        variants = _replace_value(variants, TRIAL, MapNode(trials.spot, entries))
+        top = _replace_value(top, "variants", variants)
+    return top
 
 
-def _offices(node: Node) -> Node:
+def _expand_in_trial(trial: Entry) -> Entry:
+    if isinstance(trial.value, MapNode):
+        return Entry(trial.key, with_counted_offices(trial.value))
+    return trial
+
+
+def _replace_value(group: MapNode, key: str, value: Node) -> MapNode:
+    entries = (Entry(entry.key, value) if entry.key.text == key else entry for entry in group.entries)
+    return MapNode(group.spot, tuple(entries))
+
+
+def _expand_count(node: Node) -> Node:
+    """Turn a valid count into a mapping of invented offices. Return any other node unchanged."""
     count = office_count(node.text) if isinstance(node, ScalarNode) else None
     if not isinstance(count, int):
         return node
 
-    def group(values: dict[str, Node]) -> MapNode:
+    def build_mapping(values: dict[str, Node]) -> MapNode:
         return MapNode(node.spot, tuple(Entry(ScalarNode(node.spot, key), value) for key, value in values.items()))
 
-    cities = [code for code in known_codes() if code != _SECOND_IN_ITS_CITY]
-    return group(
-        {
-            code: group({"name": ScalarNode(node.spot, f"Office {code}"), "near": ScalarNode(node.spot, near)})
-            for code, near in zip(ALL_INVENTED_CODES[:count], cycle(cities))
-        }
-    )
+    real_offices = [code for code in known_codes() if code != _SECOND_OFFICE_IN_MUNICH]
+    offices: dict[str, Node] = {}
+    for code, nearby_office in zip(ALL_INVENTED_CODES[:count], cycle(real_offices)):
+        name = ScalarNode(node.spot, f"Office {code}")
+        offices[code] = build_mapping({"name": name, "near": ScalarNode(node.spot, nearby_office)})
+    return build_mapping(offices)

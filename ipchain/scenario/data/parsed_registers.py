@@ -21,7 +21,7 @@ _KINDS: Final = frozenset(kind.value for kind in Kind)
 
 
 class RegisterSource(Struct, frozen=True):
-    """Everything but the reader's code that determines the records."""
+    """Every input that determines the parsed records, apart from the reader's code."""
 
     office: str
     files_sha256: tuple[tuple[str, str], ...]
@@ -33,7 +33,7 @@ class RegisterSource(Struct, frozen=True):
 
 
 class ParsedRegister(Struct, frozen=True):
-    """The records of one office, as the reader of the version `parsed_by` gave them."""
+    """The records of one office, as parsed by the ipchain version `parsed_by`. `taken` are the accepted ones."""
 
     parsed_by: str
     source: RegisterSource

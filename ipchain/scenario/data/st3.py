@@ -1,8 +1,7 @@
-"""The codes of WIPO ST.3 that have no office file: `nodes/st3.csv`, read when the first of them is asked for.
+"""Look up the office codes of WIPO Standard ST.3 that have no office file, in `nodes/st3.csv`.
 
-A row has the names and the seat. A row without a seat is a code that ST.3 has given up.
-
-Not here: office files, and the profile of an office (`offices`).
+The table is read on first use. A row has an office's names and seat; a row without a seat is a withdrawn code.
+Office files and profiles are in `offices`.
 """
 
 import csv
@@ -15,7 +14,7 @@ from ipchain.scenario.files import shipped
 
 
 class Listed(NamedTuple):
-    """One row. `name` is the short name, and empty if that is the English one."""
+    """One row of the table. `en` and `zh` are the full names; `name` is the short one, or empty if it equals `en`."""
 
     name: str
     en: str
@@ -28,12 +27,12 @@ class Listed(NamedTuple):
 
 @cache
 def listed_offices() -> Mapping[OfficeId, Listed]:
-    """The offices by code, in its order."""
+    """Return the offices whose code is still in use, by code and in the order of the table."""
     return {code: row for code, row in _rows().items() if row.city}
 
 
 def former_name(code: str) -> str:
-    """What a code stood for that ST.3 has given up; empty for any other text."""
+    """Return the English name of what a withdrawn code stood for. Empty for any other text."""
     row = _rows().get(OfficeId(code))
     return row.en if row and not row.city else ""
 

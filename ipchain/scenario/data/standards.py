@@ -1,8 +1,7 @@
-"""Read the common data model and the table of status labels from `nodes/standards/`.
+"""Read the common data model and the table of trade mark status labels from `nodes/standards/`.
 
-Every leaf is a fact with source, date and confidence. Format: nodes/standards/README.md.
-
-Not here: the measures based on them (`ipchain.interop`).
+Every value in these files is a fact with source, date and confidence. Format: nodes/standards/README.md.
+The interoperability metrics based on them are in `ipchain.interop`.
 """
 
 from collections.abc import Iterator, Mapping
@@ -24,17 +23,17 @@ from ipchain.scenario.yaml.values import calendar_date, free_text, parse_bool, p
 from ipchain.structs import replaceable
 
 LANGUAGES: Final = ("en", "zh")
-"""The languages in which a field says what it is."""
+"""The languages in which the meaning of a field is given."""
 
-_REFERENCES: Final = ("inid", "st66", "st96")
+_REFERENCE_KEYS: Final = ("inid", "st66", "st96")
 _STATUS_KEYS: Final = ("words", "complete", "st66", "labels", "offices", "published", "ipas", "states")
-_CODE: Final = "code-"
+_ST66_KEY_PREFIX: Final = "code-"
 _STATES: Final = {state.value: state for state in State if state is not State.NONE}
 
 
 @replaceable
 class Standards(Struct, frozen=True):
-    """Both files together."""
+    """The common data model and the table of status labels."""
 
     model: CommonModel
     table: StatusTable
@@ -42,14 +41,14 @@ class Standards(Struct, frozen=True):
 
 @cache
 def load_standards() -> Standards:
-    """The shipped common model and status table."""
+    """Load the shipped common model and status table."""
     return Standards(
-        read_common_model(_raw("common-model.yaml"), "nodes/standards/common-model.yaml"),
-        read_status_table(_raw("trademark-status.yaml"), "nodes/standards/trademark-status.yaml"),
+        read_common_model(_read_shipped_file("common-model.yaml"), "nodes/standards/common-model.yaml"),
+        read_status_table(_read_shipped_file("trademark-status.yaml"), "nodes/standards/trademark-status.yaml"),
     )
 
 
-def _raw(name: str) -> bytes:
+def _read_shipped_file(name: str) -> bytes:
     return (shipped("nodes") / "standards" / name).read_bytes()
 
 
@@ -57,25 +56,27 @@ def _raw(name: str) -> bytes:
 
 
 def read_common_model(raw: bytes, name: str) -> CommonModel:
-    """The fields that a file describes, in its order. Raises ScenarioError with all mistakes."""
+    """Parse the fields of a common model, in the order of the file. Raises ScenarioError with all its problems."""
     problems: list[Problem] = []
     file = form(read_tree(raw, name), "the common model", ("fields",), problems)
     fields = file.part("fields", tuple(RULES)) if file else None
-    found = {key: _field(part, key) for key, part in _parts(fields, (*LANGUAGES, *_REFERENCES, "held_by"))}
+    model = {
+        key: _parse_field(part, key) for key, part in _open_subgroups(fields, (*LANGUAGES, *_REFERENCE_KEYS, "held_by"))
+    }
     if problems:
         raise ScenarioError(problems)
-    return found
+    return model
 
 
-def _field(part: Form, name: str) -> CommonField:
+def _parse_field(part: Form, name: str) -> CommonField:
     meaning = {language: part.value(language, free_text) or "" for language in LANGUAGES}
-    references = {key: part.fact(key, free_text, needed=False) for key in _REFERENCES}
-    held = _open_part(part, "held_by")
-    by_office = {
-        OfficeId(key): fact
-        for key in _keys(held)
-        if held and (fact := held.fact(key, parse_bool)) and _is_code(held, key)
-    }
+    references = {key: part.fact(key, free_text, needed=False) for key in _REFERENCE_KEYS}
+    by_office = {}
+    if held_by := _open_free_group(part, "held_by"):
+        for key in _list_keys(held_by):
+            fact = held_by.fact(key, parse_bool)
+            if fact and _check_office_key(held_by, key):
+                by_office[OfficeId(key)] = fact
     return CommonField(name, meaning, references["inid"], references["st66"], references["st96"], by_office)
 
 
@@ -83,40 +84,31 @@ def _field(part: Form, name: str) -> CommonField:
 
 
 def read_status_table(raw: bytes, name: str) -> StatusTable:
-    """The table that a file describes. Raises ScenarioError with all mistakes."""
+    """Parse a table of status labels. Raises ScenarioError with all its problems."""
     problems: list[Problem] = []
     file = form(read_tree(raw, name), "the table of status labels", _STATUS_KEYS, problems)
     if file is None:
         raise ScenarioError(problems)
-    words = {fact.value: fact for fact in _rows(file, "words").values()}
-    complete = _complete(file)
-    codes = _texts(_open_part(file, "st66"))
-    labels = {
-        key: label
-        for key, part in _parts(_open_part(file, "labels"), ("text", "meaning", "state"))
-        if (label := _label(part, key))
-    }
-    offices: dict[OfficeId, Rows] = {}
-    group = _open_part(file, "offices")
-    for key in _keys(group):
-        if group is not None and _is_code(group, key):
-            offices[OfficeId(key)] = _word_facts(group.part(key, tuple(labels)))
-    group = _open_part(file, "published")
-    published = {
-        key: part for key, part in _parts(group, ("raw_states", "remark")) if group is not None and _is_code(group, key)
-    }
+
+    words = {fact.value: fact for fact in _parse_rows(file, "words").values()}
+    complete = _parse_complete_offices(file)
+    st66_codes = _parse_text_facts(_open_free_group(file, "st66"))
+    labels = _parse_labels(file)
+    offices = _parse_office_rows(file, tuple(labels))
+    published = _open_published_groups(file)
     raw_states = {
-        OfficeId(key): part.fact("raw_states", parse_whole_number, needed=False) for key, part in published.items()
+        office: part.fact("raw_states", parse_whole_number, needed=False) for office, part in published.items()
     }
-    remarks = {OfficeId(key): part.fact("remark", free_text, needed=False) for key, part in published.items()}
-    ipas = _rows(file, "ipas")
-    states = _word_facts(file.part("states", tuple(_STATES)))
+    remarks = {office: part.fact("remark", free_text, needed=False) for office, part in published.items()}
+    ipas = _parse_rows(file, "ipas")
+    states = _parse_word_facts(file.part("states", tuple(_STATES)))
     if problems or complete is None:
         raise ScenarioError(problems)
+
     return StatusTable(
         words=words,
         complete=complete,
-        st66={key.removeprefix(_CODE): fact for key, fact in codes.items()},
+        st66={key.removeprefix(_ST66_KEY_PREFIX): fact for key, fact in st66_codes.items()},
         labels=labels,
         offices=offices,
         raw_states={office: fact for office, fact in raw_states.items() if fact is not None},
@@ -126,11 +118,38 @@ def read_status_table(raw: bytes, name: str) -> StatusTable:
     )
 
 
-def _complete(file: Form) -> Fact[tuple[OfficeId, ...]] | None:
+def _parse_labels(file: Form) -> dict[str, Label]:
+    labels = {}
+    for key, part in _open_subgroups(_open_free_group(file, "labels"), ("text", "meaning", "state")):
+        if label := _parse_label(part, key):
+            labels[key] = label
+    return labels
+
+
+def _parse_office_rows(file: Form, label_keys: tuple[str, ...]) -> dict[OfficeId, Rows]:
+    group = _open_free_group(file, "offices")
+    if group is None:
+        return {}
+    rows_by_office: dict[OfficeId, Rows] = {}
+    for key in _list_keys(group):
+        if _check_office_key(group, key):
+            rows_by_office[OfficeId(key)] = _parse_word_facts(group.part(key, label_keys))
+    return rows_by_office
+
+
+def _open_published_groups(file: Form) -> dict[OfficeId, Form]:
+    group = _open_free_group(file, "published")
+    if group is None:
+        return {}
+    subgroups = _open_subgroups(group, ("raw_states", "remark"))
+    return {OfficeId(key): part for key, part in subgroups if _check_office_key(group, key)}
+
+
+def _parse_complete_offices(file: Form) -> Fact[tuple[OfficeId, ...]] | None:
     part = file.part("complete", FACT_KEYS)
     if part is None:
         return None
-    value = part.values("value", _office)
+    value = part.values("value", _parse_office_code)
     source = part.value("source", free_text)
     as_of = part.value("as_of", calendar_date)
     confidence = part.value("confidence", one_of(Confidence))
@@ -139,71 +158,75 @@ def _complete(file: Form) -> Fact[tuple[OfficeId, ...]] | None:
     return Fact(value, source, as_of, confidence)
 
 
-def _label(part: Form, key: str) -> Label | None:
+def _parse_label(part: Form, key: str) -> Label | None:
     text = part.fact("text", free_text)
     meaning = part.fact("meaning", free_text)
-    state = part.fact("state", _state, needed=False)
+    state = part.fact("state", _parse_state, needed=False)
     if key in _STATES:
         part.problems.append(Problem("E202", part.spot, f"a label cannot be called '{key}' like a state", "rename it"))
     return Label(key, text, meaning, state) if text and meaning else None
 
 
-def _rows(file: Form, key: str) -> Rows:
-    return _word_facts(_open_part(file, key))
+def _parse_rows(file: Form, key: str) -> Rows:
+    return _parse_word_facts(_open_free_group(file, key))
 
 
-def _word_facts(group: Form | None) -> Mapping[str, Fact[Word]]:
+def _parse_word_facts(group: Form | None) -> Mapping[str, Fact[Word]]:
     if group is None:
         return {}
-    facts = {key: group.fact(key, one_of(Word)) for key in _keys(group)}
+    facts = {key: group.fact(key, one_of(Word)) for key in _list_keys(group)}
     return {key: fact for key, fact in facts.items() if fact is not None}
 
 
-def _texts(group: Form | None) -> Mapping[str, Fact[str]]:
+def _parse_text_facts(group: Form | None) -> Mapping[str, Fact[str]]:
     if group is None:
         return {}
-    facts = {key: group.fact(key, free_text) for key in _keys(group)}
+    facts = {key: group.fact(key, free_text) for key in _list_keys(group)}
     return {key: fact for key, fact in facts.items() if fact is not None}
 
 
-# ---- groups whose keys are names ----------------------------------------------------------------
+# ---- groups with free keys ----------------------------------------------------------------------
 
 
-def _open_part(file: Form, key: str) -> Form | None:
-    """A group whose keys are names of our own; None if it is absent."""
+def _open_free_group(file: Form, key: str) -> Form | None:
+    """Open a group that may have any keys. None if it is absent."""
     node = file.node.get(key)
     names = tuple(entry.key.text for entry in node.entries) if isinstance(node, MapNode) else ()
     return file.part(key, names, needed=False)
 
 
-def _keys(group: Form | None) -> tuple[str, ...]:
+def _list_keys(group: Form | None) -> tuple[str, ...]:
     return tuple(entry.key.text for entry in group.node.entries) if group is not None else ()
 
 
-def _parts(group: Form | None, keys: tuple[str, ...]) -> Iterator[tuple[str, Form]]:
-    for name in _keys(group):
-        part = group.part(name, keys) if group is not None else None
+def _open_subgroups(group: Form | None, keys: tuple[str, ...]) -> Iterator[tuple[str, Form]]:
+    """Yield each valid subgroup with its name. `keys` are the keys that a subgroup may have."""
+    if group is None:
+        return
+    for name in _list_keys(group):
+        part = group.part(name, keys)
         if part is not None:
             yield name, part
 
 
-def _is_code(group: Form, key: str) -> bool:
-    read = _office(key)
-    if isinstance(read, InvalidValue):
-        entry = group.node.entry(key)
-        group.problems.append(Problem(read.code, entry.key.spot if entry else group.spot, read.message, read.note))
-        return False
-    return True
+def _check_office_key(group: Form, key: str) -> bool:
+    """Return whether a key has the form of an office code, and record a problem if it does not."""
+    parsed = _parse_office_code(key)
+    if not isinstance(parsed, InvalidValue):
+        return True
+    entry = group.node.entry(key)
+    position = entry.key.spot if entry else group.spot
+    group.problems.append(Problem(parsed.code, position, parsed.message, parsed.note))
+    return False
 
 
-def _office(text: str) -> OfficeId | InvalidValue:
+def _parse_office_code(text: str) -> OfficeId | InvalidValue:
     if len(text) == 2 and text.isascii() and text.isalpha() and text.isupper():
         return OfficeId(text)
     return InvalidValue("E401", f"'{truncate(text)}' is no ST.3 code", "write two capital letters")
 
 
-def _state(text: str) -> State | InvalidValue:
-    found = _STATES.get(text)
-    return found or InvalidValue(
-        "E202", f"'{truncate(text)}' is no state of a life cycle", "write one such as 'registered'"
-    )
+def _parse_state(text: str) -> State | InvalidValue:
+    if state := _STATES.get(text):
+        return state
+    return InvalidValue("E202", f"'{truncate(text)}' is no state of a life cycle", "write one such as 'registered'")

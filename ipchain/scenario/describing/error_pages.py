@@ -1,4 +1,4 @@
-"""Reads `error_pages.toml`: the page that `ipchain explain` prints for each error and warning code."""
+"""Read `error_pages.toml`, which has the page that `ipchain explain` prints for each error and warning code."""
 
 from collections.abc import Mapping
 from functools import cache
@@ -8,7 +8,7 @@ import msgspec
 
 
 class ErrorPage(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
-    """What a code means, with a bad and a good example. `told` is True where an example can only be described."""
+    """What a code means, with a bad and a good example. `told` is True if the examples are prose descriptions."""
 
     title: str
     meaning: str
@@ -19,6 +19,6 @@ class ErrorPage(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
 
 @cache
 def error_pages() -> Mapping[str, ErrorPage]:
-    """All pages by code."""
+    """Load all pages, by code."""
     source = files("ipchain.scenario.describing").joinpath("error_pages.toml").read_bytes()
     return msgspec.toml.decode(source, type=dict[str, ErrorPage])

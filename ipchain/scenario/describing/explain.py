@@ -1,12 +1,10 @@
-"""A scenario, a word or an error in plain language: what `ipchain explain` prints.
+"""Explain a scenario, a keyword or an error code in plain English, for `ipchain explain`.
 
     explain_scenario(load("cable-cut"))    who takes part, what happens when, what is checked
     explain_word("assign")                 what a word of the format means, and what it needs
-    explain_code("E202")                   why an error is one, with a bad and a good example
+    explain_code("E202")                   what an error means, with a bad and a good example
 
-Generated from the scenario and the vocabulary, never stored.
-
-Not here: languages other than English.
+The text is generated from the scenario and the vocabulary, and is never stored or translated.
 """
 
 from collections.abc import Iterator
@@ -41,118 +39,149 @@ from ipchain.sentences.glossary import Sense, glossary, meanings
 from ipchain.sentences.sentence import Count
 from ipchain.suggestions import did_you_mean
 
-_DECISIVE: Final = frozenset({"governance", "offices", "steps", "duration"})
-"""The keys that can change the result of a vote."""
+_KEYS_AFFECTING_VOTES: Final = frozenset({"governance", "offices", "steps", "duration"})
+
+_WAITING_INDENT: Final = " " * 7
+"""Indentation in the timeline for what waits for a step."""
 
 
 def describe_votes(scenario: Scenario) -> tuple[str, ...]:
-    """Who can block and decide, and how the given ballots come out; nothing where the file says nothing about votes.
+    """Describe who can block and decide, and how the given ballots come out. Empty if the file has nothing on votes.
 
-    In a comparison, the sentences stand below the variants they are about.
+    In a comparison, the sentences are grouped under the variants that they are about.
     """
     if scenario.compare is None:
-        return _told(scenario)
-    chosen: dict[CellCoordinates, CellCoordinates] = {}
+        return _describe_votes_in_cell(scenario)
+
+    # Cells that agree on the keys affecting votes get the same sentences, so the first of them stands for all.
+    representatives: dict[CellCoordinates, CellCoordinates] = {}
     for cell in scenario.compare.cells:
-        chosen.setdefault(tuple(one for one in cell.choice if one[0] in _DECISIVE), cell.choice)
+        relevant_choices = tuple(choice for choice in cell.choice if choice[0] in _KEYS_AFFECTING_VOTES)
+        representatives.setdefault(relevant_choices, cell.choice)
     # The size was checked when the file was loaded.
-    cells = load_cells(text_of(scenario, allow_large=True), chosen.values())
-    told: list[str] = []
-    for decisive, one in zip(chosen, cells, strict=True):
-        sentences = _told(one)
-        if decisive and sentences:
-            told.append(f"With {', '.join(f'{key} {variant}' for key, variant in decisive)}:")
-        told += sentences
-    return tuple(told)
+    cell_scenarios = load_cells(text_of(scenario, allow_large=True), representatives.values())
+
+    lines: list[str] = []
+    for choices, cell_scenario in zip(representatives, cell_scenarios, strict=True):
+        sentences = _describe_votes_in_cell(cell_scenario)
+        if choices and sentences:
+            variants = ", ".join(f"{key} {variant}" for key, variant in choices)
+            lines.append(f"With {variants}:")
+        lines += sentences
+    return tuple(lines)
 
 
-def _told(scenario: Scenario) -> tuple[str, ...]:
+def _describe_votes_in_cell(scenario: Scenario) -> tuple[str, ...]:
     if scenario.ledgers:
-        own = (f"{part.ledger}: {sentence}" for part in ledgers_of(scenario) for sentence in _told(part))
-        return (*own, *describe_fits(scenario))
-    return (*describe_constitution(scenario), *describe_ballots(scenario)) if is_governed(scenario) else ()
+        sentences = []
+        for part in ledgers_of(scenario):
+            sentences += [f"{part.ledger}: {sentence}" for sentence in _describe_votes_in_cell(part)]
+        return (*sentences, *describe_fits(scenario))
+    if is_governed(scenario):
+        return (*describe_constitution(scenario), *describe_ballots(scenario))
+    return ()
 
 
-_UNDER: Final = " " * 7
-"""Indentation for steps that wait for another step."""
-
-
-def explain(what: str) -> str:
-    """The page of an error code, or what a word means. Raises UsageError for anything else, with the nearest."""
-    if what.strip().upper() in error_pages():
-        return explain_code(what)
-    return explain_word(what)
+def explain(topic: str) -> str:
+    """Explain an error code or a word. Raises UsageError, with the nearest word, for anything else."""
+    if topic.strip().upper() in error_pages():
+        return explain_code(topic)
+    return explain_word(topic)
 
 
 def explain_scenario(scenario: Scenario) -> str:
-    """A whole scenario in plain language."""
-    parts = [
-        "\n".join([scenario.title, *_who(scenario)]),
-        "\n".join(_comparison(scenario)),
-        "\n".join([*_holdings(scenario), *timeline(scenario), *_background_load(scenario), *_costs(scenario)]),
+    """Describe a whole scenario in plain language."""
+    paragraphs = [
+        "\n".join([scenario.title, *_describe_participants(scenario)]),
+        "\n".join(_introduce_comparison(scenario)),
+        "\n".join(_describe_events(scenario)),
         "\n".join(describe_votes(scenario)),
-        "\n".join(_checks(scenario)),
-        "\n".join(as_sentence(one).en for one in left_out(scenario)),
+        "\n".join(_describe_checks(scenario)),
+        "\n".join(as_sentence(simplification).en for simplification in left_out(scenario)),
     ]
-    return "\n\n".join(part for part in parts if part) + "\n"
+    return "\n\n".join(paragraph for paragraph in paragraphs if paragraph) + "\n"
 
 
-def _comparison(scenario: Scenario) -> Iterator[str]:
+def _introduce_comparison(scenario: Scenario) -> Iterator[str]:
     if scenario.compare is not None:
         yield from describe_comparison(scenario.compare)
         yield f"What follows is the cell {scenario.compare.baseline.name}."
 
 
+def _describe_events(scenario: Scenario) -> Iterator[str]:
+    yield from _describe_holdings(scenario)
+    yield from timeline(scenario)
+    yield from _describe_background_activity(scenario)
+    yield from _describe_run_settings(scenario)
+
+
 def timeline(scenario: Scenario) -> list[str]:
-    """What happens when, one line each: steps with their moment or after the step before, faults with their end."""
-    earliest = earliest_moments(scenario.steps)
+    """List the steps and faults in chronological order, one line each."""
+    earliest_us = earliest_moments(scenario.steps)
+    # Each row is (time, rank, index, line). At equal times, the rank puts timed faults first, then steps, and then
+    # faults that wait for a step. A waiting step has the time of the step that it waits for, and so stays below it.
     rows: list[tuple[Micros, int, int, str]] = []
-    for number, step in enumerate(scenario.steps):
-        moment = earliest.get(step.id, 0)
-        rows.append((moment, 1, number, f"{_lead(scenario, step, number)}  {_sentence(step.say)}"))
-    for number, fault in enumerate(scenario.faults):
-        begin = fault.from_us if fault.from_us is not None else earliest.get(fault.after or "", 0)
-        lead = f"{clock_text(begin):>5}" if fault.from_us is not None else f"{_UNDER}after {fault.after}"
-        rank = 0 if fault.from_us is not None else 2
-        rows.append((begin, rank, number, f"{lead}  FAULT {_until(fault, begin)}: {_sentence(fault.say)}"))
-    # A step without a moment of its own stands below the one it waits for, even if a fault begins meanwhile.
+    for index, step in enumerate(scenario.steps):
+        line = f"{_format_step_start(scenario, step, index)}  {_punctuate(step.say)}"
+        rows.append((earliest_us.get(step.id, 0), 1, index, line))
+
+    for index, fault in enumerate(scenario.faults):
+        if fault.from_us is not None:
+            start_us = fault.from_us
+            start_text = f"{clock_text(start_us):>5}"
+            rank = 0
+        else:
+            start_us = earliest_us.get(fault.after or "", 0)
+            start_text = f"{_WAITING_INDENT}after {fault.after}"
+            rank = 2
+        line = f"{start_text}  FAULT {_format_fault_end(fault, start_us)}: {_punctuate(fault.say)}"
+        rows.append((start_us, rank, index, line))
+
     rows.sort(key=lambda row: row[:3])
-    return [text for *_, text in rows]
+    return [line for *_, line in rows]
 
 
 def explain_code(code: str) -> str:
-    """The page of one code: what it means, a bad and a good example. Raises UsageError for an unknown code."""
+    """Explain an error or warning code, with a bad and a good example. Raises UsageError for an unknown code."""
     pages = error_pages()
-    page = pages.get(code.strip().upper())
+    normalised_code = code.strip().upper()
+    page = pages.get(normalised_code)
     if page is None:
         raise UsageError(f"there is no code '{truncate(code)}'; codes go from {min(pages)} to {max(pages)}")
-    lines = [f"{code.strip().upper()}  {page.title}", "", page.meaning, "", "Wrong:", "", *_indented(page.bad)]
-    return "\n".join([*lines, "", "Right:", "", *_indented(page.good)]) + "\n"
+
+    lines = [f"{normalised_code}  {page.title}", "", page.meaning]
+    lines += ["", "Wrong:", "", *_indent_example(page.bad)]
+    lines += ["", "Right:", "", *_indent_example(page.good)]
+    return "\n".join(lines) + "\n"
 
 
 def explain_word(word: str) -> str:
-    """A word of the format or of an alarm, then its rows in the glossary. Raises UsageError where neither knows it."""
-    entries, rows = lexicon().get(word.strip(), ()), meanings(word)
-    if alarm := alarms().get(word.strip()):
+    """Explain a word as a keyword, an alarm, a reason for refusal and a glossary term. Raises UsageError if unknown."""
+    keyword = word.strip()
+    entries = lexicon().get(keyword, ())
+    glossary_senses = meanings(word)
+    if alarm := alarms().get(keyword):
         entries = (*entries, alarm)
-    told = {entry.meaning for entry in entries}
-    refusals = [said for said in reasons().get(word.strip(), ()) if said not in told]
-    if not entries and not rows and not refusals:
-        known = (*lexicon(), *reasons(), *alarms(), *(row.term for row in glossary()))
-        note = did_you_mean(word, known) or "'ipchain list' shows what there is"
+    explained_meanings = {entry.meaning for entry in entries}
+    refusals = [meaning for meaning in reasons().get(keyword, ()) if meaning not in explained_meanings]
+
+    if not entries and not glossary_senses and not refusals:
+        known_words = (*lexicon(), *reasons(), *alarms(), *(sense.term for sense in glossary()))
+        note = did_you_mean(word, known_words) or "'ipchain list' shows what there is"
         raise UsageError(f"the format has no word '{truncate(word)}' and the glossary neither; {note}")
-    pages = [*(_entry(word.strip(), entry) for entry in entries)]
-    pages += [_entry(word.strip(), WordEntry("reason", said)) for said in refusals]
-    pages += map(_meaning, rows)
-    return "\n\n".join(pages) + "\n"
+
+    paragraphs = [_format_entry(keyword, entry) for entry in entries]
+    paragraphs += [_format_entry(keyword, WordEntry("reason", meaning)) for meaning in refusals]
+    paragraphs += map(_format_glossary_sense, glossary_senses)
+    return "\n\n".join(paragraphs) + "\n"
 
 
-def _meaning(row: Sense) -> str:
-    return f"{row.term}  (glossary: {row.area})\n  {_sentence(row.meaning)}"
+def _format_glossary_sense(sense: Sense) -> str:
+    return f"{sense.term}  (glossary: {sense.area})\n  {_punctuate(sense.meaning)}"
 
 
-def _entry(word: str, entry: WordEntry) -> str:
-    lines = [f"{word}  ({entry.place})", f"  {_sentence(entry.meaning)}"]
+def _format_entry(word: str, entry: WordEntry) -> str:
+    lines = [f"{word}  ({entry.place})", f"  {_punctuate(entry.meaning)}"]
     if entry.write:
         lines.append(f"  Write {entry.write}.")
     if entry.default:
@@ -164,17 +193,19 @@ def _entry(word: str, entry: WordEntry) -> str:
     return "\n".join(lines)
 
 
-def _who(scenario: Scenario) -> Iterator[str]:
+def _describe_participants(scenario: Scenario) -> Iterator[str]:
     count = len(scenario.offices)
-    named = ", ".join(f"{office.name} ({office.code})" for office in scenario.offices)
-    offices, take = ("office", "takes") if count == 1 else ("offices", "take")
-    yield f"{number_word(count).capitalize()} {offices} {take} part: {named}."
+    office_list = ", ".join(f"{office.name} ({office.code})" for office in scenario.offices)
+    noun, verb = ("office", "takes") if count == 1 else ("offices", "take")
+    yield f"{number_word(count).capitalize()} {noun} {verb} part: {office_list}."
     if not scenario.ledgers:
-        yield _agreement(scenario)
+        yield _describe_consensus(scenario)
         yield from map(str, validators_in_words(scenario))
         return
+
     for part in ledgers_of(scenario):
-        yield f"The ledger '{part.ledger}' is kept by {joined([one.code for one in part.offices])}. {_agreement(part)}"
+        keepers = joined([office.code for office in part.offices])
+        yield f"The ledger '{part.ledger}' is kept by {keepers}. {_describe_consensus(part)}"
         yield from map(str, validators_in_words(part))
     for link in scenario.links:
         signers = f"{link.signatures} members" if link.signatures else "a quorum"
@@ -184,58 +215,70 @@ def _who(scenario: Scenario) -> Iterator[str]:
         )
 
 
-def _agreement(scenario: Scenario) -> str:
+def _describe_consensus(scenario: Scenario) -> str:
+    """Describe the consensus model of one ledger, with its quorum and the faults that it tolerates."""
     model = MODELS[scenario.consensus.name]
-    members = len(scenario.consensus.members)
-    if model.rests_on_one(members):
+    member_count = len(scenario.consensus.members)
+    if model.rests_on_one(member_count):
         hub = scenario.consensus.settings.first_leader or min(scenario.consensus.members)
         return (
             f"They agree by {model.name}: {hub} enters everything. While it is stopped nothing is final; none may lie."
         )
-    quorum, tolerated = model.quorum(members), model.tolerated(members)
-    offices = "office" if tolerated == 1 else "offices"
-    some = number_word(tolerated).capitalize()
-    if model.trust == "may lie":
-        able = f"{some} {offices} may stop or lie." if tolerated else "No office may stop or lie."
-    else:
-        able = f"{some} {offices} may stop; none may lie." if tolerated else "No office may stop, and none may lie."
-    if len(set(scenario.powers)) > 1:
-        needed, votes = model.quorum(sum(scenario.powers)), sum(scenario.powers)
-        return f"They agree by {model.name}: offices with {needed} of {votes} votes must confirm each entry."
-    confirm = "must confirm" if members > 1 else "confirms"
-    return f"They agree by {model.name}: {number_word(quorum)} of {number_word(members)} {confirm} each entry. {able}"
+
+    has_unequal_votes = len(set(scenario.powers)) > 1
+    if has_unequal_votes:
+        votes = sum(scenario.powers)
+        return (
+            f"They agree by {model.name}: offices with {model.quorum(votes)} of {votes} votes must confirm each entry."
+        )
+
+    quorum = f"{number_word(model.quorum(member_count))} of {number_word(member_count)}"
+    verb = "must confirm" if member_count > 1 else "confirms"
+    tolerance = _describe_fault_tolerance(model.tolerated(member_count), is_byzantine=model.trust == "may lie")
+    return f"They agree by {model.name}: {quorum} {verb} each entry. {tolerance}"
 
 
-def _lead(scenario: Scenario, step: Step, number: int) -> str:
-    """The moment of a step, or `then` where it waits for the one before it."""
+def _describe_fault_tolerance(tolerated: int, *, is_byzantine: bool) -> str:
+    if not tolerated:
+        return "No office may stop or lie." if is_byzantine else "No office may stop, and none may lie."
+    noun = "office" if tolerated == 1 else "offices"
+    subject = f"{number_word(tolerated).capitalize()} {noun}"
+    return f"{subject} may stop or lie." if is_byzantine else f"{subject} may stop; none may lie."
+
+
+def _format_step_start(scenario: Scenario, step: Step, index: int) -> str:
+    """Format a step's time or the step that it waits for: `then` if that is the previous one."""
     if step.at_us is not None or step.after is None:
         return f"{clock_text(step.at_us or 0):>5}"
-    before = scenario.steps[number - 1].id if number else ""
-    return f"{_UNDER}then" if step.after == before else f"{_UNDER}after {step.after}"
+    previous_id = scenario.steps[index - 1].id if index else ""
+    return f"{_WAITING_INDENT}then" if step.after == previous_id else f"{_WAITING_INDENT}after {step.after}"
 
 
-def _until(fault: Fault, begin: Micros) -> str:
+def _format_fault_end(fault: Fault, start_us: Micros) -> str:
     if fault.from_us is None:
         return f"for {clock_text(fault.for_us)}"
-    return f"until {clock_text(begin + fault.for_us)}"
+    return f"until {clock_text(start_us + fault.for_us)}"
 
 
-def _holdings(scenario: Scenario) -> Iterator[str]:
-    for one in scenario.holdings:
-        when = (
-            "At the start"
-            if one.is_at_start
-            else f"After {one.after}"
-            if one.after
-            else f"At {clock_text(one.at_us or 0)}"
-        )
-        records = len(one.rights) + len(one.refused)
-        left = f"; {len(one.refused):,} of {records:,} records cannot be read and are left out" if one.refused else ""
-        rights = format_count(Count(len(one.rights)), "existing right")
-        yield f"{when} {one.office} enters {rights} from {joined(list(one.files or ('no file',)))}{left}."
+def _describe_holdings(scenario: Scenario) -> Iterator[str]:
+    for holdings in scenario.holdings:
+        if holdings.is_at_start:
+            start = "At the start"
+        elif holdings.after:
+            start = f"After {holdings.after}"
+        else:
+            start = f"At {clock_text(holdings.at_us or 0)}"
+
+        refusal_note = ""
+        if holdings.refused:
+            record_count = len(holdings.rights) + len(holdings.refused)
+            refusal_note = f"; {len(holdings.refused):,} of {record_count:,} records cannot be read and are left out"
+        rights = format_count(Count(len(holdings.rights)), "existing right")
+        files = joined(list(holdings.files or ("no file",)))
+        yield f"{start} {holdings.office} enters {rights} from {files}{refusal_note}."
 
 
-def _costs(scenario: Scenario) -> Iterator[str]:
+def _describe_run_settings(scenario: Scenario) -> Iterator[str]:
     if scenario.is_lone:
         yield f"Only {scenario.offices[0].code} runs, without replication; it takes the load of all offices."
     if scenario.clients is not None:
@@ -250,90 +293,118 @@ def _costs(scenario: Scenario) -> Iterator[str]:
         yield f"Every {format_duration(witness.every_us)}, a witness reads the ledger at {joined(list(witness.reads))}."
 
 
-def _background_load(scenario: Scenario) -> Iterator[str]:
-    everybody = {office.code for office in scenario.listed_offices}
+def _describe_background_activity(scenario: Scenario) -> Iterator[str]:
     if voting := scenario.voting:
         motions = voting.motions
-        span = f"From {clock_text(motions.from_us)} to {clock_text(motions.until_us)}"
-        yield f"{span}, about {round(motions.count):,} motions are put to the voters."
+        period = f"From {clock_text(motions.from_us)} to {clock_text(motions.until_us)}"
+        yield f"{period}, about {round(motions.count):,} motions are put to the voters."
     for load in scenario.load:
-        whole = load.from_us == 0 and load.until_us >= scenario.duration_us
-        when = "All the while" if whole else f"From {clock_text(load.from_us)} to {clock_text(load.until_us)}"
-        where = "all offices together" if load.shared else "each office"
-        if set(load.at_offices) != everybody:
-            where = joined(list(load.at_offices)) + (" together" if load.shared else " each")
-            where = where.replace(" each", "") if len(load.at_offices) == 1 else where
-        if renewals := load.renewals:
-            filed = f"From {clock_text(load.from_us)}, {_often(load)} arrive at {where}, {renewals.count:,} in all."
-            yield f"{filed} From {clock_text(renewals.from_us)}, each is renewed at the same pace."
-            continue
-        yield f"{when} about {_often(load)} arrive at {where}."
-        if load.mix:
-            yield f"They are mixed: {', '.join(f'{verb} {weight}' for verb, weight in load.mix)}."
-        for change in load.changes:
-            how = "By" if change.ramp else "From"
-            yield f"{how} {clock_text(change.at_us)} they are about {_often(replace(load, rate=change.rate))}."
-        if load.clients:
-            yield f"At most: each of {load.clients} clients at an office waits until its last request is final."
-        if load.acts:
-            end = clock_text(load.from_us + load.replay_us)
-            yield f"They are the {len(load.acts):,} acts of {load.replay}, and end at {end}."
+        yield from _describe_load(load, scenario)
 
 
-def _often(load: Load) -> str:
-    kind = "filings" if load.kind.value == "trade-mark" else f"{load.kind.value.replace('-', ' ')} filings"
-    kind = "requests" if load.mix or load.acts else kind
-    for size, unit in ((60, "minute"), (3_600, "hour"), (86_400, "day")):
-        if load.rate * size >= 1 or unit == "day":
-            return f"{decimal_text(Fraction(load.rate * size))} {kind} per {unit}"
+def _describe_load(load: Load, scenario: Scenario) -> Iterator[str]:
+    offices = _describe_load_offices(load, scenario)
+    if renewals := load.renewals:
+        filings = (
+            f"From {clock_text(load.from_us)}, {_format_rate(load)} arrive at {offices}, {renewals.count:,} in all."
+        )
+        yield f"{filings} From {clock_text(renewals.from_us)}, each is renewed at the same pace."
+        return
+
+    covers_whole_run = load.from_us == 0 and load.until_us >= scenario.duration_us
+    period = "All the while" if covers_whole_run else f"From {clock_text(load.from_us)} to {clock_text(load.until_us)}"
+    yield f"{period} about {_format_rate(load)} arrive at {offices}."
+    if load.mix:
+        mix = ", ".join(f"{verb} {weight}" for verb, weight in load.mix)
+        yield f"They are mixed: {mix}."
+    for change in load.changes:
+        preposition = "By" if change.ramp else "From"
+        new_rate = _format_rate(replace(load, rate=change.rate))
+        yield f"{preposition} {clock_text(change.at_us)} they are about {new_rate}."
+    if load.clients:
+        yield f"At most: each of {load.clients} clients at an office waits until its last request is final."
+    if load.acts:
+        end = clock_text(load.from_us + load.replay_us)
+        yield f"They are the {len(load.acts):,} acts of {load.replay}, and end at {end}."
+
+
+def _describe_load_offices(load: Load, scenario: Scenario) -> str:
+    if set(load.at_offices) == {office.code for office in scenario.listed_offices}:
+        return "all offices together" if load.shared else "each office"
+    offices = joined(list(load.at_offices))
+    if load.shared:
+        return f"{offices} together"
+    return offices if len(load.at_offices) == 1 else f"{offices} each"
+
+
+def _format_rate(load: Load) -> str:
+    """Format a load's rate in the shortest unit of time that has at least one request, or else per day."""
+    if load.mix or load.acts:
+        noun = "requests"
+    elif load.kind.value == "trade-mark":
+        noun = "filings"
+    else:
+        noun = f"{load.kind.value.replace('-', ' ')} filings"
+
+    for seconds, unit in ((60, "minute"), (3_600, "hour"), (86_400, "day")):
+        if load.rate * seconds >= 1 or unit == "day":
+            return f"{decimal_text(Fraction(load.rate * seconds))} {noun} per {unit}"
     raise AssertionError(load.rate)
 
 
-def _checks(scenario: Scenario) -> Iterator[str]:
+def _describe_checks(scenario: Scenario) -> Iterator[str]:
     count = len(scenario.expect)
     if count:
-        things = "thing is" if count == 1 else "things are"
-        yield f"{number_word(count).capitalize()} {things} checked. {_severities(scenario.expect)}:"
+        subject = "thing is" if count == 1 else "things are"
+        yield f"{number_word(count).capitalize()} {subject} checked. {_describe_severities(scenario.expect)}:"
     else:
         yield "Nothing is checked beyond the built-in guarantees."
+
     width = len(str(count))
-    for number, one in enumerate(scenario.expect, 1):
-        yield f" {number:>{width}} {one.required}"
+    for number, expectation in enumerate(scenario.expect, 1):
+        yield f" {number:>{width}} {expectation.required}"
+    yield _describe_built_in_guarantees(scenario)
+
+
+def _describe_built_in_guarantees(scenario: Scenario) -> str:
+    """Count the built-in guarantees that are checked in addition to the expectations."""
     if not scenario.built_in:
-        yield "Built-in guarantees are off."
-        return
-    written = [number for number, one in enumerate(scenario.expect, 1) if _is_built_in(one)]
-    built_in = len({name for part in ledgers_of(scenario) for name in built_in_guarantees(part)})
-    built_in += len(link_guarantees(scenario))
-    more = built_in - len({one.check for one in scenario.expect if _is_built_in(one)})
-    also = f"Also checked without being asked: {number_word(more)} more built-in guarantees"
-    if not written:
-        yield also.replace(" more", "") + "."
-    elif len(written) == 1:
-        yield f"{also} (expectation {written[0]} above is built in too)."
-    else:
-        yield f"{also} (expectations {joined([str(number) for number in written])} above are built in too)."
+        return "Built-in guarantees are off."
+
+    per_ledger = {name for part in ledgers_of(scenario) for name in built_in_guarantees(part)}
+    listed_checks = {expectation.check for expectation in scenario.expect if _is_built_in(expectation)}
+    unlisted_count = len(per_ledger) + len(link_guarantees(scenario)) - len(listed_checks)
+    sentence = f"Also checked without being asked: {number_word(unlisted_count)} more built-in guarantees"
+
+    numbers = [str(number) for number, expectation in enumerate(scenario.expect, 1) if _is_built_in(expectation)]
+    if not numbers:
+        return sentence.replace(" more", "") + "."
+    if len(numbers) == 1:
+        return f"{sentence} (expectation {numbers[0]} above is built in too)."
+    return f"{sentence} (expectations {joined(numbers)} above are built in too)."
 
 
-def _is_built_in(one: Expectation) -> bool:
-    """True for a guarantee that covers the whole run. It replaces the built-in check of the same name."""
-    return isinstance(one.check, Always) and not (one.during or one.after or one.outside_faults)
+def _is_built_in(expectation: Expectation) -> bool:
+    """Return whether this is a guarantee over the whole run, which replaces the built-in check of the same name."""
+    has_time_window = expectation.during or expectation.after or expectation.outside_faults
+    return isinstance(expectation.check, Always) and not has_time_window
 
 
-def _severities(expect: tuple[Expectation, ...]) -> str:
-    must = sum(one.severity == "must" for one in expect)
-    should = len(expect) - must
-    if not should:
-        return "All must hold" if must > 1 else "It must hold"
-    if not must:
-        return "All should hold" if should > 1 else "It should hold"
-    return f"{number_word(must).capitalize()} must hold, {number_word(should)} should"
+def _describe_severities(expectations: tuple[Expectation, ...]) -> str:
+    must_count = sum(expectation.severity == "must" for expectation in expectations)
+    should_count = len(expectations) - must_count
+    if not should_count:
+        return "All must hold" if must_count > 1 else "It must hold"
+    if not must_count:
+        return "All should hold" if should_count > 1 else "It should hold"
+    return f"{number_word(must_count).capitalize()} must hold, {number_word(should_count)} should"
 
 
-def _sentence(text: str) -> str:
+def _punctuate(text: str) -> str:
+    """Capitalise the text, and end it with a full stop unless it already ends a sentence."""
     text = f"{text[:1].upper()}{text[1:]}"
     return text if text.endswith((".", "!", "?")) else f"{text}."
 
 
-def _indented(example: str) -> list[str]:
+def _indent_example(example: str) -> list[str]:
     return [f"    {line}".rstrip() for line in example.strip("\n").split("\n")]
