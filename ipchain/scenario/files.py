@@ -33,27 +33,30 @@ SUFFIX = ".ipchain.yaml"
 """The suffix of scenario files. The part before it is the scenario's name."""
 NEEDS_SUFFIX: Final = ".needs.yaml"
 EXCLUSIONS: Final = "exclusions"
-"""Where the folder of advice has the scenarios that fail."""
+"""The subfolder in which `ipchain advise` stores the scenarios that fail."""
 LARGE: Final = "large/"
-"""The group of the shipped scenarios that take minutes. They are played only when asked for by name."""
+"""The group of the shipped scenarios that take minutes. They run only when requested by name."""
 
 
 def shipped(kind: Literal["cases", "nodes", "scenarios"]) -> Traversable:
-    """The folder as installed; in a checkout, the folder you are editing."""
-    packed = files("ipchain") / "shipped" / kind
-    if packed.is_dir():
-        return packed
+    """Find a folder of shipped data: inside the installed package, or at the root of a checkout."""
+    packaged_folder = files("ipchain") / "shipped" / kind
+    if packaged_folder.is_dir():
+        return packaged_folder
     return Path(__file__).parents[2] / kind
 
 
 def shipped_scenarios(*, with_large: bool = False) -> tuple[tuple[str, Traversable], ...]:
-    """The shipped scenarios as (`group/name`, file), sorted by name. Names are unique across groups."""
-    every = sorted(_scenarios_below(shipped("scenarios"), ""), key=lambda found: found[0])
-    return tuple(found for found in every if with_large or not found[0].startswith(LARGE))
+    """List the shipped scenarios as (`group/name`, file), sorted by name. Names are unique across groups."""
+    scenarios = _list_shipped("scenarios", SUFFIX)
+    return tuple((name, file) for name, file in scenarios if with_large or not name.startswith(LARGE))
 
 
 def indexed(names: Iterable[str]) -> dict[str, str]:
-    """These `group/name`s in the order of the index, each with its topic: the heading of its table, else its group."""
+    """Order these `group/name`s as in `scenarios/README.md`, and map each to its topic.
+
+    The topic is the heading above its table in that index, or else its group.
+    """
     topics: dict[str, str] = {}
     heading = ""
     for line in (shipped("scenarios") / "README.md").read_text(encoding="utf-8").splitlines():
@@ -61,37 +64,42 @@ def indexed(names: Iterable[str]) -> dict[str, str]:
             heading = "-".join(line.lower().split()[1:])
         for name in re.findall(r"\]\(([\w/-]+)\.\w+\.yaml\)", line):
             topics.setdefault(name, heading if " | " in line else name.partition("/")[0])
-    wanted = {name: name.partition("/")[0] for name in names}
-    return {name: topics.get(name) or wanted[name] for name in (*topics, *wanted) if name in wanted}
+
+    groups = {name: name.partition("/")[0] for name in names}
+    return {name: topics.get(name) or groups[name] for name in (*topics, *groups) if name in groups}
 
 
 def shipped_cases() -> tuple[tuple[str, Traversable], ...]:
-    """The worked cases of law as (`group/name`, file), sorted by name. No scenario or other case has the same name."""
-    return tuple(sorted(_scenarios_below(shipped("cases"), ""), key=lambda found: found[0]))
+    """List the worked legal cases as (`group/name`, file), sorted by name. No scenario or other case shares a name."""
+    return _list_shipped("cases", SUFFIX)
 
 
 def shipped_needs() -> tuple[tuple[str, Traversable], ...]:
-    """The shipped needs files as (`group/name`, file), sorted by name. No scenario has the same name."""
-    return tuple(sorted(_scenarios_below(shipped("scenarios"), "", NEEDS_SUFFIX), key=lambda found: found[0]))
+    """List the shipped needs files as (`group/name`, file), sorted by name. No scenario has the same name."""
+    return _list_shipped("scenarios", NEEDS_SUFFIX)
 
 
-def _scenarios_below(folder: Traversable, prefix: str, suffix: str = SUFFIX) -> Iterator[tuple[str, Traversable]]:
+def _list_shipped(kind: Literal["cases", "scenarios"], suffix: str) -> tuple[tuple[str, Traversable], ...]:
+    return tuple(sorted(_walk_scenarios(shipped(kind), "", suffix), key=lambda name_and_file: name_and_file[0]))
+
+
+def _walk_scenarios(folder: Traversable, prefix: str, suffix: str) -> Iterator[tuple[str, Traversable]]:
     if not folder.is_dir():
         return
     for entry in folder.iterdir():
         if entry.is_dir():
-            yield from _scenarios_below(entry, f"{prefix}{entry.name}/", suffix)
+            yield from _walk_scenarios(entry, f"{prefix}{entry.name}/", suffix)
         elif entry.name.endswith(suffix):
             yield prefix + entry.name.removesuffix(suffix), entry
 
 
-_NO_FILE: Final = re.compile(
+_UNPORTABLE_NAME: Final = re.compile(
     r"|.*[ .]|.*\\.*|[a-z]:.*|(con|prn|aux|nul|com[\d¹²³]|lpt[\d¹²³]) *([.:].*)?", re.IGNORECASE
 )
-"""What some computer reads as a folder, a path, a drive or a device."""
-_ELSEWHERE: Final = re.compile(r"(.*/)?\.|[~$%].*/")
-"""A hidden name, or a folder that a shell would replace."""
-_MOST_PARTS: Final = 8
+"""Names that some operating system reads as a folder, a path, a drive or a device."""
+_HIDDEN_OR_EXPANDED: Final = re.compile(r"(.*/)?\.|[~$%].*/")
+"""A hidden name, or a folder that a shell would expand."""
+_MAX_PATH_PARTS: Final = 8
 
 
 class NotReadable(Exception):
@@ -99,7 +107,7 @@ class NotReadable(Exception):
 
 
 Neighbour = Callable[[str], bytes]
-"""Reads a file beside a scenario by the name the scenario gives; raises NotReadable."""
+"""Reads a file that a scenario refers to, by the name that the scenario gives. Raises NotReadable."""
 
 
 ALLOW_CODE: Final = "IPCHAIN_ALLOW_CODE"
@@ -108,9 +116,10 @@ ALLOW_CODE: Final = "IPCHAIN_ALLOW_CODE"
 
 @replaceable
 class CodeAccess(Struct, frozen=True):
-    """Which Python files of a scenario may run: all, or those that Python `handed` over. None if it `is_stored`.
+    """Which Python files of a scenario may run. Nothing in a scenario or a run folder can set this.
 
-    Nothing in a scenario or a run folder can set it.
+    `handed` has the files, as (name, content), that a Python caller passed in. If `is_stored` is set, the scenario
+    belongs to a stored run, and no file may run.
     """
 
     allows_all: bool = False
@@ -120,18 +129,18 @@ class CodeAccess(Struct, frozen=True):
     """False for a text with attached files: no other file is looked for, also after a change."""
 
     def allows(self, file: str) -> bool:
-        """True if this file may run."""
-        is_flagged = os.environ.get(ALLOW_CODE, "").lower() in {"1", "true", "yes"}
-        return not self.is_stored and (self.allows_all or is_flagged or file in dict(self.handed))
+        """Return whether this file may run."""
+        is_allowed_by_flag = os.environ.get(ALLOW_CODE, "").lower() in {"1", "true", "yes"}
+        return not self.is_stored and (self.allows_all or is_allowed_by_flag or file in dict(self.handed))
 
 
 NO_CODE: Final = CodeAccess()
 
 
 class ScenarioSource(Struct, frozen=True):
-    """A scenario file: its short name, display path and bytes, and a reader for the files it refers to.
+    """A scenario file: its short name, display path and bytes, and a reader (`neighbour`) for the files it refers to.
 
-    `folder` gives the names of the data files in a folder beside it; none if the name is not that of a folder.
+    `folder` lists the data files in a folder that it refers to; the list is empty if the name is not that of a folder.
     """
 
     name: str
@@ -145,78 +154,94 @@ class ScenarioSource(Struct, frozen=True):
 
 
 def data_files_in(folder: Path) -> tuple[str, ...]:
-    """The data files in a folder and below, as sorted relative paths. Links to folders are not followed."""
-    found = (Path(place, name) for place, _, names in os.walk(folder) for name in names)
-    return data_files(path.relative_to(folder).as_posix() for path in found)
+    """List the data files in a folder and below, as sorted relative paths. Links to folders are not followed."""
+    paths = (Path(parent, name) for parent, _, names in os.walk(folder) for name in names)
+    return data_files(path.relative_to(folder).as_posix() for path in paths)
 
 
 def find(name_or_path: str | Path) -> ScenarioSource:
-    """The scenario file of that path or name. Raises UsageError where there is none, naming the nearest."""
-    wanted = os.fspath(name_or_path)
-    if "\0" in wanted or not wanted.strip():
+    """Find the scenario file with this path or name. Raises UsageError, with the closest name, if there is none."""
+    query = os.fspath(name_or_path)
+    if "\0" in query or not query.strip():
         raise UsageError("a scenario has a name or a path")
-    if any("\ud800" <= letter <= "\udfff" for letter in wanted):
+    if any("\ud800" <= character <= "\udfff" for character in query):
         raise UsageError("the name of this file is not UTF-8; rename it")
-    path = Path(wanted)
+
+    path = Path(query)
     if _is_file(path):
-        return ScenarioSource(
-            short_name(path.name), wanted, _read(path), _beside(path.parent), _folders_beside(path.parent)
-        )
-    shipped = shipped_scenarios(with_large=True)
-    same = [(name, file) for name, file in shipped if wanted in {name, name.rpartition("/")[2]}]
-    if len(same) > 1:
-        raise UsageError(f"'{truncate(wanted)}' means several scenarios: {format_short_list(name for name, _ in same)}")
-    if same:
-        full, file = same[0]
-        return ScenarioSource(full.rpartition("/")[2], full, file.read_bytes(), _shipped_beside(full))
-    for suffix in (SUFFIX, NEEDS_SUFFIX):
-        if path.name and _is_file(written := path.with_name(path.name + suffix)):
-            return find(written)
-    cases = (*shipped_cases(), *shipped_needs())
-    for full, file in cases:
-        if wanted in {full, full.rpartition("/")[2]}:
-            return ScenarioSource(full.rpartition("/")[2], full, file.read_bytes(), _shipped_beside(full))
+        folder = path.parent
+        raw = _read_limited(path)
+        return ScenarioSource(short_name(path.name), query, raw, _make_file_reader(folder), _make_folder_lister(folder))
+
+    scenarios = shipped_scenarios(with_large=True)
+    matches = [(full_name, file) for full_name, file in scenarios if query in {full_name, _strip_group(full_name)}]
+    if len(matches) > 1:
+        full_names = format_short_list(full_name for full_name, _ in matches)
+        raise UsageError(f"'{truncate(query)}' means several scenarios: {full_names}")
+    if matches:
+        return _open_shipped(*matches[0])
+
+    if path.name:
+        for suffix in (SUFFIX, NEEDS_SUFFIX):
+            path_with_suffix = path.with_name(path.name + suffix)
+            if _is_file(path_with_suffix):
+                return find(path_with_suffix)
+
+    cases_and_needs = (*shipped_cases(), *shipped_needs())
+    for full_name, file in cases_and_needs:
+        if query in {full_name, _strip_group(full_name)}:
+            return _open_shipped(full_name, file)
+
     if _is_folder(path):
-        raise UsageError(f"'{truncate(wanted)}' is a folder; name one scenario in it")
-    names = [name.rpartition("/")[2] for name, _ in shipped]
-    close = nearest(short_name(path.name), [*names, *(name.rpartition("/")[2] for name, _ in cases)])
-    hint = f"did you mean '{close}'?" if close else f"shipped scenarios: {format_short_list(names)}"
-    what = "file" if path.suffix in {".yaml", ".yml"} or len(path.parts) > 2 else "scenario"
-    raise UsageError(f"there is no {what} '{truncate(wanted)}'; {hint}")
+        raise UsageError(f"'{truncate(query)}' is a folder; name one scenario in it")
+    scenario_names = [_strip_group(full_name) for full_name, _ in scenarios]
+    other_names = [_strip_group(full_name) for full_name, _ in cases_and_needs]
+    closest = nearest(short_name(path.name), [*scenario_names, *other_names])
+    hint = f"did you mean '{closest}'?" if closest else f"shipped scenarios: {format_short_list(scenario_names)}"
+    noun = "file" if path.suffix in {".yaml", ".yml"} or len(path.parts) > 2 else "scenario"
+    raise UsageError(f"there is no {noun} '{truncate(query)}'; {hint}")
 
 
-def is_needs(found: ScenarioSource) -> bool:
-    """True for a needs file, by its suffix or by its key `filings`."""
-    text = found.raw.replace(b"\0", b"")
+def _strip_group(full_name: str) -> str:
+    return full_name.rpartition("/")[2]
+
+
+def _open_shipped(full_name: str, file: Traversable) -> ScenarioSource:
+    return ScenarioSource(_strip_group(full_name), full_name, file.read_bytes(), _make_shipped_reader(full_name))
+
+
+def is_needs(source: ScenarioSource) -> bool:
+    """Return whether this is a needs file: by its suffix, or because it has the key `filings` and not `offices`."""
+    text = source.raw.replace(b"\0", b"")
     keys = set(re.findall(rb"(?m)^(?:\xef\xbb\xbf|\xff\xfe)?(filings|offices) *:", text))
-    return found.path.endswith(NEEDS_SUFFIX) or keys == {b"filings"}
+    return source.path.endswith(NEEDS_SUFFIX) or keys == {b"filings"}
 
 
 IN_CODE: Final = "scenario.yaml"
-"""The path of a scenario that a program wrote. Its run folder keeps it under this name."""
+"""The path of a scenario that a program generated. Its run folder stores it under this name."""
 
 
 def in_code(raw: bytes) -> ScenarioSource:
-    """A scenario without a file. It refers to files in the working folder."""
-    return ScenarioSource(short_name(IN_CODE), IN_CODE, raw, _beside(Path()), _folders_beside(Path()))
+    """Wrap a generated scenario text. Files that it refers to are read from the working folder."""
+    return ScenarioSource(short_name(IN_CODE), IN_CODE, raw, _make_file_reader(Path()), _make_folder_lister(Path()))
 
 
 def short_name(file_name: str) -> str:
-    """`cable-cut` for `cable-cut.ipchain.yaml`."""
+    """Remove the suffix from a file name: `cable-cut.ipchain.yaml` gives `cable-cut`."""
     for suffix in (SUFFIX, NEEDS_SUFFIX, ".yaml", ".yml", ".json"):
         if file_name.endswith(suffix) and file_name != suffix:
             return file_name.removesuffix(suffix)
     return file_name
 
 
-def recording(neighbour: Neighbour, read: dict[str, bytes]) -> Neighbour:
-    """Wrap a reader so that it records every file in `read`."""
+def recording(reader: Neighbour, contents_by_name: dict[str, bytes]) -> Neighbour:
+    """Wrap a reader so that it stores every file that it reads in `contents_by_name`."""
 
-    def note(name: str) -> bytes:
-        read[name] = neighbour(name)
-        return read[name]
+    def read_and_record(name: str) -> bytes:
+        contents_by_name[name] = reader(name)
+        return contents_by_name[name]
 
-    return note
+    return read_and_record
 
 
 @replaceable
@@ -231,81 +256,90 @@ class ScenarioText(Struct, frozen=True):
     allow_large: bool = False
     code: CodeAccess = NO_CODE
     reads_holdings: bool = True
-    """False for a reader that takes the rights from the ledger."""
+    """False if the caller takes the existing rights from the ledger rather than from the `holdings` files."""
     stored_registers: bytes = b""
     """The parsed records that a run has stored (`data.parsed_registers`). They stand in for its register files."""
 
 
 def from_text(text: ScenarioText) -> ScenarioSource:
-    """A scenario file that reads the files it refers to from `text.beside`."""
-    files = dict(text.beside)
+    """Wrap a scenario's inputs in memory. Files that it refers to are read from `text.beside`."""
+    contents_by_name = dict(text.beside)
 
-    def read(wanted: str) -> bytes:
-        if wanted not in files:
-            missing = "was not carried along" if text.code.reads_disk else "is not attached"
-            raise NotReadable(f"'{truncate(wanted)}' {missing}")
-        return files[wanted]
+    def read_file(name: str) -> bytes:
+        if name not in contents_by_name:
+            reason = "was not carried along" if text.code.reads_disk else "is not attached"
+            raise NotReadable(f"'{truncate(name)}' {reason}")
+        return contents_by_name[name]
 
-    def folder(wanted: str) -> tuple[str, ...]:
-        return data_files(name for name in files if name.startswith(f"{wanted}/"))
+    def list_folder(folder: str) -> tuple[str, ...]:
+        return data_files(name for name in contents_by_name if name.startswith(f"{folder}/"))
 
-    found = ScenarioSource(
-        text.name, text.path, text.source, read, folder, NO_CODE, text.reads_holdings, text.stored_registers
+    source = ScenarioSource(
+        text.name, text.path, text.source, read_file, list_folder, NO_CODE, text.reads_holdings, text.stored_registers
     )
-    return with_code(found, text.code)
+    return with_code(source, text.code)
 
 
 def in_memory(name: str, source: bytes, attached: Mapping[str, bytes]) -> ScenarioSource:
-    """The scenario file of this name, in a folder that holds only the attached files. Raises UsageError."""
-    short = short_name(name)
+    """Wrap a scenario text that can refer only to the attached files. Raises UsageError for an unsafe name."""
+    scenario_name = short_name(name)
     if "/" in name or not is_file_name(name):
         raise UsageError(f"'{truncate(name)}' is no name of a file; write one such as 'cable-cut'")
     for file in attached:
         try:
             checked_parts(file)
-        except NotReadable as refused:
-            raise UsageError(str(refused)) from None
-    path = name + SUFFIX if short == name else name
-    return from_text(ScenarioText(short, path, source, tuple(attached.items()), code=CodeAccess(reads_disk=False)))
+        except NotReadable as error:
+            raise UsageError(str(error)) from None
+    path = name + SUFFIX if scenario_name == name else name
+    return from_text(
+        ScenarioText(scenario_name, path, source, tuple(attached.items()), code=CodeAccess(reads_disk=False))
+    )
 
 
-def with_code(found: ScenarioSource, code: CodeAccess, overrides: Sequence[str] = ()) -> ScenarioSource:
-    """The file with this permission and the handed files. An override names a Python file from the working folder."""
-    handed = dict(code.handed)
-    typed = {name for text in overrides for name in re.findall(r"([\w/.+-]+\.py):", text)}
-    folders = {Path(name).parent for name in typed if code.reads_disk and _is_file(Path(name))}
+def with_code(source: ScenarioSource, code: CodeAccess, overrides: Sequence[str] = ()) -> ScenarioSource:
+    """Give the source this permission to run code, and let it read the Python files that the caller passed in.
 
-    def read(name: str) -> bytes:
-        if name in handed:
-            return handed[name]
-        is_typed = name.endswith(".py") and not folders.isdisjoint(Path(name).parents) and _is_file(Path(name))
-        return _beside(Path())(name) if is_typed else found.neighbour(name)
+    A Python file that an override names is read from the working folder, and so are those in its folder and below.
+    """
+    passed_files = dict(code.handed)
+    override_files = {name for override in overrides for name in re.findall(r"([\w/.+-]+\.py):", override)}
+    override_folders = {Path(name).parent for name in override_files if code.reads_disk and _is_file(Path(name))}
 
-    return replace(found, neighbour=read, code=code)
+    def read_file(name: str) -> bytes:
+        if name in passed_files:
+            return passed_files[name]
+        is_override_code = name.endswith(".py") and not override_folders.isdisjoint(Path(name).parents)
+        if is_override_code and _is_file(Path(name)):
+            return _make_file_reader(Path())(name)
+        return source.neighbour(name)
+
+    return replace(source, neighbour=read_file, code=code)
 
 
 def no_neighbour(name: str) -> bytes:
-    """The reader for a text without a folder: it refuses every name."""
+    """Refuse to read any file. This is the reader of a scenario text that has no folder."""
     raise NotReadable(f"'{truncate(name)}' cannot be found from a text without a folder")
 
 
 def is_file_name(name: str) -> bool:
-    """True for a name, in any script, that stays inside its folder on every computer and has no control character."""
-    is_visible = all(sign.isprintable() or category(sign) == "Zs" or sign in "\u200c\u200d" for sign in name)
-    return is_visible and len(name.encode()) <= 255 and not _NO_FILE.fullmatch(name)
+    """Return whether the name, in any script, stays in its folder on every system and has no control character."""
+    is_visible = all(char.isprintable() or category(char) == "Zs" or char in "\u200c\u200d" for char in name)
+    return is_visible and len(name.encode()) <= 255 and not _UNPORTABLE_NAME.fullmatch(name)
 
 
 def checked_parts(name: str) -> tuple[str, ...]:
     """Split a relative path that stays inside its folder. Raises NotReadable for any other path."""
     parts = tuple(name.split("/"))
-    if len(parts) > _MOST_PARTS or _ELSEWHERE.match(name) or not all(parts):
+    if len(parts) > _MAX_PATH_PARTS or _HIDDEN_OR_EXPANDED.match(name) or not all(parts):
         raise NotReadable(f"'{truncate(name)}' is not the plain name of a file in this folder or below")
     if not all(map(is_file_name, parts)):
         raise NotReadable(f"'{truncate(name)}' is a name that some computers do not read as a file")
     return parts
 
 
-def _beside(folder: Path) -> Neighbour:
+def _make_file_reader(folder: Path) -> Neighbour:
+    """Make a reader for the regular files in this folder and below."""
+
     def read(name: str) -> bytes:
         root = folder.resolve()
         path = root.joinpath(*checked_parts(name)).resolve()
@@ -313,26 +347,31 @@ def _beside(folder: Path) -> Neighbour:
             raise NotReadable(f"'{truncate(name)}' leads out of this scenario's folder")
         if not _is_file(path):
             raise NotReadable(f"there is no file '{truncate(name)}' in this scenario's folder")
-        most_bytes = MOST_BYTES if is_data_file(name) else LARGE_SCENARIO.size_bytes
-        if path.stat().st_size > most_bytes:
-            raise NotReadable(f"'{truncate(name)}' is larger than {most_bytes >> 20} MiB")
-        return _read(path, most_bytes)
+        max_bytes = MOST_BYTES if is_data_file(name) else LARGE_SCENARIO.size_bytes
+        if path.stat().st_size > max_bytes:
+            raise NotReadable(f"'{truncate(name)}' is larger than {max_bytes >> 20} MiB")
+        return _read_limited(path, max_bytes)
 
     return read
 
 
-def _folders_beside(folder: Path) -> Callable[[str], tuple[str, ...]]:
-    def names(name: str) -> tuple[str, ...]:
+def _make_folder_lister(folder: Path) -> Callable[[str], tuple[str, ...]]:
+    """Make a function that lists the data files in a subfolder of this folder."""
+
+    def list_folder(name: str) -> tuple[str, ...]:
         path = folder.joinpath(*checked_parts(name)).resolve()
-        is_inside = path.is_relative_to(folder.resolve()) and _is_folder(path)
-        return tuple(f"{name}/{inner}" for inner in data_files_in(path)) if is_inside else ()
+        if not path.is_relative_to(folder.resolve()) or not _is_folder(path):
+            return ()
+        return tuple(f"{name}/{file_name}" for file_name in data_files_in(path))
 
-    return names
+    return list_folder
 
 
-def _shipped_beside(full: str) -> Neighbour:
+def _make_shipped_reader(full_name: str) -> Neighbour:
+    """Make a reader for the shipped files in the group of the scenario `group/name`."""
+
     def read(name: str) -> bytes:
-        parts = (*full.split("/")[:-1], *checked_parts(name))
+        parts = (*full_name.split("/")[:-1], *checked_parts(name))
         path = "/".join(parts)
         file = shipped("scenarios").joinpath(path if is_data_file(path) else path.removesuffix(SUFFIX) + SUFFIX)
         if not file.is_file():
@@ -371,10 +410,10 @@ def _is_folder(path: Path) -> bool:
         return False
 
 
-def _read(path: Path, most_bytes: int = LARGE_SCENARIO.size_bytes) -> bytes:
-    """At most one byte more than the guard allows: it refuses the rest without reading it."""
+def _read_limited(path: Path, max_bytes: int = LARGE_SCENARIO.size_bytes) -> bytes:
+    """Read at most one byte more than the limit, so that the size check can refuse a file without reading all of it."""
     try:
         with path.open("rb") as file:
-            return file.read(min(most_bytes, path.stat().st_size or most_bytes) + 1)
+            return file.read(min(max_bytes, path.stat().st_size or max_bytes) + 1)
     except OSError as error:
         raise ComputerError(f"{path}: {error.strerror or 'cannot be read'}") from error

@@ -1,4 +1,4 @@
-"""A validated scenario as frozen values.
+"""The `Scenario`: a validated scenario file as frozen values.
 
 Times are whole microseconds since the start of the run, and shares are exact fractions. `line` fields refer to the
 scenario file.
@@ -66,7 +66,7 @@ class Scenario:
     language: str = "en"
     calendar: date = DEFAULT_CALENDAR
     law: str = NEWEST_EDITION
-    """The law of `offices`, as `law_editions` writes it."""
+    """The edition of the law that `offices` apply, in the notation of `law_editions`."""
     seed: int = 1
     duration_us: Micros
     offices: tuple[OfficeProfile, ...]
@@ -88,10 +88,10 @@ class Scenario:
     budget: Budget = field(default_factory=Budget)
     overrides: tuple[str, ...] = ()
     beside: tuple[tuple[str, bytes], ...] = ()
-    """The files that the scenario refers to. Together with `source` they suffice to load it again."""
+    """The files that the scenario refers to, as (name, content). With `source` they suffice to load it again."""
     plugins: tuple[Plugin, ...] = ()
     code: CodeAccess = NO_CODE
-    """The permission under which it was loaded, and is loaded again."""
+    """The permission to run plugin code, which also applies when the scenario is loaded again."""
     compare: ComparisonPlan | None = None
     """The comparison plan. If it is set, this is the baseline; `loader.cells_of` gives all cells."""
     cell: CellCoordinates = ()
@@ -104,27 +104,27 @@ class Scenario:
     """Which ledger of `part_of` this is; empty for a scenario that stands by itself."""
     part_of: "Scenario | None" = field(default=None, repr=False)
     fits_older_law: bool = field(default=False, compare=False)
-    """True if the file names no law and uses no word of the edition 2027-01, so that it may be older than that."""
+    """True if the file names no law and uses no key of the edition 2027-01, so that it may predate that edition."""
     voting: Voting | None = None
     older_editions: tuple[str, ...] = field(default=(), compare=False)
     """The editions, newest first, for which a file that names no law may have been written."""
     ask: tuple[Question, ...] = ()
-    """The questions that the file writes. `completing.questions` has those of any scenario."""
+    """The questions written in the file. `completing.questions` derives those of any scenario."""
     switched_off: tuple[str, ...] = ()
     written: "Scenario | None" = field(default=None, compare=False, repr=False)
-    """With a switch off: the story with all steps, faults and loads of the file."""
+    """If anything is switched off: the scenario with all steps, faults and loads of the file."""
     witness: Witness | None = None
     signature_sizes: SignatureSizes | None = None
     skip_quiet: bool = False
     trace: str = "full"
     parsed_registers: tuple[ParsedRegister, ...] = field(default=(), compare=False, repr=False)
-    """The records that `holdings` were made from, for the folder of a run."""
+    """The register records that `holdings` were built from, to be stored in the run's folder."""
     stored_registers: bytes = field(default=b"", compare=False, repr=False)
     """As in `ScenarioText`, so that the scenario is loaded again from the same records."""
 
     @property
     def whole(self) -> "Scenario":
-        """The scenario of the file: this one, or the one that it is a ledger of."""
+        """The scenario of the whole file: this one, or the one of which this is a single ledger."""
         return self.part_of or self
 
     @property
@@ -139,30 +139,30 @@ class Scenario:
 
     @property
     def registry(self) -> str:
-        """The ledger of the whole scenario that keeps identities; empty if none does."""
+        """The name of the ledger that is the identity registry; empty if there is none."""
         return next((ledger.name for ledger in self.whole.ledgers if ledger.is_registry), "")
 
     @property
     def more_frame_bytes(self) -> int:
-        """How much longer the frame of a message is than with Ed25519."""
+        """The number of bytes by which a message frame is longer than with Ed25519."""
         return self.signature_sizes.frame_signature - SIGNATURE_BYTES if self.signature_sizes else 0
 
     @property
     def has_code(self) -> bool:
         """True if it has a plugin that needs `--allow-code`."""
-        return any(one.to_allow for one in self.plugins)
+        return any(plugin.to_allow for plugin in self.plugins)
 
     def plugin(self, name: str) -> Plugin | None:
-        """The plugin of this name."""
-        return next((one for one in self.plugins if one.name == name), None)
+        """Find the plugin of this name, or None."""
+        return next((plugin for plugin in self.plugins if plugin.name == name), None)
 
     @property
     def courts(self) -> dict[OfficeId, OfficeId]:
-        """The office whose register each court binds."""
+        """For each court, the office whose register its orders bind."""
         return {office.code: office.court_of for office in self.offices if office.court_of is not None}
 
     @property
     def powers(self) -> tuple[int, ...]:
-        """The voting power of each initial member on blocks, in the order of `offices`."""
+        """The voting power in consensus of each initial validator, in the order of `offices`."""
         consensus = self.consensus
         return tuple(consensus.power_of(office) for office in self.offices if office.code in consensus.members)

@@ -1,12 +1,12 @@
-"""Bind each word of the scenario format to its type, default, documentation, reading and writing.
+"""Declare each key of the scenario format once: its type, default, documentation, and how it is read and written.
 
     dataclass_key("busy", Busy, "an office is slow", _OFFICE, Key("each", Scalar("duration"), "time per message"))
 
-This row validates `busy: {office: EM, each: 5 ms}`, builds `Busy(target, each_us)` and writes it back. The JSON Schema,
-the reference and `ipchain explain` come from the same row. Defaults are those of the value class. A rule that involves
-several keys is a `check` function beside the row.
+This declaration validates `busy: {office: EM, each: 5 ms}`, builds `Busy(target, each_us)` and writes it back as YAML.
+The JSON Schema, the format reference and `ipchain explain` are generated from it too. A `Shape` is the type of a key's
+value. Defaults are those of the value class. A rule that involves several keys is a `check` function on their group.
 
-Not here: the rows (`top_level` and the topics it imports), and checking a tree against them (`reader`).
+Not here: the declarations (`top_level` and the sections it imports), and checking a tree against them (`reader`).
 """
 
 import dataclasses
@@ -27,11 +27,11 @@ from ipchain.scenario.yaml.writing import format_inline_list, in_braces
 from ipchain.structs import replaceable
 
 MOST_LISTED: Final = 12
-"""Words of a closed list that a sentence names; a longer list is a page of its own, under its noun."""
+"""The longest list of allowed words that is given inline. A longer list gets its own page, named by its noun."""
 
 
 ALIASES: Final[Mapping[str, str]] = {"nodes": "offices", "transfer": "assign"}
-"""Second names of keys and verbs. They are accepted wherever the first name is, also in paths and by the schema."""
+"""Aliases of keys and verbs. They are accepted wherever the main name is, also in paths and by the JSON Schema."""
 
 
 class Scalar(Struct, frozen=True):
@@ -41,23 +41,27 @@ class Scalar(Struct, frozen=True):
 
 
 class OneOf(Struct, frozen=True):
-    """One word of a closed list; `words` has the meaning of each. `unavailable`: words of parts not available yet."""
+    """One word of a closed list.
+
+    `noun` says what the words are, and `words` maps each to its meaning. `unavailable` has the words that are reserved
+    for features not available yet. `code` is the error code for any other word.
+    """
 
     noun: str
     words: Mapping[str, str]
     unavailable: frozenset[str] = frozenset()
     code: str = "E205"
     value: Callable[[str], object] = str
-    """Turns the word into its value, such as a member of an enum."""
+    """Converts the word to its value, such as a member of an enum."""
     takes_plugins: bool = False
     remedies: Mapping[str, str] = {}
-    """By a word that is none of these: how to write what it means."""
+    """For words that are not in the list: advice on what to write instead."""
     since: Mapping[str, str] = {}
-    """By a word that older editions of the law lack: the edition that brought it."""
+    """For words that older editions of the law lack: the edition that introduced each."""
 
 
 class ListOf(Struct, frozen=True):
-    """A list, of at least `least` entries. `unique` drops repeated ones."""
+    """A list of at least `least` entries of the shape `of`. If `unique` is set, duplicates are dropped."""
 
     of: "Shape"
     least: int = 1
@@ -65,13 +69,13 @@ class ListOf(Struct, frozen=True):
 
 
 class Pair(Struct, frozen=True):
-    """Two values, the lower first, both included."""
+    """An inclusive range: two values, the lower first."""
 
     of: Scalar
 
 
 class MappingOf(Struct, frozen=True):
-    """A group whose keys are names the writer chooses."""
+    """A mapping whose keys the author chooses."""
 
     key: "Scalar | OneOf"
     value: "Shape"
@@ -79,7 +83,7 @@ class MappingOf(Struct, frozen=True):
 
 @replaceable
 class ByForm(Struct, frozen=True):
-    """Different shapes, told apart by how they are written: a single value, a list, or a group of keys."""
+    """Alternative shapes, distinguished by their YAML form: a single value, a list, or a mapping."""
 
     single: "Scalar | OneOf | None" = None
     items: "ListOf | Pair | None" = None
@@ -87,11 +91,11 @@ class ByForm(Struct, frozen=True):
 
 
 TRIAL: Final = "trial"
-"""The axis whose variants each replace several keys."""
+"""The axis of a comparison whose variants each replace several top-level keys."""
 
 
 class Variants(Struct, frozen=True):
-    """Names for replacements of any top-level key: key, name, and then what may stand under that key."""
+    """The shape of `variants`: a top-level key, then the name of each variant, then a value for that key."""
 
 
 class KnownStep(Protocol):
@@ -99,24 +103,24 @@ class KnownStep(Protocol):
 
     @property
     def verb(self) -> str:
-        """Its action."""
+        """The step's action, such as `register`."""
 
     @property
     def right(self) -> str:
-        """The right that it names."""
+        """The id of the right that the step names."""
 
     @property
     def readers(self) -> tuple[OfficeId, ...]:
-        """The readers of its confidential text."""
+        """The offices that may read the step's confidential text."""
 
     @property
     def deal(self) -> str:
-        """The deal it belongs to."""
+        """The deal that the step belongs to."""
 
 
 @replaceable
 class Context(Struct, frozen=True):
-    """The report, and the parts of the scenario that are already read. `offices` is empty if one is invalid."""
+    """The problem report, and the parts of the scenario read so far. `offices` is empty if any office is invalid."""
 
     report: ProblemReport
     offices: tuple[OfficeId, ...] = ()
@@ -125,7 +129,7 @@ class Context(Struct, frozen=True):
 
 
 Fields = dict[str, Any]
-"""Arguments for a value class, by attribute."""
+"""Keyword arguments for a value class, by attribute name."""
 
 Check = Callable[[Fields, ParsedMapping, Context], None]
 """Reports keys that do not fit together, and fills in fields that depend on others."""
@@ -141,14 +145,14 @@ class ExclusiveMinimum(NamedTuple):
 
 @replaceable
 class Key(Struct, frozen=True):
-    """One key of the format."""
+    """One key of the format. `meaning` is its documentation."""
 
     key: str
     shape: "Shape"
     meaning: str
     required: bool = False
     default: str = ""
-    """The default in words. `with_defaults` takes it from the value class where it is a plain value."""
+    """The default as documented. `with_defaults` takes it from the value class where it is a plain value."""
     unavailable: bool = False
     """Part of the format, but not available yet."""
     models: tuple[str, ...] = ()
@@ -156,17 +160,17 @@ class Key(Struct, frozen=True):
     attribute: str | tuple[str, ...] = ""
     """The attribute of the value class; by default the key, with `_us` for a duration. A tuple unpacks the value."""
     always: bool = False
-    """Written even at its default. Leave it off for a new key: stored digests cover the written text."""
+    """Write the key even at its default. Leave this off for a new key: stored digests cover the written text."""
     above: ExclusiveMinimum | None = None
     read: Callable[[Any, Context], object] | None = None
     """Replaces the shape's conversion of the parsed value. Returns None for an invalid one."""
     write: Callable[[Any], str] | None = None
     since: str = ""
-    """The edition of the law that brought it. It is an error in a file whose law is older."""
+    """The edition of the law that introduced the key. It is an error in a file whose law is older."""
 
     @property
     def attributes(self) -> tuple[str, ...]:
-        """The attributes that this key sets; none if its topic handles it separately."""
+        """The attributes that this key sets; none if its section handles it separately."""
         if self.unavailable:
             return ()
         if isinstance(self.attribute, tuple):
@@ -177,9 +181,9 @@ class Key(Struct, frozen=True):
 
 @replaceable
 class Group(Struct, frozen=True):
-    """Keys from a closed list. The keys in each tuple of `exclusive` exclude each other.
+    """A mapping with a fixed set of keys. The keys in each tuple of `exclusive` exclude each other.
 
-    `value` is the class that `build` makes of them.
+    `value` is the class that `build` constructs from them.
     """
 
     name: str
@@ -189,15 +193,15 @@ class Group(Struct, frozen=True):
     check: Check | None = None
 
     def field(self, key: str) -> Key | None:
-        """The field of this key, or None."""
-        return next((one for one in self.fields if one.key == key), None)
+        """Find the declaration of this key, or None if the group has no such key."""
+        return next((field for field in self.fields if field.key == key), None)
 
 
 @replaceable
 class Choice(Struct, frozen=True):
-    """Common keys, and exactly one word that says what it is: a step's verb, a fault, a check.
+    """A mapping with `common` keys and exactly one of `words`, which gives its type: an action, a fault or a check.
 
-    `noun` is what the word is called (action, fault, check); `hint` is a sentence with examples.
+    `noun` is what such a word is called (action, fault, check). `hint` is a sentence with examples.
     """
 
     name: str
@@ -207,15 +211,15 @@ class Choice(Struct, frozen=True):
     words: tuple[Key, ...]
     exclusive: tuple[tuple[str, ...], ...] = ()
     instead_of_text: str = ""
-    """The remedy for a sentence in its place, where authors are likely to write one."""
+    """The advice for an author who writes a sentence in place of the mapping."""
 
     def field(self, key: str) -> Key | None:
-        """The field of this key or word, or None."""
-        return next((one for one in (*self.common, *self.words) if one.key == key), None)
+        """Find the declaration of this common key or word, or None if there is none."""
+        return next((field for field in (*self.common, *self.words) if field.key == key), None)
 
     def word(self, name: str) -> Key:
-        """The row of a word that is known to exist."""
-        return next(one for one in self.words if one.key == name)
+        """Return the declaration of a word that is known to exist."""
+        return next(word for word in self.words if word.key == name)
 
 
 Shape = Scalar | OneOf | ListOf | Pair | MappingOf | ByForm | Variants | Group | Choice
@@ -225,111 +229,127 @@ OFFICES: Final = ByForm(single=Scalar("office-or-all"), items=ListOf(Scalar("off
 
 def dataclass_key(
     name: str,
-    value: type,
+    value_class: type,
     meaning: str,
     *keys: Key,
     exclusive: tuple[tuple[str, ...], ...] = (),
     check: Check | None = None,
     since: str = "",
 ) -> Key:
-    """The key of a step, fault or check, with subkeys for the attributes of the dataclass `value`."""
-    return Key(name, Group(name, with_defaults(value, *keys), exclusive, value, check), meaning, since=since)
+    """Declare the key of a step, fault or check, with subkeys for the attributes of a dataclass."""
+    group = Group(name, with_defaults(value_class, *keys), exclusive, value_class, check)
+    return Key(name, group, meaning, since=since)
 
 
-def with_defaults(value: type, *keys: Key) -> tuple[Key, ...]:
-    """The keys, documented with the defaults of the dataclass `value`. Empty and zero defaults mean "not set"."""
-    defaults = _defaults(value)
-
-    def documented(key: Key) -> Key:
-        default = defaults.get(key.attributes[0]) if len(key.attributes) == 1 else None
-        if key.default or key.required or not (default or default is False):
-            return key
-        return replace(key, default=write_value(key, default))
-
-    return tuple(map(documented, keys))
+def with_defaults(value_class: type, *keys: Key) -> tuple[Key, ...]:
+    """Document each key with its default in the dataclass. Empty and zero defaults mean "not set" and are omitted."""
+    defaults = _collect_defaults(value_class)
+    return tuple(_document_default(key, defaults) for key in keys)
 
 
-def _defaults(value: type) -> Fields:
-    return {one.name: one.default for one in dataclasses.fields(value) if one.default is not dataclasses.MISSING}
+def _document_default(key: Key, defaults: Fields) -> Key:
+    if key.default or key.required or len(key.attributes) != 1:
+        return key
+    default = defaults.get(key.attributes[0])
+    if not default and default is not False:
+        return key
+    return replace(key, default=write_value(key, default))
+
+
+def _collect_defaults(value_class: type) -> Fields:
+    fields = dataclasses.fields(value_class)
+    return {field.name: field.default for field in fields if field.default is not dataclasses.MISSING}
 
 
 # ---- reading ------------------------------------------------------------------------------------
 
 
 def build(group: Group, block: ParsedMapping, context: Context, **given: object) -> Any:
-    """The value of a group; None after an error, which is in the report. Written keys replace `given` fields."""
+    """Construct the group's value class from a parsed block. Return None after an error, which is in the report.
+
+    `given` supplies further arguments; keys written in the block take precedence.
+    """
     fields = given | read_fields(group.fields, block, context)
-    needed = [key for key in group.fields if key.required]
+    needed_keys = [key for key in group.fields if key.required]
     if group.check is not None:
-        before = len(context.report.problems)
+        earlier_problem_count = len(context.report.problems)
         group.check(fields, block, context)
-        if has_errors(context.report.problems[before:]):
+        if has_errors(context.report.problems[earlier_problem_count:]):
             return None
-        # The check vouches for the value only if it has seen every key.
-        needed += [key for key in group.fields if key.key in block.key_positions]
-    return group.value(**fields) if all(name in fields for key in needed for name in key.attributes) else None
+        # The check is conclusive only if every written key was valid, so that the check saw it.
+        needed_keys += [key for key in group.fields if key.key in block.key_positions]
+
+    is_complete = all(name in fields for key in needed_keys for name in key.attributes)
+    return group.value(**fields) if is_complete else None
 
 
 def read_chosen_key(choice: Choice, block: ParsedMapping, context: Context) -> Any:
-    """The value of the one word of a step, fault or check; None if it is invalid or not available yet."""
+    """Read the value under the word that gives a step, fault or check its type. None if invalid or unavailable."""
     return read_value(choice.word(block.word), block, context) if block.word else None
 
 
 def read_fields(keys: Iterable[Key], block: ParsedMapping, context: Context) -> Fields:
-    """The values of the keys that are written and valid, by attribute."""
+    """Read the keys that are written and valid, and return their values by attribute name."""
     fields: Fields = {}
     for key in keys:
-        if key.key in block.fields and key.attributes and (value := read_value(key, block, context)) is not None:
-            fields.update(zip(key.attributes, value if len(key.attributes) > 1 else (value,), strict=True))
+        if key.key not in block.fields or not key.attributes:
+            continue
+        value = read_value(key, block, context)
+        if value is None:
+            continue
+        values = value if len(key.attributes) > 1 else (value,)
+        fields.update(zip(key.attributes, values, strict=True))
     return fields
 
 
 def read_value(key: Key, block: ParsedMapping, context: Context) -> Any:
-    """The value of one key of a block; None if it is absent or invalid."""
+    """Read the value of one key of a block. Return None if it is absent or invalid."""
     parsed = block.fields.get(key.key)
     if parsed is None or key.unavailable:
         return None
-    value: Any = key.read(parsed, context) if key.read else _converted(key.shape, parsed, context)
+    value: Any = key.read(parsed, context) if key.read else _convert(key.shape, parsed, context)
     if key.above is not None and value <= key.above.bound:
         context.report.add("E302", parsed.spot, key.above.message, key.above.note)
         return None
     return value
 
 
-def _converted(shape: Shape, parsed: Value, context: Context) -> object:
+def _convert(shape: Shape, parsed: Value, context: Context) -> object:
+    """Convert a parsed value to the Python value of its shape. Lists and mappings become tuples."""
     match shape, parsed:
         case OneOf() as words, Leaf(text=text):
             return words.value(text)
         case Scalar(), Leaf(value=value):
             return value
-        case ByForm(items=ListOf() as items), Leaf() | ParsedList():
-            return _converted(
-                items, parsed if isinstance(parsed, ParsedList) else ParsedList(parsed.spot, (parsed,)), context
-            )
-        case ListOf(of=of) | Pair(of=of), ParsedList() as row:
-            values = [_converted(of, item, context) for item in row.items]
-            if row.unread and not values:
+        case ByForm(items=ListOf() as list_shape), Leaf() | ParsedList():
+            as_list = parsed if isinstance(parsed, ParsedList) else ParsedList(parsed.spot, (parsed,))
+            return _convert(list_shape, as_list, context)
+        case ListOf(of=item_shape) | Pair(of=item_shape), ParsedList() as parsed_list:
+            values = [_convert(item_shape, item, context) for item in parsed_list.items]
+            if parsed_list.unread and not values:
                 return None
-            return tuple(dict.fromkeys(values) if isinstance(shape, ListOf) and shape.unique else values)
-        case MappingOf(value=of), ParsedMapping(fields=fields):
-            return tuple((name, _converted(of, item, context)) for name, item in fields.items())
+            if isinstance(shape, ListOf) and shape.unique:
+                return tuple(dict.fromkeys(values))
+            return tuple(values)
+        case MappingOf(value=item_shape), ParsedMapping(fields=fields):
+            return tuple((name, _convert(item_shape, item, context)) for name, item in fields.items())
         case Group() as group, ParsedMapping() as block:
             return build(group, block, context)
     raise AssertionError("this key needs its own 'read'", shape)
 
 
 def read_offices(parsed: Value, context: Context) -> tuple[OfficeId, ...]:
-    """The `read` of a key with the shape `OFFICES`: all offices, or the named ones without repeats."""
-    named = tuple(dict.fromkeys(OfficeId(str(leaf.value)) for leaf in leaves(parsed)))
-    return context.offices if not named or "all" in named else named
+    """Read a key of the shape `OFFICES`: the named offices without duplicates, or all offices for `all` or none."""
+    codes = tuple(dict.fromkeys(OfficeId(str(leaf.value)) for leaf in leaves(parsed)))
+    return context.offices if not codes or "all" in codes else codes
 
 
 # ---- writing ------------------------------------------------------------------------------------
 
 
 def write_fields(keys: Iterable[Key], value: object) -> dict[str, str]:
-    """The attributes of a dataclass as YAML texts, by key. Leaves out unset values, and defaults unless `always`."""
-    defaults = _defaults(type(value))
+    """Format the attributes of a dataclass as YAML, by key. Leave out unset values, and defaults unless `always`."""
+    defaults = _collect_defaults(type(value))
     texts = {}
     for key in keys:
         names = key.attributes
@@ -341,11 +361,11 @@ def write_fields(keys: Iterable[Key], value: object) -> dict[str, str]:
 
 
 def write_value(key: Key, value: object) -> str:
-    """The value of one key as one line of YAML."""
-    return key.write(value) if key.write else _text(key.shape, value)
+    """Format the value of one key as one line of YAML."""
+    return key.write(value) if key.write else _format_value(key.shape, value)
 
 
-def _text(shape: Shape, value: Any) -> str:
+def _format_value(shape: Shape, value: Any) -> str:
     match shape:
         case Scalar():
             return SCALARS[shape.kind].write(value)
@@ -354,9 +374,9 @@ def _text(shape: Shape, value: Any) -> str:
         case ListOf(of=Scalar()) | ByForm():
             return format_inline_list(value)
         case ListOf() | Pair():
-            return f"[{', '.join(_text(shape.of, item) for item in value)}]"
+            return f"[{', '.join(_format_value(shape.of, item) for item in value)}]"
         case MappingOf():
-            return in_braces({name: _text(shape.value, item) for name, item in value})
+            return in_braces({name: _format_value(shape.value, item) for name, item in value})
         case Group():
             return in_braces(write_fields(shape.fields, value))
     raise AssertionError("this key needs its own 'write'", shape)

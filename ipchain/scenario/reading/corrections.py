@@ -1,11 +1,11 @@
-"""Correct keys and values that are invalid as written and have exactly one meaning.
+"""Correct keys and values of a scenario that are invalid as written but have exactly one possible meaning.
 
     duration: 10 minutes      ->  10 min
     kind: Trademark           ->  trade-mark
     to: EUIPO                 ->  [EM]
 
 Each correction is reported as advice (W607) with the edit that `ipchain check --fix` applies. A valid value never
-changes its meaning. Typing errors and values with two meanings are left for `guesses` and `reader` to report.
+changes its meaning. Typing errors and ambiguous values are left for `guesses` and `reader` to report.
 
 Not here: the spellings of quantities (`yaml.values`), and mistakes that stop the parser (`repair`).
 """
@@ -14,7 +14,6 @@ import re
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
 from datetime import date
-from functools import partial
 from itertools import zip_longest
 from typing import Final
 from unicodedata import normalize
@@ -51,7 +50,7 @@ from ipchain.scenario.yaml import values
 from ipchain.scenario.yaml.guard import DAMAGE, damage_in
 from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNode, one_number
 
-_SAME_WORD: Final = {
+_SYNONYMS: Final = {
     "licence": "license", "sublicense": "sublicence", "behavior": "behaviour",
     "mark": "trade-mark", "industrialdesign": "design", "geographicalindication": "gi", "plantvariety": "variety",
     "marks": "trade-mark", "trademarks": "trade-mark", "tm": "trade-mark", "wordmark": "trade-mark",
@@ -65,7 +64,7 @@ _SAME_WORD: Final = {
     "true": "yes", "false": "no", "yes": "on", "no": "off",
     **ALIASES,
 }  # fmt: skip
-"""Other names for exactly the same thing. The synonyms in `ipchain.suggestions` are only guesses."""
+"""Exact synonyms, by their normalised spelling. The synonyms in `ipchain.suggestions` are only guesses."""
 
 _OFFICE_ROLES: Final[Mapping[str, tuple[str, ...]]] = {
     **dict.fromkeys(("office", "home-office", "concerned-office"), ()),
@@ -73,10 +72,10 @@ _OFFICE_ROLES: Final[Mapping[str, tuple[str, ...]]] = {
     "office-or-any": ("any",),
     "selection": ("all", "leader", "minority"),
 }
-"""The kinds of scalar that name an office, with the other words that they allow."""
+"""The kinds of scalar that name an office, each with the words that it allows in place of an office."""
 
 _EXACT_KEYS: Final = frozenset({"extends", "confidential", "deposit"})
-"""Never corrected: the base is merged earlier, and `writer` recognises a file with secrets by its bytes."""
+"""Never corrected: the base file is merged earlier, and `writer` detects a file with secrets by its raw bytes."""
 
 VARIANTS: Final = Group(
     "variants",
@@ -85,214 +84,277 @@ VARIANTS: Final = Group(
         for key in (*TOP.fields, Key(TRIAL, trial_of(TOP), ""))
     ),
 )
-"""`variants` as an ordinary group, for a walk along the shapes."""
+"""The shape of `variants` as an ordinary group, so that it can be traversed like any other key."""
 
-_NO_ENTRY: Final = frozenset({"", "all", "any", "none", "no", "null", "false", "~"})
+_NOT_LIST_ITEMS: Final = frozenset({"", "all", "any", "none", "no", "null", "false", "~"})
 _CALENDAR_KEYS: Final = frozenset({"date", "start", "startdate", "today"})
 _DATED_KEYS: Final = ("at", "on", "date", "when")
 _SEPARATOR: Final = re.compile(r", and |[,;] ?| and ")
 
 
 def corrected(tree: Node, report: ProblemReport, shape: Group = TOP) -> Node:
-    """The tree of a scenario, or of another file of this shape, with all corrections."""
+    """Apply all corrections to the tree of a scenario, or of another file with this shape."""
     if not isinstance(tree, MapNode):
         return tree
-    top = _Corrector(tree, report).group(tree, shape)
-    return replace(
-        top,
-        entries=tuple(
-            Entry(entry.key, _with_jumps(entry.value, top, report)) if entry.key.text == "steps" else entry
-            for entry in top.entries
-        ),
-    )
+
+    top = _Corrector(tree, report).correct_group(tree, shape)
+    entries = []
+    for entry in top.entries:
+        if entry.key.text == "steps":
+            entries.append(Entry(entry.key, _insert_calendar_jumps(entry.value, top, report)))
+        else:
+            entries.append(entry)
+    return replace(top, entries=tuple(entries))
 
 
 class _Corrector:
-    """Walks a tree along the shapes of the format."""
+    """Traverses a tree together with the shapes of the format, and corrects each key and value."""
 
     def __init__(self, top: MapNode, report: ProblemReport) -> None:
         self._report = report
-        self._offices = _declared(top, "offices")
-        self._ids = {"party": _declared(top, "parties"), **_named_in_lists(top)}
-        self._metric = ""
+        self._office_ids = _index_declared_ids(top, "offices")
+        self._ids_by_kind = {"party": _index_declared_ids(top, "parties"), **_index_step_fault_and_right_ids(top)}
+        self._metric = ""  # the metric named last, by which a bound is read
 
-    def group(self, node: MapNode, shape: Group | Choice | MappingOf) -> MapNode:
-        """Correct the keys of a group and everything below them."""
-        taken = set(node.keys())
-        entries = []
-        if metric := _text(node, "metric"):
+    def correct_group(self, node: MapNode, shape: Group | Choice | MappingOf) -> MapNode:
+        """Correct the keys of a mapping and everything below them."""
+        if metric := _get_text(node, "metric"):
             self._metric = same_word(metric, ANY_METRIC)
-        for entry, following in zip_longest(node.entries, node.entries[1:]):
-            key, value = entry.key, entry.value
-            # In braces, the comma of `to: EM, JP` ends the value, and the rest looks like a key without one.
-            is_cut = (
-                following is not None
-                and not isinstance(shape, MappingOf)
-                and getattr(following.value, "text", None) == ""
-                and not following.key.text.startswith(NOTE_PREFIX)
-            )
-            if not key.text.startswith(NOTE_PREFIX) and not is_cut:
-                meant = self._key(entry, shape)
-                if meant and meant not in taken:
-                    taken.add(meant)
-                    key = self._replaced(key, meant, "the key here is")
-                if isinstance(shape, MappingOf):
-                    value = self._value(value, shape.value)
-                elif known := shape.field(key.text):
-                    value = self._value(value, known.shape)
-            entries.append(entry if key is entry.key and value is entry.value else Entry(key, value))
+
+        used_keys = set(node.keys())
+        entries = []
+        for entry, next_entry in zip_longest(node.entries, node.entries[1:]):
+            if entry.key.text.startswith(NOTE_PREFIX) or _is_cut_by_comma(next_entry, shape):
+                entries.append(entry)
+            else:
+                entries.append(self._correct_entry(entry, shape, used_keys))
         return MapNode(node.spot, tuple(entries))
 
-    def _key(self, entry: Entry, shape: Group | Choice | MappingOf) -> str:
+    def _correct_entry(self, entry: Entry, shape: Group | Choice | MappingOf, used_keys: set[str]) -> Entry:
+        """Correct a key, unless the result is among `used_keys`, and its value. A corrected key is added to the set."""
+        key = entry.key
+        intended_key = self._find_intended_key(entry, shape)
+        if intended_key and intended_key not in used_keys:
+            used_keys.add(intended_key)
+            key = self._replace_text(key, intended_key, "the key here is")
+
+        value = entry.value
+        if isinstance(shape, MappingOf):
+            value = self._correct_value(value, shape.value)
+        elif field := shape.field(key.text):
+            value = self._correct_value(value, field.shape)
+
+        if key is entry.key and value is entry.value:
+            return entry
+        return Entry(key, value)
+
+    def _find_intended_key(self, entry: Entry, shape: Group | Choice | MappingOf) -> str:
+        """Find the valid spelling of the entry's key. The result is empty if there is nothing to replace it with."""
         text = entry.key.text
         if isinstance(shape, MappingOf):
-            return self._meaning(text, shape.key)
+            return self._find_valid_spelling(text, shape.key)
         if shape.field(text) or not text.isascii():
             return ""
-        if shape is TOP and _squeezed(text) in _CALENDAR_KEYS and _date(entry.value):
+        if shape is TOP and _normalise_word(text) in _CALENDAR_KEYS and _parse_date(entry.value):
             return "calendar"
         keys = shape.fields if isinstance(shape, Group) else (*shape.words, *shape.common)
         return same_word(text, [key.key for key in keys if key.key not in _EXACT_KEYS])
 
-    def _value(self, node: Node, shape: Shape | None) -> Node:
+    def _correct_value(self, node: Node, shape: Shape | None) -> Node:
         if shape is PARTIES:
             node = expand_parties(node, self._report)
-            return self.group(node, PARTIES.group) if isinstance(node, MapNode) and PARTIES.group else node
+            if isinstance(node, MapNode) and PARTIES.group:
+                return self.correct_group(node, PARTIES.group)
+            return node
         if isinstance(node, ScalarNode):
-            return self._scalar(node, shape)
+            return self._correct_scalar(node, shape)
+
         if isinstance(shape, ByForm):
             shape = shape.items if isinstance(node, ListNode) else shape.group
-        if isinstance(node, ListNode) and isinstance(shape, ListOf | Pair):
-            written = _pair_of_whole_numbers(node.items) if isinstance(shape, Pair) else node.items
-            items = (part for item in written for part in self._joined_by_and(item, shape))
-            return ListNode(node.spot, tuple(self._value(item, shape.of) for item in items))
         if isinstance(shape, Variants):
             shape = VARIANTS
-        return (
-            self.group(node, shape)
-            if isinstance(node, MapNode) and isinstance(shape, Group | Choice | MappingOf)
-            else node
-        )
+        if isinstance(node, ListNode) and isinstance(shape, ListOf | Pair):
+            return self._correct_list(node, shape)
+        if isinstance(node, MapNode) and isinstance(shape, Group | Choice | MappingOf):
+            return self.correct_group(node, shape)
+        return node
 
-    def _joined_by_and(self, item: Node, shape: ListOf | Pair) -> tuple[Node, ...]:
-        """The last offices or classes of `[EM, JP and US]`. Any other item stays as it is."""
-        of = shape.of
-        if not isinstance(item, ScalarNode) or not isinstance(of, Scalar) or of.kind not in {"office", "nice-class"}:
+    def _correct_list(self, node: ListNode, shape: ListOf | Pair) -> ListNode:
+        written_items = _rejoin_split_numbers(node.items) if isinstance(shape, Pair) else node.items
+        items: list[Node] = []
+        for item in written_items:
+            items += [self._correct_value(part, shape.of) for part in self._split_at_and(item, shape)]
+        return ListNode(node.spot, tuple(items))
+
+    def _split_at_and(self, item: Node, shape: ListOf | Pair) -> tuple[Node, ...]:
+        """Split a list item such as the last of `[EM, JP and US]`. This applies only to offices and Nice classes."""
+        item_shape = shape.of
+        if not isinstance(item, ScalarNode) or not isinstance(item_shape, Scalar):
             return (item,)
-        before = item.spot.source.lines[item.spot.line - 1][: item.spot.column - 1].rstrip()
-        parts = [self._meaning(part, of) for part in item.text.removeprefix("and ").split(" and ")]
-        if "and " not in item.text or self._meaning(item.text, of) or not all(parts) or not before.endswith((",", "[")):
+        if item_shape.kind not in {"office", "nice-class"}:
             return (item,)
+
+        preceding_text = item.spot.source.lines[item.spot.line - 1][: item.spot.column - 1].rstrip()
+        written_parts = item.text.removeprefix("and ").split(" and ")
+        parts = [self._find_valid_spelling(part, item_shape) for part in written_parts]
+        if "and " not in item.text or self._find_valid_spelling(item.text, item_shape):
+            return (item,)
+        is_in_brackets = preceding_text.endswith((",", "["))
+        if not all(parts) or not is_in_brackets:
+            return (item,)
+
         text = ", ".join(format_scalar(part, item) for part in parts)
-        _advise(self._report, item, f"write '{truncate(text)}'", Edit(item.spot, text))
+        _report_correction(self._report, item, f"write '{truncate(text)}'", Edit(item.spot, text))
         return tuple(replace(item, text=part) for part in parts)
 
-    def _scalar(self, node: ScalarNode, shape: Shape | None) -> Node:
-        single, items = (shape.single, shape.items) if isinstance(shape, ByForm) else (shape, shape)
-        if isinstance(single, Scalar | OneOf) and (meant := self._meaning(node.text, single)):
-            is_word = isinstance(single, OneOf) or single.kind == "yes-no"
-            return (
-                node if meant == node.text else self._replaced(node, meant, "the word here is" if is_word else "write")
-            )
-        return self._listed(node, items) if isinstance(items, ListOf) else node
+    def _correct_scalar(self, node: ScalarNode, shape: Shape | None) -> Node:
+        single_shape = shape.single if isinstance(shape, ByForm) else shape
+        if isinstance(single_shape, Scalar | OneOf):
+            spelling = self._find_valid_spelling(node.text, single_shape)
+            if spelling and spelling == node.text:
+                return node
+            if spelling:
+                is_word = isinstance(single_shape, OneOf) or single_shape.kind == "yes-no"
+                return self._replace_text(node, spelling, "the word here is" if is_word else "write")
 
-    def _listed(self, node: ScalarNode, shape: ListOf) -> Node:
-        """A list without brackets: `EM`, `EM, JP and US`. A comma in free text or in a number has two meanings."""
-        of = shape.of
-        if not isinstance(of, Scalar | OneOf) or (node.text.lower() in _NO_ENTRY and node.text != "NO"):
+        list_shape = shape.items if isinstance(shape, ByForm) else shape
+        if isinstance(list_shape, ListOf):
+            return self._convert_to_list(node, list_shape)
+        return node
+
+    def _convert_to_list(self, node: ScalarNode, shape: ListOf) -> Node:
+        """Turn a list that is written without brackets, such as `EM` or `EM, JP and US`, into a list node."""
+        item_shape = shape.of
+        if not isinstance(item_shape, Scalar | OneOf):
             return node
-        items = [self._meaning(part.strip(), of) for part in node.text.split(",")]
+        if node.text.lower() in _NOT_LIST_ITEMS and node.text != "NO":  # `NO` is the code of Norway
+            return node
+
+        items = [self._find_valid_spelling(part.strip(), item_shape) for part in node.text.split(",")]
         if not all(items):
-            items = [self._meaning(part.strip(), of) for part in _SEPARATOR.split(node.text)]
-        if (
-            not all(items)
-            or len(items) < shape.least
-            or (of == Scalar("text") and items[1:])
-            or re.search(r"\d,\d{3}", node.text)
-        ):
+            items = [self._find_valid_spelling(part.strip(), item_shape) for part in _SEPARATOR.split(node.text)]
+        if not all(items) or len(items) < shape.least:
             return node
+
+        # A comma in free text or in a number is ambiguous.
+        is_text_with_comma = item_shape == Scalar("text") and len(items) > 1
+        if is_text_with_comma or re.search(r"\d,\d{3}", node.text):
+            return node
+
         text = f"[{', '.join(format_scalar(item, node) for item in items)}]"
-        _advise(self._report, node, f"write '{truncate(text)}'", Edit(node.spot, text))
+        _report_correction(self._report, node, f"write '{truncate(text)}'", Edit(node.spot, text))
         return ListNode(node.spot, tuple(replace(node, text=item) for item in items))
 
-    def _replaced(self, node: ScalarNode, meant: str, lead: str) -> ScalarNode:
-        _advise(self._report, node, f"{lead} '{meant}'", Edit(node.spot, format_scalar(meant, node)))
-        return replace(node, text=meant)
+    def _replace_text(self, node: ScalarNode, new_text: str, advice_prefix: str) -> ScalarNode:
+        """Return the node with the new text, and report the correction."""
+        edit = Edit(node.spot, format_scalar(new_text, node))
+        _report_correction(self._report, node, f"{advice_prefix} '{new_text}'", edit)
+        return replace(node, text=new_text)
 
-    def _meaning(self, text: str, shape: Scalar | OneOf) -> str:
-        """The text if it is valid, else its valid spelling; empty if there is not exactly one."""
+    def _find_valid_spelling(self, text: str, shape: Scalar | OneOf) -> str:
+        """Return the text if it is valid, else its valid spelling. The result is empty if there is not exactly one."""
         if isinstance(shape, OneOf):
-            return text if text in shape.words else same_word(_plain(text), shape.words)
+            return text if text in shape.words else same_word(_remove_typography(text), shape.words)
         if shape.kind in {"switch", "change"}:
-            return _with_format_path(text)
+            return _normalise_path(text)
         if SCALARS[shape.kind].prose:
             return text
         if shape.kind in _OFFICE_ROLES:
-            return self._office(text, _OFFICE_ROLES[shape.kind])
+            return self._find_office_code(text, _OFFICE_ROLES[shape.kind])
         if shape.kind == "party-or-office":
-            return self._meaning(text, Scalar("party")) or self._office(text, ())
+            return self._find_valid_spelling(text, Scalar("party")) or self._find_office_code(text, ())
         if shape.kind == "axis":
             return ALIASES.get(text, text)
-        text = _plain(text)
-        if shape.kind in self._ids:
-            named = self._ids[shape.kind].get(text.casefold(), set())
-            if named or shape.kind == "party":
-                return text if text in named else _only(named)
+
+        text = _remove_typography(text)
+        if shape.kind in self._ids_by_kind:
+            matching_ids = self._ids_by_kind[shape.kind].get(text.casefold(), set())
+            if matching_ids or shape.kind == "party":
+                return text if text in matching_ids else _get_if_unique(matching_ids)
         if shape.kind == "nice-class":
             text = re.sub(r"(?i)\A(?:nice )?(?:class(?:es)?|cl\.?) ?", "", text)
+
         if shape.kind == "bound" and self._metric:
-            read: object = bound_for(text, self._metric)
+            value: object = bound_for(text, self._metric)
         else:
-            read = SCALARS[shape.kind].read(text)
-        if isinstance(read, InvalidValue):
-            return read.meant
-        return SCALARS[shape.kind].write(read) if shape.kind == "yes-no" else text
+            value = SCALARS[shape.kind].read(text)
+        if isinstance(value, InvalidValue):
+            return value.meant
+        return SCALARS[shape.kind].write(value) if shape.kind == "yes-no" else text
 
-    def _office(self, text: str, roles: tuple[str, ...]) -> str:
-        plain = _plain(text)
-        if plain.lower() in roles or ("leader" in roles and plain.lower().startswith("random")):
-            return plain.lower()
-        if is_office_code(plain.upper()):
-            return plain.upper()
-        invented = self._offices.get(text.casefold(), set()).intersection(ALL_INVENTED_CODES)
-        called = invented.union(offices_called(text), offices_called(plain))
-        # `the U.S.`, `UK IPO`
-        bare = re.sub(r"(?i)\Athe +", "", plain).replace(".", "")
-        for spelling in () if called else (bare, bare.replace(" ", "")):
-            called.update(offices_called(spelling), filter(is_real, (spelling,)))
-        return _only(called)
+    def _find_office_code(self, text: str, roles: tuple[str, ...]) -> str:
+        """Find the code of the office that the text names, or the role such as `leader`. Empty if not unique."""
+        plain_text = _remove_typography(text)
+        lowercase = plain_text.lower()
+        if lowercase in roles or ("leader" in roles and lowercase.startswith("random")):
+            return lowercase
+        if is_office_code(plain_text.upper()):
+            return plain_text.upper()
+
+        invented_codes = self._office_ids.get(text.casefold(), set()).intersection(ALL_INVENTED_CODES)
+        codes = invented_codes.union(offices_called(text), offices_called(plain_text))
+        if not codes:
+            # Try again without article, full stops and spaces: `the U.S.`, `UK IPO`.
+            bare_name = re.sub(r"(?i)\Athe +", "", plain_text).replace(".", "")
+            for spelling in (bare_name, bare_name.replace(" ", "")):
+                codes.update(offices_called(spelling))
+                if is_real(spelling):
+                    codes.add(spelling)
+        return _get_if_unique(codes)
 
 
-def _declared(top: MapNode, key: str) -> Mapping[str, set[str]]:
-    """The ids under `offices` or `parties` and under their variants, by casefolded id and name."""
-    groups = [entry.value for entry in top.entries if same_word(entry.key.text, [key])]
-    for varied in _entries(top.get("variants")):
-        if same_word(varied.key.text, [key]):
-            groups += (variant.value for variant in _entries(varied.value))
+def _is_cut_by_comma(next_entry: Entry | None, shape: Group | Choice | MappingOf) -> bool:
+    """Return whether the next entry may really be the rest of the current value.
+
+    In braces, the comma of `to: EM, JP` ends the value, and `JP` looks like a key without a value.
+    """
+    if next_entry is None or isinstance(shape, MappingOf):
+        return False
+    has_no_value = isinstance(next_entry.value, ScalarNode) and next_entry.value.text == ""
+    return has_no_value and not next_entry.key.text.startswith(NOTE_PREFIX)
+
+
+def _index_declared_ids(top: MapNode, key: str) -> Mapping[str, set[str]]:
+    """Index the ids under `offices` or `parties`, including their variants, by casefolded id and name."""
+    sections = [entry.value for entry in top.entries if same_word(entry.key.text, [key])]
+    for axis in _get_entries(top.get("variants")):
+        if same_word(axis.key.text, [key]):
+            sections += (variant.value for variant in _get_entries(axis.value))
     if key == "parties":
-        groups = [expand_parties(group, ProblemReport()) for group in groups]
-    ids: dict[str, set[str]] = {}
-    for entry in (entry for group in groups for entry in _entries(group)):
-        name = _text(entry.value, "name")
-        for called in filter(None, (entry.key.text, name, name.removesuffix(" (invented)"))):
-            ids.setdefault(called.casefold(), set()).add(entry.key.text)
-    return ids
+        sections = [expand_parties(section, ProblemReport()) for section in sections]
+
+    ids_by_spelling: dict[str, set[str]] = {}
+    for section in sections:
+        for entry in _get_entries(section):
+            name = _get_text(entry.value, "name")
+            for spelling in filter(None, (entry.key.text, name, name.removesuffix(" (invented)"))):
+                ids_by_spelling.setdefault(spelling.casefold(), set()).add(entry.key.text)
+    return ids_by_spelling
 
 
-def _named_in_lists(top: MapNode) -> Mapping[str, Mapping[str, set[str]]]:
-    """The ids of steps, faults and rights, also of variants, by kind and casefolded id."""
-    # Some keys name a step or a fault, so both share their ids.
-    shared: dict[str, set[str]] = {}
-    ids: dict[str, dict[str, set[str]]] = {"step": shared, "fault": shared, "right": {}}
+def _index_step_fault_and_right_ids(top: MapNode) -> Mapping[str, Mapping[str, set[str]]]:
+    """Index the ids of steps, faults and rights, including those in variants, by kind and casefolded id."""
+    event_ids: dict[str, set[str]] = {}
+    right_ids: dict[str, set[str]] = {}
+    for event in (*_collect_list_items(top, "steps"), *_collect_list_items(top, "faults")):
+        event_id = _get_text(event, "id")
+        event_ids.setdefault(event_id.casefold(), set()).add(event_id)
+        for entry in _get_entries(event):
+            if entry.key.text.lower() == "register":
+                right_id = _get_text(entry.value, "right")
+                right_ids.setdefault(right_id.casefold(), set()).add(right_id)
+
+    # Some keys name either a step or a fault, so both kinds share one index.
+    return {"step": event_ids, "fault": event_ids, "right": right_ids}
+
+
+def _collect_list_items(top: MapNode, key: str) -> Iterator[Node]:
+    """Yield the items of the list under a top-level key, and of each variant of that key."""
     variants = top.get("variants")
-    for key, kind in (("steps", "step"), ("faults", "fault")):
-        varied = _entries(variants.get(key) if isinstance(variants, MapNode) else None)
-        lists = (top.get(key), *(entry.value for entry in varied))
-        for item in (item for one in lists if isinstance(one, ListNode) for item in one.items):
-            filed = (_text(entry.value, "right") for entry in _entries(item) if entry.key.text.lower() == "register")
-            for named, name in ((kind, _text(item, "id")), *(("right", right) for right in filed)):
-                ids[named].setdefault(name.casefold(), set()).add(name)
-    return ids
+    variant_entries = _get_entries(variants.get(key)) if isinstance(variants, MapNode) else ()
+    for node in (top.get(key), *(entry.value for entry in variant_entries)):
+        if isinstance(node, ListNode):
+            yield from node.items
 
 
 def find_entry(group: MapNode, key: str) -> Entry | None:
@@ -307,12 +369,15 @@ def _is_same_key(first: str, second: str) -> bool:
     return len(code) == 2 and code.isupper() and len(name) > 2 and offices_called(name) == (code,)
 
 
-def _with_format_path(text: str) -> str:
-    """Use the format's own names in a switch or a change: `nodes.DPMA.review`, `central=USPTO`."""
+def _normalise_path(text: str) -> str:
+    """Replace aliases and office names in the path of a switch or change: `nodes.DPMA.review`, `central=USPTO`."""
     path, equals, value = text.partition("=")
     keys = path.strip().split(".")
-    if keys == ["central"] and not is_office_code(value.strip()) and len(codes := offices_called(value)) == 1:
-        return f"central={codes[0]}"
+    if keys == ["central"] and not is_office_code(value.strip()):
+        codes = offices_called(value)
+        if len(codes) == 1:
+            return f"central={codes[0]}"
+
     # A step may have the id `nodes`, but none of its keys is the name of an office.
     if len(keys) == 3 and ALIASES.get(keys[0], keys[0]) == "offices":
         codes = (OfficeId(keys[1]),) if is_office_code(keys[1]) else offices_called(keys[1])
@@ -322,118 +387,161 @@ def _with_format_path(text: str) -> str:
 
 
 def same_word(text: str, words: Iterable[str]) -> str:
-    """The word that differs from the text only in case, spaces, hyphens and underscores, or is another name for it."""
-    by_letters = {_squeezed(word): word for word in words}
-    letters = _squeezed(text)
-    while letters and letters not in by_letters:
-        letters = _squeezed(_SAME_WORD.get(letters, ""))
-    return by_letters.get(letters, "")
+    """Find the word that equals the text apart from case and separators, or is its synonym. Empty if none does."""
+    words_by_spelling = {_normalise_word(word): word for word in words}
+    spelling = _normalise_word(text)
+    while spelling and spelling not in words_by_spelling:
+        spelling = _normalise_word(_SYNONYMS.get(spelling, ""))
+    return words_by_spelling.get(spelling, "")
 
 
-def _squeezed(text: str) -> str:
+def _normalise_word(text: str) -> str:
+    """Fold the case, and drop spaces, underscores, hyphens and apostrophes inside the word."""
     return re.sub(r"(?<=\w)(?:[ _-]|['\u2019](?=.))+", "", normalize("NFKC", text).casefold())
 
 
-def _plain(text: str) -> str:
-    """The text with plain spaces, hyphens and digits in place of typographic ones."""
+def _remove_typography(text: str) -> str:
+    """Replace typographic spaces, hyphens and digits with plain ones."""
     if text.isascii() or damage_in(text) is None:
         return text
-    plain = "".join(normalize("NFKC", one) if one in DAMAGE else one for one in text.replace("\u200b", ""))
-    return re.sub("[\u2010-\u2014\u2212]", "-", plain).strip()
+    characters = text.replace("\u200b", "")
+    plain_text = "".join(normalize("NFKC", character) if character in DAMAGE else character for character in characters)
+    return re.sub("[\u2010-\u2014\u2212]", "-", plain_text).strip()
 
 
-def _only(candidates: set[str]) -> str:
+def _rejoin_split_numbers(items: tuple[Node, ...]) -> tuple[Node, ...]:
+    """Rejoin a pair such as `[0,5 s, 1,5 s]`, which YAML splits at every comma. Do so only if two values result."""
+    joined_items: list[Node] = []
+    for item in items:
+        number = one_number(joined_items[-1], item) if joined_items else None
+        if number:
+            joined_items[-1] = number
+        else:
+            joined_items.append(item)
+    return tuple(joined_items) if len(joined_items) == 2 else items
+
+
+def _get_if_unique(candidates: set[str]) -> str:
     return next(iter(candidates)) if len(candidates) == 1 else ""
 
 
-def _entries(node: Node | None) -> tuple[Entry, ...]:
+def _get_entries(node: Node | None) -> tuple[Entry, ...]:
     return node.entries if isinstance(node, MapNode) else ()
 
 
-def _text(group: Node, key: str) -> str:
+def _get_text(group: Node, key: str) -> str:
+    """Return the text of the scalar under a key, or an empty string if there is none."""
     value = group.get(key) if isinstance(group, MapNode) else None
     return value.text if isinstance(value, ScalarNode) else ""
 
 
-def _advise(report: ProblemReport, node: ScalarNode, how: str, *edits: Edit) -> None:
-    """Report a correction. A value that spans lines or has escapes gets no edit."""
-    spot = node.spot
-    said = f"'{truncate(node.text)}' is understood; {how}"
-    report.problems.append(Problem(SPELLING, spot, said, how, edits=edits if is_editable(node) else ()))
+def _report_correction(report: ProblemReport, node: ScalarNode, advice: str, *edits: Edit) -> None:
+    """Report a correction as advice. A value that spans lines or has escapes gets no automatic edit."""
+    message = f"'{truncate(node.text)}' is understood; {advice}"
+    report.problems.append(Problem(SPELLING, node.spot, message, advice, edits=edits if is_editable(node) else ()))
 
 
 # ---- dates in steps -----------------------------------------------------------------------------
 
 
-def _with_jumps(steps: Node, top: MapNode, report: ProblemReport) -> Node:
-    """Turn a step `at: DATE` into a jump to that date and the step, unless the calendar is certain to be there."""
+def _insert_calendar_jumps(steps: Node, top: MapNode, report: ProblemReport) -> Node:
+    """Turn each step with `at: DATE` into a jump of the legal calendar to that date, followed by the step.
+
+    The jump is left out if the calendar is certain to be at that date already.
+    """
     if not isinstance(steps, ListNode):
         return steps
-    varies = any(entry.key.text == "calendar" for entry in _entries(top.get("variants")))
-    is_certain = not varies and _are_in_order(steps)
-    today = _date(top.get("calendar")) if top.get("calendar") else DEFAULT_CALENDAR
+    calendar_varies = any(entry.key.text == "calendar" for entry in _get_entries(top.get("variants")))
+    is_calendar_known = not calendar_varies and _are_in_file_order(steps)
+    today = _parse_date(top.get("calendar")) if top.get("calendar") else DEFAULT_CALENDAR
+
     items: list[Node] = []
     for step in steps.items:
-        dated = next((one for one in _entries(step) if one.key.text in _DATED_KEYS and _date(one.value)), None)
-        if dated is not None and isinstance(step, MapNode) and (day := _date(dated.value)):
-            items += _dated_step(step, dated, day, report, is_today=is_certain and day == today)
+        date_entry = _find_date_entry(step)
+        day = None if date_entry is None else _parse_date(date_entry.value)
+        if date_entry is not None and day is not None and isinstance(step, MapNode):
+            items += _split_dated_step(step, date_entry, day, report, is_today=is_calendar_known and day == today)
             today = day
         else:
             items.append(step)
-        moved = values.day_or_term(_text(step, "jump"))
-        if not isinstance(moved, InvalidValue):
-            today = moved if isinstance(moved, date) else today and add_term(today, moved)
+
+        jump = values.day_or_term(_get_text(step, "jump"))
+        if isinstance(jump, date):
+            today = jump
+        elif today is not None and not isinstance(jump, InvalidValue):
+            today = add_term(today, jump)
     return ListNode(steps.spot, tuple(items))
 
 
-def _are_in_order(steps: ListNode) -> bool:
-    """True if the steps are due in file order on the first day of the run, and none has both a date and `after`."""
-    latest_us, previous = 0, ""
+def _find_date_entry(step: Node) -> Entry | None:
+    """Find the entry that schedules a step by a calendar date, if any."""
+    for entry in _get_entries(step):
+        if entry.key.text in _DATED_KEYS and _parse_date(entry.value):
+            return entry
+    return None
+
+
+def _are_in_file_order(steps: ListNode) -> bool:
+    """Return whether the steps are due in file order on the run's first day, and none has both a date and `after`."""
+    latest_us = 0
+    previous_id = ""
     for step in steps.items:
-        at, after = _text(step, "at"), _text(step, "after")
-        if after and (any(map(partial(_text, step), _DATED_KEYS)) or after != previous):
-            return False
-        if at and isinstance(at_us := values.duration(at), int):
-            if not latest_us <= at_us < DAY:
+        if after := _get_text(step, "after"):
+            has_own_time = any(_get_text(step, key) for key in _DATED_KEYS)
+            if has_own_time or after != previous_id:
                 return False
-            latest_us = at_us
-        previous = _text(step, "id")
+
+        time_text = _get_text(step, "at")
+        due_us = values.duration(time_text) if time_text else None
+        if isinstance(due_us, int):
+            if not latest_us <= due_us < DAY:
+                return False
+            latest_us = due_us
+        previous_id = _get_text(step, "id")
     return True
 
 
-def _dated_step(step: MapNode, dated: Entry, day: date, report: ProblemReport, *, is_today: bool) -> Iterator[MapNode]:
-    """The jump, which takes over when the step is due, and the step with its date as a note."""
-    written = dated.value
-    assert isinstance(written, ScalarNode)
-    note = replace(dated.key, text=f"{NOTE_PREFIX}date")
-    as_note = Edit(note.spot, format_scalar(note.text, note))
-    due = [one for one in step.entries if one is not dated and one.key.text in {"at", "after", "reaches"}]
+def _split_dated_step(
+    step: MapNode, date_entry: Entry, day: date, report: ProblemReport, *, is_today: bool
+) -> Iterator[MapNode]:
+    """Yield a jump to `day`, unless that `is_today`, and then the step with its date turned into a note.
+
+    The jump takes over the keys that say when the step is due.
+    """
+    date_node = date_entry.value
+    assert isinstance(date_node, ScalarNode)
+    note_key = replace(date_entry.key, text=f"{NOTE_PREFIX}date")
+    note_edit = Edit(note_key.spot, format_scalar(note_key.text, note_key))
+    timing_entries = [
+        entry for entry in step.entries if entry is not date_entry and entry.key.text in {"at", "after", "reaches"}
+    ]
+
     if is_today:
-        _advise(report, written, f"the legal calendar is there already, so take '{dated.key.text}' away", as_note)
+        advice = f"the legal calendar is there already, so take '{date_entry.key.text}' away"
+        _report_correction(report, date_node, advice, note_edit)
+        remaining_entries = list(step.entries)
     else:
-        jump = f"{format_scalar('jump', note)}: {format_scalar(str(day), note)}"
-        before = step.spot.source.lines[step.spot.line - 1][: step.spot.column - 1]
-        inserted = f"{jump}\n{before}" if before.strip() == "-" else f"{{{jump}}}, "
-        how = f"in place of '{dated.key.text}', write the step 'jump: {day}' before this one"
-        _advise(report, written, how, *(() if due else (Edit(replace(step.spot, length=0), inserted), as_note)))
-        yield MapNode(written.spot, (*due, Entry(replace(note, text="jump"), replace(written, text=str(day)))))
-    kept = (one for one in step.entries if is_today or one not in due)
-    yield MapNode(step.spot, tuple(Entry(note, written) if one is dated else one for one in kept))
+        jump_text = f"{format_scalar('jump', note_key)}: {format_scalar(str(day), note_key)}"
+        line_prefix = step.spot.source.lines[step.spot.line - 1][: step.spot.column - 1]
+        is_block_item = line_prefix.strip() == "-"
+        inserted_text = f"{jump_text}\n{line_prefix}" if is_block_item else f"{{{jump_text}}}, "
+        edits = () if timing_entries else (Edit(replace(step.spot, length=0), inserted_text), note_edit)
+        advice = f"in place of '{date_entry.key.text}', write the step 'jump: {day}' before this one"
+        _report_correction(report, date_node, advice, *edits)
+
+        jump_entry = Entry(replace(note_key, text="jump"), replace(date_node, text=str(day)))
+        yield MapNode(date_node.spot, (*timing_entries, jump_entry))
+        remaining_entries = [entry for entry in step.entries if entry not in timing_entries]
+
+    note = Entry(note_key, date_node)
+    yield MapNode(step.spot, tuple(note if entry is date_entry else entry for entry in remaining_entries))
 
 
-def _date(node: Node | None) -> date | None:
-    read = values.calendar_date(_plain(node.text)) if isinstance(node, ScalarNode) else None
-    if isinstance(read, InvalidValue):
-        return date.fromisoformat(read.meant) if read.meant else None
-    return read
-
-
-def _pair_of_whole_numbers(items: tuple[Node, ...]) -> tuple[Node, ...]:
-    """The two values of `[0,5 s, 1,5 s]`. Items that do not give two stay as they are."""
-    whole: list[Node] = []
-    for item in items:
-        if whole and (number := one_number(whole[-1], item)):
-            whole[-1] = number
-        else:
-            whole.append(item)
-    return tuple(whole) if len(whole) == 2 else items
+def _parse_date(node: Node | None) -> date | None:
+    """Parse a date, also in a misspelling that has only one meaning. Return None for anything else."""
+    if not isinstance(node, ScalarNode):
+        return None
+    day = values.calendar_date(_remove_typography(node.text))
+    if isinstance(day, InvalidValue):
+        return date.fromisoformat(day.meant) if day.meant else None
+    return day

@@ -1,0 +1,413 @@
+"""Build a `Scenario` from the parsed keys of a file, and run the checks that span several sections.
+
+Each section is parsed by its own module in `sections`; this module calls them in order and combines the results.
+An invalid part is reported and left out, so that one pass finds as many problems as possible.
+
+Not here: reading the text, overrides, comparisons and questions (`loader`).
+"""
+
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from dataclasses import replace
+from datetime import date
+from functools import partial
+
+from ipchain.names import Micros, OfficeId
+from ipchain.problems import Position, has_errors
+from ipchain.rights import clauses
+from ipchain.rights.clauses import EDITION_2026, EDITION_2027, FIRST_EDITION, NEWEST_EDITION
+from ipchain.rights.law import law_in
+from ipchain.rights.legal_profile import DatedBy, LegalProfile
+from ipchain.scenario.checking.advice import advise
+from ipchain.scenario.checking.currencies import check_currencies
+from ipchain.scenario.checking.edition import new_keys
+from ipchain.scenario.checking.limits import check_caps
+from ipchain.scenario.checking.placement import ALL_LEDGERS, SECTIONS, Placement, check_one_ledger
+from ipchain.scenario.checking.references import check_references
+from ipchain.scenario.checking.registry_rules import check_registry
+from ipchain.scenario.checking.signature_sizes import check_signature_size
+from ipchain.scenario.checking.texts_abroad import check_texts_abroad, with_readers_everywhere
+from ipchain.scenario.checking.times import check_times, duration_of, with_dated_jumps
+from ipchain.scenario.completing.captions import fault_caption, step_caption
+from ipchain.scenario.completing.display_names import Names
+from ipchain.scenario.completing.lone_server import alone, check_not_alone, lone_server
+from ipchain.scenario.completing.replayed_loads import from_first_act, with_acts
+from ipchain.scenario.completing.requirements import requirement
+from ipchain.scenario.data.law_editions import (
+    InvalidLaw,
+    UnknownEdition,
+    adopted_profiles,
+    edition_of,
+    installed_law,
+    non_members,
+    profiles_under,
+    with_non_members,
+)
+from ipchain.scenario.data.offices import check_courts, parse_offices, parties_of
+from ipchain.scenario.files import (
+    NotReadable,
+    ScenarioSource,
+)
+from ipchain.scenario.model import Budget, Scenario
+from ipchain.scenario.plugins.section import plugins_of
+from ipchain.scenario.reading.binding import Context, read_fields, read_value
+from ipchain.scenario.reading.parsed import Leaf, ParsedList, ParsedMapping, ProblemReport
+from ipchain.scenario.sections.answers import with_answer
+from ipchain.scenario.sections.consensus import check_keys, check_queries, members_of, parse_consensus
+from ipchain.scenario.sections.costs import parse_clients, parse_costs, parse_signature_sizes
+from ipchain.scenario.sections.dating import DATED_BY
+from ipchain.scenario.sections.expectations import parse_expectations
+from ipchain.scenario.sections.faults import check_behaviours, parse_chaos, parse_faults
+from ipchain.scenario.sections.following import check_following
+from ipchain.scenario.sections.governance import parse_governance, stated_members, with_others
+from ipchain.scenario.sections.identities import check_holder_steps, registries_in
+from ipchain.scenario.sections.ledgers import Ledger, block_time_us, check_links, parse_links, parse_seats
+from ipchain.scenario.sections.network import parse_network_settings
+from ipchain.scenario.sections.questions import ASK
+from ipchain.scenario.sections.settings import check_emergency
+from ipchain.scenario.sections.steps import (
+    Step,
+    parse_load,
+    parse_steps,
+    with_joint_sales,
+    with_played_duties,
+    with_stated_facts,
+)
+from ipchain.scenario.sections.top_level import HEADER, TOP
+from ipchain.scenario.sections.voters import parse_voting
+from ipchain.scenario.sections.witness import parse_witness
+from ipchain.scenario.switches import steps_played, switched
+
+
+def build_scenario(top: ParsedMapping, source: ScenarioSource, report: ProblemReport, *, allow_large: bool) -> Scenario:
+    """Build the scenario from the valid parts of the file, and report the rest. The result has no questions yet.
+
+    `top` holds the file's top-level keys.
+    """
+    # Questions must not affect the run, but a right of the holdings is traced as soon as the file names it.
+    top = replace(top, fields={key: value for key, value in top.fields.items() if key != ASK.key})
+    check_holder_steps(top, report)
+    if "ledgers" in top.key_positions:
+        scenario = _build_multi_ledger(top, source, report)
+        scenario = from_first_act(scenario, top, report)
+    else:
+        check_one_ledger(top, report)
+        scenario = _build_single_ledger(top, source, duration_of(top), report)
+        scenario = from_first_act(scenario, top, report)
+        scenario, imported_rights = _add_holdings(scenario, top, source, report, {})
+        check_references(top, _list_office_codes(top, scenario), report, imported_rights)
+
+    if scenario.holdings:
+        from ipchain.scenario.completing.holdings import check_steps  # noqa: PLC0415 - the readers slow every start
+
+        check_steps(scenario, top, report)
+    has_non_validators = bool(scenario.governance.constitution.non_validators)
+    top_with_active_steps = steps_played(top, scenario) if "switched_off" in top.fields else top
+    check_emergency(top_with_active_steps, report, is_lone=scenario.is_lone, has_non_validators=has_non_validators)
+    check_signature_size(top, scenario, report)
+    check_times(top, scenario, report)
+    if not allow_large:
+        check_caps(top, scenario, report)
+
+    scenario = with_dated_jumps(top, scenario, report)
+    scenario = _add_captions(scenario)
+    if has_errors(report.problems):
+        return scenario
+
+    switched_scenario = switched(scenario, top)
+    if switched_scenario is scenario:  # nothing is switched off
+        return scenario
+    return with_dated_jumps(top, switched_scenario, ProblemReport())
+
+
+def read_referenced_file(file_name: Leaf, source: ScenarioSource, report: ProblemReport) -> bytes | None:
+    """Read a file that the scenario refers to. Report E103 and return None if it cannot be read."""
+    try:
+        return source.neighbour(file_name.text)
+    except NotReadable as error:
+        report.add("E103", file_name.spot, str(error), "name a file in this folder or below")
+        return None
+
+
+def _add_holdings(
+    scenario: Scenario,
+    top: ParsedMapping,
+    source: ScenarioSource,
+    report: ProblemReport,
+    offices_by_ledger: Mapping[str, Sequence[OfficeId]],
+) -> tuple[Scenario, Mapping[str, Sequence[str]]]:
+    """Add the rights that exist before the run. Also return the offices of each such right, by its name."""
+    if "holdings" not in top.key_positions:
+        return scenario, {}
+    from ipchain.scenario.completing.holdings import with_holdings  # noqa: PLC0415 - the readers slow every start
+
+    return with_holdings(scenario, top, source, report, offices_by_ledger)
+
+
+def _build_multi_ledger(top: ParsedMapping, source: ScenarioSource, report: ProblemReport) -> Scenario:
+    """Build each ledger as a scenario of its own, and merge them. After an error the result has no ledgers."""
+    duration_us = duration_of(top)
+    per_ledger_keys = {"consensus", "governance", *SECTIONS}
+    shared_fields = {key: value for key, value in top.fields.items() if key not in per_ledger_keys}
+    scenario = _build_single_ledger(replace(top, fields=shared_fields), source, duration_us, report)
+    offices = _list_office_codes(top, scenario)
+    scenario, imported_rights = _add_holdings(scenario, top, source, report, parse_seats(top, offices, ProblemReport()))
+    check_references(top, offices, report, imported_rights)
+    check_not_alone(top, report)
+
+    offices_by_ledger = parse_seats(top, offices, report)
+    links = parse_links(top, offices_by_ledger, Context(report, offices))
+    check_following(top, offices_by_ledger, report)
+    if has_errors(report.problems):
+        return scenario
+    placement = Placement(top, offices_by_ledger, links, report)
+    if has_errors(report.problems):
+        return scenario
+
+    parts_by_ledger: dict[str, Scenario] = {}
+    for name in (*offices_by_ledger, ALL_LEDGERS):
+        ledger_top = placement.file_of(name)
+        ledger_report = ProblemReport()
+        holdings = tuple(holding for holding in scenario.holdings if holding.ledger == name)
+        part = _build_single_ledger(ledger_top, source, duration_us, ledger_report)
+        parts_by_ledger[name] = replace(part, network=scenario.network, holdings=holdings)
+        if name != ALL_LEDGERS:
+            advise(ledger_top, parts_by_ledger[name], (), ledger_report)
+        new_problems = [problem for problem in ledger_report.problems if problem not in report.problems]
+        report.problems.extend(new_problems)
+
+    ledgers: dict[str, Ledger] = {}
+    for name, members in offices_by_ledger.items():
+        part = parts_by_ledger[name]
+        ledgers[name] = Ledger(name, members, part.consensus, part.governance, name in registries_in(top))
+    if has_errors(report.problems):
+        return scenario
+
+    block_times_us = {
+        name: block_time_us(ledger, scenario.offices, scenario.network) for name, ledger in ledgers.items()
+    }
+    check_links(top, links, ledgers, block_times_us, report)
+    check_registry(top, ledgers, links, report)
+
+    parts = list(parts_by_ledger.values())
+    steps = placement.in_file_order("steps", (step for part in parts for step in part.steps))
+    check_texts_abroad(placement.entries["steps"], steps, offices_by_ledger, links, report)
+    expectations = placement.in_file_order("expect", (expectation for part in parts for expectation in part.expect))
+    return replace(
+        scenario,
+        consensus=parts[0].consensus,
+        governance=parts[0].governance,
+        steps=complete_steps(steps, scenario),
+        load=placement.in_file_order("load", (load for part in parts for load in part.load)),
+        faults=placement.in_file_order("faults", (fault for part in parts for fault in part.faults)),
+        chaos=placement.in_file_order("faults", (chaos for part in parts for chaos in part.chaos)),
+        expect=with_readers_everywhere(expectations, steps),
+        ledgers=tuple(ledgers.values()),
+        links=links,
+        fits_older_law=all(part.fits_older_law for part in parts),
+        older_editions=min((part.older_editions for part in parts), key=len),
+    )
+
+
+def _list_office_codes(top: ParsedMapping, scenario: Scenario) -> tuple[OfficeId, ...]:
+    """List the participating offices. The result is empty if one is invalid, which skips the membership checks."""
+    offices = scenario.listed_offices
+    if len(offices) != _count_written_offices(top):
+        return ()
+    return tuple(office.code for office in offices)
+
+
+def _count_written_offices(top: ParsedMapping) -> int:
+    """Count the offices that the file names, including invalid ones."""
+    offices = top.fields.get("offices")
+    if isinstance(offices, ParsedList):
+        return len(offices.items) + offices.unread
+    if isinstance(offices, ParsedMapping):
+        return len(offices.key_positions)
+    return 0
+
+
+def _build_single_ledger(
+    top: ParsedMapping, source: ScenarioSource, duration_us: Micros, report: ProblemReport
+) -> Scenario:
+    """Parse the sections of a scenario with one ledger."""
+    profiles = parse_offices(top, report)
+    # If one office is invalid, skip all checks of which offices take part.
+    are_offices_valid = len(profiles) == _count_written_offices(top)
+    offices = tuple(profile.code for profile in profiles) if are_offices_valid else ()
+    check_courts(top, profiles if offices else (), report)
+    parties = parties_of(top)
+    all_offices_context = Context(report, offices)
+    if server := lone_server(top, offices, report):
+        offices = (server,)
+
+    validators = members_of(top, offices)
+    stated_voters = stated_members(top, offices, validators, report)
+    consensus = parse_consensus(
+        top.fields.get("consensus"),
+        top.position_of("consensus"),
+        validators,
+        report,
+        stated_voters if stated_voters == offices else (),
+    )
+    voters = stated_voters or validators
+    governance = parse_governance(top, tuple(profile for profile in profiles if profile.code in voters), report)
+    if offices:
+        governance = with_others(governance, offices, consensus.members if stated_voters else offices)
+
+    context = Context(report, offices, governance.constitution)
+    steps = parse_steps(top, context)
+    expectation_context = replace(context, steps={step.id: step for step in steps})
+    measure = top.block("measure") or ParsedMapping(top.spot)
+    read_file = partial(read_referenced_file, source=source, report=report)
+    scenario = Scenario(
+        name=source.name,
+        path=source.path,
+        source=source.raw,
+        plugins=plugins_of(top),
+        code=source.code,
+        stored_registers=source.stored_registers,
+        **read_fields(HEADER, top, context),
+        duration_us=duration_us,
+        offices=profiles,
+        parties=parties,
+        consensus=consensus,
+        governance=governance,
+        network=parse_network_settings(top, read_file, all_offices_context),
+        costs=parse_costs(top, read_file, consensus.model, plugins_of(top), report),
+        clients=parse_clients(top, context),
+        signature_sizes=parse_signature_sizes(top, report),
+        witness=parse_witness(top, context),
+        skip_quiet=bool(top.get("skip_quiet", bool)),
+        steps=steps,
+        load=with_acts(parse_load(top, duration_us, all_offices_context), top, read_file, report),
+        voting=parse_voting(top, duration_us, context),
+        faults=parse_faults(top, duration_us, context),
+        chaos=parse_chaos(top, context),
+        expect=with_answer(parse_expectations(top, expectation_context), top),
+        built_in=top.get("built_in", str) != "off",
+        warm_up_us=measure.get("warm_up", int) or 0,
+        budget=_parse_budget(top),
+    )
+
+    scenario = _apply_law(scenario, top, report)
+    check_currencies(scenario, top, report)
+    check_keys(top, scenario.consensus.model, report)
+    check_queries(top, scenario.consensus.model, report)
+    check_behaviours(top, scenario.consensus.model, report)
+    return alone(scenario, server) if server else scenario
+
+
+def _parse_budget(top: ParsedMapping) -> Budget:
+    section = top.block("budget") or ParsedMapping(top.spot)
+    wall_time_us = section.get("wall_time", int)
+    if wall_time_us is None:
+        wall_time_us = Budget().wall_time_us
+    return Budget(wall_time_us=wall_time_us, events=section.get("events", int))
+
+
+def _apply_law(scenario: Scenario, top: ParsedMapping, report: ProblemReport) -> Scenario:
+    """Give each office the law that the file names, its closing days, and the rule for dating its entries.
+
+    Also check each law that a motion proposes, and report keys that are newer than all of these laws.
+    """
+    codes = [office.code for office in scenario.offices]
+    named_law = top.leaf("law")
+    named_profiles = {} if named_law is None else _load_legal_profiles(scenario.law, codes, named_law.spot, report)
+    proposed_laws = _check_proposed_laws(top, codes, report)
+    newest_law = max([scenario.law, *proposed_laws])
+    dated_by = read_value(DATED_BY, top, Context(report)) or DatedBy()
+
+    required_editions = []
+    for key, position, edition in new_keys(TOP, top):
+        if key == DATED_BY.key and dated_by.model == "order":
+            continue  # the older editions date by order anyway
+        required_editions.append(edition)
+        if edition > newest_law:
+            message = f"the law {edition_of(scenario.law)} has no '{key}'"
+            report.add("E209", position, message, f"write 'law: {NEWEST_EDITION}', or take it away")
+
+    offices_section = top.block("offices")
+    law = installed_law(codes) if named_law is None else scenario.law
+    fallback_law = law if named_law is None else NEWEST_EDITION
+    offices = []
+    for office in scenario.offices:
+        details = offices_section.block(office.code) if offices_section else None
+        closing_days = frozenset(details.values("closed", date) if details else ())
+        profile = named_profiles.get(office.code) or with_non_members(office.legal, fallback_law)
+        offices.append(replace(office, legal=replace(profile, closed=closing_days, dated_by=dated_by)))
+
+    older_editions = _list_compatible_editions(required_editions) if named_law is None else ()
+    scenario = replace(
+        scenario,
+        law=law,
+        offices=tuple(offices),
+        fits_older_law=EDITION_2026 in older_editions,
+        older_editions=older_editions,
+    )
+    steps = with_joint_sales(scenario.steps) if clauses.RANK.is_in(law) else scenario.steps
+    return replace(scenario, steps=complete_steps(steps, scenario))
+
+
+def _load_legal_profiles(
+    law: str, codes: Sequence[OfficeId], position: Position, report: ProblemReport
+) -> dict[OfficeId, LegalProfile]:
+    """Load each office's profile under this law. Report E205 and return none if the law is invalid or unknown."""
+    try:
+        return profiles_under(law, codes)
+    except (InvalidLaw, UnknownEdition) as error:
+        report.add("E205", position, str(error), f"write an edition, such as '{FIRST_EDITION}'")
+        return {}
+
+
+def _check_proposed_laws(top: ParsedMapping, codes: Sequence[OfficeId], report: ProblemReport) -> list[str]:
+    """Report each invalid law that a motion proposes. Return all proposed laws, valid or not."""
+    laws = []
+    for step in top.blocks("steps"):
+        motion = step.block("propose")
+        version = motion.leaf("version") if motion else None
+        if version is None:
+            continue
+        if law := law_in(str(version.value)):
+            _load_legal_profiles(law, codes, version.spot, report)
+            laws.append(law)
+    return laws
+
+
+def _list_compatible_editions(required_editions: Sequence[str]) -> tuple[str, ...]:
+    """List the older editions, newest first, that are no older than any of the required ones."""
+    newest_required = max(required_editions, default="")
+    return tuple(edition for edition in (EDITION_2027, EDITION_2026) if edition >= newest_required)
+
+
+def complete_steps(steps: Sequence[Step], scenario: Scenario) -> tuple[Step, ...]:
+    """Add to each step the facts that its ledger entry must state about later steps and about the parties."""
+    profiles = [office.legal for office in scenario.offices[:1]]
+    first_office = [profile.office for profile in profiles]
+    for step in steps:
+        with suppress(UnknownEdition):
+            if proposed_profiles := adopted_profiles(step.proposed_version, first_office):
+                profiles.extend(proposed_profiles.values())
+
+    non_member_codes = frozenset().union(*map(non_members, profiles))
+    outsider_homes = {party.id: party.home for party in scenario.parties if party.home in non_member_codes}
+    steps = with_played_duties(steps, is_older_law=not clauses.DUTIES.is_in(scenario.law))
+    return with_stated_facts(steps, scenario.law, outsider_homes)
+
+
+def _add_captions(scenario: Scenario) -> Scenario:
+    """Generate a caption for each step, fault and expectation for which the file gives none."""
+    office_names = {office.code: office.name for office in scenario.offices}
+    party_names = {party.id: party.name for party in scenario.parties}
+    names = Names(office_names, party_names)
+
+    steps = tuple(
+        step if step.say else replace(step, say=step_caption(step.verb, step.act, names, step.readers))
+        for step in scenario.steps
+    )
+    faults = tuple(fault if fault.say else replace(fault, say=fault_caption(fault, names)) for fault in scenario.faults)
+    expectations = tuple(
+        replace(expectation, required=expectation.say or requirement(expectation, names))
+        for expectation in scenario.expect
+    )
+    return replace(scenario, steps=steps, faults=faults, expect=expectations)

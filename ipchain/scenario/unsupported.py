@@ -1,0 +1,49 @@
+"""Refuse a scenario that uses a feature which the chosen tool, or a network of real offices, does not support."""
+
+from ipchain.errors import UsageError
+from ipchain.scenario.model import Scenario
+
+
+def refuse_several_ledgers(scenario: Scenario, tool: str) -> None:
+    """Raise UsageError if the scenario has several ledgers. `tool` names what can handle only one."""
+    if scenario.whole.ledgers:
+        raise UsageError(
+            f"'{scenario.name}' has {len(scenario.whole.ledgers)} ledgers, and {tool} works with one only; "
+            "'ipchain run' simulates it"
+        )
+
+
+def refuse_simulated_only(scenario: Scenario) -> None:
+    """Raise UsageError if live or real offices would rely on a feature that exists only in the simulation."""
+    refuse_signature_sizes(scenario.whole)
+    if scenario.governance.constitution.non_validators:
+        raise UsageError(
+            f"'{scenario.name}' has members that do not order the ledger, which is simulated only: real offices all "
+            "order; take 'members' away under 'consensus' and 'governance', or simulate it with 'ipchain run'"
+        )
+    if scenario.governance.settings.emergency is not None:
+        raise UsageError(
+            f"'{scenario.name}' has an emergency clause, which is simulated only: real offices cannot use it; "
+            "take 'emergency' away, or simulate it with 'ipchain run'"
+        )
+
+
+def refuse_for_real_offices(scenario: Scenario) -> None:
+    """Raise UsageError for a scenario that a network of real offices cannot run."""
+    refuse_several_ledgers(scenario, "a network of real offices")
+    refuse_simulated_only(scenario)
+    if scenario.witness is not None:
+        raise UsageError(
+            f"'{scenario.name}' has a witness, which only a run computes: nobody would watch real offices; "
+            "take 'witness' away, or play it with 'ipchain run'"
+        )
+
+
+def refuse_signature_sizes(scenario: Scenario) -> None:
+    """Raise UsageError if the scenario sets the size of signatures, which is fixed for real ones."""
+    if scenario.signature_sizes is not None:
+        raise UsageError(
+            f"'{scenario.name}' sets the size of signatures under 'costs', which only a simulation with ideal "
+            "signatures can play: live offices, certificate files and Ed25519 have 64 bytes; "
+            "take 'signature' and 'frame_signature' away, or use 'ipchain run' without --signatures and --transport"
+        )
