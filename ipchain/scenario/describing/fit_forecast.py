@@ -1,4 +1,8 @@
-"""Says before a run how well the constitutions of linked ledgers fit, and the smallest change that makes it whole."""
+"""Describe, before a run, how well the voting rules of linked ledgers fit, and the smallest change for a full fit.
+
+One ledger (the receiver) may follow the decisions of another (the sender). The fit is the share of the sender's
+winning coalitions whose decision the receiver would follow.
+"""
 
 from collections.abc import Iterator
 from fractions import Fraction
@@ -15,64 +19,76 @@ from ipchain.scenario.reading.figures import decimal_text, joined, share_text
 MOST_COALITIONS_NAMED: Final = 1_000_000
 
 _KIND: Final = "<kind>"
-"""Stands for the kind of decision until the kinds are grouped."""
+"""A placeholder for the kind of decision, so that kinds with the same description can be grouped."""
 
 
 def describe_fits(scenario: Scenario) -> Iterator[str]:
-    """For each ledger that follows another: the fit and its remedies. Kinds that fare alike are told together."""
+    """Describe the fit and its remedies for each ledger that follows another. Kinds with equal results are grouped."""
     constitutions = {ledger.name: ledger.governance.constitution for ledger in scenario.ledgers}
     for link in scenario.links:
-        for follows in link.follows:
-            names = link.peer_of(follows.ledger), follows.ledger
-            sender, receiver = (constitutions[name] for name in names)
-            groups: dict[tuple[str, ...], list[DecisionKind]] = {}
-            for kind in follows.decisions:
-                groups.setdefault(tuple(_told(names, sender, receiver, kind, follows.test)), []).append(kind)
-            for (fit, *changes), kinds in groups.items():
-                yield f"{names[1]} follows {names[0]} on {joined(kinds)} {fit}"
-                others = f"; the same for {joined(kinds[1:])}" if kinds[1:] else ""
-                for line in changes:
-                    yield f"  {line.replace(_KIND, kinds[0])}{others if _KIND in line else ''}"
+        for following in link.follows:
+            sender_name = link.peer_of(following.ledger)
+            receiver_name = following.ledger
+            sender = constitutions[sender_name]
+            receiver = constitutions[receiver_name]
+
+            kinds_by_description: dict[tuple[str, ...], list[DecisionKind]] = {}
+            for kind in following.decisions:
+                description = tuple(_describe_fit(sender_name, receiver_name, sender, receiver, kind, following.test))
+                kinds_by_description.setdefault(description, []).append(kind)
+
+            for (fit, *remedies), kinds in kinds_by_description.items():
+                yield f"{receiver_name} follows {sender_name} on {joined(kinds)} {fit}"
+                other_kinds = f"; the same for {joined(kinds[1:])}" if kinds[1:] else ""
+                for remedy in remedies:
+                    suffix = other_kinds if _KIND in remedy else ""
+                    yield f"  {remedy.replace(_KIND, kinds[0])}{suffix}"
 
 
 def fit_text(share: Fraction) -> str:
-    """Per cent, rounded down, so that only a whole fit reads 100 %."""
+    """Format a fit in per cent, rounded down so that only a full fit reads 100 %."""
     return f"{decimal_text(Fraction(floor(share * 1000), 10))} %"
 
 
-def _told(
-    names: tuple[str, str], sender: Constitution, receiver: Constitution, kind: DecisionKind, test: Test
+def _describe_fit(
+    sender_name: str, receiver_name: str, sender: Constitution, receiver: Constitution, kind: DecisionKind, test: Test
 ) -> Iterator[str]:
-    members, rule = len(sender.members), sender.rule_for(kind)
-    demand = f"if {offices_needed(test, receiver.rule_for(kind), members)} of its {members} offices say yes"
-    if test == "own-quota" and (quorum := quorum_asked(receiver.rule_for(kind), members)):
-        demand += f" and {quorum} say yes or no"
+    """Yield the fit for one kind of decision, and then any remedies and warnings."""
+    member_count = len(sender.members)
+    sender_rule = sender.rule_for(kind)
+    receiver_rule = receiver.rule_for(kind)
+    condition = f"if {offices_needed(test, receiver_rule, member_count)} of its {member_count} offices say yes"
+    quorum = quorum_asked(receiver_rule, member_count) if test == "own-quota" else 0
+    if quorum:
+        condition += f" and {quorum} say yes or no"
+
     try:
         fit = fit_of(sender, receiver, kind, test)
-        counted = (
-            f"{fit.followed:,} of {fit.winning:,}" if fit.winning <= MOST_COALITIONS_NAMED else "that share of the"
-        )
-        yield f"{demand}: the fit is {fit_text(fit.share)}, {counted} winning coalitions."
     except GameTooLarge:
-        yield f"{demand}; the winning coalitions are too many to count."
+        yield f"{condition}; the winning coalitions are too many to count."
+    else:
+        counts = f"{fit.followed:,} of {fit.winning:,}" if fit.winning <= MOST_COALITIONS_NAMED else "that share of the"
+        yield f"{condition}: the fit is {fit_text(fit.share)}, {counts} winning coalitions."
+
     try:
         remedies = smallest_change(sender, receiver, kind, test)
     except GameTooLarge:
         return
     if remedies is not None:
         if remedies.raised is not None:
-            yield f"Smallest change at {names[0]}: {_motion(remedies.raised, rule)}"
+            yield f"Smallest change at {sender_name}: {_format_motion(remedies.raised, sender_rule)}"
         if remedies.lowered is not None:
-            offices = f"{remedies.lowered * members} of {members} offices"
-            motion = _motion(remedies.lowered, receiver.rule_for(kind))
-            yield f"Smallest change at {names[1]}, to ask for {offices}: {motion}"
+            offices = f"{remedies.lowered * member_count} of {member_count} offices"
+            motion = _format_motion(remedies.lowered, receiver_rule)
+            yield f"Smallest change at {receiver_name}, to ask for {offices}: {motion}"
         if remedies.raised is None:
-            yield f"No quota of {names[0] if remedies.lowered else 'either ledger'} makes the fit 100 %."
-    if test != "adopted" and (rule.veto or rule.quota_of == "cast"):
-        yield f"If offices of {names[0]} abstain or stay away, fewer can decide than the fit counts on."
+            yield f"No quota of {sender_name if remedies.lowered else 'either ledger'} makes the fit 100 %."
+
+    if test != "adopted" and (sender_rule.veto or sender_rule.quota_of == "cast"):
+        yield f"If offices of {sender_name} abstain or stay away, fewer can decide than the fit counts on."
 
 
-def _motion(quota: Fraction, before: Rule) -> str:
-    """A motion keeps what it does not name."""
-    reached = ", more_than: no" if before.more_than else ""
-    return f"decision: change-rules, rule: {_KIND}, becomes: {{quota: {share_text(quota)}{reached}}}"
+def _format_motion(quota: Fraction, current_rule: Rule) -> str:
+    """Format the motion that sets this quota. It must reset `more_than`, since a motion keeps what it does not name."""
+    reset = ", more_than: no" if current_rule.more_than else ""
+    return f"decision: change-rules, rule: {_KIND}, becomes: {{quota: {share_text(quota)}{reset}}}"

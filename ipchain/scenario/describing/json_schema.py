@@ -1,6 +1,6 @@
-"""The scenario format as a JSON Schema (draft 2020-12), for completion and hints in editors.
+"""Generate the JSON Schema (draft 2020-12) of the scenario format, for completion and hints in editors.
 
-It is generated from the tables that the loader uses. References and times are checked only by `ipchain check`.
+It is derived from the key declarations that the loader uses. References and times are checked only by `ipchain check`.
 """
 
 import re
@@ -34,150 +34,158 @@ _UNQUOTED: Final = {"integer": "1", "number": "1.5", "boolean": "true"}
 _NAMED_KINDS: Final = frozenset(
     {"office", "office-or-all", "office-or-any", "home-office", "concerned-office", "party", "party-or-office"}
 )
-"""An office or a party may be called by its name, which fits no pattern."""
+"""Scalar kinds that get no pattern: an office or a party may be written as its name, which can be any text."""
 
 Schema = dict[str, object]
 
 
 def scenario_schema() -> Schema:
-    """The whole schema, ready for `json.dumps`."""
-    about = "What several intellectual-property offices do with one register, and what must hold."
-    return file_schema(TOP, SCHEMA_ID, about)
+    """Build the schema of scenario files, ready for `json.dumps`."""
+    description = "What several intellectual-property offices do with one register, and what must hold."
+    return file_schema(TOP, SCHEMA_ID, description)
 
 
-def file_schema(top: Group, name: str, description: str) -> Schema:
-    """The schema of a file with these keys."""
+def file_schema(top: Group, schema_id: str, description: str) -> Schema:
+    """Build the schema of a file with these top-level keys."""
     return {
         "$schema": "https://json-schema.org/draft/2020-12/schema",
-        "$id": name,
+        "$id": schema_id,
         "title": f"ipchain {top.name}",
         "description": description,
-        **_group(top),
+        **_build_group(top),
     }
 
 
-def _schema(shape: Shape) -> Schema:
+def _build_schema(shape: Shape) -> Schema:
     match shape:
         case Scalar():
-            return _scalar(shape)
+            return _build_scalar(shape)
         case OneOf():
-            return _words(shape)
+            return _build_word_list(shape)
         case ListOf():
-            return {"type": "array", "items": _schema(shape.of), "minItems": shape.least}
+            return {"type": "array", "items": _build_schema(shape.of), "minItems": shape.least}
         case Pair():
-            return {"type": "array", "items": _scalar(shape.of), "minItems": 2, "maxItems": 2}
+            return {"type": "array", "items": _build_scalar(shape.of), "minItems": 2, "maxItems": 2}
         case MappingOf():
-            if shape.value is PARTY:
-                return {"type": "object", "additionalProperties": _optional_group(PARTY), "patternProperties": _NOTES}
-            names = _schema(shape.key)
-            return {
-                "type": "object",
-                "propertyNames": {"anyOf": [{"pattern": f"^{NOTE_PREFIX}"}, names]},
-                "patternProperties": _NOTES,
-                "additionalProperties": _optional_group(shape.value)
-                if isinstance(shape.value, Group)
-                else _schema(shape.value),
-            }
+            return _build_mapping(shape)
         case ByForm() if shape is PARTIES and shape.group is not None:
-            return {"anyOf": [{"type": "array", "items": {"type": ["string", "object"]}}, _schema(shape.group)]}
+            return {"anyOf": [{"type": "array", "items": {"type": ["string", "object"]}}, _build_schema(shape.group)]}
         case ByForm():
-            forms = [one for one in (shape.single, shape.items, shape.group) if one is not None]
-            return {"anyOf": [_schema(one) for one in forms]}
+            forms = (shape.single, shape.items, shape.group)
+            return {"anyOf": [_build_schema(form) for form in forms if form is not None]}
         case Variants():
-            return _variants()
+            return _build_variants()
         case Group():
-            return _group(shape)
+            return _build_group(shape)
         case Choice():
-            return _choice(shape)
+            return _build_choice(shape)
         case _:
             assert_never(shape)
 
 
-def _scalar(shape: Scalar) -> Schema:
+def _build_mapping(shape: MappingOf) -> Schema:
+    if shape.value is PARTY:
+        return {"type": "object", "additionalProperties": _build_optional_group(PARTY), "patternProperties": _NOTES}
+
+    key_schema = _build_schema(shape.key)
+    value_schema = _build_optional_group(shape.value) if isinstance(shape.value, Group) else _build_schema(shape.value)
+    return {
+        "type": "object",
+        "propertyNames": {"anyOf": [{"pattern": f"^{NOTE_PREFIX}"}, key_schema]},
+        "patternProperties": _NOTES,
+        "additionalProperties": value_schema,
+    }
+
+
+def _build_scalar(shape: Scalar) -> Schema:
     kind = SCALARS[shape.kind]
-    fits = re.compile(kind.pattern)
-    unquoted = [name for name, example in _UNQUOTED.items() if fits.search(example)]
-    made: Schema = {"type": ["string", *unquoted], "description": kind.description}
+    pattern = re.compile(kind.pattern)
+    unquoted_types = [name for name, example in _UNQUOTED.items() if pattern.search(example)]
+    schema: Schema = {"type": ["string", *unquoted_types], "description": kind.description}
     if kind.pattern and shape.kind not in _NAMED_KINDS:
-        made["pattern"] = kind.pattern
-    return made
+        schema["pattern"] = kind.pattern
+    return schema
 
 
-def _words(shape: OneOf) -> Schema:
+def _build_word_list(shape: OneOf) -> Schema:
     words = [{"const": word, "description": str(meaning)} for word, meaning in shape.words.items()]
     words += [
         {"const": alias, "description": f"the same as {word}"} for alias, word in ALIASES.items() if word in shape.words
     ]
-    return {"anyOf": [*words, _scalar(Scalar("code"))] if shape.takes_plugins else words}
+    return {"anyOf": [*words, _build_scalar(Scalar("code"))] if shape.takes_plugins else words}
 
 
-def _group(shape: Group) -> Schema:
-    made: Schema = {
+def _build_group(shape: Group) -> Schema:
+    schema: Schema = {
         "type": "object",
-        "properties": _properties(shape.fields),
+        "properties": _build_properties(shape.fields),
         "patternProperties": _NOTES,
         "additionalProperties": False,
     }
-    required = [_names_of(field) for field in shape.fields if field.required]
-    if with_one_name := [names[0] for names in required if len(names) == 1]:
-        made["required"] = with_one_name
-    limits = _exclusive(shape.exclusive)
-    limits += [{"oneOf": [{"required": [name]} for name in names]} for names in required if len(names) > 1]
-    if limits:
-        made["allOf"] = limits
-    return made
+
+    required_keys = [_list_key_names(field) for field in shape.fields if field.required]
+    if without_alias := [names[0] for names in required_keys if len(names) == 1]:
+        schema["required"] = without_alias
+
+    constraints = _build_exclusions(shape.exclusive)
+    for names in required_keys:
+        if len(names) > 1:
+            constraints.append({"oneOf": [{"required": [name]} for name in names]})
+    if constraints:
+        schema["allOf"] = constraints
+    return schema
 
 
-def _optional_group(shape: Group) -> Schema:
-    """The details of a name, which may be left out: `Alice:`."""
-    return {**_group(shape), "type": ["object", "null"]}
+def _build_optional_group(shape: Group) -> Schema:
+    """Build the schema of a group that may be empty, as in `Alice:`."""
+    return {**_build_group(shape), "type": ["object", "null"]}
 
 
-def _names_of(field: Key) -> list[str]:
+def _list_key_names(field: Key) -> list[str]:
     return [field.key, *(alias for alias, key in ALIASES.items() if key == field.key)]
 
 
-def _choice(shape: Choice) -> Schema:
-    made: Schema = {
+def _build_choice(shape: Choice) -> Schema:
+    schema: Schema = {
         "type": "object",
         "description": shape.hint,
-        "properties": _properties((*shape.common, *shape.words)),
+        "properties": _build_properties((*shape.common, *shape.words)),
         "patternProperties": _NOTES,
         "additionalProperties": False,
-        "oneOf": [{"required": [name]} for word in shape.words for name in _names_of(word)],
+        "oneOf": [{"required": [name]} for word in shape.words for name in _list_key_names(word)],
     }
-    if limits := _exclusive(shape.exclusive):
-        made["allOf"] = limits
-    return made
+    if constraints := _build_exclusions(shape.exclusive):
+        schema["allOf"] = constraints
+    return schema
 
 
-def _properties(fields: tuple[Key, ...]) -> Mapping[str, object]:
+def _build_properties(fields: tuple[Key, ...]) -> Mapping[str, object]:
     return {
-        name: {**_schema(field.shape), "description": _described(field)}
+        name: {**_build_schema(field.shape), "description": _describe_key(field)}
         for field in fields
-        for name in _names_of(field)
+        for name in _list_key_names(field)
     }
 
 
-def _described(field: Key) -> str:
+def _describe_key(field: Key) -> str:
     default = f" Default: {field.default}." if field.default else ""
     unavailable = " Not available yet." if field.unavailable else ""
     models = f" Only for {' and '.join(field.models)}." if field.models else ""
     return f"{field.meaning[:1].upper()}{field.meaning[1:]}.{default}{models}{unavailable}"
 
 
-def _exclusive(groups: tuple[tuple[str, ...], ...]) -> list[Schema]:
+def _build_exclusions(groups: tuple[tuple[str, ...], ...]) -> list[Schema]:
     return [{"not": {"required": list(pair)}} for group in groups for pair in combinations(group, 2)]
 
 
-def _variants() -> Schema:
-    """The schema of `variants`: each named variant of a key has the schema of that key."""
-    varied = [name for field in TOP.fields if field.key not in NOT_VARIED for name in _names_of(field)]
+def _build_variants() -> Schema:
+    """Build the schema of `variants`: each named variant of a key has the schema of that key."""
+    variable_keys = [name for field in TOP.fields if field.key not in NOT_VARIED for name in _list_key_names(field)]
     replacements = {
         key: {"type": "object", "additionalProperties": {"$ref": f"#/properties/{key}"}, "patternProperties": _NOTES}
-        for key in varied
+        for key in variable_keys
     }
-    keys = {key: {"$ref": f"#/properties/{key}"} for key in varied}
+    keys = {key: {"$ref": f"#/properties/{key}"} for key in variable_keys}
     trial = {"type": "object", "properties": keys, "patternProperties": _NOTES, "additionalProperties": False}
     replacements[TRIAL] = {"type": "object", "additionalProperties": trial, "patternProperties": _NOTES}
     return {

@@ -1,4 +1,4 @@
-"""Names the steps that mean something else under the edition 2027-01 than under the edition before it."""
+"""Find the steps of a scenario whose legal meaning changed with the edition 2027-01 of the law."""
 
 from collections import Counter
 from collections.abc import Iterator
@@ -18,75 +18,95 @@ from ipchain.sentences.sentence import Section, Sentence
 
 say = Section("law-changes")
 
-_ALWAYS = {"oppose": "oppose", "renew": "renew", "verify": "verify"}
-"""The change that every step with this verb meets."""
+_CHANGE_BY_VERB = {"oppose": "oppose", "renew": "renew", "verify": "verify"}
+"""The change that affects every step with this verb."""
 
 
 def describe_law_changes(scenario: Scenario) -> tuple[Sentence, ...]:
-    """One sentence for each change, with its steps. None for a file that names its law or uses the new words."""
-    changes = changed_steps(scenario)
-    if not changes:
+    """Describe each change with the steps it affects. Empty for a file that names its law or uses the new keys."""
+    step_ids_by_change = changed_steps(scenario)
+    if not step_ids_by_change:
         return ()
-    lines = (
-        say("steps", steps=tuple(f'"{step}"' for step in steps), change=say(key)) for key, steps in changes.items()
-    )
-    return (say("head", law=edition_of(scenario.law), before=EDITION_2026), *lines)
+
+    sentences = [say("head", law=edition_of(scenario.law), before=EDITION_2026)]
+    for change, step_ids in step_ids_by_change.items():
+        quoted_ids = tuple(f'"{step_id}"' for step_id in step_ids)
+        sentences.append(say("steps", steps=quoted_ids, change=say(change)))
+    return tuple(sentences)
 
 
 def changed_steps(scenario: Scenario) -> dict[str, list[str]]:
-    """The ids of the steps that each change concerns, in the order of the file."""
-    found: dict[str, list[str]] = {}
-    if scenario.fits_older_law:
-        story = _Story(scenario)
-        for step in scenario.steps:
-            for change in story.changes(step):
-                found.setdefault(change, []).append(step.id)
-    return found
+    """Map the key of each change to the ids of the steps that it affects, in the order of the file."""
+    if not scenario.fits_older_law:
+        return {}
+
+    finder = _ChangeFinder(scenario)
+    step_ids_by_change: dict[str, list[str]] = {}
+    for step in scenario.steps:
+        for change in finder.find_changes(step):
+            step_ids_by_change.setdefault(change, []).append(step.id)
+    return step_ids_by_change
 
 
-class _Story:
-    """What the steps of a file do to each right, whatever their order."""
+class _ChangeFinder:
+    """Finds the changes that affect a step, from what all steps do to its right, regardless of their order."""
 
     def __init__(self, scenario: Scenario) -> None:
         acts = [step.act for step in scenario.steps]
         self._scenario = scenario
         self._filings = {act.right: act for act in acts if isinstance(act, Register)}
-        self._extended = {act.right for act in acts if isinstance(act, Extend)}
-        self._licensed = {act.right for act in acts if isinstance(act, License)}
-        self._shared = {act.right for act in acts if isinstance(act, Assign) and act.share < 1}
-        self._opposed = {step.right for step in scenario.steps if step.verb == "oppose"}
-        self._words = Counter(
+        self._extended_rights = {act.right for act in acts if isinstance(act, Extend)}
+        self._licensed_rights = {act.right for act in acts if isinstance(act, License)}
+        self._co_owned_rights = {act.right for act in acts if isinstance(act, Assign) and act.share < 1}
+        self._opposed_rights = {step.right for step in scenario.steps if step.verb == "oppose"}
+        self._mark_counts = Counter(
             normalise_mark(act.words) for act in self._filings.values() if act.kind is Kind.TRADE_MARK
         )
-        has_faults = bool(scenario.faults or scenario.chaos) and scenario.offices[0].legal.dated_by.model == "receipt"
-        self._can_be_delayed = has_faults and any(isinstance(act, Jump) for act in acts)
 
-    def changes(self, step: Step) -> Iterator[str]:
-        """The keys of the changes that concern this step."""
-        act, right = step.act, RightId(step.right)
-        filing = self._filings.get(right)
-        is_imported = filing is None
-        has_twin = filing is not None and bool(filing.words) and self._words[normalise_mark(filing.words)] > 1
-        if step.verb in _ALWAYS:
-            yield _ALWAYS[step.verb]
+        has_faults = bool(scenario.faults or scenario.chaos)
+        has_jump = any(isinstance(act, Jump) for act in acts)
+        self._can_be_delayed = has_faults and scenario.offices[0].legal.dated_by.model == "receipt" and has_jump
+
+    def find_changes(self, step: Step) -> Iterator[str]:
+        """Yield the keys of the changes that affect this step."""
+        act = step.act
+        right = RightId(step.right)
+        filing = self._filings.get(right)  # None for a right that is imported from `holdings`
+        has_identical_mark = self._has_identical_mark(filing)
+
+        if step.verb in _CHANGE_BY_VERB:
+            yield _CHANGE_BY_VERB[step.verb]
         if isinstance(act, Register) and act.priority_of:
             yield "priority"
         if isinstance(act, Extend) and (not self._scenario.ledgers or local_part(step, self._scenario)):
-            yield from filter(None, ["route" if filing is None else USUAL_ROUTE.get(filing.kind)])
-        if isinstance(act, Register | Extend) and has_twin and filing is not None and len(filing.nice_classes) > 1:
+            route = "route" if filing is None else USUAL_ROUTE.get(filing.kind)
+            if route:
+                yield route
+
+        has_several_classes = filing is not None and len(filing.nice_classes) > 1
+        if isinstance(act, Register | Extend) and has_identical_mark and has_several_classes:
             yield "classes"
-        is_basic = filing is None or (filing.kind, filing.at_office) == (Kind.TRADE_MARK, getattr(act, "at_office", ""))
-        if kind_of(step.verb).can_end and right in self._extended and is_basic:
+
+        office = getattr(act, "at_office", "")
+        may_be_basic_mark = filing is None or (filing.kind == Kind.TRADE_MARK and filing.at_office == office)
+        if kind_of(step.verb).can_end and right in self._extended_rights and may_be_basic_mark:
             yield "fate"
-        if step.verb == "decide" and right in self._opposed:
+        if step.verb == "decide" and right in self._opposed_rights:
             yield "decide"
-        if kind_of(step.verb).needs_consent and (
-            is_imported or right in self._shared or (step.verb == "surrender" and right in self._licensed)
-        ):
+
+        may_be_co_owned = filing is None or right in self._co_owned_rights
+        affects_licensee = step.verb == "surrender" and right in self._licensed_rights
+        if kind_of(step.verb).needs_consent and (may_be_co_owned or affects_licensee):
             yield "consent"
-        if isinstance(act, Assign) and has_twin:
+        if isinstance(act, Assign) and has_identical_mark:
             yield "together"
         if isinstance(getattr(act, "signed", None), date):
             yield "rank"
         if self._can_be_delayed and right and step.verb not in ENTERS_NOTHING:
             yield "receipt"
+
+    def _has_identical_mark(self, filing: Register | None) -> bool:
+        """Return whether the scenario files more than one trade mark with the words of this filing."""
+        if filing is None or not filing.words:
+            return False
+        return self._mark_counts[normalise_mark(filing.words)] > 1

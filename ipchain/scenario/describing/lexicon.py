@@ -1,4 +1,4 @@
-"""An index of all words of the format and all reason codes, for `ipchain explain` and `ipchain list reasons`."""
+"""An index of all words of the scenario format and all reason codes, for `ipchain explain` and `list reasons`."""
 
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
@@ -35,7 +35,11 @@ from ipchain.structs import replaceable
 
 @replaceable
 class Entry(Struct, frozen=True):
-    """One place of one word. `parts` are the keys or words that may stand below it, with their meaning."""
+    """One use of a word in the format.
+
+    `place` says where it may be written, and `write` what form its value has. `parts` are the keys or words that may
+    appear below it, each with its meaning.
+    """
 
     place: str
     meaning: str
@@ -46,7 +50,7 @@ class Entry(Struct, frozen=True):
 
 
 def written_as(shape: Shape) -> str:
-    """A short description of a shape; empty for groups, whose keys are listed instead."""
+    """Describe briefly how a value of this shape is written. Empty for a group, whose keys are listed instead."""
     match shape:
         case Scalar():
             return SCALARS[shape.kind].description
@@ -58,13 +62,11 @@ def written_as(shape: Shape) -> str:
         case Pair():
             return f"two values, the lower first, each {written_as(shape.of)}"
         case ByForm():
-            forms = [written_as(one) for one in (shape.single, shape.items, shape.group) if one is not None]
+            forms = [written_as(form) for form in (shape.single, shape.items, shape.group) if form is not None]
             return "; or ".join(form or "a group of keys" for form in forms)
         case MappingOf():
-            below = written_as(shape.value)
-            return (
-                f"{written_as(shape.key)}, each with {below}" if below else f"{written_as(shape.key)}, each with keys"
-            )
+            value_description = written_as(shape.value) or "keys"
+            return f"{written_as(shape.key)}, each with {value_description}"
         case Variants():
             return "a key of the scenario, then names with replacements"
         case Group() | Choice():
@@ -74,125 +76,138 @@ def written_as(shape: Shape) -> str:
 
 
 def is_later(field: Key) -> bool:
-    """True for a key that cannot be used yet: its part does not exist, or none of the models it is a setting of."""
+    """Return whether a key cannot be used yet, because its feature or all of the models that have it are missing."""
     return field.unavailable or (bool(field.models) and MODEL_WORDS.unavailable.issuperset(field.models))
 
 
-def _entries(shape: Shape, place: str) -> Iterator[tuple[str, Entry]]:
+def _collect_entries(shape: Shape, place: str) -> Iterator[tuple[str, Entry]]:
+    """Yield (word, entry) for every key and word in this shape and below it."""
     match shape:
         case Group():
             for field in shape.fields:
-                yield from _of_field(field, place)
+                yield from _collect_key_entries(field, place)
         case Choice():
             for field in shape.words:
-                place = shape.noun if shape.noun == shape.name else f"{shape.noun} of {_article(shape.name)}"
-                yield from _of_field(field, place)
+                place = shape.noun if shape.noun == shape.name else f"{shape.noun} of {_add_article(shape.name)}"
+                yield from _collect_key_entries(field, place)
             for field in shape.common:
-                yield from _of_field(field, f"key of {_article(shape.name)}")
+                yield from _collect_key_entries(field, f"key of {_add_article(shape.name)}")
         case OneOf():
             if len(shape.words) > MOST_LISTED:
-                yield (
-                    shape.noun,
-                    Entry(
-                        "one of these words", f"What {_article(shape.noun)} can be", parts=tuple(shape.words.items())
-                    ),
-                )
+                heading = f"What {_add_article(shape.noun)} can be"
+                yield shape.noun, Entry("one of these words", heading, parts=tuple(shape.words.items()))
             for word, meaning in shape.words.items():
                 yield word, Entry(shape.noun, meaning, unavailable=word in shape.unavailable)
         case ListOf() | Pair():
-            yield from _entries(shape.of, place)
+            yield from _collect_entries(shape.of, place)
         case MappingOf():
-            yield from _entries(shape.key, place)
-            yield from _entries(shape.value, place)
+            yield from _collect_entries(shape.key, place)
+            yield from _collect_entries(shape.value, place)
         case ByForm():
-            for one in (shape.single, shape.items, shape.group):
-                if one is not None:
-                    yield from _entries(one, place)
+            for form in (shape.single, shape.items, shape.group):
+                if form is not None:
+                    yield from _collect_entries(form, place)
         case Scalar() | Variants():
             return
         case _:
             assert_never(shape)
 
 
-def _of_field(field: Key, place: str) -> Iterator[tuple[str, Entry]]:
-    below = _fields_below(field.shape)
-    parts = tuple((one.key, f"{one.meaning}{' (not available yet)' if is_later(one) else ''}") for one in below)
-    yield field.key, Entry(place, field.meaning, written_as(field.shape), field.default, is_later(field), parts)
-    yield from _entries(field.shape, f"key of '{field.key}'")
+def _collect_key_entries(field: Key, place: str) -> Iterator[tuple[str, Entry]]:
+    parts = []
+    for subkey in _list_subkeys(field.shape):
+        suffix = " (not available yet)" if is_later(subkey) else ""
+        parts.append((subkey.key, f"{subkey.meaning}{suffix}"))
+
+    yield field.key, Entry(place, field.meaning, written_as(field.shape), field.default, is_later(field), tuple(parts))
+    yield from _collect_entries(field.shape, f"key of '{field.key}'")
 
 
-def _fields_below(shape: Shape) -> tuple[Key, ...]:
+def _list_subkeys(shape: Shape) -> tuple[Key, ...]:
     match shape:
         case Group():
             return shape.fields
         case ListOf():
-            return _fields_below(shape.of)
+            return _list_subkeys(shape.of)
         case ByForm() if shape.group is not None:
-            return _fields_below(shape.group)
+            return _list_subkeys(shape.group)
         case MappingOf():
-            return _fields_below(shape.value)
+            return _list_subkeys(shape.value)
         case Choice():
             return (*shape.words, *shape.common)
         case _:
             return ()
 
 
-def _article(noun: str) -> str:
+def _add_article(noun: str) -> str:
     return f"an {noun}" if noun[0] in "aeiou" else f"a {noun}"
 
 
 @cache
 def lexicon() -> Mapping[str, tuple[Entry, ...]]:
-    """Word to its places; places where it means the same are one entry."""
-    found: dict[str, dict[Entry, list[str]]] = {}
-    everything = (*_entries(TOP, "key at the top of a scenario"), *_guarantees())
-    for word, entry in everything:
-        places = found.setdefault(word, {}).setdefault(replace(entry, place=""), [])
+    """Map each word, in alphabetical order, to its uses. Places where it has the same meaning share one entry."""
+    uses_by_word: dict[str, dict[Entry, list[str]]] = {}
+    for word, entry in (*_collect_entries(TOP, "key at the top of a scenario"), *_collect_guarantee_entries()):
+        places_by_entry = uses_by_word.setdefault(word, {})
+        places = places_by_entry.setdefault(replace(entry, place=""), [])
         if entry.place not in places:
             places.append(entry.place)
-    return MappingProxyType(
-        {
-            word: tuple(replace(entry, place=_together(places)) for entry, places in found[word].items())
-            for word in sorted(found)
-        }
-    )
+
+    entries_by_word = {}
+    for word in sorted(uses_by_word):
+        uses = uses_by_word[word].items()
+        entries_by_word[word] = tuple(replace(entry, place=_join_places(places)) for entry, places in uses)
+    return MappingProxyType(entries_by_word)
 
 
-def _guarantees() -> Iterator[tuple[str, Entry]]:
+def _collect_guarantee_entries() -> Iterator[tuple[str, Entry]]:
     for word in GUARANTEES:
         meaning = ANY_GUARANTEE[word]
         yield word, Entry("guarantee", meaning)
 
 
-def _together(places: list[str]) -> str:
-    """`key of 'extend', 'assign' and 'license'`."""
-    keys = [place.removeprefix("key of ") for place in places if place.startswith("key of '")]
-    others = [place for place in places if not place.startswith("key of '")]
-    listed = [f"key of {', '.join(keys[:-1])} and {keys[-1]}" if len(keys) > 1 else f"key of {keys[0]}"] if keys else []
-    return "; ".join([*others, *listed])
+def _join_places(places: list[str]) -> str:
+    """Join places into one phrase, such as `key of 'extend', 'assign' and 'license'`."""
+    parent_keys = [place.removeprefix("key of ") for place in places if place.startswith("key of '")]
+    phrases = [place for place in places if not place.startswith("key of '")]
+    if len(parent_keys) > 1:
+        phrases.append(f"key of {', '.join(parent_keys[:-1])} and {parent_keys[-1]}")
+    elif parent_keys:
+        phrases.append(f"key of {parent_keys[0]}")
+    return "; ".join(phrases)
 
 
 @cache
 def alarms() -> Mapping[str, Entry]:
-    """The checks of a search, the rules of the audit and the refusals of invalid messages, as alarms name them."""
+    """Load the names that an alarm can report: checks of a search, audit rules, and refusals of invalid messages."""
     source = files(__package__).joinpath("alarms.toml").read_bytes()
     tables = toml.decode(source, type=dict[str, dict[str, str]])
-    checks, refusals, shared = map(tables.pop, ("checks", "refusals", "rules"))
-    rules = shared | {f"{model}.{name}": said for model, own in tables.items() for name, said in (shared | own).items()}
-    return {
-        **{name: Entry("check of a search", said) for name, said in checks.items()},
-        **{name: Entry("refusal of a message", said) for name, said in refusals.items()},
-        **{name: Entry("rule of messages-keep-rules", said) for name, said in rules.items()},
-    }
+    checks = tables.pop("checks")
+    refusals = tables.pop("refusals")
+    shared_rules = tables.pop("rules")
+
+    # Each remaining table holds the rules of one consensus model.
+    rules = dict(shared_rules)
+    for model, model_rules in tables.items():
+        for name, meaning in (shared_rules | model_rules).items():
+            rules[f"{model}.{name}"] = meaning
+
+    entries = {name: Entry("check of a search", meaning) for name, meaning in checks.items()}
+    entries |= {name: Entry("refusal of a message", meaning) for name, meaning in refusals.items()}
+    entries |= {name: Entry("rule of messages-keep-rules", meaning) for name, meaning in rules.items()}
+    return entries
 
 
 def reasons() -> Mapping[str, tuple[str, ...]]:
-    """Each code with its sentences: some have one meaning for a register and another for a vote or a text."""
-    found: dict[str, tuple[str, ...]] = {}
+    """Map each reason code to its texts. A code can have one meaning for a register and another for a vote or text."""
+    texts_by_code: dict[str, tuple[str, ...]] = {}
     for table in (OF_REGISTERS, OF_VOTES, UNREAD, OF_REQUESTS):
-        for code, said in table.items():
-            if said not in found.get(code, ()):
-                found[code] = (*found.get(code, ()), said.text())
+        for code, sentence in table.items():
+            texts = texts_by_code.get(code, ())
+            if sentence not in texts:
+                texts_by_code[code] = (*texts, sentence.text())
+
     for code in EFFECT_REASONS:
-        found.setdefault(code, (Section("legal")(code, term="...", refusal="...", rival="...", on="...").text(),))
-    return found
+        text = Section("legal")(code, term="...", refusal="...", rival="...", on="...").text()
+        texts_by_code.setdefault(code, (text,))
+    return texts_by_code

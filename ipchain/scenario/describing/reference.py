@@ -1,4 +1,4 @@
-"""Generate docs/scenario-format.md from the tables of the format. `make docs` writes it, and a test compares it."""
+"""Generate docs/scenario-format.md from the key declarations. `make docs` writes it, and a test compares it."""
 
 from collections import Counter
 from collections.abc import Collection, Iterator, Mapping
@@ -50,112 +50,133 @@ _GUARANTEES: Final = """\
 
 `ipchain list checks` lists the names for `always` and `violates`, and [Results](results.md#guarantees) defines them.
 """
-_LATER: Final = "\u2020"
-_HEAD: Final = ("Key | Type = default | Meaning", "---|---|---")
+_UNAVAILABLE_MARK: Final = "\u2020"
+_TABLE_HEADER: Final = ("Key | Type = default | Meaning", "---|---|---")
 _INHERITED: Final = "as above"
 """The default of a key that overrides the same key of the enclosing group."""
-_COMMON_FROM: Final = 3
-"""A key that has the same row in so many groups is described once."""
+_MIN_GROUPS_FOR_COMMON: Final = 3
+"""A key that has the same row in at least this many groups is described once, under "Common keys"."""
 
 
 def write(docs: Path) -> None:
-    """Write the page into a folder."""
+    """Write the page into the `docs` folder."""
     (docs / "scenario-format.md").write_text(format_reference(), encoding="utf-8")
 
 
 def format_reference() -> str:
-    """The whole page as Markdown."""
-    sections = _sections()
-    common = _common_rows([keys for section in sections for keys in section.values()])
-    lines = [_INTRODUCTION, "## Top level", "", *_table(TOP.fields, ())]
+    """Format the whole page as Markdown."""
+    sections = _collect_sections()
+    common_rows = _find_common_rows([keys for section in sections for keys in section.values()])
+
+    lines = [_INTRODUCTION, "## Top level", "", *_format_table(TOP.fields, ())]
     for section in sections:
-        for number, (title, keys) in enumerate(section.items()):
-            lines += [f"{'###' if number else '##'} {title}", "", *_table(keys, common.items())]
-    lines += ["## Common keys", "", *_HEAD, *(f"`{key}`{row}" for key, row in sorted(common.items())), ""]
-    return "\n".join([*lines, *_checked_words(), *_types(), *_limits()])
+        for index, (title, keys) in enumerate(section.items()):
+            heading_level = "##" if index == 0 else "###"
+            lines += [f"{heading_level} {title}", "", *_format_table(keys, common_rows.items())]
+
+    lines += ["## Common keys", "", *_TABLE_HEADER]
+    lines += [f"`{key}`{row}" for key, row in sorted(common_rows.items())]
+    return "\n".join([*lines, "", *_format_guarantees_and_metrics(), *_format_types(), *_format_limits()])
 
 
-def _sections() -> list[Mapping[str, tuple[Key, ...]]]:
-    """The groups below each top-level key, by title. Equal groups share a title, and stand where the first does."""
-    titles: dict[tuple[str, ...], list[str]] = {}
+def _collect_sections() -> list[Mapping[str, tuple[Key, ...]]]:
+    """Collect the groups below each top-level key, by title. Equal groups appear once, under all their titles."""
+    titles_by_table: dict[tuple[str, ...], list[str]] = {}
     sections: list[list[tuple[list[str], tuple[Key, ...]]]] = []
     for field in TOP.fields:
-        sections.append([])
-        for title, keys in _groups(field.key, field.shape):
-            table = tuple(_table(keys, ()))
-            if table not in titles:
-                sections[-1].append((titles.setdefault(table, []), keys))
+        section: list[tuple[list[str], tuple[Key, ...]]] = []
+        sections.append(section)
+        for title, keys in _collect_groups(field.key, field.shape):
+            table = tuple(_format_table(keys, ()))
+            if table not in titles_by_table:
+                titles_by_table[table] = []
+                section.append((titles_by_table[table], keys))  # equal groups add their titles to this list later
+
             # `ledgers.consensus` is `consensus`, as the introduction says.
-            if not any(title.endswith(f".{other[1:]}") for other in titles[table]):
-                titles[table].append(title)
-    return [{", ".join(names): keys for names, keys in section} for section in sections]
+            titles = titles_by_table[table]
+            if not any(title.endswith(f".{earlier_title[1:]}") for earlier_title in titles):
+                titles.append(title)
+    return [{", ".join(titles): keys for titles, keys in section} for section in sections]
 
 
-def _common_rows(groups: list[tuple[Key, ...]]) -> dict[str, str]:
-    """The most frequent row of each key that many groups have."""
-    counted = Counter((key.key, _row(key)) for keys in groups for key in keys)
-    return {key: row for (key, row), count in reversed(counted.most_common()) if count >= _COMMON_FROM}
+def _find_common_rows(groups: list[tuple[Key, ...]]) -> dict[str, str]:
+    """Find the rows that many groups share, by key. If a key has several, the most frequent one wins."""
+    row_counts = Counter((key.key, _format_row(key)) for keys in groups for key in keys)
+    return {key: row for (key, row), count in reversed(row_counts.most_common()) if count >= _MIN_GROUPS_FOR_COMMON}
 
 
-def _groups(name: str, shape: Shape | None) -> Iterator[tuple[str, tuple[Key, ...]]]:
-    """The title and the keys of every group below a key."""
+def _collect_groups(name: str, shape: Shape | None) -> Iterator[tuple[str, tuple[Key, ...]]]:
+    """Yield the title and the keys of every group below a key."""
     match shape:
         case Group():
             yield f"`{name}`", shape.fields
             for field in shape.fields:
-                yield from _groups(f"{name}.{field.key}", field.shape)
+                yield from _collect_groups(f"{name}.{field.key}", field.shape)
         case Choice():
             yield f"`{name}`", shape.common
             yield f"One {shape.noun} per entry", shape.words
             for field in (*shape.common, *shape.words):
-                yield from _groups(field.key, field.shape)
+                yield from _collect_groups(field.key, field.shape)
         case ListOf():
-            yield from _groups(name, shape.of)
+            yield from _collect_groups(name, shape.of)
         case MappingOf():
-            yield from _groups(name, shape.value)
+            yield from _collect_groups(name, shape.value)
         case ByForm():
-            yield from _groups(name, shape.group)
+            yield from _collect_groups(name, shape.group)
 
 
-def _table(keys: tuple[Key, ...], common: Collection[tuple[str, str]]) -> Iterator[str]:
-    shared = [key for key in keys if (key.key, _row(key)) in common]
-    if shared:
-        yield from (f"[Common](#common-keys): {', '.join(map(_name, shared))}", "")
-    if inherited := [key for key in keys if key.default == _INHERITED]:
-        yield from (f"Keys that override those of the enclosing group: {', '.join(map(_name, inherited))}", "")
-    if own := [key for key in keys if key not in (*shared, *inherited)]:
-        yield from (*_HEAD, *(_name(key) + _row(key) for key in own), "")
+def _format_table(keys: tuple[Key, ...], common_rows: Collection[tuple[str, str]]) -> Iterator[str]:
+    """Yield the table of a group. Common and inherited keys are only listed above it."""
+    common_keys = [key for key in keys if (key.key, _format_row(key)) in common_rows]
+    inherited_keys = [key for key in keys if key.default == _INHERITED]
+    table_keys = [key for key in keys if key not in (*common_keys, *inherited_keys)]
+
+    if common_keys:
+        yield f"[Common](#common-keys): {', '.join(map(_name, common_keys))}"
+        yield ""
+    if inherited_keys:
+        yield f"Keys that override those of the enclosing group: {', '.join(map(_name, inherited_keys))}"
+        yield ""
+    if table_keys:
+        yield from _TABLE_HEADER
+        for key in table_keys:
+            yield _name(key) + _format_row(key)
+        yield ""
 
 
 def _name(key: Key) -> str:
     return f"**`{key.key}`**" if key.required else f"`{key.key}`"
 
 
-def _row(key: Key) -> str:
-    """What follows the name of a key."""
+def _format_row(key: Key) -> str:
+    """Format the rest of a key's row, after its name."""
     default = f" = {key.default}" if key.default else ""
     models = f"{', '.join(key.models)}: " if key.models else ""
-    return f"{_LATER if is_later(key) else ''} | {_type(key.shape)}{default} | {models}{key.meaning}"
+    return f"{_UNAVAILABLE_MARK if is_later(key) else ''} | {_format_type(key.shape)}{default} | {models}{key.meaning}"
 
 
-def _type(shape: Shape) -> str:
+def _format_type(shape: Shape) -> str:
     match shape:
         case Scalar():
             return shape.kind
         case OneOf() if shape.words == DECISIONS.words:
-            return "decision" + "".join(f" (`{word}`{_LATER})" for word in shape.unavailable)
+            return "decision" + "".join(f" (`{word}`{_UNAVAILABLE_MARK})" for word in shape.unavailable)
         case OneOf() if len(shape.words) > MOST_LISTED:
             return f"see `ipchain explain '{shape.noun}'`"
         case OneOf():
-            return ", ".join(f"`{word}`{_LATER if word in shape.unavailable else ''}" for word in shape.words)
+            return ", ".join(
+                f"`{word}`{_UNAVAILABLE_MARK if word in shape.unavailable else ''}" for word in shape.words
+            )
         case ListOf():
-            return f"[{_type(shape.of)}]"
+            return f"[{_format_type(shape.of)}]"
         case Pair():
             return f"[{shape.of.kind}, {shape.of.kind}]"
         case MappingOf():
-            return f"{{{_type(shape.key)}: {_type(shape.value)}}}"
+            return f"{{{_format_type(shape.key)}: {_format_type(shape.value)}}}"
         case ByForm():
-            return " or ".join(_type(one) for one in (shape.single, shape.items, shape.group) if one is not None)
+            return " or ".join(
+                _format_type(form) for form in (shape.single, shape.items, shape.group) if form is not None
+            )
         case Variants():
             return "{key: {name: value}}"
         case Group() | Choice():
@@ -164,27 +185,31 @@ def _type(shape: Shape) -> str:
             assert_never(shape)
 
 
-def _checked_words() -> Iterator[str]:
+def _format_guarantees_and_metrics() -> Iterator[str]:
     yield from (_GUARANTEES, "`never` | is the same as `always`", "---|---")
     yield from (f"`{event}` | `{guarantee}`" for event, guarantee in NEVER.items())
     yield from ("", "## Metrics", "", "Metric | Unit, statistic, narrowed by | Meaning", "---|---|---")
     for name, metric in ANY_METRIC.items():
-        narrowed = [key for key, can in (("`of`", metric.by_verb), ("`at_office`", metric.by_office)) if can]
-        facts = ", ".join([metric.unit, metric.stat, *narrowed])
-        yield f"`{name}`{_LATER if metric.unavailable else ''} | {facts} | {metric.meaning}"
+        filters = []
+        if metric.by_verb:
+            filters.append("`of`")
+        if metric.by_office:
+            filters.append("`at_office`")
+        facts = ", ".join([metric.unit, metric.stat, *filters])
+        yield f"`{name}`{_UNAVAILABLE_MARK if metric.unavailable else ''} | {facts} | {metric.meaning}"
     yield from ("", f"Statistics: {', '.join(f'`{name}` ({meaning})' for name, meaning in STATS.items())}.", "")
 
 
-def _types() -> Iterator[str]:
-    names: dict[str, list[str]] = {}
+def _format_types() -> Iterator[str]:
+    names_by_description: dict[str, list[str]] = {}
     for name, kind in SCALARS.items():
-        names.setdefault(kind.description, []).append(name)
+        names_by_description.setdefault(kind.description, []).append(name)
     yield from ("## Types", "", "Type | Write", "---|---")
-    yield from (f"{', '.join(same)} | {description}" for description, same in names.items())
+    yield from (f"{', '.join(names)} | {description}" for description, names in names_by_description.items())
     yield f"decision | {', '.join(f'`{word}`' for word in DECISIONS.words)}"
 
 
-def _limits() -> Iterator[str]:
+def _format_limits() -> Iterator[str]:
     yield f"""
 ## Limits
 

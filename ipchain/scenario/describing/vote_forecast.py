@@ -3,9 +3,9 @@
     QM can block alone; it takes 4 offices to decide.
     "suspend-qx", by the given ballots: 80 of 100 votes, 75 needed: adopted.
 
-The forecast feeds the steps to the code that counts votes at every office, as if each request were final at once. In a
-run, delays and faults can make ballots late. Steps with the same time may be entered in any order, so they are fed
-forwards and backwards, and only what comes out alike is predicted.
+The forecast passes the steps to the code that counts votes at every office, as if each request were final at once. In a
+run, delays and faults can make ballots late. Steps with the same time may be entered in any order, so they are applied
+both forwards and backwards, and only outcomes on which both orders agree are predicted.
 
 Under a rotating chair, an office can block if it can in some turn, the smallest coalitions are the smallest of any
 turn, and shares of power are averaged over the turns.
@@ -50,11 +50,11 @@ from ipchain.sentences.amounts import format_count
 
 
 class PowerFacts(Struct, frozen=True):
-    """Who can block alone, how few can block or decide together, and the largest share of power with its holders.
+    """Who can block alone, how few offices can block or decide together, and who has the largest share of power.
 
     Shares are Shapley-Shubik indices, above 0 and at most 1; counts lie between 1 and the number of members.
-    `fewest_to_decide` holds when the others stay away. Offices block by a no or by absence, while the others say yes.
-    The other figures assume that every member votes.
+    `fewest_to_decide` assumes that the other offices are absent. Offices block by a no or by absence, while the others
+    vote yes. The remaining fields assume that every member votes.
     """
 
     veto_players: tuple[OfficeId, ...]
@@ -67,39 +67,39 @@ class PowerFacts(Struct, frozen=True):
 
 
 def power_facts(constitution: Constitution, kind: DecisionKind) -> PowerFacts:
-    """The facts for decisions of this kind. Raises GameTooLarge where an exact count would not end."""
+    """Compute the voting power for decisions of this kind. Raises GameTooLarge if an exact count is infeasible."""
     powers = power_over_turns(constitution, kind)
     shares = mean_shapley_shubik(powers)
-    largest = max(share for _, share in shares)
+    largest_share = max(share for _, share in shares)
     electorates = electorates_over_turns(constitution, kind)
-    games = [blocking_game(one) for one in electorates]
+    games = [blocking_game(electorate) for electorate in electorates]
     return PowerFacts(
-        tuple(sorted({office for game in games for office in game.veto_players})),
-        min(game.fewest_to_block for game in games),
-        min(map(fewest_to_decide, electorates)),
-        largest,
-        tuple(office for office, share in shares if share == largest),
-        min(share for _, share in shares),
-        min(power.fewest_to_decide for power in powers),
+        veto_players=tuple(sorted({office for game in games for office in game.veto_players})),
+        fewest_to_block=min(game.fewest_to_block for game in games),
+        fewest_to_decide=min(map(fewest_to_decide, electorates)),
+        largest_share=largest_share,
+        strongest=tuple(office for office, share in shares if share == largest_share),
+        least_share=min(share for _, share in shares),
+        fewest_if_all_vote=min(power.fewest_to_decide for power in powers),
     )
 
 
 def share_behind(constitution: Constitution, kind: DecisionKind, filings: Mapping[OfficeId, int]) -> Fraction:
-    """The least share of all filings that the offices of a winning coalition have. Raises GameTooLarge."""
+    """Compute the smallest share of all filings that any winning coalition represents. Raises GameTooLarge."""
     games = map(game_of, electorates_over_turns(constitution, kind))
     return Fraction(min(lightest_winning(game, filings) for game in games), sum(filings.values()) or 1)
 
 
 def kinds_by_rule(constitution: Constitution) -> tuple[tuple[DecisionKind, ...], ...]:
-    """The kinds of decision in groups that have the same rule, the largest group first."""
+    """Group the kinds of decision that have the same voting rule, the largest group first."""
     groups: list[list[DecisionKind]] = []
     for kind in KINDS:
         rule = constitution.rule_for(kind)
-        same = next((group for group in groups if constitution.rule_for(group[0]) == rule), None)
-        if same is None:
+        matching_group = next((group for group in groups if constitution.rule_for(group[0]) == rule), None)
+        if matching_group is None:
             groups.append([kind])
         else:
-            same.append(kind)
+            matching_group.append(kind)
     return tuple(tuple(group) for group in sorted(groups, key=len, reverse=True))
 
 
@@ -112,7 +112,7 @@ class Refusal(Struct, frozen=True):
 
 
 class Forecast(Struct, frozen=True):
-    """The accepted motions in the order of proposal, all refusals, and the motions whose end depends on an order."""
+    """The accepted motions in order of proposal, all refusals, and the motions whose outcome depends on step order."""
 
     polls: tuple[Poll, ...]
     refusals: tuple[Refusal, ...]
@@ -120,124 +120,142 @@ class Forecast(Struct, frozen=True):
 
 
 def forecast_votes(scenario: Scenario) -> Forecast:
-    """The outcome of every motion by the ballots of the file."""
-    first, second = _Forecaster(scenario, 1).go(), _Forecaster(scenario, -1).go()
-    ends = [
-        {poll.motion.name: (poll.status, poll.electorate, poll.choices) for poll in one.polls}
-        for one in (first, second)
-    ]
-    differ = tuple(name for name in ends[0] | ends[1] if ends[0].get(name) != ends[1].get(name))
+    """Predict the outcome of every motion from the ballots in the file."""
+    forward = _Forecaster(scenario, direction=1).run()
+    backward = _Forecaster(scenario, direction=-1).run()
+    forward_outcomes = _index_outcomes(forward)
+    backward_outcomes = _index_outcomes(backward)
+    undetermined = tuple(
+        name
+        for name in forward_outcomes | backward_outcomes
+        if forward_outcomes.get(name) != backward_outcomes.get(name)
+    )
     return Forecast(
-        tuple(poll for poll in first.polls if poll.motion.name not in differ),
-        tuple(refusal for refusal in first.refusals if refusal in second.refusals),
-        differ,
+        tuple(poll for poll in forward.polls if poll.motion.name not in undetermined),
+        tuple(refusal for refusal in forward.refusals if refusal in backward.refusals),
+        undetermined,
     )
 
 
-class _Forecaster:
-    """Takes the steps in the order of their moments, each as a block of its own; `order` -1 reverses equal moments."""
+def _index_outcomes(forecast: Forecast) -> dict[str, object]:
+    return {poll.motion.name: (poll.status, poll.electorate, poll.choices) for poll in forecast.polls}
 
-    def __init__(self, scenario: Scenario, order: int) -> None:
+
+class _Forecaster:
+    """Applies the steps in time order, each in a block of its own.
+
+    Steps with the same time are applied in file order if `direction` is 1, and in reverse if it is -1.
+    """
+
+    def __init__(self, scenario: Scenario, direction: int) -> None:
         self.council = Council(scenario.governance.constitution)
         self.refusals: list[Refusal] = []
         self._height: Height = 1
-        self._end = scenario.duration_us
-        self._places = {step.id: order * place for place, step in enumerate(scenario.steps)}
+        self._end_us = scenario.duration_us
+        self._tie_breakers = {step.id: direction * index for index, step in enumerate(scenario.steps)}
         self._followers: dict[str, list[Step]] = {}
-        self._due: list[tuple[Micros, int, Step]] = []
+        self._queue: list[tuple[Micros, int, Step]] = []
         for step in scenario.steps:
             if step.at_us is None and step.after is not None:
                 self._followers.setdefault(step.after, []).append(step)
             else:
-                heappush(self._due, (step.at_us or 0, self._places[step.id], step))
+                heappush(self._queue, (step.at_us or 0, self._tie_breakers[step.id], step))
 
-    def go(self) -> Forecast:
-        """Apply every step, then close the votes that expire before the run ends."""
-        while self._due:
-            due, _, step = heappop(self._due)
-            done = self._taken(due, step)
+    def run(self) -> Forecast:
+        """Apply every step, then close the polls that expire before the run ends."""
+        while self._queue:
+            due_us, _, step = heappop(self._queue)
+            decided_us = self._apply_step(due_us, step)
             for follower in self._followers.get(step.id, ()):
-                moment = done if follower.reaches == "final" else due
-                heappush(self._due, (moment, self._places[follower.id], follower))
-        self._until(self._end)
+                follower_due_us = decided_us if follower.reaches == "final" else due_us
+                heappush(self._queue, (follower_due_us, self._tie_breakers[follower.id], follower))
+
+        self._close_expired_polls(self._end_us)
         return Forecast(self.council.polls, tuple(self.refusals))
 
-    def _taken(self, due: Micros, step: Step) -> Micros:
+    def _apply_step(self, due_us: Micros, step: Step) -> Micros:
         """Apply a step, and return the time at which it is decided."""
         act = step.act
         if isinstance(act, Propose):
-            self._until(due)
-            self._entered(due, step, ((act.at_office, Motion(step.id, act.content, act.open_for_us)),))
+            self._close_expired_polls(due_us)
+            motion = Motion(step.id, act.content, act.open_for_us)
+            self._enter_block(due_us, step, ((act.at_office, motion),))
         elif isinstance(act, Refound):
             self.council.refound(act.members)
         elif isinstance(act, Vote):
-            self._until(due)
+            self._close_expired_polls(due_us)
             ballots = tuple((office, Ballot(act.proposal, choice)) for office, choice in act.ballots)
-            taken = self._entered(due, step, ballots)
+            is_any_accepted = self._enter_block(due_us, step, ballots)
             poll = self.council.poll(act.proposal)
-            if poll is not None and taken:
-                return max(due, poll.closes_at if poll.decided_at is None else poll.decided_at)
-        return due
+            if poll is not None and is_any_accepted:
+                ended_us = poll.closes_at if poll.decided_at is None else poll.decided_at
+                return max(due_us, ended_us)
+        return due_us
 
-    def _entered(self, due: Micros, step: Step, acts: tuple[tuple[OfficeId, Motion | Ballot], ...]) -> bool:
-        """True when at least one of the acts was taken."""
-        refused = 0
+    def _enter_block(self, due_us: Micros, step: Step, acts: tuple[tuple[OfficeId, Motion | Ballot], ...]) -> bool:
+        """Enter the acts as one block, and return whether any of them was accepted."""
+        refused_count = 0
         for index, (office, act) in enumerate(acts):
-            entry = digest_of((step.id, index))
-            ruling, _ = self.council.enter(self._height, index, due, entry, office, act)
+            entry_id = digest_of((step.id, index))
+            ruling, _ = self.council.enter(self._height, index, due_us, entry_id, office, act)
             if not ruling.taken:
-                refused += 1
+                refused_count += 1
                 self.refusals.append(Refusal(step, office, ruling.reason))
-        self._end_block(due)
-        return refused < len(acts)
+        self._end_block(due_us)
+        return refused_count < len(acts)
 
-    def _until(self, moment: Micros) -> None:
-        """Close the votes that have expired by then, in order."""
-        for over in sorted({poll.closes_at for poll in self.council.polls if not poll.closed}):
-            if over <= moment:
-                self._end_block(over)
+    def _close_expired_polls(self, now_us: Micros) -> None:
+        """Close the polls that have expired by this time, the earliest first."""
+        for deadline_us in sorted({poll.closes_at for poll in self.council.polls if not poll.closed}):
+            if deadline_us <= now_us:
+                self._end_block(deadline_us)
 
-    def _end_block(self, at: Micros) -> None:
-        self.council.end_block(self._height, at)
+    def _end_block(self, time_us: Micros) -> None:
+        self.council.end_block(self._height, time_us)
         self._height += 1
 
 
 def is_governed(scenario: Scenario) -> bool:
-    """True when the file says something about how the offices decide, or lets them decide something."""
-    default = Constitution(scenario.governance.constitution.members)
-    votes = scenario.voting is not None or any(isinstance(step.act, Propose) for step in scenario.steps)
-    asked = any(isinstance(one.check, Power) for one in scenario.expect)
-    return votes or asked or scenario.governance.constitution != default
+    """Return whether the scenario has votes, expectations on voting power, or voting rules other than the default."""
+    default_constitution = Constitution(scenario.governance.constitution.members)
+    has_votes = scenario.voting is not None or any(isinstance(step.act, Propose) for step in scenario.steps)
+    checks_power = any(isinstance(expectation.check, Power) for expectation in scenario.expect)
+    return has_votes or checks_power or scenario.governance.constitution != default_constitution
 
 
 def describe_constitution(scenario: Scenario) -> tuple[str, ...]:
-    """How the offices decide, and who can block and decide; one sentence or two for each rule."""
+    """Describe how the offices vote, and who can block and decide, in one or two sentences for each rule."""
     constitution = scenario.governance.constitution
-    first, *others = kinds_by_rule(constitution)
-    told = [f"They decide {_model(constitution.model)}: {_rule(constitution, first[0])}."]
-    told.append(f"{_capital(_power(constitution, first[0]))}.")
-    told += [
-        f"For {joined(kinds)}: {_rule(constitution, kinds[0])}; {_power(constitution, kinds[0])}." for kinds in others
+    main_group, *other_groups = kinds_by_rule(constitution)
+    sentences = [
+        f"They decide {_describe_model(constitution.model)}: {_describe_rule(constitution, main_group[0])}.",
+        f"{_capitalise(_describe_power(constitution, main_group[0]))}.",
     ]
-    return tuple(told)
+    for kinds in other_groups:
+        rule = _describe_rule(constitution, kinds[0])
+        power = _describe_power(constitution, kinds[0])
+        sentences.append(f"For {joined(kinds)}: {rule}; {power}.")
+    return tuple(sentences)
 
 
 def describe_ballots(scenario: Scenario) -> tuple[str, ...]:
-    """How each motion comes out by the ballots of the file, and what is refused; without delays and faults."""
+    """Describe the predicted outcome of each motion and all refusals, assuming no delays and no faults."""
     forecast = forecast_votes(scenario)
-    told = [f'"{poll.motion.name}", by the given ballots: {_outcome(poll)}.' for poll in forecast.polls]
-    told += [
+    sentences = [f'"{poll.motion.name}", by the given ballots: {_describe_outcome(poll)}.' for poll in forecast.polls]
+    sentences += [
         f'"{name}" depends on which of the steps with the same time is entered first.' for name in forecast.undetermined
     ]
-    by_step: dict[tuple[str, str], list[str]] = {}
+
+    refused_offices: dict[tuple[str, str], list[str]] = {}
     for refusal in forecast.refusals:
-        by_step.setdefault((refusal.step.id, refusal.reason), []).append(refusal.office)
-    for (step, reason), offices in by_step.items():
-        told.append(f'"{step}": what {joined(offices)} hand{"s" if len(offices) == 1 else ""} in is refused: {reason}.')
-    return tuple(told)
+        refused_offices.setdefault((refusal.step.id, refusal.reason), []).append(refusal.office)
+    for (step_id, reason), offices in refused_offices.items():
+        verb = "hands" if len(offices) == 1 else "hand"
+        sentences.append(f'"{step_id}": what {joined(offices)} {verb} in is refused: {reason}.')
+    return tuple(sentences)
 
 
-def _model(model: Model) -> str:
+def _describe_model(model: Model) -> str:
     match model:
         case OneOfficeOneVote():
             return "by one office, one vote"
@@ -255,79 +273,94 @@ def _model(model: Model) -> str:
             assert_never(model)
 
 
-def _rule(constitution: Constitution, kind: DecisionKind) -> str:
-    """`75 of 100 votes are needed (QM 30, ...); a no of QX refuses; votes can be cast for 2 min`."""
+def _describe_rule(constitution: Constitution, kind: DecisionKind) -> str:
+    """Describe a rule: `75 of 100 votes are needed (QM 30, ...); a no of QX refuses; votes can be cast for 2 min`."""
     electorate = electorate_of(constitution, kind)
     rule = electorate.rule
-    needs = []
+    chamber_quotas = []
     for chamber in electorate.chambers:
-        named = f"in '{chamber.name}' " if len(electorate.chambers) > 1 else ""
-        needs.append(f"{named}{_needed(electorate, chamber)}{_weights(chamber.weights)}")
-    told = "the chair's yes is needed" if isinstance(constitution.model, RotatingChair) else " and ".join(needs)
+        prefix = f"in '{chamber.name}' " if len(electorate.chambers) > 1 else ""
+        chamber_quotas.append(f"{prefix}{_describe_quota(electorate, chamber)}{_describe_weights(chamber.weights)}")
+
+    has_chair = isinstance(constitution.model, RotatingChair)
+    requirement = "the chair's yes is needed" if has_chair else " and ".join(chamber_quotas)
     veto = f"; a no of {joined(rule.veto)} refuses" if rule.veto else ""
-    present, entitled = electorate.quorum, len(electorate.entitled)
-    quorum = f"; {present} of {entitled} offices must take part" if present > 1 else ""
-    return f"{told}{quorum}{veto}; votes can be cast for {format_duration(rule.period_us)}"
+    entitled_count = len(electorate.entitled)
+    quorum = f"; {electorate.quorum} of {entitled_count} offices must take part" if electorate.quorum > 1 else ""
+    return f"{requirement}{quorum}{veto}; votes can be cast for {format_duration(rule.period_us)}"
 
 
-def _needed(electorate: Electorate, chamber: Chamber) -> str:
+def _describe_quota(electorate: Electorate, chamber: Chamber) -> str:
     rule = electorate.rule
     if rule.quota_of == "all" or len(chamber.weights) == 1:
-        needed = electorate.needed(chamber, chamber.total)
+        needed_votes = electorate.needed(chamber, chamber.total)
         if chamber.total == 1:
             return f"the yes of {chamber.weights[0][0]} is needed"
-        return f"{needed} of {chamber.total} votes are needed"
-    quota, more = (rule.quota, rule.more_than) if chamber.quota is None else (chamber.quota, chamber.more_than)
-    return f"{'more than ' if more else ''}{share_text(quota)} of the votes cast as yes or no are needed"
+        return f"{needed_votes} of {chamber.total} votes are needed"
+
+    quota = rule.quota if chamber.quota is None else chamber.quota
+    must_exceed = rule.more_than if chamber.quota is None else chamber.more_than
+    return f"{'more than ' if must_exceed else ''}{share_text(quota)} of the votes cast as yes or no are needed"
 
 
-def _weights(weights: Weights) -> str:
-    """The votes of each office, the most first, where they differ."""
+def _describe_weights(weights: Weights) -> str:
+    """List the votes of each office in brackets, the largest first. Empty if all offices have the same number."""
     if len({votes for _, votes in weights}) == 1:
         return ""
-    ranked = sorted(weights, key=_most_first)
-    return f" ({', '.join(f'{office} {votes}' for office, votes in ranked)})"
+    ranked_weights = sorted(weights, key=_rank_by_votes)
+    return f" ({', '.join(f'{office} {votes}' for office, votes in ranked_weights)})"
 
 
-def _most_first(one: tuple[str, int]) -> tuple[int, str]:
-    return -one[1], one[0]
+def _rank_by_votes(weight: tuple[str, int]) -> tuple[int, str]:
+    office, votes = weight
+    return -votes, office
 
 
-def _power(constitution: Constitution, kind: DecisionKind) -> str:
-    """`nobody can block alone; it takes 3 offices to block and 5 to decide`."""
+def _describe_power(constitution: Constitution, kind: DecisionKind) -> str:
+    """Describe who can block and decide: `QM can block alone; it takes 4 offices to decide`."""
     try:
         facts = power_facts(constitution, kind)
     except GameTooLarge:
         return "who can block is not counted: there are too many offices with too many votes"
+
     if facts.veto_players:
-        block = f"{joined(facts.veto_players)} can block alone"
+        blockers = f"{joined(facts.veto_players)} can block alone"
     else:
-        block = f"nobody can block alone, it takes {facts.fewest_to_block} offices"
+        blockers = f"nobody can block alone, it takes {facts.fewest_to_block} offices"
     turns = ", in turn" if isinstance(constitution.model, RotatingChair) else ""
-    count = format_count(facts.fewest_to_decide, "office")
+    deciders = format_count(facts.fewest_to_decide, "office")
     if facts.fewest_to_decide == facts.fewest_if_all_vote:
-        return f"{block}{turns}; it takes {count} to decide"
+        return f"{blockers}{turns}; it takes {deciders} to decide"
+
     only = "only " if facts.fewest_to_decide < facts.fewest_if_all_vote else ""
-    full = f"it takes {facts.fewest_if_all_vote} to decide if all vote"
-    return f"if the others vote yes, {block}{turns}; {full}, and {only}{count} if the others stay away"
+    full_turnout = f"it takes {facts.fewest_if_all_vote} to decide if all vote"
+    return f"if the others vote yes, {blockers}{turns}; {full_turnout}, and {only}{deciders} if the others stay away"
 
 
-def _outcome(poll: Poll) -> str:
-    """`4 of 7 votes, 5 needed: rejected`."""
+def _describe_outcome(poll: Poll) -> str:
+    """Describe the result of a poll: `4 of 7 votes, 5 needed: rejected`."""
     tally = poll.tally()
-    several = len(tally.counts) > 1
-    of_all = poll.electorate.rule.quota_of == "all"
-    counts = [f"{f'{one.chamber} ' if several else ''}{_count(one, of_all=of_all)}" for one in tally.counts]
-    veto = f"; {joined(tally.vetoed_by)} refuse{'s' if len(tally.vetoed_by) == 1 else ''}" if tally.vetoed_by else ""
+    is_of_all_votes = poll.electorate.rule.quota_of == "all"
+    counts = []
+    for count in tally.counts:
+        prefix = f"{count.chamber} " if len(tally.counts) > 1 else ""
+        counts.append(f"{prefix}{_describe_count(count, is_of_all_votes=is_of_all_votes)}")
     if len(poll.choices) < poll.electorate.quorum:
         counts = [f"{format_count(len(poll.choices), 'office')} present, {poll.electorate.quorum} needed"]
-    return f"{'; '.join(counts)}{veto}: {'still open at the end' if poll.status == 'open' else poll.status}"
+
+    verb = "refuses" if len(tally.vetoed_by) == 1 else "refuse"
+    veto = f"; {joined(tally.vetoed_by)} {verb}" if tally.vetoed_by else ""
+    status = "still open at the end" if poll.status == "open" else poll.status
+    return f"{'; '.join(counts)}{veto}: {status}"
 
 
-def _count(one: Count, *, of_all: bool) -> str:
-    base = one.yes + one.no + (one.abstain + one.absent if of_all else 0)
-    return f"{one.yes} of {format_count(base, 'vote')}{'' if of_all else ' cast'}, {one.needed} needed"
+def _describe_count(count: Count, *, is_of_all_votes: bool) -> str:
+    total = count.yes + count.no
+    if is_of_all_votes:
+        total += count.abstain + count.absent
+    suffix = "" if is_of_all_votes else " cast"
+    return f"{count.yes} of {format_count(total, 'vote')}{suffix}, {count.needed} needed"
 
 
-def _capital(text: str) -> str:
+def _capitalise(text: str) -> str:
     return text[:1].upper() + text[1:]

@@ -1,0 +1,80 @@
+"""Find where each value of a scenario came from, for the comments in its resolved YAML (see `writer`)."""
+
+from functools import lru_cache
+
+from ipchain.scenario.model import Scenario
+from ipchain.scenario.reading.binding import TRIAL
+from ipchain.scenario.reading.corrections import corrected
+from ipchain.scenario.reading.parsed import ProblemReport
+from ipchain.scenario.reading.repair import repaired_tree
+from ipchain.scenario.yaml.tree import MapNode, Node, ScalarNode
+from ipchain.scenario.yaml.writing import Line
+
+
+class ValueOrigins:
+    """The origins of a scenario's values: a line of its file, an override, the file that it extends, or a default."""
+
+    def __init__(self, scenario: Scenario) -> None:
+        tree = _parse_source(scenario.source, scenario.path)
+        self._tree = tree
+        self._overrides_by_path = {override.partition("=")[0].strip(): override for override in scenario.overrides}
+        self._has_base_file = isinstance(tree, MapNode) and tree.get("extends") is not None
+        self._variants_by_key = dict(scenario.cell)
+
+        seed_node = tree.get("seed") if isinstance(tree, MapNode) else None
+        file_seed = seed_node.text if isinstance(seed_node, ScalarNode) else "1"
+        self._is_seed_replaced = str(scenario.seed) != file_seed
+
+    def find_remark(self, line: Line) -> str:
+        """Return the comment for a line: its own remark, else the origin of its value. Empty if it has neither."""
+        if line.remark:
+            return line.remark
+        return self.describe_origin(line.path) if line.path else ""
+
+    def describe_origin(self, path: str) -> str:
+        """Describe the origin of the value at a dotted path, such as `line 12`, `--set seed=7` or `default`."""
+        if self._variants_by_key and path == "budget.wall_time":
+            return "default of a run"
+
+        path = self._find_path_in_file(path)
+        for override_path, override in self._overrides_by_path.items():
+            if path == override_path or path.startswith(f"{override_path}."):
+                return f"--set {override}"
+        if path == "seed" and self._is_seed_replaced and "seed" not in self._overrides_by_path:
+            return "given for this run"
+
+        line_number = _find_line_number(self._tree, path.split("."))
+        if line_number is not None:
+            return f"line {line_number}"
+        return "default, or the file it extends" if self._has_base_file else "default"
+
+    def _find_path_in_file(self, path: str) -> str:
+        """Redirect the path into `variants` if this is a cell of a comparison and the path's first key varies."""
+        key = path.partition(".")[0]
+        trial = self._variants_by_key.get(TRIAL)
+        if trial is not None and _find_line_number(self._tree, ["variants", TRIAL, trial, key]):
+            return f"variants.{TRIAL}.{trial}.{path}"
+        if key in self._variants_by_key:
+            return f"variants.{key}.{self._variants_by_key[key]}{path.removeprefix(key)}"
+        return path
+
+
+@lru_cache(maxsize=1)
+def _parse_source(source: bytes, path: str) -> Node | None:
+    """Parse and correct a scenario's text. It is cached, because all cells of a comparison need the same tree."""
+    tree = repaired_tree(source, path, allow_large=True).tree
+    return None if tree is None else corrected(tree, ProblemReport())
+
+
+def _find_line_number(node: Node | None, path: list[str]) -> int | None:
+    """Find the line of the key at this path, or None if the file does not write it."""
+    line_number: int | None = None
+    for key in path:
+        entry = node.entry(key) if isinstance(node, MapNode) else None
+        if entry is None:
+            # `consensus: raft` is short for `consensus: {model: raft}`.
+            is_shorthand = isinstance(node, ScalarNode) and key in {"model", "profile"}
+            return line_number if is_shorthand else None
+        line_number = entry.key.spot.line
+        node = entry.value
+    return line_number
