@@ -1,4 +1,8 @@
-"""A needs file as values, the candidates that may meet it, and their trials."""
+"""The data model of `ipchain advise`: a consortium's requirements, the candidate designs, and the trials of each.
+
+A needs file states the requirements ("needs"). A trial is a simulated scenario that tests one candidate against them.
+The "region" is the group of offices that the need `cut_off` separates from the rest.
+"""
 
 from collections.abc import Mapping
 from fractions import Fraction
@@ -12,16 +16,16 @@ from ipchain.governance.constitution import Constitution
 from ipchain.names import DAY, Micros, OfficeId
 
 Keys = dict[str, Any]
-"""Keys of a scenario, with every single value as text."""
+"""The keys of a scenario file, with every scalar as text."""
 
 Wanted = int | Fraction | tuple[OfficeId, ...]
-"""The value of a need: a count, microseconds, bytes, a switch, a share, or offices."""
+"""The value of a need: a count, microseconds, bytes, a boolean, a share, or offices."""
 
 Part = Literal["", "rest", "region", "linked"]
-"""Which offices a trial has: all on one ledger, one side of the cut alone, or both sides as linked ledgers."""
+"""The offices in a trial: all on one ledger (empty), one side of the partition, or both sides as linked ledgers."""
 
 Remedy = Literal["short", "quiet", "quick"]
-"""A second chance: shorter timeouts, fewer idle messages, quicker blocks."""
+"""A tuning for a candidate that fails: shorter timeouts, fewer idle messages, or a shorter block interval."""
 
 PREFERRED: Final = ("hub", "raft", "authority", "pbft", "tendermint", "hotstuff")
 """The consensus models, the simplest first. This order is a judgement."""
@@ -31,7 +35,7 @@ BANDWIDTH_BPS: Final = 100_000_000
 
 
 class Candidate(Struct, frozen=True):
-    """A way to keep the register. If it `is_linked`, each side of the cut has a ledger."""
+    """A design for the register. If it `is_linked`, the region and the rest each have their own ledger."""
 
     model: str
     is_linked: bool = False
@@ -39,8 +43,10 @@ class Candidate(Struct, frozen=True):
 
     @property
     def name(self) -> str:
-        """As files and summaries name it."""
-        return self.model + "-linked" * self.is_linked + "-witness" * self.has_witness
+        """The name in files and summaries, such as `raft-linked`."""
+        linked = "-linked" if self.is_linked else ""
+        witness = "-witness" if self.has_witness else ""
+        return f"{self.model}{linked}{witness}"
 
     @property
     def is_central(self) -> bool:
@@ -49,19 +55,20 @@ class Candidate(Struct, frozen=True):
 
     @property
     def whole(self) -> Part:
-        """All its ledgers together."""
+        """The `Part` that covers all its ledgers."""
         return "linked" if self.is_linked else ""
 
     @property
     def parts(self) -> tuple[Part, ...]:
-        """Its ledgers."""
+        """One `Part` for each of its ledgers."""
         return ("rest", "region") if self.is_linked else ("",)
 
 
 class Trial(Struct, frozen=True):
-    """One scenario that tries a candidate. Its last filing has `patience_us` to become final.
+    """One scenario that tests a candidate. Its last filing has `patience_us` to become final.
 
-    A trial of `votes` has a constitution as its `model`. `leader` leads its ledger in the place of the usual office.
+    `down` is the number of crashed offices, `liars` that of Byzantine ones, and `lie` their behaviour. `leader`
+    replaces the usual first leader. A trial of the kind `votes` has the name of a voting rule as its `model`.
     """
 
     model: str
@@ -78,17 +85,20 @@ class Trial(Struct, frozen=True):
     @property
     def name(self) -> str:
         """The name of its cell, such as `pbft-short-lie-1-censor-30s`."""
-        words = (
-            *(self.model, self.part, *sorted(self.remedies), self.kind, self.liars, self.lie),
-            *(self.down and f"{self.down}-down", self.has_joiners and "joined"),
-            self.leader and f"led-by-{self.leader.lower()}",
-            self.patience_us and f"{self.patience_us // 1_000_000}s",
-        )
+        words = [self.model, self.part, *sorted(self.remedies), self.kind, self.liars, self.lie]
+        if self.down:
+            words.append(f"{self.down}-down")
+        if self.has_joiners:
+            words.append("joined")
+        if self.leader:
+            words.append(f"led-by-{self.leader.lower()}")
+        if self.patience_us:
+            words.append(f"{self.patience_us // 1_000_000}s")
         return "-".join(str(word) for word in words if word)
 
 
 class Habits(Struct, frozen=True):
-    """How the members are taken to vote: the chances of a ballot and of a yes, the mean delay, and the time allowed."""
+    """How members are assumed to vote: the probabilities of a ballot and of a yes, the mean delay, and the period."""
 
     turnout: Fraction = Fraction(4, 5)
     support: Fraction = Fraction(4, 5)
@@ -99,9 +109,9 @@ class Habits(Struct, frozen=True):
 class Needs(Struct, frozen=True, kw_only=True):
     """A valid needs file.
 
-    `filings` has those of a year, for `members` and for offices that join. `details` is what else the file says of an
-    office, and `kinds` what it files. `wanted` has the needs that ask for something, in the order of their table.
-    `validators` is 0 if all members order the ledger.
+    `filings` has the filings per year of the `members` and of the offices that join later. `details` has the file's
+    other keys for each office, and `kinds` the kind of right that it files. `wanted` has the needs that require
+    something, in the order of `table.NEEDS`. `validators` is 0 if all members are validators.
     """
 
     name: str
@@ -123,46 +133,48 @@ class Needs(Struct, frozen=True, kw_only=True):
     rule: Constitution | None = None
 
     def count(self, need: str) -> int:
-        """The value of a need that is a whole number or a switch; 0 if it is not asked for."""
+        """Return the value of a need that is an integer or a boolean; 0 if it is not required."""
         value = self.wanted.get(need)
         return value if isinstance(value, int) else 0
 
     def offices(self, need: str) -> tuple[OfficeId, ...]:
-        """The offices that a need names."""
+        """Return the offices that a need names."""
         value = self.wanted.get(need)
         return value if isinstance(value, tuple) else ()
 
     def but(self, need: str, value: Wanted) -> "Needs":
-        """The same with another value of one need. With 0 it is not asked for."""
-        return replace(self, wanted={key: one for key, one in {**self.wanted, need: value}.items() if one})
+        """Return a copy with another value for one need. The value 0 removes the need."""
+        values = {**self.wanted, need: value}
+        return replace(self, wanted={name: need_value for name, need_value in values.items() if need_value})
 
     def seated(self, part: Part, *, has_joiners: bool = False) -> tuple[OfficeId, ...]:
-        """The offices of a part. Those that join belong to the rest."""
+        """List the offices of a part. Offices that join later belong to the rest, not to the region."""
         region = self.offices("cut_off")
         if part == "region":
             return region
         offices = self.filings if has_joiners else self.members
         return tuple(office for office in offices if part != "rest" or office not in region)
 
-    def part_of(self, whole: Part, office: OfficeId) -> Part:
-        """The ledger of an office."""
-        return whole and ("region" if office in self.offices("cut_off") else "rest")
+    def part_of(self, layout: Part, office: OfficeId) -> Part:
+        """Find the ledger of an office. `layout` is the `Part` of a candidate or trial: empty for a single ledger."""
+        if not layout:
+            return ""
+        return "region" if office in self.offices("cut_off") else "rest"
 
     def ordering(self, part: Part = "") -> tuple[OfficeId, ...]:
-        """The validators of a ledger: its largest members, the largest first."""
-        return tuple(sorted(self.seated(part), key=lambda office: -self.filings[office])[: self.validators or None])
+        """List the validators of a ledger: its members with the most filings, the largest first."""
+        largest_first = sorted(self.seated(part), key=lambda office: -self.filings[office])
+        return tuple(largest_first[: self.validators or None])
 
     def largest(self, part: Part = "") -> OfficeId:
-        """The member with the most filings."""
+        """Find the member with the most filings."""
         return self.ordering(part)[0]
 
     def leader(self, model: str, part: Part = "") -> OfficeId:
-        """Who leads first, or keeps the central database."""
-        return (
-            self.central
-            if model == "hub" and self.central and self.central in self.seated(part)
-            else self.largest(part)
-        )
+        """Find the first leader or, for the model `hub`, the office that keeps the central database."""
+        if model == "hub" and self.central and self.central in self.seated(part):
+            return self.central
+        return self.largest(part)
 
     @property
     def smallest(self) -> OfficeId:
@@ -171,14 +183,17 @@ class Needs(Struct, frozen=True, kw_only=True):
 
     @property
     def candidates(self) -> tuple[Candidate, ...]:
-        """In the order of preference, without the models that need more offices.
+        """The candidates in order of preference, without the models that need more validators than there are.
 
-        If a rewrite must be noticed, each has a witness, and one central database is shown without one too.
+        If a rewrite of history must be noticed, each has a witness, and a central database is also listed without one.
         """
         may_link = bool(self.offices("cut_off") and self.count("region_goes_on"))
-        has_witness, links = "rewrite_noticed" in self.wanted, (False, True)[: 1 + may_link]
-        every = [Candidate("hub")] * has_witness
-        every += (Candidate(model, is_linked, has_witness) for is_linked in links for model in PREFERRED)
-        return tuple(
-            one for one in every if all(len(self.ordering(part)) >= MODELS[one.model].smallest for part in one.parts)
-        )
+        link_options = (False, True) if may_link else (False,)
+        has_witness = "rewrite_noticed" in self.wanted
+
+        candidates = [Candidate("hub")] if has_witness else []
+        candidates += (Candidate(model, is_linked, has_witness) for is_linked in link_options for model in PREFERRED)
+        return tuple(candidate for candidate in candidates if self._has_enough_validators(candidate))
+
+    def _has_enough_validators(self, candidate: Candidate) -> bool:
+        return all(len(self.ordering(part)) >= MODELS[candidate.model].smallest for part in candidate.parts)

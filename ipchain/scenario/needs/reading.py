@@ -1,4 +1,7 @@
-"""Read a needs file, or report all its problems. It passes the guard, the corrections and the reader of scenarios."""
+"""Load a needs file, in which a consortium states its requirements for `ipchain advise`, or report its problems.
+
+The file goes through the same size limits, corrections and reader as a scenario.
+"""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
@@ -47,19 +50,14 @@ from ipchain.suggestions import format_short_list
 
 SCHEMA_ID: Final = "ipchain.needs/1"
 MOST_FILINGS: Final = 100_000_000
-"""In a year, at all offices together."""
+"""Per year, at all offices together."""
 MOST_ENTRY_BYTES: Final = 100_000
 ENTRY_BYTES: Final = 2_000
 
 _COUNT: Final = Key("count", Scalar("whole"), "its filings in a year", required=True)
+_OFFICE_DETAILS: Final = tuple(key for key in OFFICE.fields if key.key in {"name", "near", "latitude", "longitude"})
 _OFFICES: Final = MappingOf(
-    Scalar("office"),
-    ByForm(
-        single=Scalar("whole"),
-        group=Group(
-            "office", (_COUNT, *(key for key in OFFICE.fields if key.key in {"name", "near", "latitude", "longitude"}))
-        ),
-    ),
+    Scalar("office"), ByForm(single=Scalar("whole"), group=Group("office", (_COUNT, *_OFFICE_DETAILS)))
 )
 
 _VOTERS: Final = Group(
@@ -120,14 +118,14 @@ NEEDS_FILE: Final = Group(
 
 
 def needs_schema() -> Schema:
-    """The JSON Schema of needs files."""
+    """Build the JSON Schema of needs files."""
     return file_schema(
         NEEDS_FILE, SCHEMA_ID, "What a consortium of intellectual-property offices asks of its register."
     )
 
 
 def load_needs(name_or_path: str | Path | ScenarioSource) -> Needs:
-    """The needs file of that path, or the shipped one of that name. Raises ScenarioError and UsageError."""
+    """Load the needs file at this path, or the shipped one of this name. Raises ScenarioError and UsageError."""
     needs, problems = examine_needs(name_or_path)
     if needs is None:
         raise ScenarioError(problems)
@@ -135,142 +133,190 @@ def load_needs(name_or_path: str | Path | ScenarioSource) -> Needs:
 
 
 def parse_needs(text: str | bytes, name: str) -> tuple[Needs | None, tuple[Problem, ...]]:
-    """Like `examine_needs`, for a text that lies in no folder. Messages call it `<name>.needs.yaml`."""
+    """Load like `examine_needs`, from a text. Messages call it `<name>.needs.yaml`."""
     raw = text if isinstance(text, bytes) else text.encode("utf-8", "surrogatepass")
     return examine_needs(ScenarioSource(name, name + NEEDS_SUFFIX, raw, no_neighbour))
 
 
 def examine_needs(name_or_path: str | Path | ScenarioSource) -> tuple[Needs | None, tuple[Problem, ...]]:
-    """Like `load_needs`, with the problems as values, advice included. The needs are None if one is an error."""
-    found = name_or_path if isinstance(name_or_path, ScenarioSource) else find(name_or_path)
-    tree, problems, repairs, _ = repaired_tree(found.raw, found.path, allow_large=False)
-    if isinstance(tree, MapNode) and tree.get("offices") is not None and not is_needs(found):
-        raise UsageError(f"'{found.path}' is a scenario, for 'ipchain run'; 'ipchain list needs' shows needs files")
+    """Load like `load_needs`, but return the problems, including advice. The needs are None if any is an error."""
+    source = name_or_path if isinstance(name_or_path, ScenarioSource) else find(name_or_path)
+    tree, problems, repairs, _ = repaired_tree(source.raw, source.path, allow_large=False)
+    if isinstance(tree, MapNode) and tree.get("offices") is not None and not is_needs(source):
+        raise UsageError(f"'{source.path}' is a scenario, for 'ipchain run'; 'ipchain list needs' shows needs files")
+
     report = ProblemReport([*repairs, *problems])
-    top = None if tree is None else read(corrected(_without_empty(tree), report, NEEDS_FILE), NEEDS_FILE, report)
-    needs = None if top is None else _needs(top, found, report)
-    return None if has_errors(report.problems) else needs, in_order(report.problems)
+    needs = None
+    if tree is not None:
+        tree = corrected(_drop_empty_sections(tree), report, NEEDS_FILE)
+        top = read(tree, NEEDS_FILE, report)
+        if top is not None:
+            needs = _build_needs(top, source, report)
+
+    if has_errors(report.problems):
+        return None, in_order(report.problems)
+    return needs, in_order(report.problems)
 
 
-def _without_empty(tree: Node) -> Node:
-    """`needs:` or `joining:` stays behind when its last line is deleted, and then asks for nothing."""
+def _drop_empty_sections(tree: Node) -> Node:
+    """Drop optional sections without content, such as a `needs:` that remains after its last line was deleted."""
     if not isinstance(tree, MapNode):
         return tree
-    empty = {one.key.text for one in tree.entries if isinstance(one.value, ScalarNode) and not one.value.text}
-    left_behind = empty & {"needs", "joining", "voters", "rule"}
-    return MapNode(tree.spot, tuple(one for one in tree.entries if one.key.text not in left_behind))
+    empty_keys = {
+        entry.key.text for entry in tree.entries if isinstance(entry.value, ScalarNode) and not entry.value.text
+    }
+    dropped_keys = empty_keys & {"needs", "joining", "voters", "rule"}
+    return MapNode(tree.spot, tuple(entry for entry in tree.entries if entry.key.text not in dropped_keys))
 
 
-def _needs(top: ParsedMapping, found: ScenarioSource, report: ProblemReport) -> Needs:
-    members, joining, written = (top.block(key) or ParsedMapping(top.spot) for key in ("filings", "joining", "needs"))
-    offices = _offices(members, joining, report)
-    profiles = _profiles(members, joining, offices, report)
-    kinds = {one.code: one.legal.kinds for one in profiles}
+def _build_needs(top: ParsedMapping, source: ScenarioSource, report: ProblemReport) -> Needs:
+    """Build the needs from the valid parts of the file, and report the rest."""
+    members = top.block("filings") or ParsedMapping(top.spot)
+    joining = top.block("joining") or ParsedMapping(top.spot)
+    needs_section = top.block("needs") or ParsedMapping(top.spot)
+    offices = _collect_offices(members, joining, report)
+    profiles = _parse_profiles(members, joining, offices, report)
     if "filings" in top.fields and not members.key_positions:
         report.add("E206", members.spot, "'filings' needs at least one office", "write 'filings: {EM: 160000}'")
     _check_members(top, members, report)
-    values: dict[str, Wanted] = {name: read_value(need.key, written, Context(report)) for name, need in NEEDS.items()}
+
+    values: dict[str, Wanted] = {
+        name: read_value(need.key, needs_section, Context(report)) for name, need in NEEDS.items()
+    }
     values["joining"] = tuple(map(OfficeId, joining.fields))
     seed = top.get("seed", int)
+    entry_bytes = top.get("entry", int)
+    central = top.get("central", str)
     needs = Needs(
-        name=found.name,
-        path=found.path,
-        source=found.raw,
+        name=source.name,
+        path=source.path,
+        source=source.raw,
         title=top.get("title", str) or "",
         language=top.get("language", str) or "en",
         seed=1 if seed is None else seed,
         members=tuple(map(OfficeId, members.fields)),
-        filings={code: details.get("count", int) or 0 for code, details in offices.items()},
-        details={
-            code: {key: leaf.text for key, leaf in details.fields.items() if key != "count" and isinstance(leaf, Leaf)}
-            for code, details in offices.items()
-        },
-        kinds={
-            code: (Kind.TRADE_MARK if Kind.TRADE_MARK in own or not own else own[0]).value
-            for code, own in kinds.items()
-        },
-        entry_bytes=ENTRY_BYTES if (entry := top.get("entry", int)) is None else entry,
+        filings={code: office.get("count", int) or 0 for code, office in offices.items()},
+        details={code: _collect_details(office) for code, office in offices.items()},
+        kinds={profile.code: _choose_filing_kind(profile).value for profile in profiles},
+        entry_bytes=ENTRY_BYTES if entry_bytes is None else entry_bytes,
         voters=build(_VOTERS, top.block("voters") or ParsedMapping(top.spot), Context(report)),
         wanted={name: value for name, value in values.items() if value},
         validators=read_value(_VALIDATORS, top, Context(report)) or 0,
-        central=OfficeId(central) if (central := top.get("central", str)) else None,
+        central=OfficeId(central) if central else None,
         bandwidth_bps=read_value(_BANDWIDTH, top, Context(report)) or BANDWIDTH_BPS,
-        rule=_own_rule(top, [one for one in profiles if one.code in members.fields], report),
+        rule=_parse_voting_rule(top, [profile for profile in profiles if profile.code in members.fields], report),
     )
+
     _check_size(needs, top, report)
-    # Beside a value that could not be read, a contradiction may be none.
-    for name in () if has_errors(report.problems) else needs.wanted:
-        if contradiction := NEEDS[name].contradiction(needs):
-            report.add("E611", written.fields[name].spot, *contradiction)
+    # If a value could not be read, an apparent contradiction may not be real.
+    if not has_errors(report.problems):
+        for name in needs.wanted:
+            if contradiction := NEEDS[name].contradiction(needs):
+                report.add("E611", needs_section.fields[name].spot, *contradiction)
     return needs
 
 
+def _collect_details(office: ParsedMapping) -> dict[str, str]:
+    """Collect the keys of an office other than its number of filings, as text."""
+    return {key: leaf.text for key, leaf in office.fields.items() if key != "count" and isinstance(leaf, Leaf)}
+
+
+def _choose_filing_kind(profile: OfficeProfile) -> Kind:
+    """Choose the kind of right that an office files in trials: trade marks, unless it registers only other kinds."""
+    kinds = profile.legal.kinds
+    if not kinds or Kind.TRADE_MARK in kinds:
+        return Kind.TRADE_MARK
+    return kinds[0]
+
+
 def _check_members(top: ParsedMapping, members: ParsedMapping, report: ProblemReport) -> None:
-    """Report the offices that the file names and that are no members (E401)."""
-    parts = (top.fields[key] for key in ("needs", "central", "rule") if key in top.fields)
-    named = [(leaf.text, leaf.spot) for part in parts for leaf in leaves(part) if leaf.kind == "office"]
-    if (rule := top.block("rule")) and (weights := rule.block("weights")):
-        named += weights.key_positions.items()
-    for code, spot in (one for one in named if one[0] not in members.key_positions):
+    """Report each office that the file refers to but that is not a member (E401)."""
+    references: list[tuple[str, Position]] = []
+    for key in ("needs", "central", "rule"):
+        if key in top.fields:
+            references += [(leaf.text, leaf.spot) for leaf in leaves(top.fields[key]) if leaf.kind == "office"]
+    rule = top.block("rule")
+    weights = rule.block("weights") if rule else None
+    if weights:
+        references += weights.key_positions.items()
+
+    for code, position in references:
+        if code in members.key_positions:
+            continue
         if is_office_code(code):
-            report.add("E401", spot, f"{code} is no member", f"members: {format_short_list(members.key_positions)}")
+            report.add("E401", position, f"{code} is no member", f"members: {format_short_list(members.key_positions)}")
         else:
-            unknown_office(code, spot, report)
+            unknown_office(code, position, report)
 
 
-def _own_rule(top: ParsedMapping, members: Sequence[OfficeProfile], report: ProblemReport) -> Constitution | None:
-    """It is read as a scenario's `governance`."""
-    if (rule := top.block("rule")) is None:
+def _parse_voting_rule(
+    top: ParsedMapping, members: Sequence[OfficeProfile], report: ProblemReport
+) -> Constitution | None:
+    """Parse the consortium's own voting rule like a scenario's `governance`. Return None if the file has none."""
+    rule = top.block("rule")
+    if rule is None:
         return None
+
     as_scenario = ParsedMapping(top.spot, {"governance": rule.spot}, {"governance": rule})
     constitution = parse_governance(as_scenario, members, report).constitution
     if rivals := rival_groups(game_of(electorate_of(constitution, "upgrade"))):
-        said = (
+        message = (
             f"two groups can both reach this quota: {format_short_list(rivals[0])}; and {format_short_list(rivals[1])}"
         )
-        report.add("E611", rule.position_of("quota"), said, "write 'quota: 1/2, more_than: yes', or a higher quota")
+        report.add("E611", rule.position_of("quota"), message, "write 'quota: 1/2, more_than: yes', or a higher quota")
     return constitution
 
 
-def _offices(members: ParsedMapping, joining: ParsedMapping, report: ProblemReport) -> Mapping[OfficeId, ParsedMapping]:
-    """Each office with its keys."""
+def _collect_offices(
+    members: ParsedMapping, joining: ParsedMapping, report: ProblemReport
+) -> Mapping[OfficeId, ParsedMapping]:
+    """Collect the keys of each member and joining office. A bare number is short for `count`."""
     for code in members.key_positions.keys() & joining.key_positions.keys():
-        said = f"{truncate(code)} is a member already"
-        report.add("E408", joining.key_positions[code], said, "take it away here, or under 'filings'")
+        message = f"{truncate(code)} is a member already"
+        report.add("E408", joining.key_positions[code], message, "take it away here, or under 'filings'")
     return {
         OfficeId(code): value if isinstance(value, ParsedMapping) else ParsedMapping(value.spot, {}, {"count": value})
         for code, value in {**members.fields, **joining.fields}.items()
     }
 
 
-def _profiles(
+def _parse_profiles(
     members: ParsedMapping, joining: ParsedMapping, offices: Mapping[OfficeId, ParsedMapping], report: ProblemReport
 ) -> tuple[OfficeProfile, ...]:
-    """The offices as a scenario would read them, with its messages."""
+    """Parse the offices like those of a scenario. The example in error E203 is replaced by one for needs files."""
+    if not offices:
+        return ()
     positions = {**members.key_positions, **joining.key_positions}
-    both = ParsedMapping(members.spot, positions, {str(code): one for code, one in offices.items()})
-    own = ProblemReport()
-    profiles = parse_offices(ParsedMapping(members.spot, {}, {"offices": both}), own) if offices else ()
+    section = ParsedMapping(members.spot, positions, {str(code): office for code, office in offices.items()})
+    office_report = ProblemReport()
+    profiles = parse_offices(ParsedMapping(members.spot, {}, {"offices": section}), office_report)
+
     example = "write it like 'QM: {count: 800, name: Meridia, near: EM}'"
-    report.problems.extend(replace(one, note=example) if one.code == "E203" else one for one in own.problems)
+    for problem in office_report.problems:
+        report.problems.append(replace(problem, note=example) if problem.code == "E203" else problem)
     return profiles
 
 
 def _check_size(needs: Needs, top: ParsedMapping, report: ProblemReport) -> None:
-    """Report more validators than members (E611), and what would make the trials too long (E604)."""
-    if needs.validators > (members := len(needs.members)):
-        said = f"validators are members, and 'filings' has {members}"
-        report.add("E611", top.position_of("validators"), said, f"write at most {members}")
-    elif (ordering := needs.validators or len(needs.filings)) > MOST_VALIDATORS:
-        said = f"advice tries at most {MOST_VALIDATORS} offices that order the ledger, and here are {ordering}"
-        spot = top.position_of("validators" if needs.validators else "filings")
-        report.add("E604", spot, said, "write 'validators: 13'; the other members still file and vote")
+    """Report more validators than members (E611), and sizes that would make the trials too long (E604)."""
+    member_count = len(needs.members)
+    validator_count = needs.validators or len(needs.filings)
+    if needs.validators > member_count:
+        message = f"validators are members, and 'filings' has {member_count}"
+        report.add("E611", top.position_of("validators"), message, f"write at most {member_count}")
+    elif validator_count > MOST_VALIDATORS:
+        message = (
+            f"advice tries at most {MOST_VALIDATORS} offices that order the ledger, and here are {validator_count}"
+        )
+        position = top.position_of("validators" if needs.validators else "filings")
+        report.add("E604", position, message, "write 'validators: 13'; the other members still file and vote")
+
     limits: tuple[tuple[Position, int, int, str], ...] = (
         (top.position_of("filings"), len(needs.filings), MOST_OFFICES, "offices"),
         (top.position_of("filings"), sum(needs.filings.values()), MOST_FILINGS, "filings a year"),
         (top.position_of("entry"), needs.entry_bytes, MOST_ENTRY_BYTES, "bytes in a filing"),
     )
-    for spot, count, most, noun in limits:
-        if count > most:
-            said = f"{count:,} {noun} are more than advice can try"
-            report.add("E604", spot, said, f"write at most {most:,}, or write a comparison of your own")
+    for position, count, maximum, noun in limits:
+        if count > maximum:
+            message = f"{count:,} {noun} are more than advice can try"
+            report.add("E604", position, message, f"write at most {maximum:,}, or write a comparison of your own")

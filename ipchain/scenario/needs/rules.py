@@ -1,6 +1,6 @@
-"""The voting rules that advice can recommend, by name: some usual ones, and families that differ only in the quota.
+"""The voting rules that `ipchain advise` can recommend: some usual ones, and families that differ only in quota.
 
-No rule here lets two groups without a common member win.
+Each rule is identified by a name. No rule here lets two disjoint coalitions both win.
 """
 
 import re
@@ -8,7 +8,7 @@ from collections.abc import Iterator, Mapping
 from fractions import Fraction
 from itertools import product
 from math import isqrt
-from typing import Final
+from typing import Final, Literal
 
 from msgspec import Struct
 
@@ -30,12 +30,17 @@ LEAD: Final = "lead-office"
 MAJORITY: Final = Fraction(1, 2)
 """As a quota: more than half."""
 
-_ALL_VOTES: Final = 1000
-_NAME: Final = re.compile(r"(.+?)-(?:majority|(\d+)-of-(\d+))(-cast)?(?:-present-1-of-(\d))?")
+_TOTAL_VOTES: Final = 1000
+_RULE_NAME: Final = re.compile(r"(.+?)-(?:majority|(\d+)-of-(\d+))(-cast)?(?:-present-1-of-(\d))?")
 
 
 class Voting(Struct, frozen=True):
-    """A rule. `votes` go by `offices`, `filings`, their `square-root`, or are `double`: offices and filings."""
+    """A voting rule.
+
+    `votes` says how votes are allotted: one each (`offices`), by `filings`, by their `square-root`, or `double`: in two
+    chambers, one by offices and one by filings. If `is_of_cast` is set, the quota is of the votes cast, not of all
+    votes. `present` is the quorum, as a share of the offices.
+    """
 
     votes: str
     quota: Fraction
@@ -44,10 +49,11 @@ class Voting(Struct, frozen=True):
 
     @property
     def name(self) -> str:
-        """Such as `two-thirds`, `offices-7-of-8` or `offices-majority-cast-present-1-of-3`."""
+        """The rule's name, such as `two-thirds`, `offices-7-of-8` or `offices-majority-cast-present-1-of-3`."""
         quota = "majority" if self.quota == MAJORITY else f"{self.quota.numerator}-of-{self.quota.denominator}"
+        cast = "-cast" if self.is_of_cast else ""
         present = f"-present-1-of-{self.present.denominator}" if self.present else ""
-        return _SHORT_NAMES.get(self) or f"{self.votes}-{quota}{'-cast' * self.is_of_cast}{present}"
+        return _SHORT_NAMES.get(self) or f"{self.votes}-{quota}{cast}{present}"
 
 
 _SHORT_NAMES: Final[Mapping[Voting, str]] = {
@@ -62,67 +68,93 @@ USUAL: Final = ("two-thirds", "three-quarters", "offices-2-of-3-cast-present-1-o
 
 
 def spelled_out(name: str) -> Voting | None:
-    """The rule of a name that states its quota; None for every other name."""
-    if (match := _NAME.fullmatch(name)) is None or name in _SHORT_NAMES.values():
+    """Parse the name of a rule that states its quota. Return None for any other name, including the short names."""
+    match = _RULE_NAME.fullmatch(name)
+    if match is None or name in _SHORT_NAMES.values():
         return None
-    kind, needed, of, cast, present = match.groups()
-    quota = Fraction(int(needed), int(of)) if of else MAJORITY
-    return Voting(kind, quota, bool(cast), Fraction(1, int(present)) if present else Fraction(0))
+
+    weighting, numerator, denominator, cast, quorum_denominator = match.groups()
+    quota = Fraction(int(numerator), int(denominator)) if denominator else MAJORITY
+    quorum = Fraction(1, int(quorum_denominator)) if quorum_denominator else Fraction(0)
+    return Voting(weighting, quota, bool(cast), quorum)
 
 
 def families(needs: Needs) -> Iterator[list[Voting]]:
-    """The preferred first, each by rising quota: of all votes before votes cast, equal votes before weights.
+    """Yield the families of rules in order of preference, each sorted by quota.
 
-    Quotas rise by single offices; weighted votes singly for up to 12 members, else by 1 %, and by 5 % above 40.
+    Quotas of all votes come before quotas of the votes cast, and equal votes before weighted ones. Quotas rise by
+    single offices. Weighted quotas also rise by single votes for up to 12 members, by 1 % for up to 40, and by 5 %
+    above that or with a quorum.
     """
-    count, none = len(needs.members), Fraction(0)
-    bases = ((False, none), (True, Fraction(1, 2)), (True, Fraction(1, 3)), (True, none))
-    for (is_of_cast, present), kind in product(bases, ("offices", "square-root", "double", "filings")):
-        steps = [3, 4, count]
-        if kind != "offices":
-            steps.append(100 if count <= 40 and not present else 20)
-            steps += [sum(dict(_weights(needs, kind)).values())] * (count <= 12 and not present)
-        quotas = {MAJORITY, *(Fraction(needed, of) for of in steps for needed in range(of // 2 + 1, of + 1))}
-        yield [Voting(kind, quota, is_of_cast, present) for quota in sorted(quotas)]
+    member_count = len(needs.members)
+    no_quorum = Fraction(0)
+    bases = ((False, no_quorum), (True, Fraction(1, 2)), (True, Fraction(1, 3)), (True, no_quorum))
+    for (is_of_cast, quorum), weighting in product(bases, ("offices", "square-root", "double", "filings")):
+        denominators = [3, 4, member_count]
+        if weighting != "offices":
+            denominators.append(100 if member_count <= 40 and not quorum else 20)
+            total_votes = sum(dict(_compute_weights(needs, weighting)).values())
+            if member_count <= 12 and not quorum:
+                denominators.append(total_votes)
+
+        quotas = {MAJORITY}
+        for denominator in denominators:
+            numerators = range(denominator // 2 + 1, denominator + 1)
+            quotas.update(Fraction(numerator, denominator) for numerator in numerators)
+        yield [Voting(weighting, quota, is_of_cast, quorum) for quota in sorted(quotas)]
 
 
 def constitution_of(needs: Needs, name: str) -> Constitution:
-    """The rule of this name among the founding members."""
+    """Build the constitution in which the founding members vote by the rule of this name."""
     if name == OWN and needs.rule:
         return needs.rule
     if name == LEAD:
         return Constitution(needs.members, LeadOffice(needs.largest()))
-    voting = spelled_out(name) or next(one for one, short in _SHORT_NAMES.items() if short == name)
-    model: Model = OneOfficeOneVote() if voting.votes == "offices" else Weighted(_weights(needs, voting.votes))
-    if voting.votes == "double" and isinstance(model, Weighted):
-        model = TwoChamber(Chamber("offices", one_each(needs.members)), Chamber("weights", model.weights))
-    rule = Rule(voting.quota, "cast" if voting.is_of_cast else "all", voting.quota == MAJORITY, present=voting.present)
-    return Constitution(needs.members, model, rule)
+
+    voting = spelled_out(name) or next(rule for rule, short_name in _SHORT_NAMES.items() if short_name == name)
+    model: Model
+    if voting.votes == "offices":
+        model = OneOfficeOneVote()
+    elif voting.votes == "double":
+        weights = _compute_weights(needs, voting.votes)
+        model = TwoChamber(Chamber("offices", one_each(needs.members)), Chamber("weights", weights))
+    else:
+        model = Weighted(_compute_weights(needs, voting.votes))
+
+    quota_of: Literal["cast", "all"] = "cast" if voting.is_of_cast else "all"
+    must_exceed_quota = voting.quota == MAJORITY
+    return Constitution(needs.members, model, Rule(voting.quota, quota_of, must_exceed_quota, present=voting.present))
 
 
-def _weights(needs: Needs, kind: str) -> Weights:
-    """About a thousand votes in proportion to size, and at least one for each member."""
-    filings = {office: needs.filings[office] for office in needs.members}
-    sizes = {office: isqrt(count * 10**6) for office, count in filings.items()} if kind == "square-root" else filings
-    total = sum(sizes.values()) or 1
-    return votes({office: max(1, round(Fraction(_ALL_VOTES * one, total))) for office, one in sizes.items()})
+def _compute_weights(needs: Needs, weighting: str) -> Weights:
+    """Allot about a thousand votes in proportion to filings or their square root, and at least one to each member."""
+    sizes = {office: needs.filings[office] for office in needs.members}
+    if weighting == "square-root":
+        sizes = {office: isqrt(filings * 10**6) for office, filings in sizes.items()}
+    total_size = sum(sizes.values()) or 1
+    return votes({office: max(1, round(Fraction(_TOTAL_VOTES * size, total_size))) for office, size in sizes.items()})
 
 
 def governance_keys(needs: Needs, name: str) -> Keys:
-    """The key `governance` of this rule."""
+    """Build a scenario's `governance` section for the rule of this name. Keys without a value are left out."""
     constitution = constitution_of(needs, name)
-    model, rule = constitution.model, constitution.default
+    model = constitution.model
     if isinstance(model, LeadOffice):
         return {"model": LEAD, "lead": model.lead}
-    weighing = model.second if isinstance(model, TwoChamber) else model
-    weights = dict(weighing.weights) if isinstance(weighing, Chamber | Weighted) else {}
-    keys = {
-        "model": weights and MODEL_NAMES[type(model)],
-        "weights": {office: str(weights[office]) for office in needs.members if office in weights},
-        "quota": share_text(rule.quota),
-        "more_than": rule.more_than and "yes",
-        "quota_of": rule.quota_of == "cast" and "cast",
-        "present": rule.present and share_text(rule.present),
-        "veto": list(rule.veto),
-    }
+
+    weighted_body = model.second if isinstance(model, TwoChamber) else model
+    weights = dict(weighted_body.weights) if isinstance(weighted_body, Chamber | Weighted) else {}
+    rule = constitution.default
+    keys: Keys = {}
+    if weights:
+        keys["model"] = MODEL_NAMES[type(model)]
+        keys["weights"] = {office: str(weights[office]) for office in needs.members if office in weights}
+    keys["quota"] = share_text(rule.quota)
+    if rule.more_than:
+        keys["more_than"] = "yes"
+    if rule.quota_of == "cast":
+        keys["quota_of"] = "cast"
+    if rule.present:
+        keys["present"] = share_text(rule.present)
+    keys["veto"] = list(rule.veto)
     return {key: value for key, value in keys.items() if value}

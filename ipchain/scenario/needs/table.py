@@ -1,9 +1,11 @@
-"""Declares each need once: its key, what contradicts it, what theory promises, and what tries it.
+"""Declare each need that a consortium can state for `ipchain advise`.
+
+A declaration gives the need's key, the check for contradictions, what theory guarantees, and the trials that test it.
+Theory can exclude a candidate. A run can refute a guarantee, but never establishes one.
 
 A new need is one row of `NEEDS`, and the sentences `need-`, `without-` and `figure-<key>` in the section `advice`.
-Theory excludes; a run can take a promise away, and never gives one.
 
-Not here: the scenario of a trial (`trials`), and the choice (`ipchain.experiment.advice`).
+Not here: the scenario of a trial (`trials`), and the choice among candidates (`ipchain.experiment.advice`).
 """
 
 from collections.abc import Callable, Iterable, Mapping
@@ -23,16 +25,16 @@ advice_sentence: Final = Section("advice")
 
 LIES: Final = ("equivocate", "twins", "censor", "silent")
 LEAST_ADOPTED: Final = Fraction(1, 10)
-"""The need `adopted` of a file that does not state it."""
+"""The value of the need `adopted` in a file that does not state it."""
 
 Contradiction = tuple[str, str] | None
-"""What cannot be, and the remedy."""
+"""The error message and the advice for a need that cannot be met; None if there is no contradiction."""
 
 
 class Need(Struct, frozen=True, kw_only=True):
-    """A need that only changes how others are tried. `harder` says which values ask for more.
+    """A requirement. An instance of this base class has no trials, and only changes how other needs are tested.
 
-    If it `sharpens` another need, the two are named together.
+    `harder` says which values are more demanding. A need that `sharpens` another is reported together with it.
     """
 
     key: Key
@@ -43,17 +45,17 @@ class Need(Struct, frozen=True, kw_only=True):
 
     @property
     def name(self) -> str:
-        """Its key in a file."""
+        """The need's key in a needs file."""
         return self.key.key
 
-    def is_within(self, value: Wanted, other: Wanted | None) -> bool:
-        """True if the other value asks for as much, or more."""
-        if isinstance(value, tuple) or not isinstance(other, int | Fraction):
-            return value == other
-        return value <= other if self.harder == "greater" else value >= other
+    def is_within(self, value: Wanted, limit: Wanted | None) -> bool:
+        """Return whether `limit` is at least as demanding as `value`."""
+        if isinstance(value, tuple) or not isinstance(limit, int | Fraction):
+            return value == limit
+        return value <= limit if self.harder == "greater" else value >= limit
 
     def said(self, value: Fraction | float | tuple[str, ...]) -> Sentence:
-        """What it asks for, in a few words."""
+        """Describe in a few words what the need requires at this value."""
         if not value:
             return advice_sentence(f"without-{self.name}")
         if isinstance(value, tuple):
@@ -64,7 +66,11 @@ class Need(Struct, frozen=True, kw_only=True):
 
 
 class Tried(Need, frozen=True, kw_only=True):
-    """A need with trials. `allowed` is the need that bounds their waits, and `remedies` may shorten these."""
+    """A need that is tested by simulated trials.
+
+    `is_promised` says whether theory guarantees it for a candidate. `allowed` names the need that limits the time to
+    finality in its trials, and `remedies` are the tunings that may shorten that time.
+    """
 
     trials: Callable[[Needs, Candidate], Iterable[Trial]]
     is_promised: Callable[[Needs, Candidate], bool] = lambda _needs, _candidate: True
@@ -73,24 +79,24 @@ class Tried(Need, frozen=True, kw_only=True):
 
 
 class Noticed(Tried, frozen=True, kw_only=True):
-    """A need that a witness meets by looking this often. Its trials have no wait to bound."""
+    """A need that a witness meets by checking the ledger at this interval. Its trials have no limit on waiting."""
 
 
 class Budget(Need, frozen=True, kw_only=True):
-    """What the smallest office may pay in a year. Its metric is its key with `_per_year`."""
+    """A limit on the yearly cost of the smallest office. Its metric is its key followed by `_per_year`."""
 
     remedies: tuple[Remedy, ...] = ()
 
 
 class Counted(Need, frozen=True, kw_only=True):
-    """A need of the constitution. `bound` is the key of the check `power` that states it."""
+    """A need on voting power, computed from the constitution. `bound` is its key in the check `power`."""
 
     unit: Unit
     bound: Literal["min_to_block", "min_share", "min_behind"]
 
 
 class Voted(Need, frozen=True, kw_only=True):
-    """A need of the constitution that voters try. In a run, `figure` is at most the value."""
+    """A need on the constitution that is tested by simulated votes. The metric `figure` must not exceed its value."""
 
     unit: Unit
     figure: str = ""
@@ -100,93 +106,107 @@ class Voted(Need, frozen=True, kw_only=True):
 # ---- theory -------------------------------------------------------------------------------------
 
 
-def _withstands(needs: Needs, candidate: Candidate, down: int, liars: int = 0) -> bool:
-    """On each ledger the others are a quorum, and the liars are within the model's bound."""
-    model, sizes = MODELS[candidate.model], (len(needs.ordering(part)) for part in candidate.parts)
-    return all(down + liars <= model.spare(size) and liars <= model.liars(size) for size in sizes)
+def _tolerates(needs: Needs, candidate: Candidate, crashed: int, byzantine: int = 0) -> bool:
+    """Return whether each ledger keeps a quorum, and the Byzantine offices are within the model's bound."""
+    model = MODELS[candidate.model]
+    sizes = (len(needs.ordering(part)) for part in candidate.parts)
+    return all(crashed + byzantine <= model.spare(size) and byzantine <= model.liars(size) for size in sizes)
 
 
-def _down_with_lies(needs: Needs) -> int:
+def _count_simultaneous_crashes(needs: Needs) -> int:
+    """Count the offices that may be down while others are Byzantine."""
     return needs.count("down") if needs.count("at_once") else 0
 
 
-def _survives_cut(needs: Needs, candidate: Candidate) -> bool:
+def _survives_partition(needs: Needs, candidate: Candidate) -> bool:
     region = needs.offices("cut_off")
     if candidate.is_linked or needs.count("region_goes_on"):
-        return candidate.is_linked  # of one ledger, at most one side has a quorum
+        return candidate.is_linked  # on a single ledger, at most one side has a quorum
     if candidate.model == "hub":
         return needs.leader("hub") not in region
-    return _withstands(needs, candidate, len(set(region) & set(needs.ordering())))
+    return _tolerates(needs, candidate, len(set(region) & set(needs.ordering())))
 
 
 # ---- trials -------------------------------------------------------------------------------------
 
 
-def _lies(needs: Needs, candidate: Candidate) -> Iterable[Trial]:
-    down, liars = _down_with_lies(needs), needs.count("dishonest")
+def _list_byzantine_trials(needs: Needs, candidate: Candidate) -> Iterable[Trial]:
+    crashed = _count_simultaneous_crashes(needs)
+    byzantine = needs.count("dishonest")
     return (
-        Trial(candidate.model, part, "lie", down=down, liars=liars, lie=lie) for lie in LIES for part in candidate.parts
+        Trial(candidate.model, part, "lie", down=crashed, liars=byzantine, lie=behaviour)
+        for behaviour in LIES
+        for part in candidate.parts
     )
 
 
-def _cuts(needs: Needs, candidate: Candidate) -> Iterable[Trial]:
+def _list_partition_trials(needs: Needs, candidate: Candidate) -> Iterable[Trial]:
     return (Trial(candidate.model, candidate.whole, "cut-both" if needs.count("region_goes_on") else "cut"),)
 
 
-def _joins(_needs: Needs, candidate: Candidate) -> Iterable[Trial]:
-    has_members = MODELS[candidate.model].next_epoch is not None
-    return (Trial(candidate.model, candidate.parts[0], "join", has_joiners=True),) if has_members else ()
+def _list_join_trials(_needs: Needs, candidate: Candidate) -> Iterable[Trial]:
+    can_change_members = MODELS[candidate.model].next_epoch is not None
+    return (Trial(candidate.model, candidate.parts[0], "join", has_joiners=True),) if can_change_members else ()
 
 
 # ---- contradictions -----------------------------------------------------------------------------
 
 
-def _nobody_left(needs: Needs, struck: int, members: int = 0) -> Contradiction:
-    """Stops and lies strike the validators."""
-    if struck < (members := members or len(needs.ordering())):
+def _check_offices_remain(needs: Needs, faulty_count: int, office_count: int = 0) -> Contradiction:
+    """Reject faults that affect all offices. By default the validators count, since crashes and attacks hit them."""
+    office_count = office_count or len(needs.ordering())
+    if faulty_count < office_count:
         return None
-    said = f"this strikes {format_count(struck, 'office')} of {members}, and leaves none to keep the register"
-    return said, f"let it strike at most {members - 1}" if members > 1 else "take it away, or add offices to 'filings'"
+
+    message = (
+        f"this strikes {format_count(faulty_count, 'office')} of {office_count}, and leaves none to keep the register"
+    )
+    if office_count > 1:
+        return message, f"let it strike at most {office_count - 1}"
+    return message, "take it away, or add offices to 'filings'"
 
 
-def _both_faults(needs: Needs) -> Contradiction:
+def _check_combined_faults(needs: Needs) -> Contradiction:
     if missing := [need for need in ("down", "dishonest") if not needs.count(need)]:
         return f"'at_once' combines 'down' and 'dishonest', and '{missing[0]}' is 0", f"write '{missing[0]}: 1' too"
-    return _nobody_left(needs, needs.count("down") + needs.count("dishonest"))
+    return _check_offices_remain(needs, needs.count("down") + needs.count("dishonest"))
 
 
-def _no_region(needs: Needs) -> Contradiction:
+def _check_has_region(needs: Needs) -> Contradiction:
     return None if needs.offices("cut_off") else ("no region is cut off", "name its offices: 'cut_off: [EE, LT]'")
 
 
-def _faster_in_trouble(needs: Needs) -> Contradiction:
+def _check_wait_in_trouble(needs: Needs) -> Contradiction:
     if needs.count("wait_in_trouble") >= needs.count("wait"):
         return None
     return "the wait in trouble is shorter than 'wait', which is that of a calm day", "write at least as much as 'wait'"
 
 
-def _too_many_block(needs: Needs) -> Contradiction:
-    if needs.count("fewest_to_block") <= (members := len(needs.members)):
+def _check_fewest_to_block(needs: Needs) -> Contradiction:
+    member_count = len(needs.members)
+    if needs.count("fewest_to_block") <= member_count:
         return None
-    return f"all {format_count(members, 'office')} together can always block", f"write at most {members}"
+    return f"all {format_count(member_count, 'office')} together can always block", f"write at most {member_count}"
 
 
-def _too_much_power(needs: Needs) -> Contradiction:
-    share, equal = needs.wanted["least_power"], Fraction(1, len(needs.members))
-    if not isinstance(share, Fraction) or share <= equal:
+def _check_least_power(needs: Needs) -> Contradiction:
+    share = needs.wanted["least_power"]
+    equal_share = Fraction(1, len(needs.members))
+    if not isinstance(share, Fraction) or share <= equal_share:
         return None
-    said = f"{len(needs.members)} offices cannot each have {share_text(share)} of the power"
-    return said, f"write at most '{share_text(equal)}'"
+    message = f"{len(needs.members)} offices cannot each have {share_text(share)} of the power"
+    return message, f"write at most '{share_text(equal_share)}'"
 
 
-def _no_filings(needs: Needs) -> Contradiction:
+def _check_has_filings(needs: Needs) -> Contradiction:
     if any(needs.filings[office] for office in needs.members):
         return None
     return "this is a share of the filings, and no office has any", "take it away, or write their numbers"
 
 
-def _too_few_adopted(needs: Needs) -> Contradiction:
-    if isinstance(share := needs.wanted["adopted"], Fraction) and share < LEAST_ADOPTED:
+def _check_adopted_share(needs: Needs) -> Contradiction:
+    share = needs.wanted["adopted"]
+    if isinstance(share, Fraction) and share < LEAST_ADOPTED:
         return "advice recommends no rule that adopts so little", f"write at least '{share_text(LEAST_ADOPTED)}'"
     return None
 
@@ -194,13 +214,13 @@ def _too_few_adopted(needs: Needs) -> Contradiction:
 # ---- the table ----------------------------------------------------------------------------------
 
 
-def _wait(key: str, meaning: str) -> Key:
+def _make_wait_key(key: str, meaning: str) -> Key:
     return Key(
         key, Scalar("duration"), meaning, above=ExclusiveMinimum(0, "nothing is final in no time", "write '3 s'")
     )
 
 
-def _at_most(key: str, meaning: str) -> Key:
+def _make_max_share_key(key: str, meaning: str) -> Key:
     return Key(
         key,
         Scalar("share"),
@@ -209,58 +229,64 @@ def _at_most(key: str, meaning: str) -> Key:
     )
 
 
-def _budget(key: str, meaning: str) -> Key:
+def _make_budget_key(key: str, meaning: str) -> Key:
     return Key(key, Scalar("yearly-size"), meaning, above=ExclusiveMinimum(0, "no register is free", "write '2 GB'"))
 
 
 _ROWS: Final = (
     Tried(
-        key=_wait("wait", "the longest wait until a filing is final, at ten times the mean load"),
+        key=_make_wait_key("wait", "the longest wait until a filing is final, at ten times the mean load"),
         unit="time",
         harder="less",
-        trials=lambda _, one: (Trial(one.model, part, "calm") for part in one.parts),
+        trials=lambda _, candidate: (Trial(candidate.model, part, "calm") for part in candidate.parts),
         allowed="wait",
         remedies=("quick",),
     ),
     Tried(
         key=Key("down", Scalar("whole"), "so many offices, whichever they are, may stop at once"),
         unit="count",
-        contradiction=lambda needs: _nobody_left(needs, needs.count("down")),
-        trials=lambda needs, one: (Trial(one.model, part, "down", down=needs.count("down")) for part in one.parts),
-        is_promised=lambda needs, one: _withstands(needs, one, needs.count("down")),
+        contradiction=lambda needs: _check_offices_remain(needs, needs.count("down")),
+        trials=lambda needs, candidate: (
+            Trial(candidate.model, part, "down", down=needs.count("down")) for part in candidate.parts
+        ),
+        is_promised=lambda needs, candidate: _tolerates(needs, candidate, needs.count("down")),
     ),
     Tried(
         key=Key("dishonest", Scalar("whole"), "so many offices may lie, or be taken over"),
         unit="count",
-        contradiction=lambda needs: _nobody_left(needs, needs.count("dishonest")),
-        trials=_lies,
-        is_promised=lambda needs, one: _withstands(needs, one, _down_with_lies(needs), needs.count("dishonest")),
+        contradiction=lambda needs: _check_offices_remain(needs, needs.count("dishonest")),
+        trials=_list_byzantine_trials,
+        is_promised=lambda needs, candidate: _tolerates(
+            needs, candidate, _count_simultaneous_crashes(needs), needs.count("dishonest")
+        ),
     ),
     Need(
         key=Key("at_once", Scalar("yes-no"), "'down' and 'dishonest' may happen together"),
         unit="switch",
         sharpens="dishonest",
-        contradiction=_both_faults,
+        contradiction=_check_combined_faults,
     ),
     Tried(
         key=Key("cut_off", ListOf(Scalar("office"), least=0, unique=True), "the others go on without these offices"),
         unit="offices",
-        contradiction=lambda needs: _nobody_left(needs, len(needs.offices("cut_off")), len(needs.members)),
-        trials=_cuts,
-        is_promised=_survives_cut,
+        contradiction=lambda needs: _check_offices_remain(needs, len(needs.offices("cut_off")), len(needs.members)),
+        trials=_list_partition_trials,
+        is_promised=_survives_partition,
     ),
     Need(
         key=Key("region_goes_on", Scalar("yes-no"), "the offices of 'cut_off' go on too"),
         unit="switch",
         sharpens="cut_off",
-        contradiction=_no_region,
+        contradiction=_check_has_region,
     ),
-    Tried(key=Key("joining", ListOf(Scalar("office")), "these offices can join"), unit="offices", trials=_joins),
+    Tried(
+        key=Key("joining", ListOf(Scalar("office")), "these offices can join"), unit="offices", trials=_list_join_trials
+    ),
     Need(
-        key=_wait("wait_in_trouble", "the longest wait while offices are down, lie, are cut off or join"),
+        key=_make_wait_key("wait_in_trouble", "the longest wait while offices are down, lie, are cut off or join"),
         unit="time",
         harder="less",
-        contradiction=_faster_in_trouble,
+        contradiction=_check_wait_in_trouble,
     ),
     Noticed(
         key=Key(
@@ -271,16 +297,18 @@ _ROWS: Final = (
         ),
         unit="time",
         harder="less",
-        trials=lambda _, one: (
-            Trial(one.model, part, "witness" if one.has_witness else "rewrite") for part in one.parts
+        trials=lambda _, candidate: (
+            Trial(candidate.model, part, "witness" if candidate.has_witness else "rewrite") for part in candidate.parts
         ),
-        is_promised=lambda _, one: one.has_witness,
+        is_promised=lambda _, candidate: candidate.has_witness,
         allowed="rewrite_noticed",
         remedies=(),
     ),
-    Budget(key=_budget("storage", "what the smallest office may store in a year"), unit="bytes", harder="less"),
     Budget(
-        key=_budget("traffic", "what the smallest office may send and receive in a year"),
+        key=_make_budget_key("storage", "what the smallest office may store in a year"), unit="bytes", harder="less"
+    ),
+    Budget(
+        key=_make_budget_key("traffic", "what the smallest office may send and receive in a year"),
         unit="bytes",
         harder="less",
         remedies=("quiet",),
@@ -288,39 +316,43 @@ _ROWS: Final = (
     Counted(
         key=Key("fewest_to_block", Scalar("whole"), "fewer offices cannot block a decision"),
         unit="count",
-        contradiction=_too_many_block,
+        contradiction=_check_fewest_to_block,
         bound="min_to_block",
     ),
     Counted(
         key=Key("least_power", Scalar("share"), "no office has less of the power (Shapley-Shubik)"),
         unit="share",
-        contradiction=_too_much_power,
+        contradiction=_check_least_power,
         bound="min_share",
     ),
     Counted(
         key=Key("filings_behind", Scalar("share"), "offices with less of all filings cannot decide"),
         unit="share",
-        contradiction=_no_filings,
+        contradiction=_check_has_filings,
         bound="min_behind",
     ),
     Voted(
         key=Key("adopted", Scalar("share"), "so many of the motions that most members want are adopted"),
         unit="share",
         harder="greater",
-        contradiction=_too_few_adopted,
+        contradiction=_check_adopted_share,
     ),
-    Voted(key=_at_most("lapsed", "no greater share of the motions lapses"), unit="share", figure="deadlock_rate.mean"),
     Voted(
-        key=_wait("time_to_decide", "half of the motions have ended after this time"),
+        key=_make_max_share_key("lapsed", "no greater share of the motions lapses"),
+        unit="share",
+        figure="deadlock_rate.mean",
+    ),
+    Voted(
+        key=_make_wait_key("time_to_decide", "half of the motions have ended after this time"),
         unit="time",
         figure="decision_time.median",
     ),
     Voted(
-        key=_at_most("losing", "no office loses with a greater share of its ballots"),
+        key=_make_max_share_key("losing", "no office loses with a greater share of its ballots"),
         unit="share",
         figure="losing_share.max",
     ),
 )
 
 NEEDS: Final[Mapping[str, Need]] = {need.name: need for need in _ROWS}
-"""In the order of the sheet. A file writes `joining` beside `filings`, and the others under `needs`."""
+"""All needs, in the order of the report. A file writes `joining` at the top level, and the others under `needs`."""

@@ -1,4 +1,4 @@
-"""The timers of a candidate: its model's defaults, changed by the remedies of a second chance."""
+"""Compute the consensus timers of a trial of `ipchain advise`: the model's defaults, tuned by the remedies."""
 
 from typing import Final
 
@@ -8,42 +8,49 @@ from ipchain.scenario.needs.model import Remedy
 from ipchain.scenario.reading.figures import format_duration
 
 FACTOR: Final = 4
-"""By how much a remedy changes a timer."""
+"""The factor by which a remedy lengthens or shortens a timer."""
 
 _TIMEOUTS: Final = (
     "election_timeout", "view_change_timeout", "request_age_limit", "turn_timeout", "pacemaker_timeout",
     "propose_timeout", "vote_timeout", "timeout_step",
 )  # fmt: skip
-_WHEN_IDLE: Final = ("heartbeat", "status_interval")
+_IDLE_INTERVALS: Final = ("heartbeat", "status_interval")
 
 
 def default_timers(model: str) -> dict[str, Micros]:
-    """The timers that a remedy can change, by key. Of a range, the lower end."""
+    """Collect the model's defaults for the timers that a remedy can change. Of a range, take the lower end."""
     settings = MODELS[model].settings()
-    found = {key: getattr(settings, f"{key}_us", None) for key in ("block_interval", *_TIMEOUTS, *_WHEN_IDLE)}
-    return {key: min(value) if isinstance(value, tuple) else value for key, value in found.items() if value}
+    defaults_us = {}
+    for key in ("block_interval", *_TIMEOUTS, *_IDLE_INTERVALS):
+        if default := getattr(settings, f"{key}_us", None):
+            defaults_us[key] = min(default) if isinstance(default, tuple) else default
+    return defaults_us
 
 
-def status_factor(offices: int) -> int:
-    """Every office sends its status to all. The interval doubles above 16, 32 and 64 offices."""
-    return 1 << ((offices - 1) // 16).bit_length()
+def status_factor(office_count: int) -> int:
+    """Compute the factor of the status interval. It doubles above 16, 32 and 64 offices, as each sends to all."""
+    return 1 << ((office_count - 1) // 16).bit_length()
 
 
 def timers(model: str, remedies: frozenset[Remedy], offices: int = 1) -> dict[str, str | list[str]]:
-    """The timers as a scenario writes them."""
-    found = default_timers(model)
-    if "status_interval" in found:
-        found["status_interval"] *= status_factor(offices)
+    """Build the timer keys of a scenario's `consensus`, for this number of offices."""
+    timers_us = default_timers(model)
+    if "status_interval" in timers_us:
+        timers_us["status_interval"] *= status_factor(offices)
     if "quick" in remedies:
-        found["block_interval"] //= FACTOR
-    for key, value in found.items():
-        if key in _WHEN_IDLE and "quiet" in remedies:
-            found[key] = value * FACTOR
+        timers_us["block_interval"] //= FACTOR
+
+    for key, duration_us in timers_us.items():
+        if key in _IDLE_INTERVALS and "quiet" in remedies:
+            timers_us[key] = duration_us * FACTOR
         elif key in _TIMEOUTS and "short" in remedies:
-            # Less than two block intervals unseats honest leaders.
-            found[key] = max(value // FACTOR, min(value, 2 * found["block_interval"]))
-    written: dict[str, str | list[str]] = {key: format_duration(value) for key, value in found.items()}
-    if "heartbeat" in found:
-        least_us = max(found["election_timeout"], found["heartbeat"] * (2 if "short" in remedies else FACTOR))
-        written["election_timeout"] = [format_duration(least_us), format_duration(2 * least_us)]
-    return written
+            # A timeout below two block intervals would depose correct leaders.
+            floor_us = min(duration_us, 2 * timers_us["block_interval"])
+            timers_us[key] = max(duration_us // FACTOR, floor_us)
+
+    keys: dict[str, str | list[str]] = {key: format_duration(duration_us) for key, duration_us in timers_us.items()}
+    if "heartbeat" in timers_us:
+        min_heartbeats = 2 if "short" in remedies else FACTOR
+        min_timeout_us = max(timers_us["election_timeout"], min_heartbeats * timers_us["heartbeat"])
+        keys["election_timeout"] = [format_duration(min_timeout_us), format_duration(2 * min_timeout_us)]
+    return keys

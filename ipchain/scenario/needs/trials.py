@@ -1,8 +1,8 @@
-"""The scenario of each trial, and the comparison of many.
+"""Generate the scenario of each trial of `ipchain advise`, and the comparison that runs many trials.
 
-Faults strike the first leader and those who lead next, and last the whole trial. One filing is due as they begin, and
-more follow. No real office lies: a trial of lies has stand-ins in the same cities. A filing that no entry can hold
-is played as several entries.
+Faults hit the first leader and its successors, and last for the whole trial. One filing is due as they begin, and more
+follow. No real office is shown as Byzantine: such trials use invented stand-ins in the same cities. A filing that is
+too large for one ledger entry is simulated as several entries.
 
 Not here: which trials a need has (`table`).
 """
@@ -11,7 +11,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from fractions import Fraction
 from itertools import chain
 from math import ceil
-from typing import Final
+from typing import Final, NamedTuple
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.names import MILLISECOND, MINUTE, SECOND, YEAR, Micros, OfficeId
@@ -33,63 +33,69 @@ STEADY: Final = "steady-leader"
 NEEDS_BESIDE: Final = "needs.yaml"
 
 START_US: Final = 3 * SECOND
-"""When faults and filings begin. No figure counts what is before."""
-_SHORTEST_US: Final = 10 * SECOND
-_LONGER_US: Final = (30 * SECOND, 2 * MINUTE, 10 * MINUTE)
-LONGEST_WAIT_US: Final = _LONGER_US[-1]
+"""When faults and filings begin. The time before it is warm-up, which no metric counts."""
+_SHORTEST_WAIT_US: Final = 10 * SECOND
+_LONGER_WAITS_US: Final = (30 * SECOND, 2 * MINUTE, 10 * MINUTE)
+LONGEST_WAIT_US: Final = _LONGER_WAITS_US[-1]
 
 MOTIONS: Final = 200
-"""So many are put to the vote under each constitution, one a second."""
+"""The number of motions put to the vote under each constitution, at one per second."""
 VOTE_US: Final = 20 * SECOND
-"""A vote is played in this time, with the delays shortened in proportion."""
+"""The simulated voting period. The voters' delays are shortened in proportion."""
 
 PEAK: Final = 10
-"""A calm day has so many times the mean load."""
+"""The load of a trial without faults (`calm`), as a multiple of the mean load."""
 _BUSY_FILINGS: Final = 40
 _FEW_BUSY_FILINGS: Final = 8
-"""Enough above 40 offices, where the smallest never leads and so pays the same for each."""
-_SAMPLED: Final = 4
-"""Above 40 offices, a trial of faults has the validators and about so many of the others."""
-_APART_US: Final = 10 * SECOND
-"""Rare filings are played so far apart. Closer ones would share blocks that they do not share in life."""
-_INTERVALS_US: Final = 40 * SECOND
-"""What is metered is a multiple of this, and so of the idle intervals."""
-_PRICES: Final = {
+"""Enough above 40 offices, where the smallest never leads and so has the same cost for each filing."""
+_SAMPLED_NON_VALIDATORS: Final = 4
+"""Above 40 offices, a trial with faults has the validators and about this many other offices."""
+_FILING_GAP_US: Final = 10 * SECOND
+"""The gap at which rare filings are simulated. Closer ones would share blocks, which they would not in reality."""
+_METERING_UNIT_US: Final = 40 * SECOND
+"""A metered period is a multiple of this, and therefore of every idle interval."""
+_CPU_COSTS: Final = {
     "send": "29 us", "receive": "91 us", "send_byte": "6 ns", "receive_byte": "17 ns", "sign": "27 us",
     "verify": "73 us", "execute": "22 us", "multicast": "yes",
 }  # fmt: skip
-"""From `ipchain calibrate` on one computer."""
+"""Measured by `ipchain calibrate` on one computer."""
 
 
 def patiences(needs: Needs, trial: Trial) -> tuple[Micros, ...]:
-    """How long a trial waits for its last filing: first briefly, and longer each time that this decides nothing."""
+    """List how long a trial waits for its last filing: briefly at first, and longer after each inconclusive run."""
     allowed_us = 0 if trial.kind == "calm" else needs.count("wait_in_trouble") or LONGEST_WAIT_US
-    first = min(max(ceil(allowed_us / SECOND) * SECOND, _SHORTEST_US), _LONGER_US[0])
-    return (first, *(one for one in _LONGER_US if one > first))
+    rounded_us = ceil(allowed_us / SECOND) * SECOND
+    first_wait_us = min(max(rounded_us, _SHORTEST_WAIT_US), _LONGER_WAITS_US[0])
+    return (first_wait_us, *(wait_us for wait_us in _LONGER_WAITS_US if wait_us > first_wait_us))
 
 
 def filing_us(needs: Needs, trial: Trial) -> Micros:
-    """For how long filings come. They outlast the allowed wait if a liar can hide among them; else a lap will do."""
-    longest_us = patiences(needs, trial)[0]
-    lap_us = max(_SHORTEST_US, 2 * SECOND * len(needs.ordering(trial.part)))
+    """Compute for how long filings arrive.
+
+    With Byzantine offices, which can hide among the filings, they outlast the allowed wait. Otherwise one rotation
+    through the validators is enough.
+    """
+    first_wait_us = patiences(needs, trial)[0]
+    rotation_us = max(_SHORTEST_WAIT_US, 2 * SECOND * len(needs.ordering(trial.part)))
+    base_us = first_wait_us if trial.liars else min(rotation_us, first_wait_us)
     admissions_us = 6 * SECOND * len(needs.offices("joining")) if trial.kind == "join" else 0
-    return (longest_us if trial.liars else min(lap_us, longest_us)) + admissions_us + 2 * SECOND
+    return base_us + admissions_us + 2 * SECOND
 
 
 def comparison_text(needs: Needs, trials: Mapping[Trial, Sequence[int]]) -> ScenarioText:
-    """An ordinary comparison with a cell for each trial. Each has the seed of the file, and its further seeds."""
+    """Build a comparison with one cell per trial. Each runs with the file's seed and those that `trials` gives it."""
     names = {trial: trial.name for trial in trials}
-    more = {names[trial]: f"{seeds[0]}-{seeds[-1]}" for trial, seeds in trials.items() if seeds}
+    extra_seeds = {names[trial]: f"{seeds[0]}-{seeds[-1]}" for trial, seeds in trials.items() if seeds}
+    compare: Keys = {"axes": {TRIAL: list(names.values())}, "seeds": str(needs.seed)}
+    if extra_seeds:
+        compare["more_seeds"] = extra_seeds
+    compare["metrics"] = ["time_to_final.max", "traffic_per_year"]
+    compare["needs"] = NEEDS_BESIDE
+
     keys = {
         **head_of(needs, needs.title or needs.name),
         "variants": {TRIAL: {name: keys_of(needs, trial) for trial, name in names.items()}},
-        "compare": {
-            "axes": {TRIAL: list(names.values())},
-            "seeds": str(needs.seed),
-            **({"more_seeds": more} if more else {}),
-            "metrics": ["time_to_final.max", "traffic_per_year"],
-            "needs": NEEDS_BESIDE,
-        },
+        "compare": compare,
         "measure": {"warm_up": format_duration(START_US), "bootstrap": "1000"},
     }
     beside = ((NEEDS_BESIDE, needs.source),)
@@ -97,7 +103,7 @@ def comparison_text(needs: Needs, trials: Mapping[Trial, Sequence[int]]) -> Scen
 
 
 def head_of(needs: Needs, title: str) -> Keys:
-    """What all scenarios of a needs file share."""
+    """Build the top-level keys that all scenarios of a needs file share."""
     return {
         "ipchain": "1",
         "title": title,
@@ -108,30 +114,31 @@ def head_of(needs: Needs, title: str) -> Keys:
 
 
 def offices_of(needs: Needs, offices: Iterable[OfficeId]) -> Keys:
-    """The key `offices`."""
+    """Build a scenario's `offices` section."""
     return {office: dict(needs.details[office]) for office in offices}
 
 
 def keys_of(needs: Needs, trial: Trial) -> Keys:
-    """The keys that make the trial."""
+    """Build the scenario keys that define the trial."""
     if trial.kind == "votes":
-        return _voted(needs, trial.model)
+        return _build_voting_trial(needs, trial.model)
     if trial.kind in {"rewrite", "witness"}:
-        return _rewritten(needs, trial)
-    keys = _metered(needs, trial) if trial.kind in {"idle", "busy"} else _timed(needs, trial)
+        return _build_rewrite_trial(needs, trial)
+    keys = _build_cost_trial(needs, trial) if trial.kind in {"idle", "busy"} else _build_latency_trial(needs, trial)
     return {key: value for key, value in keys.items() if value}
 
 
-def _voted(needs: Needs, constitution: str) -> Keys:
-    """Motions on a ledger that takes no time worth counting."""
-    voters, until_us = needs.voters, START_US + MOTIONS * SECOND
+def _build_voting_trial(needs: Needs, rule_name: str) -> Keys:
+    """Build a series of motions under one voting rule, on a ledger whose latency is negligible."""
+    voters = needs.voters
+    until_us = START_US + MOTIONS * SECOND
     delay_us = voters.delay_us * VOTE_US // voters.open_for_us
     return {
         "duration": format_duration(until_us + VOTE_US + 10 * SECOND),
         "offices": offices_of(needs, needs.members),
         "consensus": {"model": "hub", "block_interval": "50 ms"},
         "network": {"profile": "lan"},
-        "governance": governance_keys(needs, constitution) | {"open_for": format_duration(VOTE_US)},
+        "governance": governance_keys(needs, rule_name) | {"open_for": format_duration(VOTE_US)},
         "motions": {
             "rate": "1 / s",
             "model": "evenly-spaced",
@@ -146,11 +153,15 @@ def _voted(needs: Needs, constitution: str) -> Keys:
     }
 
 
-def _rewritten(needs: Needs, trial: Trial) -> Keys:
-    """Stand-ins take back a filing together. A witness has looked in between; it looks oftener here than in life."""
+def _build_rewrite_trial(needs: Needs, trial: Trial) -> Keys:
+    """Build a trial in which all offices, as stand-ins, roll back a filing together.
+
+    A witness, if any, has checked the ledger in between. It checks more often here than it would in reality.
+    """
     keys = ledgers_of(needs, trial)
-    office = _to_stand_ins(needs, keys)[needs.largest(trial.part)]
-    keys |= first_filing(needs.kinds[needs.largest(trial.part)], office)
+    stand_ins = _replace_with_stand_ins(needs, keys)
+    largest_office = needs.largest(trial.part)
+    keys |= first_filing(needs.kinds[largest_office], stand_ins[largest_office])
     keys["faults"] = [{"at": "2 s", "until": "12 s", "disk": {"office": "all", "what": "rolled-back"}}]
     if trial.kind == "rewrite":
         return keys | {"duration": "15 s", "expect": [{"id": "nothing-lost", "always": "nothing-lost"}]}
@@ -162,7 +173,7 @@ def _rewritten(needs: Needs, trial: Trial) -> Keys:
 
 
 def first_filing(kind: str, office: str) -> Keys:
-    """One filing at the start, with its applicant."""
+    """Build the step that files one right at the start, and its applicant."""
     act = {"right": "first", "kind": kind, "at_office": office, "owner": "applicant"}
     return {
         "parties": {"applicant": {"name": "Applicant (invented)", "home": office}},
@@ -170,64 +181,77 @@ def first_filing(kind: str, office: str) -> Keys:
     }
 
 
-def _to_stand_ins(needs: Needs, keys: Keys) -> dict[OfficeId, OfficeId]:
-    """Put invented offices in the same cities into the keys of one ledger. Returns their codes."""
-    code = dict(zip(keys["offices"], sorted(ALL_INVENTED_CODES[: len(keys["offices"])]), strict=True))
-    keys["offices"] = {
-        stand_in: {**needs.details[office], "name": f"Stand-in {stand_in}"}
-        | ({} if needs.details[office].keys() - {"name"} else {"near": office})
-        for office, stand_in in code.items()
-    }
+def _replace_with_stand_ins(needs: Needs, keys: Keys) -> dict[OfficeId, OfficeId]:
+    """Replace the offices in the keys of one ledger by invented ones in the same cities. Return each new code."""
+    invented_codes = sorted(ALL_INVENTED_CODES[: len(keys["offices"])])
+    stand_ins = dict(zip(keys["offices"], invented_codes, strict=True))
+    offices = {}
+    for office, stand_in in stand_ins.items():
+        details = {**needs.details[office], "name": f"Stand-in {stand_in}"}
+        has_own_location = bool(details.keys() - {"name"})
+        if not has_own_location:
+            details["near"] = office
+        offices[stand_in] = details
+    keys["offices"] = offices
+
     consensus = keys["consensus"]
-    consensus["first_leader"] = code[consensus["first_leader"]]
+    consensus["first_leader"] = stand_ins[consensus["first_leader"]]
     if "members" in consensus:
-        consensus["members"] = [code[office] for office in consensus["members"]]
-    return code
+        consensus["members"] = [stand_ins[office] for office in consensus["members"]]
+    return stand_ins
 
 
 def ledgers_of(needs: Needs, trial: Trial) -> Keys:
-    """The offices of a trial, and how they order their ledger or ledgers."""
-
-    def ledger(part: Part) -> Keys:
-        leader = trial.leader if trial.leader in needs.ordering(part) else needs.leader(trial.model, part)
-        consensus = {
-            "model": trial.model,
-            **timers(trial.model, trial.remedies, len(needs.filings)),
-            "first_leader": leader,
-        }
-        if not needs.validators or trial.model == "hub":
-            return {"consensus": consensus}
-        return {"consensus": consensus | {"members": sorted(needs.ordering(part))}, "governance": {"members": "all"}}
-
-    taking_part = {part: _taking_part(needs, trial, part) for part in _parts(trial)}
-    offices = offices_of(needs, sorted(chain(*taking_part.values())))
+    """Build the keys for a trial's offices, and for the consensus of its ledger or its two linked ledgers."""
+    offices_by_part = {part: _select_participants(needs, trial, part) for part in _list_ledger_parts(trial)}
+    offices = offices_of(needs, sorted(chain(*offices_by_part.values())))
     if trial.part != "linked":
-        return {"offices": offices, **ledger(trial.part)}
-    ledgers = {part: {"offices": these, **ledger(part)} for part, these in taking_part.items()}
+        return {"offices": offices, **_build_consensus_keys(needs, trial, trial.part)}
+
+    ledgers = {
+        part: {"offices": participants, **_build_consensus_keys(needs, trial, part)}
+        for part, participants in offices_by_part.items()
+    }
     return {"offices": offices, "ledgers": ledgers, "links": [{"id": "link", "between": list(ledgers)}]}
 
 
-def _taking_part(needs: Needs, trial: Trial, part: Part) -> list[OfficeId]:
+def _build_consensus_keys(needs: Needs, trial: Trial, part: Part) -> Keys:
+    """Build `consensus` for one ledger, and `governance` if the needs limit the number of validators."""
+    leader = trial.leader if trial.leader in needs.ordering(part) else needs.leader(trial.model, part)
+    consensus = {
+        "model": trial.model,
+        **timers(trial.model, trial.remedies, len(needs.filings)),
+        "first_leader": leader,
+    }
+    if not needs.validators or trial.model == "hub":
+        return {"consensus": consensus}
+    return {"consensus": consensus | {"members": sorted(needs.ordering(part))}, "governance": {"members": "all"}}
+
+
+def _select_participants(needs: Needs, trial: Trial, part: Part) -> list[OfficeId]:
+    """Select the offices of one ledger. In a large consortium, a trial with faults has only a sample of them."""
     offices = needs.seated(part, has_joiners=trial.has_joiners)
     if len(needs.filings) <= MOST_VALIDATORS or trial.kind in {"calm", "idle", "busy"}:
         return sorted(offices)
-    needed = {*needs.ordering(part), needs.leader(trial.model, part), *needs.offices("joining")}
-    needed |= {needs.largest("rest"), *needs.offices("cut_off")[:1]}
-    others = [office for office in offices if office not in needed]
-    return sorted({*needed.intersection(offices), *others[:: len(others) // _SAMPLED + 1]})
+
+    essential = {*needs.ordering(part), needs.leader(trial.model, part), *needs.offices("joining")}
+    essential |= {needs.largest("rest"), *needs.offices("cut_off")[:1]}
+    optional = [office for office in offices if office not in essential]
+    stride = len(optional) // _SAMPLED_NON_VALIDATORS + 1
+    return sorted({*essential.intersection(offices), *optional[::stride]})
 
 
-def _parts(trial: Trial) -> tuple[Part, ...]:
+def _list_ledger_parts(trial: Trial) -> tuple[Part, ...]:
     return ("rest", "region") if trial.part == "linked" else (trial.part,)
 
 
 def entries_in_filing(needs: Needs) -> int:
-    """How many entries hold one filing."""
+    """Count the ledger entries that are needed to hold one filing."""
     return max(1, ceil(needs.entry_bytes / MOST_REQUEST_BYTES))
 
 
 def filings_of(needs: Needs, kind: str, offices: Iterable[str], per_year: Fraction | int, until_us: Micros) -> Keys:
-    """A load of filings of the file's size."""
+    """Build a load of filings of the size that the needs file states, shared equally among these offices."""
     entries = entries_in_filing(needs)
     return {
         "register": {"kind": kind},
@@ -241,119 +265,190 @@ def filings_of(needs: Needs, kind: str, offices: Iterable[str], per_year: Fracti
 
 
 def network_of(needs: Needs) -> Keys:
-    """The key `network`."""
+    """Build a scenario's `network` section."""
     return {"uplink": f"{needs.bandwidth_bps} bit/s"}
 
 
-def _busy_rates(needs: Needs, trial: Trial) -> Iterator[tuple[dict[OfficeId, int], int]]:
-    """For each ledger with filings: those of its offices, and how many a year the busy trial plays in all."""
-    for part in _parts(trial) if trial.kind == "busy" else ():
+def _compute_busy_rates(needs: Needs, trial: Trial) -> Iterator[tuple[dict[OfficeId, int], int]]:
+    """Yield, for each ledger of a busy trial that has filings, those of each office and the yearly rate to simulate."""
+    if trial.kind != "busy":
+        return
+
+    for part in _list_ledger_parts(trial):
         offices = needs.seated(part, has_joiners=trial.has_joiners)
-        if filings := {office: needs.filings[office] for office in offices if needs.filings[office]}:
-            # Where a block is final only after others, these must not carry the next filing either.
-            apart_us = max(
-                _APART_US,
-                MODELS[trial.model].delays_for(len(needs.ordering(part)) if needs.validators else len(offices))
-                * SECOND,
-            )
-            yield filings, max(sum(filings.values()), YEAR // apart_us)
+        filings = {office: needs.filings[office] for office in offices if needs.filings[office]}
+        if not filings:
+            continue
+        # Where a block is final only after further blocks, those must not carry the next filing either.
+        validator_count = len(needs.ordering(part)) if needs.validators else len(offices)
+        gap_us = max(_FILING_GAP_US, MODELS[trial.model].delays_for(validator_count) * SECOND)
+        yield filings, max(sum(filings.values()), YEAR // gap_us)
 
 
 def metered_us(needs: Needs, trial: Trial) -> Micros:
-    """How long an idle or a busy trial lasts after its start."""
-    filings = _BUSY_FILINGS if len(needs.filings) <= MOST_VALIDATORS else _FEW_BUSY_FILINGS
-    busy = (ceil(Fraction(filings * YEAR, rate * _INTERVALS_US)) for _, rate in _busy_rates(needs, trial))
-    return _INTERVALS_US * max((FACTOR if "quiet" in trial.remedies else 1, *busy))
+    """Compute how long an idle or a busy trial lasts after its warm-up."""
+    filing_count = _BUSY_FILINGS if len(needs.filings) <= MOST_VALIDATORS else _FEW_BUSY_FILINGS
+    units = FACTOR if "quiet" in trial.remedies else 1
+    for _, rate in _compute_busy_rates(needs, trial):
+        units = max(units, ceil(Fraction(filing_count * YEAR, rate * _METERING_UNIT_US)))
+    return units * _METERING_UNIT_US
 
 
-def _metered(needs: Needs, trial: Trial) -> Keys:
-    """A run without load, or one with about 40 filings on each ledger, in the proportions of the file."""
-    end_us, load = START_US + metered_us(needs, trial), []
-    for filings, rate in _busy_rates(needs, trial):
+def _build_cost_trial(needs: Needs, trial: Trial) -> Keys:
+    """Build a run without load, or one with about 40 filings on each ledger, in the proportions of the needs file."""
+    end_us = START_US + metered_us(needs, trial)
+    loads = []
+    for filings, rate in _compute_busy_rates(needs, trial):
         total = sum(filings.values())
         for office, count in filings.items():
-            entry = filings_of(needs, needs.kinds[office], [office], Fraction(count * rate, total), end_us - 5 * SECOND)
-            load.append(entry | {"model": "poisson" if rate == total else "evenly-spaced"})
-    return {"duration": format_duration(end_us), **ledgers_of(needs, trial), "costs": _PRICES, "load": load}
+            load = filings_of(needs, needs.kinds[office], [office], Fraction(count * rate, total), end_us - 5 * SECOND)
+            loads.append(load | {"model": "poisson" if rate == total else "evenly-spaced"})
+    return {"duration": format_duration(end_us), **ledgers_of(needs, trial), "costs": _CPU_COSTS, "load": loads}
 
 
-def _timed(needs: Needs, trial: Trial) -> Keys:
-    """A calm day, or one with faults or newcomers."""
-    keys, start = ledgers_of(needs, trial), format_duration(START_US)
-    code = {office: office for office in keys["offices"]}
-    founders = [office for office in code if office in needs.members]
-    ring = keys.get("consensus", {}).get("members", founders)
-    turn = ring.index(needs.leader(trial.model, trial.part))
-    if trial.liars:
-        code = _to_stand_ins(needs, keys)
-    kinds = {code[office]: needs.kinds[office] for office in code}
-    ring = [code[office] for office in ring[turn:] + ring[:turn]]
-    members = [*ring, *(code[office] for office in founders if code[office] not in ring)]
-    lying, stopped = ring[: trial.liars], ring[trial.liars : trial.liars + trial.down]
-    region = [office for office in needs.offices("cut_off") if office in members and trial.kind.startswith("cut")]
-    joining = needs.offices("joining") if trial.kind == "join" else ()
-    silent = {*lying, *stopped, *(region if trial.kind == "cut" else ())}
-    asking = [office for office in members if office not in silent] or ring
+class _Roles(NamedTuple):
+    """What each office does in a latency trial, under its code in the scenario, which may be that of a stand-in."""
 
-    until_us = START_US + filing_us(needs, trial)
-    end_us = until_us + trial.patience_us + SECOND
-    allowed_us = needs.count("wait" if trial.kind == "calm" else "wait_in_trouble") or LONGEST_WAIT_US
-    in_time = {"metric": "time_to_final", "stat": "max", "at_most": format_duration(min(allowed_us, trial.patience_us))}
-    expect: list[Keys] = [{"id": one, "always": one} for one in (*SAFETY, *[STEADY] * (trial.kind == "calm"))]
-    if trial.part == "linked":
-        expect += [{"id": f"{IN_TIME}-{part}", "limit": in_time, "ledger": part} for part in _parts(trial)]
-    else:
-        expect.append({"id": IN_TIME, "limit": in_time})
-    faults: list[Keys] = [{"at": start, "byzantine": {"office": office, "behaviour": trial.lie}} for office in lying]
-    if lying:
-        expect.append({"id": PROMISED, "power": {"min_liars": str(trial.liars)}})
-    if stopped:
-        faults.append({"at": start, "crash": stopped})
-    if region:
-        sides = [region, [office for office in members if office not in region]]
-        faults.append({"id": "cut", "at": start, "for": format_duration(end_us - START_US), "partition": sides})
-        if trial.part != "linked":
-            expect.append({"id": "heals", "eventually": {"same_ledger": "all"}, "after": "cut ends", "within": "1 min"})
-            end_us += MINUTE + SECOND
+    kinds: Mapping[OfficeId, str]
+    """The kind of right that each office files."""
+    validators: list[OfficeId]
+    """In the order in which they lead, starting with the first leader."""
+    members: list[OfficeId]
+    byzantine: list[OfficeId]
+    crashed: list[OfficeId]
+    cut_off: list[OfficeId]
+    joining: tuple[OfficeId, ...]
+    filers: list[OfficeId]
 
-    keys |= first_filing(kinds[asking[-1]], asking[-1])
-    steps = keys["steps"]
-    for number, office in enumerate(joining, 1):
-        motion = f"admit-{number}"
-        steps.append({"id": motion, "propose": {"at_office": ring[0], "decision": "admit-office", "office": office}})
-        steps.append({"vote": {"proposal": motion, "ballots": {ring[0]: "yes"}}})
-    for number, office in enumerate(joining, 1):
-        act = {"right": f"new-{number}", "kind": kinds[office], "at_office": office, "owner": "applicant"}
-        steps.append({"id": f"new-{number}", "at": format_duration(until_us), "register": act})
-    if joining:
-        expect.append({"id": "admitted", "limit": {"metric": "refused_share", "at_most": "0 %"}})
-        keys["consensus"]["members"] = ring
-        keys["governance"] = {"model": "lead-office", "lead": ring[0]} | (
-            {"members": members} if needs.validators else {}
+
+def _build_latency_trial(needs: Needs, trial: Trial) -> Keys:
+    """Build a trial that measures the time to finality: without faults, with faults, or while offices join."""
+    keys = ledgers_of(needs, trial)
+    roles = _assign_roles(needs, trial, keys)
+    filings_end_us = START_US + filing_us(needs, trial)
+    end_us = filings_end_us + trial.patience_us + SECOND
+    faults = _build_faults(roles, trial.lie, end_us)
+
+    expectations = _build_basic_expectations(needs, trial)
+    if roles.byzantine:
+        expectations.append({"id": PROMISED, "power": {"min_liars": str(trial.liars)}})
+    if roles.cut_off and trial.part != "linked":
+        expectations.append(
+            {"id": "heals", "eventually": {"same_ledger": "all"}, "after": "cut ends", "within": "1 min"}
         )
+        end_us += MINUTE + SECOND
 
-    mean = sum(needs.filings[office] for office in needs.seated(trial.part))
-    # Filings come oftener than in life, so that one meets the worst moment, but fill at most a quarter of a line.
-    room = YEAR // SECOND * needs.bandwidth_bps // (4 * 8 * (needs.entry_bytes + 500) * len(members))
-    rate = max(min(YEAR // SECOND, room), PEAK * mean if trial.kind == "calm" else mean)
-    # All entries of the first filing come within a millisecond.
-    whole = filings_of(needs, kinds[asking[-1]], asking[-1:], YEAR // MILLISECOND, START_US + MILLISECOND)
-    load = [whole | {"model": "evenly-spaced"}]
-    for side in ([one for one in asking if one in region], [one for one in asking if one not in region]):
-        for kind in dict.fromkeys(kinds[office] for office in side):
-            these = [office for office in side if kinds[office] == kind]
-            load.append(filings_of(needs, kind, these, Fraction(rate * len(these), len(side)), until_us))
+    first_filer = roles.filers[-1]
+    keys |= first_filing(roles.kinds[first_filer], first_filer)
+    if roles.joining:
+        keys["steps"] += _build_admission_steps(roles, filings_end_us)
+        expectations.append({"id": "admitted", "limit": {"metric": "refused_share", "at_most": "0 %"}})
+        keys["consensus"]["members"] = roles.validators
+        keys["governance"] = {"model": "lead-office", "lead": roles.validators[0]}
+        if needs.validators:
+            keys["governance"]["members"] = roles.members
+
     return {
         "duration": format_duration(end_us),
         **keys,
         "network": network_of(needs),
-        "load": load,
+        "load": _build_latency_load(needs, trial, roles, filings_end_us),
         "faults": faults,
-        "expect": expect,
+        "expect": expectations,
     }
 
 
+def _assign_roles(needs: Needs, trial: Trial, keys: Keys) -> _Roles:
+    """Decide which offices are faulty and which file. In a Byzantine trial, also put stand-ins into `keys`."""
+    codes = {office: office for office in keys["offices"]}
+    founders = [office for office in codes if office in needs.members]
+    validators = keys.get("consensus", {}).get("members", founders)
+    leader_index = validators.index(needs.leader(trial.model, trial.part))
+    if trial.liars:
+        codes = _replace_with_stand_ins(needs, keys)
+
+    kinds = {code: needs.kinds[office] for office, code in codes.items()}
+    validators = [codes[office] for office in validators[leader_index:] + validators[:leader_index]]
+    members = [*validators, *(codes[office] for office in founders if codes[office] not in validators)]
+    byzantine = validators[: trial.liars]
+    crashed = validators[trial.liars : trial.liars + trial.down]
+    cut_off = [office for office in needs.offices("cut_off") if office in members and trial.kind.startswith("cut")]
+    joining = needs.offices("joining") if trial.kind == "join" else ()
+
+    unable_to_file = {*byzantine, *crashed}
+    if trial.kind == "cut":
+        unable_to_file.update(cut_off)
+    filers = [office for office in members if office not in unable_to_file] or validators
+    return _Roles(kinds, validators, members, byzantine, crashed, cut_off, joining, filers)
+
+
+def _build_faults(roles: _Roles, behaviour: str, end_us: Micros) -> list[Keys]:
+    start = format_duration(START_US)
+    faults: list[Keys] = [
+        {"at": start, "byzantine": {"office": office, "behaviour": behaviour}} for office in roles.byzantine
+    ]
+    if roles.crashed:
+        faults.append({"at": start, "crash": roles.crashed})
+    if roles.cut_off:
+        sides = [roles.cut_off, [office for office in roles.members if office not in roles.cut_off]]
+        faults.append({"id": "cut", "at": start, "for": format_duration(end_us - START_US), "partition": sides})
+    return faults
+
+
+def _build_basic_expectations(needs: Needs, trial: Trial) -> list[Keys]:
+    """Build the expectations of every latency trial: safety, and a limit on the time to finality of each ledger."""
+    guarantees = (*SAFETY, STEADY) if trial.kind == "calm" else SAFETY
+    expectations: list[Keys] = [{"id": guarantee, "always": guarantee} for guarantee in guarantees]
+
+    allowed_us = needs.count("wait" if trial.kind == "calm" else "wait_in_trouble") or LONGEST_WAIT_US
+    limit = {"metric": "time_to_final", "stat": "max", "at_most": format_duration(min(allowed_us, trial.patience_us))}
+    if trial.part == "linked":
+        parts = _list_ledger_parts(trial)
+        expectations += [{"id": f"{IN_TIME}-{part}", "limit": limit, "ledger": part} for part in parts]
+    else:
+        expectations.append({"id": IN_TIME, "limit": limit})
+    return expectations
+
+
+def _build_admission_steps(roles: _Roles, filing_time_us: Micros) -> list[Keys]:
+    """Build the steps in which the first leader admits each joining office, and each then files a right."""
+    leader = roles.validators[0]
+    steps: list[Keys] = []
+    for number, office in enumerate(roles.joining, 1):
+        motion = f"admit-{number}"
+        steps.append({"id": motion, "propose": {"at_office": leader, "decision": "admit-office", "office": office}})
+        steps.append({"vote": {"proposal": motion, "ballots": {leader: "yes"}}})
+    for number, office in enumerate(roles.joining, 1):
+        act = {"right": f"new-{number}", "kind": roles.kinds[office], "at_office": office, "owner": "applicant"}
+        steps.append({"id": f"new-{number}", "at": format_duration(filing_time_us), "register": act})
+    return steps
+
+
+def _build_latency_load(needs: Needs, trial: Trial, roles: _Roles, until_us: Micros) -> list[Keys]:
+    """Build one filing at the start, and a stream of filings on each side of the partition, if there is one."""
+    mean_rate = sum(needs.filings[office] for office in needs.seated(trial.part))
+    realistic_rate = PEAK * mean_rate if trial.kind == "calm" else mean_rate
+    # Filings arrive more often than in reality, so that one meets the worst moment. But the added ones fill at most a
+    # quarter of an uplink.
+    one_per_second = YEAR // SECOND
+    uplink_limit = one_per_second * needs.bandwidth_bps // (4 * 8 * (needs.entry_bytes + 500) * len(roles.members))
+    yearly_rate = max(min(one_per_second, uplink_limit), realistic_rate)
+
+    # All entries of the first filing arrive within a millisecond.
+    first_filer = roles.filers[-1]
+    first_load = filings_of(needs, roles.kinds[first_filer], [first_filer], YEAR // MILLISECOND, START_US + MILLISECOND)
+    loads = [first_load | {"model": "evenly-spaced"}]
+
+    region_filers = [office for office in roles.filers if office in roles.cut_off]
+    other_filers = [office for office in roles.filers if office not in roles.cut_off]
+    for side in (region_filers, other_filers):
+        for kind in dict.fromkeys(roles.kinds[office] for office in side):
+            offices = [office for office in side if roles.kinds[office] == kind]
+            loads.append(filings_of(needs, kind, offices, Fraction(yearly_rate * len(offices), len(side)), until_us))
+    return loads
+
+
 def constitution_keys(needs: Needs, name: str) -> Keys:
-    """A scenario in which nothing happens under this constitution."""
+    """Build a scenario without events, under the voting rule of this name."""
     offices = offices_of(needs, needs.members)
     return {"duration": "5 s", "offices": offices, "consensus": "hub", "governance": governance_keys(needs, name)}

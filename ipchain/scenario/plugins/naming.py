@@ -1,10 +1,10 @@
-"""Find the plugins that a scenario's tree names, and mark each place with its `Plugin`.
+"""Find the plugins that a scenario's tree names, and replace each mention with a `PluginNode`.
 
     consensus: my_protocol.py:PrimaryBackup
 
-is short for a name under `plugins` and that name under `consensus`. If `PrimaryBackup` is taken, the name is
-`my_protocol-PrimaryBackup`. An installed entry point is short in the same way. A check under `plugins` that no
-expectation names is added to `expect`.
+is short for declaring a name under `plugins` and using that name under `consensus`. If `PrimaryBackup` is taken, the
+name is `my_protocol-PrimaryBackup`. An installed entry point can be used in the same short way. A check under `plugins`
+that no expectation names is added to `expect`.
 
 Not here: reading and running the files (`loading`).
 """
@@ -36,7 +36,7 @@ from ipchain.scenario.sections.voters import VOTER_WORDS
 from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNode
 
 _ANY: Final = "*"
-_PLACES: Final[Mapping[Kind, tuple[str, ...]]] = {
+_PATHS_BY_KIND: Final[Mapping[Kind, tuple[str, ...]]] = {
     "protocol": ("consensus", "consensus.model", "ledgers.*.consensus", "ledgers.*.consensus.model"),
     "governance": ("governance", "governance.model", "ledgers.*.governance", "ledgers.*.governance.model"),
     "check": ("expect.*.always", "expect.*.violates"),
@@ -46,7 +46,7 @@ _PLACES: Final[Mapping[Kind, tuple[str, ...]]] = {
     "voter": ("voters.model", "voters.blocs.*.model", "voters.offices.*.model"),
     "liar": ("faults.*.byzantine.behaviour", "faults.*.byzantine.behaviour.*"),
 }
-"""Where each kind may stand; also in the variants of these keys."""
+"""The paths at which each kind of plugin may be named. The same paths apply within variants."""
 
 BUILT_IN: Final[Mapping[Kind, Collection[str]]] = {
     "protocol": MODEL_WORDS.words,
@@ -60,52 +60,65 @@ BUILT_IN: Final[Mapping[Kind, Collection[str]]] = {
 }
 
 
-def with_plugins(tree: MapNode, found: ScenarioSource, report: ProblemReport) -> MapNode | None:
-    """The tree with its plugins marked and listed under `plugins`; None if one cannot be loaded."""
-    before = len(report.problems)
-    names = _Names(found, report)
+def with_plugins(tree: MapNode, source: ScenarioSource, report: ProblemReport) -> MapNode | None:
+    """Load the tree's plugins, mark each mention, and list them under `plugins`. None if one cannot be loaded."""
+    earlier_problem_count = len(report.problems)
+    registry = _PluginRegistry(source, report)
     if (section := tree.entry("plugins")) is not None:
-        names.declare_all(Reader(report, TOP).value(section.value, PLUGINS.shape, "plugins", section.key.spot))
-    for kind, places in _PLACES.items():
-        for place in places:
-            key, *below = place.split(".")
-            for path in ([key, *below], ["variants", key, _ANY, *below], ["variants", TRIAL, _ANY, key, *below]):
-                changed = _changed(tree, path, names.marker(kind))
-                assert isinstance(changed, MapNode)
-                tree = changed
-    if has_errors(report.problems[before:]) or names.has_failed:
+        registry.declare_all(Reader(report, TOP).value(section.value, PLUGINS.shape, "plugins", section.key.spot))
+
+    for kind, dotted_paths in _PATHS_BY_KIND.items():
+        for dotted_path in dotted_paths:
+            key, *subkeys = dotted_path.split(".")
+            variant_path = ["variants", key, _ANY, *subkeys]
+            trial_path = ["variants", TRIAL, _ANY, key, *subkeys]
+            for path in ([key, *subkeys], variant_path, trial_path):
+                marked_tree = _map_scalars(tree, path, partial(registry.mark, kind))
+                assert isinstance(marked_tree, MapNode)
+                tree = marked_tree
+    if has_errors(report.problems[earlier_problem_count:]) or registry.has_failed:
         return None
-    register(tuple(node.plugin for node in names.declared.values()))
-    if not names.declared:
+
+    plugins = tuple(node.plugin for node in registry.declared.values())
+    register(plugins)
+    if not plugins:
         return tree
-    for name, node in names.declared.items():
-        if node.plugin.kind == "check" and name not in names.used:
-            tree = _with_check(tree, node)
-    if (asked := tree.get("ask")) is not None:
-        tree = _with(tree, "ask", with_known_plugins(asked, [node.plugin for node in names.declared.values()]))
-    listed = {name: _group(node.spot, {node.plugin.kind: node}) for name, node in names.declared.items()}
-    return _with(tree, "plugins", _group(tree.spot, listed))
+
+    for name, node in registry.declared.items():
+        if node.plugin.kind == "check" and name not in registry.used:
+            tree = _add_check_expectation(tree, node)
+    if (questions := tree.get("ask")) is not None:
+        tree = _set_key(tree, "ask", with_known_plugins(questions, plugins))
+    declarations = {
+        name: _make_mapping(node.spot, {node.plugin.kind: node}) for name, node in registry.declared.items()
+    }
+    return _set_key(tree, "plugins", _make_mapping(tree.spot, declarations))
 
 
 def with_known_plugins(question: Node, plugins: Collection[Plugin]) -> Node:
-    """Mark these plugins where a question names them. It cannot bring one, which would change the run."""
-    for kind, word, slot in (("check", "always", "guarantee"), ("metric", "metric", "name")):
-        known = {text: one for one in plugins if one.kind == kind for text in (one.reference, one.name)}
-        for path in ([word], [word, slot], [_ANY, word], [_ANY, word, slot]):
-            question = _changed(question, path, partial(_as_plugin, known))
+    """Mark these plugins where a question names them. A question cannot add a plugin, as that would change the run."""
+    for kind, key, subkey in (("check", "always", "guarantee"), ("metric", "metric", "name")):
+        plugins_by_text: dict[str, Plugin] = {}
+        for plugin in plugins:
+            if plugin.kind == kind:
+                plugins_by_text[plugin.reference] = plugin
+                plugins_by_text[plugin.name] = plugin
+
+        for path in ([key], [key, subkey], [_ANY, key], [_ANY, key, subkey]):
+            question = _map_scalars(question, path, partial(_mark_if_known, plugins_by_text))
     return question
 
 
-def _as_plugin(known: Mapping[str, Plugin], node: ScalarNode) -> ScalarNode:
-    plugin = known.get(node.text)
+def _mark_if_known(plugins_by_text: Mapping[str, Plugin], node: ScalarNode) -> ScalarNode:
+    plugin = plugins_by_text.get(node.text)
     return node if plugin is None else PluginNode(node.spot, plugin.name, plugin=plugin)
 
 
-class _Names:
-    """The plugins of one file by name, each at the place that declares it."""
+class _PluginRegistry:
+    """The plugins of one file by name, each with the position of its declaration."""
 
-    def __init__(self, found: ScenarioSource, report: ProblemReport) -> None:
-        self._found = found
+    def __init__(self, source: ScenarioSource, report: ProblemReport) -> None:
+        self._source = source
         self._report = report
         self._failed: set[str] = set()
         self.declared: dict[str, PluginNode] = {}
@@ -116,116 +129,138 @@ class _Names:
         return bool(self._failed)
 
     def declare_all(self, section: object) -> None:
-        for name, block in section.fields.items() if isinstance(section, ParsedMapping) else ():
+        """Load the plugins of the parsed section `plugins`."""
+        if not isinstance(section, ParsedMapping):
+            return
+
+        for name, block in section.fields.items():
             assert isinstance(block, ParsedMapping)
             kind = next((kind for kind in KINDS if kind in block.key_positions), None)
             if kind is None:
-                said = f"'{name}' does not say what it is: {', '.join(KINDS)}"
-                self._report.add("E203", block.spot, said, "write it like '{check: checks.py:my_check}'")
-            elif (leaf := block.leaf(kind)) is not None:
-                given = (block.block("with") or ParsedMapping(block.spot)).fields
-                written = tuple((key, one.text) for key, one in given.items() if isinstance(one, Leaf))
-                self._declare(Plugin(kind, name, str(leaf.value), written=written), leaf.spot)
+                message = f"'{name}' does not say what it is: {', '.join(KINDS)}"
+                self._report.add("E203", block.spot, message, "write it like '{check: checks.py:my_check}'")
+            elif (reference := block.leaf(kind)) is not None:
+                fields = (block.block("with") or ParsedMapping(block.spot)).fields
+                parameters = tuple((key, value.text) for key, value in fields.items() if isinstance(value, Leaf))
+                self._declare(Plugin(kind, name, str(reference.value), written=parameters), reference.spot)
 
-    def marker(self, kind: Kind) -> Callable[[ScalarNode], ScalarNode]:
-        return lambda node: self._marked(node, kind)
-
-    def _marked(self, node: ScalarNode, kind: Kind) -> ScalarNode:
-        # Only a metric has a statistic behind its name.
-        found = re.fullmatch(r"(.*?)(\.\w+)?" if kind == "metric" else "(.*)()", node.text.strip(), re.DOTALL)
-        assert found is not None
-        text, stat = found[1], (found[2] or "").replace(".p50", ".median")
+    def mark(self, kind: Kind, node: ScalarNode) -> ScalarNode:
+        """Return a `PluginNode` if the node names a plugin, loading it if necessary; otherwise return the node."""
+        # Only a metric can have a statistic after its name, such as `.p50`.
+        match = re.fullmatch(r"(.*?)(\.\w+)?" if kind == "metric" else "(.*)()", node.text.strip(), re.DOTALL)
+        assert match is not None
+        text = match[1]
+        statistic = (match[2] or "").replace(".p50", ".median")
         if text in BUILT_IN[kind]:
             return node
+
         name = text.rpartition(":")[2]
         if ":" in text or ".py" in node.text:
             reference = code_reference(text if ":" in text else node.text)
             if not isinstance(reference, str):
                 self._report.add_invalid(reference, node.spot)
                 return node
-            known = self.declared.get(name)
-            if same_word(name, BUILT_IN[kind]) or (known is not None and known.plugin.reference != reference):
-                name = "-".join(re.findall(r"[A-Za-z0-9_]+", reference.replace(".py:", ":")))[-64:].lstrip(
-                    "-_0123456789"
-                )
+            existing = self.declared.get(name)
+            is_taken = existing is not None and existing.plugin.reference != reference
+            if same_word(name, BUILT_IN[kind]) or is_taken:
+                name = _derive_qualified_name(reference)
             self._declare(Plugin(kind, name, reference), node.spot)
         elif name not in self.declared and name not in self._failed and name in installed(kind):
             self._declare(Plugin(kind, name, INSTALLED + name), node.spot)
         if name not in self.declared:
             return node
+
         plugin = self.declared[name].plugin
         if plugin.kind != kind:
             self._report.add("E121", node.spot, f"'{name}' is a {plugin.kind} plugin, and a {kind} belongs here")
         self.used.add(name)
-        return PluginNode(node.spot, name + stat, plugin=plugin)
+        return PluginNode(node.spot, name + statistic, plugin=plugin)
 
-    def _declare(self, wanted: Plugin, spot: Position) -> None:
+    def _declare(self, plugin: Plugin, position: Position) -> None:
+        """Load a plugin under its name, unless that was tried already. Report a name that is taken or reserved."""
         from ipchain.scenario.plugins.loading import loaded  # noqa: PLC0415 - few scenarios need it
 
-        name, known = wanted.name, self.declared.get(wanted.name)
-        if name in self._failed or (known is not None and known.plugin.reference == wanted.reference):
+        name = plugin.name
+        existing = self.declared.get(name)
+        if name in self._failed or (existing is not None and existing.plugin.reference == plugin.reference):
             return
-        plugin = None
-        if known is not None or same_word(name, BUILT_IN[wanted.kind]) or not name[0].isalpha():
-            taken = f"stands for {known.plugin.reference}" if known else "is reserved"
-            note = f"give it another under 'plugins': my-name: {{{wanted.kind}: {wanted.reference}}}"
-            self._report.add("E121", spot, f"the name '{name}' {taken}", note)
-        else:
-            plugin = loaded(wanted, spot, self._found, self._report)
-        if plugin is None:
+
+        if existing is not None or same_word(name, BUILT_IN[plugin.kind]) or not name[0].isalpha():
+            reason = f"stands for {existing.plugin.reference}" if existing else "is reserved"
+            note = f"give it another under 'plugins': my-name: {{{plugin.kind}: {plugin.reference}}}"
+            self._report.add("E121", position, f"the name '{name}' {reason}", note)
+            self._failed.add(name)
+            return
+
+        loaded_plugin = loaded(plugin, position, self._source, self._report)
+        if loaded_plugin is None:
             self._failed.add(name)
         else:
-            self.declared[name] = PluginNode(spot, name, plugin=plugin)
+            self.declared[name] = PluginNode(position, name, plugin=loaded_plugin)
 
 
-def _changed(node: Node, path: list[str], change: Callable[[ScalarNode], ScalarNode]) -> Node:
-    """The node with every single value at this path changed."""
+def _derive_qualified_name(reference: str) -> str:
+    """Turn `my_protocol.py:PrimaryBackup` into the name `my_protocol-PrimaryBackup`, of at most 64 characters."""
+    words = re.findall(r"[A-Za-z0-9_]+", reference.replace(".py:", ":"))
+    return "-".join(words)[-64:].lstrip("-_0123456789")
+
+
+def _map_scalars(node: Node, path: list[str], transform: Callable[[ScalarNode], ScalarNode]) -> Node:
+    """Apply `transform` to every scalar at this path, in which `*` matches any key or list item."""
     if not path:
-        return change(node) if isinstance(node, ScalarNode) else node
-    first, *rest = path
-    if isinstance(node, ListNode) and first == _ANY:
-        return replace(node, items=tuple(_changed(item, rest, change) for item in node.items))
-    if not isinstance(node, MapNode) or (first != _ANY and node.entry(first) is None):
+        return transform(node) if isinstance(node, ScalarNode) else node
+    key, *subkeys = path
+    if isinstance(node, ListNode) and key == _ANY:
+        return replace(node, items=tuple(_map_scalars(item, subkeys, transform) for item in node.items))
+    if not isinstance(node, MapNode) or (key != _ANY and node.entry(key) is None):
         return node
-    return MapNode(
-        node.spot,
-        tuple(
-            Entry(one.key, _changed(one.value, rest, change))
-            if first in {_ANY, one.key.text} and not one.key.text.startswith(NOTE_PREFIX)
-            else one
-            for one in node.entries
-        ),
-    )
+
+    entries = []
+    for entry in node.entries:
+        if key in {_ANY, entry.key.text} and not entry.key.text.startswith(NOTE_PREFIX):
+            entries.append(Entry(entry.key, _map_scalars(entry.value, subkeys, transform)))
+        else:
+            entries.append(entry)
+    return MapNode(node.spot, tuple(entries))
 
 
-def _with_check(tree: MapNode, check: PluginNode) -> MapNode:
-    """The tree with an expectation for this check, also in every variant of `expect`."""
-    spot = check.spot
-    entry = _group(spot, {"id": ScalarNode(spot, check.text.replace("_", "-")), "always": check})
+def _add_check_expectation(tree: MapNode, check: PluginNode) -> MapNode:
+    """Add the expectation that this check always holds, also to every variant of `expect`."""
+    position = check.spot
+    expectation = _make_mapping(position, {"id": ScalarNode(position, check.text.replace("_", "-")), "always": check})
 
-    def longer(expect: Node | None) -> Node:
-        expect = expect or ListNode(spot, ())
-        return replace(expect, items=(*expect.items, entry)) if isinstance(expect, ListNode) else expect
+    def append_to(expect: Node | None) -> Node:
+        expect = expect or ListNode(position, ())
+        return replace(expect, items=(*expect.items, expectation)) if isinstance(expect, ListNode) else expect
 
     variants = tree.get("variants")
-    if isinstance(variants, MapNode) and isinstance(trials := variants.get(TRIAL), MapNode):
-        for one in trials.entries:
-            if isinstance(one.value, MapNode) and (own := one.value.get("expect")) is not None:
-                trials = _with(trials, one.key.text, _with(one.value, "expect", longer(own)))
-        variants = _with(variants, TRIAL, trials)
-        tree = _with(tree, "variants", variants)
-    varied = variants.get("expect") if isinstance(variants, MapNode) else None
-    if isinstance(variants, MapNode) and isinstance(varied, MapNode):
-        each = MapNode(varied.spot, tuple(Entry(one.key, longer(one.value)) for one in varied.entries))
-        return _with(tree, "variants", _with(variants, "expect", each))
-    return _with(tree, "expect", longer(tree.get("expect")))
+    if not isinstance(variants, MapNode):
+        return _set_key(tree, "expect", append_to(tree.get("expect")))
+
+    trials = variants.get(TRIAL)
+    if isinstance(trials, MapNode):
+        updated_trials = trials
+        for trial in trials.entries:
+            if isinstance(trial.value, MapNode) and trial.value.get("expect") is not None:
+                updated_trial = _set_key(trial.value, "expect", append_to(trial.value.get("expect")))
+                updated_trials = _set_key(updated_trials, trial.key.text, updated_trial)
+        variants = _set_key(variants, TRIAL, updated_trials)
+        tree = _set_key(tree, "variants", variants)
+
+    expect_variants = variants.get("expect")
+    if isinstance(expect_variants, MapNode):
+        entries = tuple(Entry(variant.key, append_to(variant.value)) for variant in expect_variants.entries)
+        return _set_key(tree, "variants", _set_key(variants, "expect", MapNode(expect_variants.spot, entries)))
+    return _set_key(tree, "expect", append_to(tree.get("expect")))
 
 
-def _group(spot: Position, values: Mapping[str, Node]) -> MapNode:
-    return MapNode(spot, tuple(Entry(ScalarNode(value.spot, key), value) for key, value in values.items()))
+def _make_mapping(position: Position, values: Mapping[str, Node]) -> MapNode:
+    return MapNode(position, tuple(Entry(ScalarNode(value.spot, key), value) for key, value in values.items()))
 
 
-def _with(group: MapNode, key: str, value: Node) -> MapNode:
-    old = group.entry(key)
-    others = (one for one in group.entries if one is not old)
-    return MapNode(group.spot, (*others, Entry(old.key if old else ScalarNode(value.spot, key), value)))
+def _set_key(mapping: MapNode, key: str, value: Node) -> MapNode:
+    """Return the mapping with this value under the key, which moves to the end."""
+    old_entry = mapping.entry(key)
+    other_entries = (entry for entry in mapping.entries if entry is not old_entry)
+    key_node = old_entry.key if old_entry else ScalarNode(value.spot, key)
+    return MapNode(mapping.spot, (*other_entries, Entry(key_node, value)))

@@ -1,4 +1,4 @@
-"""A protocol plugin that a command names in place of a built-in model: `ipchain fuzz my_protocol.py:PrimaryBackup`."""
+"""Load a protocol plugin named in place of a built-in model, as in `ipchain fuzz my_protocol.py:PrimaryBackup`."""
 
 import os
 import re
@@ -11,7 +11,7 @@ from ipchain.scenario.model import Scenario
 
 
 def names_plugin(target: str) -> bool:
-    """True for a reference to code or an installed protocol; false for a built-in model and for a scenario."""
+    """Return whether the target is a code reference or an installed protocol, not a built-in model or a scenario."""
     if target in MODELS or (not target.endswith(".py") and os.path.isfile(target)):  # noqa: PTH113 - it never raises
         return False
     is_reference = re.search(r"\.py(:|$)|^(installed|ipchain\.[a-z_.]+):", target) is not None
@@ -19,5 +19,5 @@ def names_plugin(target: str) -> bool:
 
 
 def scenario_under(reference: str) -> Scenario:
-    """An empty scenario that has loaded this protocol from the working folder. Raises ScenarioError."""
+    """Load an empty scenario that uses this protocol, read from the working folder. Raises ScenarioError."""
     return load(in_code(b"ipchain: 1\ntitle: A plugin\noffices: 7\n"), overrides=(f"consensus.model={reference}",))

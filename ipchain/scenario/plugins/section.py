@@ -1,4 +1,4 @@
-"""The key `plugins`: names for code of one's own, with its parameters."""
+"""The scenario key `plugins`, which gives names and parameters to the user's own code."""
 
 from collections.abc import Iterable, Iterator
 from typing import Final
@@ -11,7 +11,7 @@ from ipchain.scenario.reading.parsed import ParsedMapping, leaves
 from ipchain.scenario.yaml.writing import Line, in_braces, quoted
 
 DESCRIPTIONS: Final = "plugins.json"
-"""The input of a stored run that has the `Description` of each plugin."""
+"""The file in which a stored run keeps the `Description` of each plugin."""
 
 _MEANINGS: Final = {
     "protocol": "a consensus protocol, for 'consensus'",
@@ -43,28 +43,28 @@ PLUGINS: Final = Key(
 
 
 def plugins_of(top: ParsedMapping) -> tuple[Plugin, ...]:
-    """The plugins of a file that `naming` has resolved."""
+    """List the plugins of a file, after `naming` has resolved them."""
     return tuple(leaf.plugin for leaf in leaves(top.block("plugins") or ParsedMapping(top.spot)) if leaf.plugin)
 
 
 def plugin_lines(plugins: Iterable[Plugin]) -> Iterator[Line]:
-    """The section as lines of a scenario file; none without plugins."""
-    for number, one in enumerate(plugins):
-        if not number:
+    """Write the section as lines of a scenario file. Yield nothing if there are no plugins."""
+    for index, plugin in enumerate(plugins):
+        if index == 0:
             yield Line("plugins:")
-        texts: dict[str, str] = {one.kind: quoted(one.reference, in_flow=True)}
-        if one.written:
-            texts["with"] = in_braces({key: quoted(text, in_flow=True) for key, text in one.written})
-        yield Line(f"  {one.name}: {in_braces(texts)}", remark=one.description.version)
+        texts: dict[str, str] = {plugin.kind: quoted(plugin.reference, in_flow=True)}
+        if plugin.written:
+            texts["with"] = in_braces({key: quoted(text, in_flow=True) for key, text in plugin.written})
+        yield Line(f"  {plugin.name}: {in_braces(texts)}", remark=plugin.description.version)
 
 
 def descriptions_file(plugins: Iterable[Plugin]) -> bytes:
-    """The content of `DESCRIPTIONS`."""
-    return msgspec.json.encode({one.name: one.description for one in plugins}) + b"\n"
+    """Encode the descriptions of the plugins as the content of the file `DESCRIPTIONS`."""
+    return msgspec.json.encode({plugin.name: plugin.description for plugin in plugins}) + b"\n"
 
 
 def read_descriptions(raw: bytes) -> dict[str, Description]:
-    """The inverse of `descriptions_file`; empty for anything else."""
+    """Decode what `descriptions_file` wrote. The result is empty for any other content."""
     try:
         return msgspec.json.decode(raw, type=dict[str, Description])
     except (msgspec.MsgspecError, UnicodeDecodeError, RecursionError):
