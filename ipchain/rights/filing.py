@@ -1,4 +1,4 @@
-"""The rules for filing a right, extending it to further offices, and their answers.
+"""Rules for filing a right, for extending it to further offices, and for those offices' answers.
 
 Each office writes only its own register. An extension records the request at the office of origin, and each designated
 office accepts or refuses with an entry of its own. When one office divides a right, the others divide their parts the
@@ -33,21 +33,28 @@ def register(act: Register, case: RuleContext) -> Ruling:
     kind = _KINDS.get(act.kind)
     if kind is None:
         return Refused("kind-not-kept")
-    if reason := case.law.refusal_of(kind) or _filing_refusal(act, kind, case):
+    if reason := case.law.refusal_of(kind) or _check_formalities(act, kind, case):
         return Refused(reason)
-    # Where the law is unknown, a claim is recorded and not judged.
-    judged: tuple[Basis | None, Grounds | None] | Refused = None, None
+
+    # Where the law is unknown, a claim of priority or transformation is recorded without examination.
+    basis: Basis | None = None
+    claim_period: Grounds | None = None
     if (act.priority_of or act.transforms) and case.law.is_known:
-        has_routes = case.law.has(clauses.ROUTES)
-        judged = (
-            routes.basis_of(act, kind, case) if has_routes else priority.refusal_of_filing(act, kind, case) or judged
-        )
-    if isinstance(judged, Refused):
-        return judged
-    basis, period = judged
-    lost = basis.lost if basis else ""
-    if basis is not None and (transformed := case.ledger.right(act.transforms)) is not None:
-        act = replace(act, words=act.words or transformed.words, nice_classes=basis.classes)
+        if case.law.has(clauses.ROUTES):
+            claim = routes.basis_of(act, kind, case)
+            if isinstance(claim, Refused):
+                return claim
+            basis, claim_period = claim
+        elif refusal := priority.refusal_of_filing(act, kind, case):
+            return refusal
+
+    claim_failure = ""
+    if basis is not None:
+        claim_failure = basis.lost
+        transformed_right = case.ledger.right(act.transforms)
+        if transformed_right is not None:
+            act = replace(act, words=act.words or transformed_right.words, nice_classes=basis.classes)
+
     right = Right(
         id=interned(act.right),
         kind=kind,
@@ -57,70 +64,99 @@ def register(act: Register, case: RuleContext) -> Ruling:
         scope=tuple(sorted(act.nice_classes)),
         ipc=act.ipc,
         documents=act.documents,
-        priority_of=RightId("") if lost else act.priority_of,
+        priority_of=RightId("") if claim_failure else act.priority_of,
         title=sole_title(act.owner),
         parts=case.ledger.filed_parts(case.office, kind, act.number),
         history=(case.at,),
         basis=basis,
     )
     if act.awaits:
-        verbs = [verb for office, verb in act.awaits if office == case.office]
-        right = right.with_part(awaiting(right.parts[0], case.law.kinds[kind], verbs))
+        awaited_verbs = [verb for office, verb in act.awaits if office == case.office]
+        right = right.with_part(awaiting(right.parts[0], case.law.kinds[kind], awaited_verbs))
+
     if case.ledger.has_earlier_mark(right, case.office):
         part = without_clashes(right.parts[0], case, right)
         if part is None:
             return Refused("earlier-mark", case.law.grounds(clauses.EARLIER_MARKS, kind, EXAMINED))
         right = right.with_part(part)
-    for office, name in act.duties:
-        if office in case.laws and name in FEES:
-            right = begun(right, name, case, office)
-    return Entered(right, reason=lost, grounds=period)
+
+    for office, duty_name in act.duties:
+        if office in case.laws and duty_name in FEES:
+            right = begun(right, duty_name, case, office)
+    return Entered(right, reason=claim_failure, grounds=claim_period)
+
+
+def _check_formalities(act: Register, kind: Kind, case: RuleContext) -> str:
+    """Check the names, Nice classes and number of an application. Return a reason code, or "" if they are valid."""
+    if not act.right or not act.owner:
+        return "name-missing"
+    if case.ledger.right(act.right) is not None:
+        return "right-exists"
+    if len(_NICE_CLASSES.intersection(act.nice_classes)) < len(act.nice_classes):  # unknown, or named twice
+        return "class-unknown"
+    if act.number and not case.ledger.number_is_free(case.office, kind, act.number):
+        return "number-taken"
+    return ""
 
 
 def extend(act: Extend, case: RuleContext, right: Right, part: RegisterPart) -> Ruling:
-    """The office of origin records which offices are asked to take the right.
+    """Record, at the office of origin, the designation of further offices.
 
-    An international registration of a mark that has outlived its basis is still open to further offices,
-    as far as the treaty reaches them for this holder.
+    A Madrid registration that has outlived its basic mark can still be extended to the offices that the treaty opens
+    to its holder.
     """
-    is_independent = (
-        right.international is not None and right.international.route == "madrid" and not right.fall(case.today)
+    international = right.international
+    has_madrid_registration = (
+        international is not None and international.route == "madrid" and not right.fall(case.today)
     )
-    if not part.allows(Event.EXTEND) and not (is_independent and act.route in {"", "madrid"}):
+    can_extend_via_madrid = has_madrid_registration and act.route in {"", "madrid"}
+    if not part.allows(Event.EXTEND) and not can_extend_via_madrid:
         return Refused("life-cycle")
     if (act.route or act.claims_priority) and not case.law.has(clauses.ROUTES):
         return Refused("unreadable")
+
     neighbours = case.ledger.neighbours
-    passes_on = bool(act.to) and neighbours.laws.keys() >= {right.origin, *act.to}  # from one ledger to a third
-    if case.office not in {right.origin, right.international and right.international.keeper} and not passes_on:
+    # Any office here may relay a right that came from another ledger to the offices of other ledgers.
+    is_relayed = bool(act.to) and neighbours.laws.keys() >= {right.origin, *act.to}
+    if case.office not in {right.origin, international and international.keeper} and not is_relayed:
         return Refused("not-office-of-origin")
     if not act.to:
         return Refused("nothing-asked")
-    # Since 2027-01 an office whose part has ended can be designated again.
-    held = right.live_parts(case.today) if case.law.has(clauses.ROUTES) else right.parts
-    known = {right.origin, *(one.office for one in held), *(asked.office for asked in right.awaiting)}
+
+    # Since the edition 2027-01, an office whose part has ended can be designated again.
+    existing_parts = right.live_parts(case.today) if case.law.has(clauses.ROUTES) else right.parts
+    covered_offices = {
+        right.origin,
+        *(existing_part.office for existing_part in existing_parts),
+        *(designation.office for designation in right.awaiting),
+    }
     if right.abroad is not None:
-        known.update(right.abroad.asked, right.abroad.offices)
+        covered_offices.update(right.abroad.asked, right.abroad.offices)
     for office in act.to:
         if office not in case.laws or not neighbours.reaches(office):
             return Refused("unknown-office")
-        if office in known:
+        if office in covered_offices:
             return Refused("already-extended")
-        known.add(office)
-    extended = routes.designate(right, replace(act, route=routes.route_from(case.law, act.route)), case)
-    if isinstance(extended, Refused):
-        return extended
-    is_direct = any(not one.route for one in extended.awaiting if one.office in act.to)
+        covered_offices.add(office)
+
+    extended_right = routes.designate(right, replace(act, route=routes.route_from(case.law, act.route)), case)
+    if isinstance(extended_right, Refused):
+        return extended_right
+    is_direct = any(not designation.route for designation in extended_right.awaiting if designation.office in act.to)
     if is_direct and not part.allows(Event.EXTEND) and case.law.has(clauses.ENTITLEMENT):
         return Refused("life-cycle")
-    concerned = (*act.to, *((extended.international.keeper,) if extended.international else ()))
-    return Entered(extended if neighbours.laws.keys().isdisjoint(concerned) else shared(extended))
+
+    involved_offices = act.to
+    if extended_right.international:
+        involved_offices = (*act.to, extended_right.international.keeper)
+    stays_on_this_ledger = neighbours.laws.keys().isdisjoint(involved_offices)
+    return Entered(extended_right if stays_on_this_ledger else shared(extended_right))
 
 
 def answer(act: Answer, case: RuleContext, right: Right) -> Ruling:
-    """A designated office takes the right into its register, or refuses it."""
-    asked = right.designation(case.office)
-    if asked is None:
+    """Record a designated office's acceptance or refusal of the right. Either opens a part in its register."""
+    designation = right.designation(case.office)
+    if designation is None:
         return Refused("not-designated")
     if not act.accept and (act.reason not in REASONS or act.reason in LINK_REASONS):
         return Refused("reason-unknown")
@@ -128,82 +164,94 @@ def answer(act: Answer, case: RuleContext, right: Right) -> Ruling:
         part = right.part(case.office, case.today)
         if act.accept and part:
             return Entered(right.with_part(part))
-        return Refused("refusal-too-late", routes.to_refuse(asked, case.law, right.kind))
-    refusal = obstacle(case.law, right, asked)
+        return Refused("refusal-too-late", routes.to_refuse(designation, case.law, right.kind))
+    refusal = obstacle(case.law, right, designation)
     if act.accept and refusal:
         return refusal
-    answered = replace(right, awaiting=tuple(other for other in right.awaiting if other is not asked))
-    part = _answered_part(act, case, right, asked)
-    if refusal is None and not part.is_live and not asked.inherits and act.reason in {"", "earlier-mark"}:
-        refusal = Refused("earlier-mark", case.law.grounds(clauses.EARLIER_MARKS, right.kind, EXAMINED))
-    grounds = refusal.grounds if refusal else routes.to_enter(right, asked, case.law) if part.is_live else None
-    return Entered(_without_old_items(answered, asked, case).with_part(part), grounds=grounds)
+
+    still_awaiting = tuple(pending for pending in right.awaiting if pending is not designation)
+    updated_right = replace(right, awaiting=still_awaiting)
+    part = _open_designated_part(act, case, right, designation)
+
+    grounds: Grounds | None = None
+    if refusal:
+        grounds = refusal.grounds
+    elif part.is_live:
+        grounds = routes.to_enter(right, designation, case.law)
+    elif not designation.inherits and act.reason in {"", "earlier-mark"}:
+        grounds = case.law.grounds(clauses.EARLIER_MARKS, right.kind, EXAMINED)
+    return Entered(_end_earlier_items(updated_right, designation, case).with_part(part), grounds=grounds)
 
 
-def obstacle(law: OfficeLaw, right: Right, asked: Designation) -> Refused | None:
-    """Return why the office's law cannot accept the right, if it cannot."""
+def obstacle(law: OfficeLaw, right: Right, designation: Designation) -> Refused | None:
+    """Return the refusal that the office's law requires for a designation, or None. Earlier marks are not examined."""
     if reason := law.refusal_of(right.kind):
         return Refused(reason)
-    if asked.inherits and not law.value("transfer.partial_goods", right.kind):
+    if designation.inherits and not law.value("transfer.partial_goods", right.kind):
         return Refused("partial-not-allowed", law.grounds(clauses.ASSIGNMENT, right.kind, "transfer.partial_goods"))
-    period = routes.to_enter(right, asked, law)
-    return Refused("route-closed", period) if period and period.is_over(asked.asked_on) else None
+    entry_period = routes.to_enter(right, designation, law)
+    if entry_period and entry_period.is_over(designation.asked_on):
+        return Refused("route-closed", entry_period)
+    return None
 
 
-def _answered_part(act: Answer, case: RuleContext, right: Right, asked: Designation) -> RegisterPart:
-    # An earlier mark may have reached the register after the office signed its acceptance.
-    part = None
-    if act.accept and not asked.inherits:
-        opened = routes.designated_part(right, asked, case.law, case.today)
-        opened = awaiting(opened, case.law.kinds[right.kind], asked.awaits)
-        if opened.route and right.international and opened.phase is Phase.PROTECTED:
-            opened = routes.within_time_to_refuse(opened, right.kind, case.law)
-        part = without_clashes(opened, case, right)
-    if part is not None:
-        return part
-    parent = case.ledger.right(right.divided_from) if act.accept and asked.inherits else None
-    held = parent.part(case.office, case.today) if parent else None
-    if held is None:
-        law = case.law.kinds.get(right.kind)
-        return declined_part(case.office, law.cycle if law else TABLES[right.kind][OppositionMode.NONE], case.today)
-    return replace(held, number="")
+def _open_designated_part(act: Answer, case: RuleContext, right: Right, designation: Designation) -> RegisterPart:
+    """Build the part that an answer opens: a new one, a copy of the divided parent's, or a refused one."""
+    if act.accept and designation.inherits:
+        parent = case.ledger.right(right.divided_from)
+        parent_part = parent.part(case.office, case.today) if parent else None
+        if parent_part is not None:
+            return replace(parent_part, number="")
+    elif act.accept:
+        part = routes.designated_part(right, designation, case.law, case.today)
+        part = awaiting(part, case.law.kinds[right.kind], designation.awaits)
+        if part.route and right.international and part.phase is Phase.PROTECTED:
+            part = routes.within_time_to_refuse(part, right.kind, case.law)
+        # An earlier mark may have reached the register after the office signed its acceptance.
+        examined_part = without_clashes(part, case, right)
+        if examined_part is not None:
+            return examined_part
+
+    law = case.law.kinds.get(right.kind)
+    cycle = law.cycle if law else TABLES[right.kind][OppositionMode.NONE]
+    return declined_part(case.office, cycle, case.today)
 
 
 def clashing_classes(right: Right, office: OfficeId, ledger: Ledger) -> tuple[int, ...]:
-    """The classes of a mark in which this office finds an earlier one."""
-    return tuple(one for one in right.scope if ledger.has_earlier_mark(replace(right, scope=(one,)), office))
+    """Find the Nice classes in which a mark conflicts with an earlier mark at this office."""
+    return tuple(
+        nice_class for nice_class in right.scope if ledger.has_earlier_mark(replace(right, scope=(nice_class,)), office)
+    )
 
 
 def without_clashes(part: RegisterPart, case: RuleContext, right: Right) -> RegisterPart | None:
-    """A new part without the classes of earlier marks; None if none is left. Before 2027-01 one clash costs all."""
+    """Remove from a new part the classes that conflict with earlier marks. Return None if it is refused entirely.
+
+    Before the edition 2027-01 there is no partial refusal: a conflict in one class defeats the whole application.
+    """
     if not case.ledger.has_earlier_mark(right, case.office):
         return part
-    clashing = clashing_classes(right, case.office, case.ledger)
-    goes_on = case.law.has(clauses.PARTIAL_REFUSAL) and clashing != right.scope
-    return without_classes(part, clashing, case.today) if goes_on else None
+    conflicting_classes = clashing_classes(right, case.office, case.ledger)
+    if case.law.has(clauses.PARTIAL_REFUSAL) and conflicting_classes != right.scope:
+        return without_classes(part, conflicting_classes, case.today)
+    return None
 
 
-def _without_old_items(right: Right, asked: Designation, case: RuleContext) -> Right:
-    """What stood on an office's ended part does not pass to its next one, also not through a division of the right."""
-    is_fresh = case.law.has(clauses.FRESH_PART) and not asked.inherits
-    if not is_fresh and all(part.office != case.office for part in right.parts):
+def _end_earlier_items(right: Right, designation: Designation, case: RuleContext) -> Right:
+    """End the pending challenges and the interests of this office's earlier part, so that its new part is free of them.
+
+    The earlier part may be that of a right from which this one was divided.
+    """
+    starts_afresh = case.law.has(clauses.FRESH_PART) and not designation.inherits
+    if not starts_afresh and all(part.office != case.office for part in right.parts):
         return right
-    items, office = right.items, case.office
-    challenges = (
-        replace(one, result="lapsed") if (one.office, one.result) == (office, "pending") else one
-        for one in items.challenges
-    )
-    interests = (
-        replace(one, ended_on=one.ended_on or case.today) if one.office == office else one for one in items.interests
-    )
+
+    challenges = []
+    for challenge in right.items.challenges:
+        is_pending_here = challenge.office == case.office and challenge.result == "pending"
+        challenges.append(replace(challenge, result="lapsed") if is_pending_here else challenge)
+    interests = []
+    for interest in right.items.interests:
+        is_standing_here = interest.office == case.office and interest.ended_on is None
+        interests.append(replace(interest, ended_on=case.today) if is_standing_here else interest)
     return right.with_items(challenges=tuple(challenges), interests=tuple(interests))
-
-
-def _filing_refusal(act: Register, kind: Kind, case: RuleContext) -> str:
-    if not act.right or not act.owner:
-        return "name-missing"
-    if case.ledger.right(act.right) is not None:
-        return "right-exists"
-    if len(_NICE_CLASSES.intersection(act.nice_classes)) < len(act.nice_classes):  # unknown, or named twice
-        return "class-unknown"
-    return "number-taken" if act.number and not case.ledger.number_is_free(case.office, kind, act.number) else ""

@@ -1,42 +1,40 @@
-"""Ranks rival deals under one office's law, and finds the owners in law.
+"""Ranks competing sales, licences and pledges under one office's law, and finds the owners in law.
 
-The ledger's order decides the record. A deal that is refused because its grantor has sold the right is kept as a claim
-if its contract is older than that sale's entry. Which of two deals prevails depends on the class of legal effect:
+Ledger order decides who is the owner of record, but a refused deal may still prevail in law: it is kept as a claim
+(`deal_history`). Which of two deals prevails depends on the legal effect that the office's law gives to a recordal:
 
-| Class | Prevails |
+| Effect | Prevails |
 | --- | --- |
 | declaratory | the earlier contract |
-| constitutive | the one that is entered |
-| third_party | the later, unless it knew of the earlier, or that was entered before the later contract |
-| race_notice | as before; the earlier also if it was handed in within the office's time (35 USC 261) |
+| constitutive | the deal that is recorded |
+| third_party | the later, unless its grantee knew of the earlier, or that was recorded before the later contract |
+| race_notice | as for third_party; the earlier also if it was handed in within the time limit (35 USC 261) |
 
-Everything here is computed when it is read. A court's order, or a decision on the title, settles all earlier claims.
-Such a decision also undoes the sales that took the right from its winner, such as a forged one (`overturned`).
+Nothing here is stored: ranks are computed when they are read.
 
-Not here: claims to goods that were split off, and deals that other ledgers do not publish.
+Not here: claims to goods that were split off, deals that other ledgers do not publish, and the deals that a decision on
+the title undoes (`overturned_deals`).
 """
 
 import dataclasses
-from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
 from fractions import Fraction
 from typing import Literal
 
 from msgspec import Struct
-from msgspec.structs import replace
 
-from ipchain.names import OfficeId, PartyId, RightId
+from ipchain.names import Digest, OfficeId
 from ipchain.rights import clauses
-from ipchain.rights.actions import Assign, License, Pledge, Record
-from ipchain.rights.calendar import is_ordinal, last_day
+from ipchain.rights.actions import Assign
+from ipchain.rights.calendar import last_day
+from ipchain.rights.deal_history import Deal, Shares, build_shares, split_history
 from ipchain.rights.items import Interest
 from ipchain.rights.law import closing_days
 from ipchain.rights.legal_effect import (
     INTERNATIONAL_BUREAU,
     PLEDGE_EFFECT,
     UNRECORDABLE_BINDS,
-    Has,
     LegalEffect,
     class_of,
     ground,
@@ -46,34 +44,11 @@ from ipchain.rights.recorded_dealings import Act
 from ipchain.rights.right import Right
 from ipchain.rights.view import Owners, RankedDeal, RightView
 
-_KNOWLEDGE = "registers.KIND.rank.knowledge_counts"
-
-
-class Deal(Struct, frozen=True):
-    """A sale, licence or pledge as one office sees it. `place` is its order on the ledger.
-
-    `share` is 0 unless it is a sale. `recorded_on` is the day on which this office got it, None if it did not.
-    `is_entered` is False for a claim. `is_dated`: the day of the contract was stated.
-    """
-
-    reference: str
-    place: int
-    verb: Literal["assign", "license", "pledge"]
-    grantor: PartyId
-    grantee: PartyId
-    contract_on: date
-    is_dated: bool
-    recorded_on: date | None
-    knew_of: str = ""
-    share: Fraction = Fraction(0)
-    is_entered: bool = True
-    is_for_all_goods: bool = True
-    is_international: bool = False
-    is_exclusive: bool = False
+_KNOWLEDGE_COUNTS = "registers.KIND.rank.knowledge_counts"
 
 
 class Standing(Struct, frozen=True):
-    """One right under one office's law: its owners in law, None if unknown, and the deals that have a rival."""
+    """A right under one office's law: its owners in law (None if unknown), and the deals that have a rival."""
 
     owners: Owners | None
     deals: tuple[RankedDeal, ...] = ()
@@ -82,440 +57,392 @@ class Standing(Struct, frozen=True):
 def with_ranks(
     view: RightView, right: Right, acts: Sequence[Act], profiles: Mapping[OfficeId, LegalProfile], on: date
 ) -> RightView:
-    """The view with the classes, the owners in law, the rival deals and the ranked interests of each register."""
+    """Add to the view each register's Nice classes, owners in law, rival deals and ranked interests."""
     offices = [office for office, _ in view.statuses]
     # The International Bureau has no territory, and so no law on who owns a right.
-    standings = {
+    rankings = {
         office: standing(right, acts, profiles[office], on) for office in offices if office != INTERNATIONAL_BUREAU
     }
-    standing_interests, interests = right.standing_interests(on), list[tuple[Interest, int | None]]()
-    for office in offices if standing_interests else ():
-        here = [one for one in standing_interests if one.office == office]
-        interests += in_order_of_rank(
-            [one for one in here if one.sort != "insolvency"], right.kind, profiles[office], on
-        )
-        interests += [(one, None) for one in here if one.sort == "insolvency"]
+
+    ranked_interests: list[tuple[Interest, int | None]] = []
+    if interests := right.standing_interests(on):
+        for office in offices:
+            office_interests = [interest for interest in interests if interest.office == office]
+            encumbrances = [interest for interest in office_interests if interest.sort != "insolvency"]
+            ranked_interests += in_order_of_rank(encumbrances, right.kind, profiles[office], on)
+            ranked_interests += [(interest, None) for interest in office_interests if interest.sort == "insolvency"]
+
     return dataclasses.replace(
         view,
         classes=tuple((part.office, right.classes_in(part) if part.is_live else ()) for part in right.parts_on(on)),
-        interests=tuple(interests),
-        owners_in_law=tuple((office, one.owners) for office, one in standings.items()),
-        rival_deals=tuple(deal for one in standings.values() for deal in one.deals),
+        interests=tuple(ranked_interests),
+        owners_in_law=tuple((office, ranking.owners) for office, ranking in rankings.items()),
+        rival_deals=tuple(deal for ranking in rankings.values() for deal in ranking.deals),
     )
 
 
 def ranked_effect(deal: RankedDeal) -> LegalEffect:
-    """The effect of a dealing, in the light of its rank against a rival."""
-    has: Has = "yes" if deal.result == "ranks-first" else "unknown" if deal.result == "rank-unknown" else "no"
-    since = deal.contract_on if has == "yes" else None
-    facts = (("rival", deal.rival),) if deal.result in {"ranks-first", "outranked"} else ()
-    return LegalEffect(None, has, since, deal.result, facts, deal.grounds)
+    """Derive the legal effect of a deal from its rank against a rival."""
+    if deal.result == "ranks-first":
+        return LegalEffect(None, "yes", deal.contract_on, deal.result, (("rival", deal.rival),), deal.grounds)
+    if deal.result == "rank-unknown":
+        return LegalEffect(None, "unknown", None, deal.result, (), deal.grounds)
+    facts = (("rival", deal.rival),) if deal.result == "outranked" else ()
+    return LegalEffect(None, "no", None, deal.result, facts, deal.grounds)
 
 
 def standing(right: Right, acts: Sequence[Act], profile: LegalProfile, on: date) -> Standing:
     """Rank the deals in a right under the law of the profile's office. `acts` are the right's, in ledger order."""
-    law, ranked = _Law(profile, right.kind, on), list[RankedDeal]()
-    owners: Owners | None = right.title.owners()
-    for before, deals, after in _stretches(right, acts, profile.office):
-        contest = _Contest(before, deals, law)
-        ranked += contest.ranked.values()
-        owners = contest.owners if _shares(right.title.owners()) == after else right.title.owners()
-    if _is_decided_last(right, acts, profile):
-        owners = right.title.owners()
+    law = _RankingLaw(profile, right.kind, on)
+    owners_of_record = right.title.owners()
+    owners_in_law: Owners | None = owners_of_record
+    ranked_deals: list[RankedDeal] = []
+    for segment in split_history(right, acts, profile.office):
+        contest = _Contest(segment.owners_before, segment.deals, law)
+        ranked_deals += contest.ranked_deals.values()
+        matches_record = build_shares(owners_of_record) == segment.shares_after
+        owners_in_law = contest.owners if matches_record else owners_of_record
+    if _is_title_decided_after_last_sale(right, acts, profile):
+        owners_in_law = owners_of_record
+
     is_known = profile.is_known and (right.title_place == "here" or right.is_shared)
-    return Standing(owners if is_known else None, tuple(ranked))
+    return Standing(owners_in_law if is_known else None, tuple(ranked_deals))
 
 
-def _is_decided_last(right: Right, acts: Sequence[Act], profile: LegalProfile) -> bool:
-    """True if a decision on the whole title follows the last sale. It may have named that sale's buyer again.
+def _is_title_decided_after_last_sale(right: Right, acts: Sequence[Act], profile: LegalProfile) -> bool:
+    """Return whether a decision on the whole title follows the last sale. It may have confirmed that sale's buyer.
 
-    A decision on some classes splits them off. Before 2027-02, one did not count if a class had been lost before.
+    A decision on only some classes splits them off. Before the edition 2027-02, a decision did not count if a class had
+    been lost earlier.
     """
-    scope, is_any_enough = set(right.scope), profile.has(clauses.FORGED_SALE)
-    upheld = (one for one in right.items.challenges if one.ground == "title" and one.is_upheld)
-    decisions = {one.decision for one in upheld if scope <= set(one.lost) or (is_any_enough and scope & set(one.lost))}
-    sales = {act.entry for act in acts if isinstance(act.action, Assign)} if decisions else set()
-    changes = [at.entry for at in right.history if at.entry in decisions or at.entry in sales] if decisions else []
-    return bool(changes) and changes[-1] in decisions
+    scope = set(right.scope)
+    is_any_class_enough = profile.has(clauses.FORGED_SALE)
+    decisions: set[Digest | None] = set()
+    for challenge in right.items.challenges:
+        if challenge.ground != "title" or not challenge.is_upheld:
+            continue
+        lost_classes = set(challenge.lost)
+        if scope <= lost_classes or (is_any_class_enough and scope & lost_classes):
+            decisions.add(challenge.decision)
+    if not decisions:
+        return False
 
-
-def overturned(
-    right: Right, acts: Sequence[Act], office: OfficeId, rights: Mapping[RightId, Right]
-) -> Iterator[tuple[str, str]]:
-    """The dealings that an upheld challenge to the title has overturned, by reference, each with its flaw.
-
-    Nobody gives more than they have, so the losers' sales have no effect. Whether good faith saves their licences and
-    pledges is unknown.
-    """
-    winners, earlier, lost = _winners(right), list[Deal](), list[tuple[str, str]]()
-    stretches = list(_stretches(right, acts, office)) if winners else []
-    then = [*(before for before, _, _ in stretches[1:]), right.title.owners()]
-    first: Owners = ()
-    for (before, deals, after), owners in zip(stretches, then, strict=False):
-        first, earlier = first or before, [*earlier, *(one for one in deals if one.is_entered)]
-        if len(owners) == 1 and owners[0][0] in winners and _shares(owners) != after:
-            lost += ((one.reference, one.verb) for one in _against(PartyId(owners[0][0]), first, earlier, acts))
-            first, earlier = (), []
-    for act in acts:
-        part = rights.get(RightId(act.divided)) if act.divided else None
-        if part is not None and isinstance(act.action, Assign) and act.action.assignor in _winners(part):
-            lost.append((act.reference, "assign"))
-    for reference, verb in lost:
-        yield reference, "sale-undone" if verb == "assign" else "title-lost"
-
-
-def _winners(right: Right) -> set[PartyId]:
-    return {one.by for one in right.items.challenges if one.ground == "title" and one.result == "upheld"}
-
-
-def _against(winner: PartyId, before: Owners, deals: Sequence[Deal], acts: Sequence[Act]) -> Iterator[Deal]:
-    """The deals that passed the winner by, or one who wanted to sell to the winner, and all that rest on them."""
-    refused = (act.action for act in acts if act.refusal and isinstance(act.action, Assign))
-    rightful = {winner, *(sale.assignor for sale in refused if sale.assignee == winner)}
-    bought = max((place for place, one in enumerate(deals, 1) if one.share and one.grantee in rightful), default=0)
-    losers = {party for party, _, _ in before} - rightful
-    for deal in deals[bought:]:
-        if deal.grantor in losers or (deal.share and deal.grantor in rightful):
-            losers.add(deal.grantee)
-            yield deal
+    sales = {act.entry for act in acts if isinstance(act.action, Assign)}
+    for position in reversed(right.history):
+        if position.entry in decisions:
+            return True
+        if position.entry in sales:
+            return False
+    return False
 
 
 def in_order_of_rank(
     interests: Sequence[Interest], kind: Kind, profile: LegalProfile, on: date
 ) -> list[tuple[Interest, int | None]]:
-    """One register's pledges and seizures, each with its rank from 1; None where the law does not say."""
-    law = _Law(profile, kind, on)
-    deals = [
-        Deal(
-            one.reference,
-            place,
-            "pledge",
-            one.debtor,
-            one.holder,
-            one.signed_on or one.entered_on,
-            one.signed_on is not None,
-            one.entered_on,
-            one.knew_of,
-        )
-        for place, one in enumerate(interests)
-    ]
-    winners = [[law.winner(deal, other) for other in deals if other is not deal] for deal in deals]
-    behind = [
-        sum(winner not in {None, deal} for winner in against) for deal, against in zip(deals, winners, strict=True)
-    ]
-    # Three can each prevail over the next; then none has a rank.
-    return [
-        (interests[place], None if None in winners[place] or behind.count(behind[place]) > 1 else behind[place] + 1)
-        for place in sorted(range(len(deals)), key=behind.__getitem__)
-    ]
+    """Sort one register's pledges and seizures, each with its rank from 1, or None where the law does not decide it."""
+    law = _RankingLaw(profile, kind, on)
+    deals = [_build_pledge(interest, index) for index, interest in enumerate(interests)]
+    defeat_counts = []
+    is_undecided = []
+    for deal in deals:
+        winners = [law.find_winner(deal, rival) for rival in deals if rival is not deal]
+        defeat_counts.append(sum(winner not in {None, deal} for winner in winners))
+        is_undecided.append(None in winners)
+
+    ranked_interests: list[tuple[Interest, int | None]] = []
+    for index in sorted(range(len(deals)), key=defeat_counts.__getitem__):
+        defeats = defeat_counts[index]
+        # Priority can be circular: if each of three prevails over the next, none has a rank.
+        has_no_rank = is_undecided[index] or defeat_counts.count(defeats) > 1
+        ranked_interests.append((interests[index], None if has_no_rank else defeats + 1))
+    return ranked_interests
 
 
-class _Law(Struct, frozen=True):
-    """One office's law on rival deals in one kind of right, on one day."""
+def _build_pledge(interest: Interest, index: int) -> Deal:
+    """Express an interest as a deal. A seizure ranks like a pledge."""
+    return Deal(
+        reference=interest.reference,
+        place=index,
+        verb="pledge",
+        grantor=interest.debtor,
+        grantee=interest.holder,
+        contract_on=interest.signed_on or interest.entered_on,
+        is_dated=interest.signed_on is not None,
+        recorded_on=interest.entered_on,
+        knew_of=interest.knew_of,
+    )
+
+
+def _get_contract_order(deal: Deal) -> tuple[date, int]:
+    """Return the key that sorts deals by contract date, and within a day in ledger order."""
+    return deal.contract_on, deal.place
+
+
+class _RankingLaw(Struct, frozen=True):
+    """One office's law on rival deals in one kind of right, as of the day `on`."""
 
     profile: LegalProfile
     kind: Kind
     on: date
 
-    def winner(self, one: Deal, other: Deal) -> Deal | None:
-        """The deal that prevails; None if that is unknown."""
+    def find_winner(self, deal: Deal, rival: Deal) -> Deal | None:
+        """Return the deal that prevails, or None if that is unknown."""
         if not self.profile.is_known:
             return None
-        first, second = sorted((one, other), key=lambda deal: (deal.contract_on, deal.place))
-        winner = self._of(first, second)
-        # A contract without a date is made when it is handed in. Of two dated ones of one day, either may be the first.
-        is_tie = first.contract_on == second.contract_on and second.is_dated and second.knew_of != first.reference
-        return None if is_tie and winner is not self._of(second, first) else winner
+        earlier, later = sorted((deal, rival), key=_get_contract_order)
+        winner = self._decide(earlier, later)
 
-    def facts(self, deal: Deal) -> Iterator[tuple[str, Fact[object]]]:
-        """The facts on which the rank of a deal rests, with their paths. The class of effect comes first."""
-        if binds := self._binds_without_entry(deal):
-            yield path_for(UNRECORDABLE_BINDS, self.kind), binds
+        # An undated contract counts as concluded when it is handed in. Of two contracts dated the same day either may
+        # be the earlier, so the winner is known only if their order does not matter.
+        is_tie = earlier.contract_on == later.contract_on and later.is_dated and later.knew_of != earlier.reference
+        if is_tie and winner is not self._decide(earlier=later, later=earlier):
+            return None
+        return winner
+
+    def list_facts(self, deal: Deal) -> Iterator[tuple[str, Fact[object]]]:
+        """Yield the facts on which the rank of a deal rests, with their paths. The effect of a recordal comes first."""
+        if exemption := self._find_recordal_exemption(deal):
+            yield path_for(UNRECORDABLE_BINDS, self.kind), exemption
         elif deal.verb != "pledge" and self.profile.is_known:
             yield class_of(deal.verb, self.kind, self.profile)
-        for path in (PLEDGE_EFFECT, _KNOWLEDGE) if deal.verb == "pledge" else (_KNOWLEDGE,):
-            if (fact := self.profile.fact(path, self.kind)) is not None:
+
+        paths = (PLEDGE_EFFECT, _KNOWLEDGE_COUNTS) if deal.verb == "pledge" else (_KNOWLEDGE_COUNTS,)
+        for path in paths:
+            fact = self.profile.fact(path, self.kind)
+            if fact is not None:
                 yield path_for(path, self.kind), fact
 
-    def effect(self, verb: Literal["assign", "license", "pledge"]) -> Effect | None:
-        """The class of effect of an entry with this verb."""
-        fact = (
-            self.profile.fact(PLEDGE_EFFECT, self.kind)
-            if verb == "pledge"
-            else class_of(verb, self.kind, self.profile)[1]
-        )
-        return None if fact is None else fact.value
+    def find_effect(self, verb: Literal["assign", "license", "pledge"]) -> Effect | None:
+        """Return the legal effect of recording such a deal, or None if the law does not state it."""
+        if verb == "pledge":
+            pledge_fact = self.profile.fact(PLEDGE_EFFECT, self.kind)
+            return None if pledge_fact is None else pledge_fact.value
+        _, fact = class_of(verb, self.kind, self.profile)
+        return fact.value
 
-    def _binds_without_entry(self, deal: Deal) -> Fact[object] | None:
-        """The fact that says so, for a licence of a sort that the register does not take."""
-        rules, binds = self.profile.licence, self.profile.fact(UNRECORDABLE_BINDS, self.kind)
-        sorts = {(sort.value.kind, sort.value.exclusive) for sort in rules.unrecordable}
-        recordable = self.profile.fact("licence.recordable", self.kind) or rules.recordable
-        is_taken = recordable.value and (self.kind, deal.is_exclusive) not in sorts
-        return binds if deal.verb == "license" and not is_taken and binds and binds.value else None
-
-    def _of(self, first: Deal, second: Deal) -> Deal | None:
-        effect, recorded_on = self.effect(first.verb), first.recorded_on
-        if effect is Effect.DECLARATORY or self._binds_without_entry(first):
-            return first
-        if first.is_international or second.is_international or effect is Effect.NONE:
+    def _find_recordal_exemption(self, deal: Deal) -> Fact[object] | None:
+        """Find the fact by which a licence that the register does not record still binds third parties, if any."""
+        if deal.verb != "license":
             return None
-        was_on_record = recorded_on is not None and (recorded_on, first.place) < (second.contract_on, second.place)
-        if was_on_record and first.is_entered:
-            return first
-        entered = [deal for deal in (first, second) if deal.is_entered and deal.recorded_on]
-        first_entered = min(entered, key=lambda deal: (deal.recorded_on, deal.place), default=None)
-        knew = second.knew_of == first.reference
+        rules = self.profile.licence
+        unrecordable_sorts = {(sort.value.kind, sort.value.exclusive) for sort in rules.unrecordable}
+        recordable = self.profile.fact("licence.recordable", self.kind) or rules.recordable
+        if recordable.value and (self.kind, deal.is_exclusive) not in unrecordable_sorts:
+            return None
+        exemption = self.profile.fact(UNRECORDABLE_BINDS, self.kind)
+        return exemption if exemption and exemption.value else None
+
+    def _decide(self, earlier: Deal, later: Deal) -> Deal | None:
+        """Decide between two deals whose contracts were concluded in this order. None means unknown."""
+        effect = self.find_effect(earlier.verb)
+        if effect is Effect.DECLARATORY or self._find_recordal_exemption(earlier):
+            return earlier
+        if earlier.is_international or later.is_international or effect is Effect.NONE:
+            return None
+        recorded_on = earlier.recorded_on
+        was_on_record = recorded_on is not None and (recorded_on, earlier.place) < (later.contract_on, later.place)
+        if was_on_record and earlier.is_entered:
+            return earlier
+
+        recorded_deals = [deal for deal in (earlier, later) if deal.is_entered and deal.recorded_on]
+        first_recorded = min(recorded_deals, key=lambda deal: (deal.recorded_on, deal.place), default=None)
+        had_notice = later.knew_of == earlier.reference
         match effect:
             case Effect.CONSTITUTIVE:
-                return first_entered or (first if first.is_entered else second)
+                if first_recorded is not None:
+                    return first_recorded
+                return earlier if earlier.is_entered else later
             case Effect.RACE_NOTICE:
-                return first if knew or was_on_record else self._by_time_to_record(first, second)
-            case Effect.THIRD_PARTY if (counts := self.profile.fact(_KNOWLEDGE, self.kind)) is not None:
-                return (first if knew else second) if counts.value else first_entered
+                if had_notice or was_on_record:
+                    return earlier
+                return self._decide_by_time_limit(earlier, later)
             case Effect.THIRD_PARTY:
-                by_knowledge = first if knew else second
-                return first_entered if first_entered is by_knowledge else None
+                winner_by_notice = earlier if had_notice else later
+                notice_counts = self.profile.fact(_KNOWLEDGE_COUNTS, self.kind)
+                if notice_counts is None:  # the winner is known only if both possible rules agree
+                    return first_recorded if first_recorded is winner_by_notice else None
+                return winner_by_notice if notice_counts.value else first_recorded
             case _:
                 return None
 
-    def _by_time_to_record(self, first: Deal, second: Deal) -> Deal | None:
-        within = self.profile.fact("transfer.record_within", self.kind)
-        if within is None:
+    def _decide_by_time_limit(self, earlier: Deal, later: Deal) -> Deal | None:
+        """Let the earlier deal prevail if it was recorded in time. None: the limit is unknown, or still running."""
+        time_limit = self.profile.fact("transfer.record_within", self.kind)
+        if time_limit is None:
             return None
-        limit = last_day(first.contract_on, within.value, closing_days(self.profile))
-        if first.recorded_on is not None:
-            return first if first.recorded_on <= limit else second
-        return None if self.on <= limit else second
+        deadline = last_day(earlier.contract_on, time_limit.value, closing_days(self.profile))
+        if earlier.recorded_on is not None:
+            return earlier if earlier.recorded_on <= deadline else later
+        return None if self.on <= deadline else later
 
 
 class _Contest:
-    """Follows the deals in the order of their contracts, from the owners of record before them."""
+    """Traces the chain of title through one segment of a right's history, from the owners of record before it.
 
-    def __init__(self, before: Owners, deals: Sequence[Deal], law: _Law) -> None:
+    The results are `owners` and `ranked_deals`, which has the deals with a rival by their reference.
+    """
+
+    def __init__(self, owners_before: Owners, deals: Sequence[Deal], law: _RankingLaw) -> None:
         self._law = law
         self._sales = [deal for deal in deals if deal.verb == "assign"]
-        self._held = _shares(before)
-        self._passed: list[Deal] = []
-        """The sales that passed the title in law."""
-        self._is_known = True
-        self.ranked: dict[str, RankedDeal] = {}
         self._claims = [sale for sale in self._sales if not sale.is_entered]
-        self._sell()
-        owned = {party for party, _, _ in before} | {sale.grantee for sale in self._sales}
-        # Without a claim or a stated day, contracts are in the order of the ledger and none has a rival.
-        for deal in deals if any(one.is_dated or not one.is_entered for one in deals) else ():
-            if deal.verb != "assign" and deal.grantor in owned:
-                self._encumber(deal, _shares(before))
-        if law.effect("assign") is Effect.CONSTITUTIVE:
-            self._held = _shares(before)
-            for sale in self._sales:
-                self._is_known &= not sale.is_international
-                if sale.is_entered and sale.recorded_on:
-                    self._pass(sale)
+        self._shares = build_shares(owners_before)
+        self._effective_sales: list[Deal] = []
+        """The sales that passed the title in law."""
+        self._are_owners_known = True
+        self.ranked_deals: dict[str, RankedDeal] = {}
+
+        self._rank_sales()
+        self._rank_encumbrances(deals, owners_before)
+        if law.find_effect("assign") is Effect.CONSTITUTIVE:
+            self._apply_recorded_sales_only(owners_before)
 
     @property
     def owners(self) -> Owners | None:
-        """The owners in law; None if a rank is unknown, or if they differ by class."""
-        shares = ((party, *share.as_integer_ratio()) for party, share in self._held.items() if share)
-        return tuple(shares) if self._is_known else None
+        """The owners in law; None if a rank is unknown, or if they differ by Nice class."""
+        if not self._are_owners_known:
+            return None
+        return tuple((party, *share.as_integer_ratio()) for party, share in self._shares.items() if share)
 
-    def _sell(self) -> None:
-        """Pass the title. Without a claim no sale has a rival, and each passes in the order of the ledger."""
-        waiting: list[Deal] = []
-        by_contract = sorted(self._sales, key=lambda deal: (deal.contract_on, deal.place))
-        for sale in by_contract if self._claims else self._sales:
-            if not self._yields(sale):
-                # A party may sell what it acquires only later.
-                waiting = [one for one in (sale, *waiting) if not self._pass(one)]
-        for sale in waiting:
-            rival = next((one for one in reversed(self._passed) if one.grantor == sale.grantor), None)
-            self._rank(sale, "outranked" if rival else "grantor-not-owner", rival)
-        for sale in self._passed:
+    def _rank_sales(self) -> None:
+        """Pass the title in the order of the contracts. Without a claim no sale has a rival, and ledger order holds."""
+        sales = sorted(self._sales, key=_get_contract_order) if self._claims else self._sales
+        uncovered_sales: list[Deal] = []
+        for sale in sales:
+            if not self._rank_against_later_sales(sale):
+                # A party may sell what it acquires only later, so the sales that failed so far are tried again.
+                candidates = (sale, *uncovered_sales)
+                uncovered_sales = [candidate for candidate in candidates if not self._try_transfer(candidate)]
+
+        for sale in uncovered_sales:
+            rivals = [rival for rival in self._effective_sales if rival.grantor == sale.grantor]
+            if rivals:
+                self._set_result(sale, "outranked", rivals[-1])
+            else:
+                self._set_result(sale, "grantor-not-owner", None)
+
+        for sale in self._effective_sales:
             if not sale.is_entered:
-                self._rank(sale, "ranks-first", next(iter(self._rivals(sale)), None))
-                self._is_known &= sale.is_for_all_goods
+                rivals = self._list_rivals(sale)
+                self._set_result(sale, "ranks-first", rivals[0] if rivals else None)
+                self._are_owners_known &= sale.is_for_all_goods
 
-    def _yields(self, sale: Deal) -> bool:
-        """True if later sales of the same grantor prevail, or may, and leave too little for this one."""
-        later = [one for one in self._rivals(sale) if (one.contract_on, one.place) > (sale.contract_on, sale.place)]
-        left, results = self._held[sale.grantor] - sale.share, {one: self._prevails(one, sale) for one in later}
-        ahead = [one for one in later if results[one]]
-        if ahead and left < sum(one.share for one in ahead):
-            self._rank(sale, "outranked", ahead[0])
+    def _rank_against_later_sales(self, sale: Deal) -> bool:
+        """Return whether later sales by the same grantor prevail over this one and leave too little for it.
+
+        If that depends on a rank that is unknown, mark the sales concerned and return False.
+        """
+        remaining_share = self._shares[sale.grantor] - sale.share
+        prevailing_rivals = []
+        doubtful_rivals = []
+        for rival in self._list_rivals(sale):
+            if _get_contract_order(rival) <= _get_contract_order(sale):
+                continue
+            prevails = self._prevails(rival, sale)
+            if prevails:
+                prevailing_rivals.append(rival)
+            elif prevails is None:
+                doubtful_rivals.append(rival)
+
+        prevailing_share = sum(rival.share for rival in prevailing_rivals)
+        if prevailing_rivals and remaining_share < prevailing_share:
+            self._set_result(sale, "outranked", prevailing_rivals[0])
             return True
-        doubtful = [one for one in later if results[one] is None]
-        if doubtful and left < sum(one.share for one in (*ahead, *doubtful)):
-            self._is_known = False
-            for one in doubtful:
-                self._rank(sale, "rank-unknown", one)
-                self._rank(one, "rank-unknown", sale)
+
+        doubtful_share = sum(rival.share for rival in doubtful_rivals)
+        if doubtful_rivals and remaining_share < prevailing_share + doubtful_share:
+            self._are_owners_known = False
+            for rival in doubtful_rivals:
+                self._set_result(sale, "rank-unknown", rival)
+                self._set_result(rival, "rank-unknown", sale)
         return False
 
-    def _rivals(self, sale: Deal) -> list[Deal]:
-        """The other sales of its grantor. Sales that were both entered left enough for each other."""
-        others = self._claims if sale.is_entered else self._sales
-        return [one for one in others if one.grantor == sale.grantor and one is not sale]
+    def _list_rivals(self, sale: Deal) -> list[Deal]:
+        """List the competing sales by the same grantor. Two entered sales never compete: the register allowed both."""
+        candidates = self._claims if sale.is_entered else self._sales
+        return [rival for rival in candidates if rival.grantor == sale.grantor and rival is not sale]
 
-    def _prevails(self, sale: Deal, earlier: Deal) -> bool | None:
-        """True if this sale, or a resale by its buyer, prevails over an earlier deal. None: unknown."""
-        chain, buyers = [sale], {sale.grantee}
-        for one in self._sales:
-            if one.is_entered and one.place > sale.place and one.grantor in buyers:
-                chain.append(one)
-                buyers.add(one.grantee)
-        winners = [self._law.winner(earlier, one) for one in chain]
-        return True if any(winner in chain for winner in winners) else None if None in winners else False
+    def _prevails(self, sale: Deal, earlier_deal: Deal) -> bool | None:
+        """Return whether this sale, or a resale by its buyer, prevails over an earlier deal. None means unknown."""
+        chain = [sale]
+        buyers = {sale.grantee}
+        for resale in self._sales:
+            if resale.is_entered and resale.place > sale.place and resale.grantor in buyers:
+                chain.append(resale)
+                buyers.add(resale.grantee)
 
-    def _pass(self, sale: Deal) -> bool:
-        if self._held[sale.grantor] < sale.share:
+        winners = [self._law.find_winner(earlier_deal, later_sale) for later_sale in chain]
+        if any(winner in chain for winner in winners):
+            return True
+        return None if None in winners else False
+
+    def _try_transfer(self, sale: Deal) -> bool:
+        """Move the sold share to the buyer. Return False if the seller does not own that much."""
+        if self._shares[sale.grantor] < sale.share:
             return False
-        self._held[sale.grantor] -= sale.share
-        self._held[sale.grantee] += sale.share
-        self._passed.append(sale)
+        self._shares[sale.grantor] -= sale.share
+        self._shares[sale.grantee] += sale.share
+        self._effective_sales.append(sale)
         return True
 
-    def _encumber(self, deal: Deal, before: dict[PartyId, Fraction]) -> None:
-        """Rank a licence or a pledge against the sales of its grantor that it did not precede in every way."""
-        bought = sum(sale.share for sale in self._passed if sale.grantee == deal.grantor)
-        owned = before.get(deal.grantor, Fraction(0)) + bought
-        if not owned:
-            self._rank(deal, "grantor-not-owner" if self._is_known else "rank-unknown", None)
+    def _rank_encumbrances(self, deals: Sequence[Deal], owners_before: Owners) -> None:
+        """Rank the licences and pledges that an original owner or a buyer has granted."""
+        # Without a claim or a stated contract date, the contracts are in ledger order and none has a rival.
+        if not any(deal.is_dated or not deal.is_entered for deal in deals):
             return
-        sales = [sale for sale in self._passed if sale.grantor == deal.grantor]
+        shares_before = build_shares(owners_before)
+        possible_owners = shares_before.keys() | {sale.grantee for sale in self._sales}
+        for deal in deals:
+            if deal.verb != "assign" and deal.grantor in possible_owners:
+                self._rank_encumbrance(deal, shares_before)
+
+    def _rank_encumbrance(self, deal: Deal, shares_before: Shares) -> None:
+        """Rank a licence or a pledge against its grantor's sales, if these disposed of the grantor's whole share.
+
+        One that was entered competes only with the sales whose contracts are older.
+        """
+        bought_share = sum(sale.share for sale in self._effective_sales if sale.grantee == deal.grantor)
+        owned_share = shares_before.get(deal.grantor, Fraction(0)) + bought_share
+        if not owned_share:
+            self._set_result(deal, "grantor-not-owner" if self._are_owners_known else "rank-unknown", None)
+            return
+
+        sales = [sale for sale in self._effective_sales if sale.grantor == deal.grantor]
         if deal.is_entered:
             sales = [sale for sale in sales if sale.contract_on < deal.contract_on]
-        if not sales or sum(sale.share for sale in sales) < owned:
+        if not sales or sum(sale.share for sale in sales) < owned_share:
             return
-        winners = {sale: self._law.winner(deal, sale) for sale in sales}
-        if any(winner is deal for winner in winners.values()):
-            if not deal.is_entered:
-                self._rank(deal, "ranks-first", next(sale for sale in sales if winners[sale] is deal))
-        else:
-            self._rank(deal, "rank-unknown" if None in winners.values() else "outranked", sales[0])
 
-    def _rank(self, deal: Deal, result: str, rival: Deal | None) -> None:
-        """Note the result of a deal. A doubt, once noted, stays."""
-        if not self._is_known and result == "grantor-not-owner":
+        winners = {sale: self._law.find_winner(deal, sale) for sale in sales}
+        outranked_sales = [sale for sale in sales if winners[sale] is deal]
+        if not outranked_sales:
+            self._set_result(deal, "rank-unknown" if None in winners.values() else "outranked", sales[0])
+        elif not deal.is_entered:
+            self._set_result(deal, "ranks-first", outranked_sales[0])
+
+    def _apply_recorded_sales_only(self, owners_before: Owners) -> None:
+        """Trace the title again for a constitutive register, where only a recorded sale passes it."""
+        self._shares = build_shares(owners_before)
+        for sale in self._sales:
+            self._are_owners_known &= not sale.is_international
+            if sale.is_entered and sale.recorded_on:
+                self._try_transfer(sale)
+
+    def _set_result(self, deal: Deal, result: str, rival: Deal | None) -> None:
+        """Set the result of a deal unless it has one, so that an unknown rank is never overwritten."""
+        if not self._are_owners_known and result == "grantor-not-owner":
             result = "rank-unknown"
-        earlier = rival if rival and rival.contract_on < deal.contract_on else deal
-        self.ranked.setdefault(
-            deal.reference,
-            RankedDeal(
-                office=self._law.profile.office,
-                reference=deal.reference,
-                verb=deal.verb,
-                grantor=deal.grantor,
-                grantee=deal.grantee,
-                contract_on=deal.contract_on,
-                is_claim=not deal.is_entered,
-                result=result,
-                rival=rival.reference if rival else "",
-                grounds=tuple(ground(path, fact) for path, fact in self._law.facts(earlier)),
-            ),
+        earlier_deal = rival if rival and rival.contract_on < deal.contract_on else deal
+        ranked_deal = RankedDeal(
+            office=self._law.profile.office,
+            reference=deal.reference,
+            verb=deal.verb,
+            grantor=deal.grantor,
+            grantee=deal.grantee,
+            contract_on=deal.contract_on,
+            is_claim=not deal.is_entered,
+            result=result,
+            rival=rival.reference if rival else "",
+            grounds=tuple(ground(path, fact) for path, fact in self._law.list_facts(earlier_deal)),
         )
-
-
-# ---- from entries to deals ----------------------------------------------------------------------
-
-
-def _stretches(
-    right: Right, acts: Sequence[Act], office: OfficeId
-) -> Iterator[tuple[Owners, list[Deal], dict[PartyId, Fraction]]]:
-    """The deals between corrections of the record, each run of them with the owners of record before and after it."""
-    recorded_on = _recorded_here(right, acts, office)
-    before: Owners = ()
-    deals: list[Deal] = []
-    record = _shares(before)
-    for place, act in enumerate(acts):
-        deal = _deal_of(act, place, right, office, recorded_on[place])
-        if deal is None:
-            continue
-        is_order = isinstance(act.action, Assign) and act.action.ordered and deal.is_entered
-        if is_order or _shares(act.owners) != _held(record):
-            if deals:
-                yield before, deals, _held(record)
-            before, deals, record = act.owners, [], _shares(act.owners)
-        if deal.is_entered and deal.share:
-            record[deal.grantor] -= deal.share
-            record[deal.grantee] += deal.share
-        if deal.is_entered or _is_claim(deal, deals):
-            deals.append(deal)
-    if deals:
-        yield before, deals, _held(record)
-
-
-def _is_claim(deal: Deal, earlier: Sequence[Deal]) -> bool:
-    """True if the deal was made before a sale by its grantor was on this office's record."""
-    sales = (one for one in earlier if one.is_entered and one.share and one.grantor == deal.grantor)
-    if not deal.is_dated:
-        return any(deal.contract_on < sale.contract_on for sale in sales)
-    return any(sale.recorded_on is None or deal.contract_on <= sale.recorded_on for sale in sales)
-
-
-def _recorded_here(right: Right, acts: Sequence[Act], office: OfficeId) -> list[date | None]:
-    """For each entry, the day on which this office got it: by the entry itself, or for a sale by a later `record`.
-
-    For the owner of a Madrid designation, an entry at WIPO counts as the office's own.
-    """
-    central = INTERNATIONAL_BUREAU if right.is_madrid_at(office) else office
-    days: list[date | None] = []
-    taken_over: date | None = None
-    for act in reversed(acts):
-        is_sale = isinstance(act.action, Assign) and not act.refusal
-        if act.register == office or (act.register == central and isinstance(act.action, Assign | Record)):
-            days.append(act.executed_on)
-            taken_over = act.executed_on if isinstance(act.action, Record) and not act.refusal else taken_over
-        elif is_sale and taken_over is None and office not in right.unrecorded_at:
-            days.append(act.executed_on)  # the right came to this office after the sale
-        else:
-            days.append(taken_over if is_sale else None)
-    return days[::-1]
-
-
-def _deal_of(act: Act, place: int, right: Right, office: OfficeId, recorded_on: date | None) -> Deal | None:
-    """The deal that an entry brings, if it concerns this office and was entered or refused only for its grantor."""
-    action = act.action
-    if (
-        act.refusal not in {"", "not-owner"}
-        or act.divided
-        or not act.owners
-        or not isinstance(action, Assign | License | Pledge)
-    ):
-        return None
-    deal = Deal(
-        reference=act.reference,
-        place=place,
-        verb="assign",
-        grantor=PartyId(""),
-        grantee=PartyId(""),
-        contract_on=date.fromordinal(action.signed_on)
-        if is_ordinal(action.signed_on)
-        else min(act.asked_on, act.executed_on),
-        is_dated=bool(action.signed_on),
-        recorded_on=recorded_on,
-        knew_of=action.knew_of,
-        is_entered=not act.refusal,
-        is_for_all_goods=not action.part_of or set(right.scope) <= set(action.part_of),
-        is_international=recorded_on is None and act.register == INTERNATIONAL_BUREAU,
-    )
-    match action:
-        case Assign():
-            share = Fraction(action.share_numerator, action.share_denominator)
-            return replace(deal, grantor=action.assignor, grantee=action.assignee, share=share)
-        case License() if office in action.territory:
-            return replace(
-                deal, verb="license", grantor=action.licensor, grantee=action.licensee, is_exclusive=action.exclusive
-            )
-        case Pledge() if office == act.register:
-            return replace(deal, verb="pledge", grantor=action.by, grantee=action.to)
-        case _:
-            return None
-
-
-def _shares(owners: Owners) -> dict[PartyId, Fraction]:
-    return defaultdict(Fraction, {PartyId(party): Fraction(part, whole) for party, part, whole in owners})
-
-
-def _held(shares: dict[PartyId, Fraction]) -> dict[PartyId, Fraction]:
-    return {party: share for party, share in shares.items() if share}
+        self.ranked_deals.setdefault(deal.reference, ranked_deal)

@@ -1,10 +1,10 @@
-"""The recorded dealings, the offices that each concerns, and its legal effect there.
+"""The dealings on record, the offices that each concerns, and its legal effect there.
 
 An office lists all executed dealings and extensions, including refused ones, and states their effect under its own law
-only. A licence concerns its territory, an assignment every office where the right was live, a pledge its register, an
-extension the designated offices. The International Bureau has no territory.
+only. A licence concerns its territory, an assignment every office where the right was live, a pledge its register, and
+an extension the designated offices. The International Bureau has no territory.
 
-Not here: the rules of effect (`legal_effect`), and when a status is settled (`settling`).
+Not here: the rules of legal effect (`legal_effect`), and when a status is settled (`settling`).
 """
 
 from collections import defaultdict
@@ -43,15 +43,16 @@ from ipchain.rights.view import Owners
 from ipchain.structs import replaceable
 
 RECORDED: Final = (Assign, Record, License, Extend, Answer, Pledge)
-"""The actions that are kept: dealings, sales that further offices took over, and the answers to an extension."""
+"""The actions kept on record: dealings, recordals of sales by further offices, extensions and their answers."""
 
 
 @replaceable
 class Act(Struct, frozen=True):
-    """One executed entry. `asked_on` is the legal date at the office that handed it in, `executed_on` the ledger's.
+    """An executed entry in the register of the office `register`.
 
-    `refusal` is the reason code of an entry that was refused, else empty. Since the edition 2027-01, `owners` are the
-    owners of record before it, and `divided` is the right that it split off.
+    `asked_on` is the legal date at the office that submitted it, `executed_on` the ledger's. `refusal` is the reason
+    code if it was refused, else empty. Since the edition 2027-01, `owners` are the owners of record before it, and
+    `divided` is the right that it split off.
     """
 
     reference: str
@@ -67,11 +68,11 @@ class Act(Struct, frozen=True):
 
 @replaceable
 class EffectView(Struct, frozen=True):
-    """What one office says of one act on one legal date.
+    """The legal effect of one act at one office, as of one legal date.
 
-    `recorded_at` is the office whose entry counts here, or that was asked for one; `contract_on` the day of the
-    contract (of the request, for an extension); `entered_on` the day of the entry, None when it was refused.
-    `conflicts` are the references of earlier licences that a licence collides with.
+    `recorded_at` is the office whose entry counts here, or that was asked for one. `contract_on` is the contract date,
+    or for an extension the day of the request. `entered_on` is the day of the entry, None if it was refused.
+    `conflicts` are the references of the earlier licences with which a licence conflicts.
     """
 
     office: OfficeId
@@ -87,9 +88,10 @@ class EffectView(Struct, frozen=True):
 
 
 class Known(Struct, frozen=True):
-    """What is known on the day `on` besides the entries: the rights, and by reference the flaws and the ranks.
+    """What the effect of an act on the day `on` depends on, besides the acts and the law.
 
-    `by_class_alone` asks as the editions before 2027-01 did: nothing ends, and WIPO counts as a territory.
+    `flaws` are by the act's reference, and `ranks` by right and reference. `by_class_alone` selects the rules of the
+    editions before 2027-01: only the class of effect counts, no dealing ends, and WIPO counts as a territory.
     """
 
     rights: Mapping[RightId, Right]
@@ -101,79 +103,95 @@ class Known(Struct, frozen=True):
     """For a shared right that was split off another, the entries that it inherits, those of other ledgers included."""
     _licences: dict[RightId, dict[Digest, Licence]] = {}
 
-    def licence(self, right: Right, entry: Digest) -> Licence | None:
-        """The licence that this entry has put on the right."""
-        if right.licences and right.id not in self._licences:
-            self._licences[right.id] = {one.entry: one for one in reversed(right.licences)}
-        return self._licences[right.id].get(entry) if right.licences else None
+    def find_licence(self, right: Right, entry: Digest) -> Licence | None:
+        """Find the licence that this entry recorded on the right, if any."""
+        if not right.licences:
+            return None
+        if right.id not in self._licences:
+            self._licences[right.id] = {licence.entry: licence for licence in reversed(right.licences)}
+        return self._licences[right.id].get(entry)
+
+
+_IndexedAct = tuple[int, Act]
+"""An act with its index in ledger order."""
 
 
 class ActsByOffice:
-    """The places of the acts that can concern each office: most are extensions to others, and their answers."""
+    """An index of the acts that can concern each office. Most acts are extensions to other offices, and their answers.
+
+    `at_all` has the indexes of the acts that can concern any office. `count` is the number of acts indexed.
+    """
 
     def __init__(self, acts: Sequence[Act]) -> None:
         self._acts = acts
         self.count: Final = len(acts)
         self.at_all: Final[list[int]] = []
-        self._at_one: defaultdict[OfficeId, list[int]] = defaultdict(list)
-        for place, act in enumerate(acts):
+        self._indexes_by_office: defaultdict[OfficeId, list[int]] = defaultdict(list)
+        for index, act in enumerate(acts):
             if type(act.action) is Answer:
-                self._at_one[act.register].append(place)
+                self._indexes_by_office[act.register].append(index)
             elif type(act.action) is Extend:
                 for office in dict.fromkeys(act.action.to):
-                    self._at_one[office].append(place)
+                    self._indexes_by_office[office].append(index)
             else:
-                self.at_all.append(place)
+                self.at_all.append(index)
 
-    def at(self, office: OfficeId) -> list[tuple[int, Act]]:
-        """The office's acts with their places, in order."""
-        return [(place, self._acts[place]) for place in sorted(self.at_all + self._at_one[office])]
+    def list_for(self, office: OfficeId) -> list[_IndexedAct]:
+        """List the acts that can concern this office, in ledger order."""
+        return [(index, self._acts[index]) for index in sorted(self.at_all + self._indexes_by_office[office])]
 
 
 def effects_at(
-    office: OfficeId, acts: Sequence[Act] | ActsByOffice, law_of: Callable[[int], LegalProfile], known: Known
+    office: OfficeId, acts: Sequence[Act] | ActsByOffice, get_law: Callable[[int], LegalProfile], context: Known
 ) -> tuple[EffectView, ...]:
-    """Return the effect of each act at this office. `law_of(i)` is the office's law when act `i` was executed."""
-    if office == INTERNATIONAL_BUREAU and not known.by_class_alone:
+    """List the effect of each act at this office. `get_law(i)` returns the office's law when act `i` was executed."""
+    if office == INTERNATIONAL_BUREAU and not context.by_class_alone:
         return ()
-    here = (acts if isinstance(acts, ActsByOffice) else ActsByOffice(acts)).at(office)
-    by_entry = {act.entry: act.reference for _, act in here}
-    taken_over, declined = _taken_over(here, office), _declined(here)
+    acts_by_office = acts if isinstance(acts, ActsByOffice) else ActsByOffice(acts)
+    office_acts = acts_by_office.list_for(office)
+    references = {act.entry: act.reference for _, act in office_acts}
+    recordals = _group_recordals(office_acts, office)
+    refusal_reasons = _collect_refusal_reasons(office_acts)
+
     views = []
-    for place, act in here:
-        right = known.rights.get(act.action.right)
+    for index, act in office_acts:
+        right = context.rights.get(act.action.right)
         if right is None or not _concerns(act, right, office):
             continue
-        profile = law_of(place)
+        profile = get_law(index)
         if isinstance(act.action, Extend):
-            views.append(_of_extension(act, right, office, declined.get(right.id, ""), profile, known))
+            refusal_reason = refusal_reasons.get(right.id, "")
+            views.append(_build_extension_view(act, right, office, refusal_reason, profile, context))
         elif isinstance(act.action, Assign | License | Pledge):
-            entry = _counting_here(act, taken_over.get(right.id, ()), place, office)
-            views.append(_of_dealing(act, act.action, entry, right, office, profile, known, by_entry))
+            recordal = _find_decisive_entry(act, recordals.get(right.id, ()), index, office)
+            views.append(_build_dealing_view(act, act.action, recordal, right, office, profile, context, references))
     return tuple(views)
 
 
 def life_at(office: OfficeId, right: Right, profile: LegalProfile, on: date) -> LifeView | None:
-    """The right's life in this office's register as of a legal date; None where it has no part, or no stated law."""
+    """Build the status history of a right in this office's register, as of a legal date.
+
+    Return None if the right has no part there, or if the office's law on opposition is not stated.
+    """
     part = right.part(office, on)
-    law = profile.opposition.get(right.kind)
-    if part is None or law is None:
+    opposition = profile.opposition.get(right.kind)
+    if part is None or opposition is None:
         return None
-    leaf = ground("window" if law.window else "mode", law.window or law.mode)
+    citation = ground("window" if opposition.window else "mode", opposition.window or opposition.mode)
     basis = right.basis if office == right.origin else None
     return LifeView(
         office=office,
         right=right.id,
         kind=right.kind,
-        mode=law.mode.value,
-        window=leaf.value if law.window else "",
-        source=leaf.source,
-        confidence=leaf.confidence,
+        mode=opposition.mode.value,
+        window=citation.value if opposition.window else "",
+        source=citation.source,
+        confidence=citation.confidence,
         filed_on=part.filed_on,
         opposable_until=part.opposable_until,
         stays=tuple((stay.state, stay.since) for stay in part.stays),
         protected_on=protected_on(part),
-        settled_on=settled_on(part, law.mode.value, on),
+        settled_on=settled_on(part, opposition.mode.value, on),
         opposed_while=opposed_while(part),
         ranks_from=right.ranks_from(part) if profile.has(clauses.ROUTES) else None,
         route=basis.route if basis else part.route,
@@ -183,6 +201,7 @@ def life_at(office: OfficeId, right: Right, profile: LegalProfile, on: date) -> 
 
 
 def _concerns(act: Act, right: Right, office: OfficeId) -> bool:
+    """Return whether the act can have an effect at this office."""
     action = act.action
     if isinstance(action, Extend):
         return office in action.to
@@ -194,212 +213,270 @@ def _concerns(act: Act, right: Right, office: OfficeId) -> bool:
         return False
     if action.territory:
         return office in action.territory
-    # Only parts that were live on the day of the deal count.
     part = right.part(office, act.executed_on)
-    return part is not None and _lived(part, act.executed_on)
+    return part is not None and _was_live(part, act.executed_on)
 
 
-def _lived(part: RegisterPart, on: date) -> bool:
+def _was_live(part: RegisterPart, on: date) -> bool:
     states = [stay.state for stay in part.stays if stay.since <= on]
     return bool(states) and PHASE[states[-1]] is not Phase.ENDED
 
 
-def _taken_over(acts: Sequence[tuple[int, Act]], office: OfficeId) -> Mapping[RightId, Sequence[tuple[int, Act]]]:
-    """Where this register, and the international one, took over sales of other offices: by right, with the place."""
-    found: dict[RightId, list[tuple[int, Act]]] = {}
-    for place, act in acts:
+def _find_route(act: Act, office: OfficeId) -> Route:
+    if act.register == office:
+        return Route.OWN
+    return Route.INTERNATIONAL if act.register == INTERNATIONAL_BUREAU else Route.ELSEWHERE
+
+
+# ---- assignments, licences and pledges ----------------------------------------------------------
+
+
+def _group_recordals(acts: Sequence[_IndexedAct], office: OfficeId) -> Mapping[RightId, Sequence[_IndexedAct]]:
+    """Group by right the entries with which this office, or the International Bureau, recorded sales made elsewhere."""
+    recordals: dict[RightId, list[_IndexedAct]] = {}
+    for index, act in acts:
         if isinstance(act.action, Record) and not act.refusal and act.register in {office, INTERNATIONAL_BUREAU}:
-            found.setdefault(act.action.right, []).append((place, act))
-    return found
+            recordals.setdefault(act.action.right, []).append((index, act))
+    return recordals
 
 
-def _counting_here(act: Act, taken_over: Sequence[tuple[int, Act]], place: int, office: OfficeId) -> Act:
-    """The entry that counts at this office for a dealing: its own before an international one, else the first one."""
+def _find_decisive_entry(act: Act, recordals: Sequence[_IndexedAct], act_index: int, office: OfficeId) -> Act:
+    """Find the entry by which a dealing counts at this office.
+
+    For a sale that is the office's own recordal, else the international one, else the original entry.
+    """
     if act.register == office or act.refusal or not isinstance(act.action, Assign):
         return act
-    later = [one for at, one in taken_over if at > place]
-    own = next((one for one in later if one.register == office), None)
-    if own is not None or act.register == INTERNATIONAL_BUREAU:
-        return own or act
-    return next(iter(later), act)
+    later_recordals = [recordal for index, recordal in recordals if index > act_index]
+    for recordal in later_recordals:
+        if recordal.register == office:
+            return recordal
+    if act.register == INTERNATIONAL_BUREAU or not later_recordals:
+        return act
+    return later_recordals[0]
 
 
-def _of_dealing(
+def _build_dealing_view(
     act: Act,
     action: Assign | License | Pledge,
-    entry: Act,
+    recordal: Act,
     right: Right,
     office: OfficeId,
     profile: LegalProfile,
-    known: Known,
-    by_entry: Mapping[Digest, str],
+    context: Known,
+    references: Mapping[Digest, str],
 ) -> EffectView:
-    route = _route(entry, office)
+    """Build the view of a dealing. `recordal` is the entry that counts here, and `references` are by entry."""
+    route = _find_route(recordal, office)
     # A refused dealing may carry an invalid date.
     contract_on = date.fromordinal(action.signed_on) if is_ordinal(action.signed_on) else act.asked_on
-    entered_on = None if act.refusal else entry.executed_on
-    verb: DealingVerb = (
-        "license" if isinstance(action, License) else "assign" if isinstance(action, Assign) else "pledge"
+    entered_on = None if act.refusal else recordal.executed_on
+    verb = _get_verb(action)
+    if context.by_class_alone:
+        end = None
+        has_right = True
+    else:
+        end = _end(act, action, right, office, profile, context)
+        has_right = bool(right.part(office, context.on) or right.designation(office))
+
+    dealing = Dealing(
+        verb=verb,
+        kind=right.kind,
+        contract_on=contract_on,
+        entered_on=entered_on,
+        refusal=act.refusal,
+        flaw=context.flaws.get(act.reference, ""),
+        end=end,
+        rank=context.ranks.get((right.id, act.reference)),
+        has_right=has_right,
+        by_madrid=right.is_madrid_at(office),
     )
-    flaw, rank = known.flaws.get(act.reference, ""), known.ranks.get((right.id, act.reference))
-    end = None if known.by_class_alone else _end(act, action, right, office, profile, known)
-    has_right = known.by_class_alone or bool(right.part(office, known.on) or right.designation(office))
-    by_madrid = right.is_madrid_at(office)
-    dealing = Dealing(verb, right.kind, contract_on, entered_on, act.refusal, flaw, end, rank, has_right, by_madrid)
     return EffectView(
         office=office,
         right=right.id,
         reference=act.reference,
         verb=verb,
-        recorded_at=entry.register,
+        recorded_at=recordal.register,
         route=route,
         contract_on=contract_on,
         entered_on=entered_on,
-        effect=effect_of(dealing, profile, route, known.on),
-        conflicts=_conflicts(known.licence(right, act.entry), right, by_entry),
+        effect=effect_of(dealing, profile, route, context.on),
+        conflicts=_list_conflicts(context.find_licence(right, act.entry), right, references),
     )
 
 
+def _get_verb(action: Assign | License | Pledge) -> DealingVerb:
+    if isinstance(action, License):
+        return "license"
+    return "assign" if isinstance(action, Assign) else "pledge"
+
+
 def _end(
-    act: Act, action: Assign | License | Pledge, right: Right, office: OfficeId, profile: LegalProfile, known: Known
+    act: Act, action: Assign | License | Pledge, right: Right, office: OfficeId, profile: LegalProfile, context: Known
 ) -> End | None:
-    """When a dealing ended at this office. It lives as long as it does in the right, or in goods split off from it."""
+    """Find when a dealing ended at this office. Return None while it lasts in the right or in any division of it."""
     ends: list[End | None] = []
-    for one in _with_divisions(right, known.rights):
-        licence = known.licence(one, act.entry)
+    for member in _walk_divisions(right, context.rights):
+        licence = context.find_licence(member, act.entry)
         goods = licence.goods if licence else action.part_of
-        has_it = one is right or any(at.entry == act.entry for at in one.history)
-        has_it = has_it or act.entry in known.inherited.get(one.id, ())
-        if not has_it or not goods_overlap(goods, one.scope):
+        has_dealing = (
+            member is right
+            or any(position.entry == act.entry for position in member.history)
+            or act.entry in context.inherited.get(member.id, ())
+        )
+        if not has_dealing or not goods_overlap(goods, member.scope):
             continue
-        if one is not right:
-            asked = one.designation(office)
-            if not asked and not one.part(office, known.on):
+
+        if member is not right:
+            designation = member.designation(office)
+            if not designation and not member.part(office, context.on):
                 continue
             # Until the office has divided its part, that part stands for the division too.
-            if asked and asked.inherits and (end := right.end_at(office, known.on)):
-                ends.append(end)
+            awaits_division = designation is not None and designation.inherits
+            parent_end = right.end_at(office, context.on) if awaits_division else None
+            if parent_end:
+                ends.append(parent_end)
                 continue
-        here = one.for_office(office, known.on, profile)
+
+        local_right = member.for_office(office, context.on, profile)
         if isinstance(action, License):
-            ends.append(here.end_of(licence or _as_asked(act, action), office, known.on))
+            ends.append(local_right.end_of(licence or _build_requested_licence(act, action), office, context.on))
         else:
-            interest = next((held for held in one.items.interests if held.reference == act.reference), None)
-            discharged = End("discharged", interest.ended_on) if interest and interest.ended_on else None
-            ends.append(discharged or here.end_at(office, known.on, goods))
-    return None if None in ends else max(filter(None, ends), key=lambda end: end.day, default=None)
+            ends.append(_find_discharge(member, act.reference) or local_right.end_at(office, context.on, goods))
+
+    if None in ends:
+        return None
+    return max(filter(None, ends), key=lambda end: end.day, default=None)
 
 
-def _with_divisions(right: Right, rights: Mapping[RightId, Right]) -> Iterator[Right]:
+def _find_discharge(right: Right, reference: str) -> End | None:
+    """Return the end of the interest with this reference, or None unless it was discharged."""
+    for interest in right.items.interests:
+        if interest.reference == reference:
+            return End("discharged", interest.ended_on) if interest.ended_on else None
+    return None
+
+
+def _walk_divisions(right: Right, rights: Mapping[RightId, Right]) -> Iterator[Right]:
+    """Yield the right, then every right that was split off it, directly or indirectly."""
     yield right
     for number in count(2):
         division = rights.get(RightId(f"{right.id}/{number}"))
         if division is None:
             return
         if division.divided_from == right.id:
-            yield from _with_divisions(division, rights)
+            yield from _walk_divisions(division, rights)
 
 
-def _as_asked(act: Act, asked: License) -> Licence:
-    """The licence that a refused entry asked for. In law it may hold all the same."""
-    length = (asked.term_years, asked.term_months, asked.term_days)
+def _build_requested_licence(act: Act, request: License) -> Licence:
+    """Build the licence that a refused entry asked to record. It may still be valid in law."""
+    length = (request.term_years, request.term_months, request.term_days)
     until = add_term(act.executed_on, Term(*length)) if any(length) and is_term(*length) else None
     return Licence(
         number=0,
         office=act.register,
-        licensor=asked.licensor,
-        licensee=asked.licensee,
-        territory=asked.territory,
-        exclusive=asked.exclusive,
+        licensor=request.licensor,
+        licensee=request.licensee,
+        territory=request.territory,
+        exclusive=request.exclusive,
         begins=act.executed_on,
         until=until,
         may_sublicense=False,
         parent=0,
-        goods=asked.part_of,
+        goods=request.part_of,
     )
 
 
-def _route(act: Act, office: OfficeId) -> Route:
-    if act.register == office:
-        return Route.OWN
-    return Route.INTERNATIONAL if act.register == INTERNATIONAL_BUREAU else Route.ELSEWHERE
-
-
-def _conflicts(mine: Licence | None, right: Right, by_entry: Mapping[Digest, str]) -> tuple[str, ...]:
-    """The references of the licences that this one was found to collide with when it was entered."""
-    if mine is None or not mine.conflicts:
+def _list_conflicts(licence: Licence | None, right: Right, references: Mapping[Digest, str]) -> tuple[str, ...]:
+    """List the references of the licences with which this one conflicted when it was entered."""
+    if licence is None or not licence.conflicts:
         return ()
-    numbered = {licence.number: licence for licence in right.licences}
+    by_number = {recorded.number: recorded for recorded in right.licences}
     return tuple(
-        by_entry.get(numbered[number].entry) or held_licence_name(right.id, number)
-        for number in mine.conflicts
-        if number in numbered
+        references.get(by_number[number].entry) or held_licence_name(right.id, number)
+        for number in licence.conflicts
+        if number in by_number
     )
 
 
 def held_licence_name(right: RightId, number: int) -> str:
-    """The reference of a licence that came with its right, and so has no request of its own."""
+    """Format the reference of a licence that came with its right, and so has no request of its own."""
     return f"{right}/licence-{number}"
 
 
-def _of_extension(
-    act: Act, right: Right, office: OfficeId, declined: str, profile: LegalProfile, known: Known
+# ---- extensions ---------------------------------------------------------------------------------
+
+
+def _build_extension_view(
+    act: Act, right: Right, office: OfficeId, refusal_reason: str, profile: LegalProfile, context: Known
 ) -> EffectView:
-    part = right.part(office, known.on)
-    effect = _effect_of_extension(act, right, part, declined, profile)
-    if flaw := known.flaws.get(act.reference):
+    """Build the view of an extension. `refusal_reason` is why the designated office refused it, if it did."""
+    part = right.part(office, context.on)
+    effect = _find_extension_effect(act, right, part, refusal_reason, profile)
+    if flaw := context.flaws.get(act.reference):
         effect = flawed(flaw)
-    elif effect.reason == "right-ended" and not known.by_class_alone:
-        end = right.for_office(office, known.on, profile).end_at(office, known.on)
-        effect = ended(end, profile, right.kind) if end else effect
+    elif effect.reason == "right-ended" and not context.by_class_alone:
+        end = right.for_office(office, context.on, profile).end_at(office, context.on)
+        if end:
+            effect = ended(end, profile, right.kind)
     return EffectView(
         office=office,
         right=right.id,
         reference=act.reference,
         verb="extend",
         recorded_at=act.register,
-        route=_route(act, office),
+        route=_find_route(act, office),
         contract_on=act.asked_on,
         entered_on=None if part is None or act.refusal else part.stays[0].since,
         effect=effect,
     )
 
 
-def _effect_of_extension(
-    act: Act, right: Right, part: RegisterPart | None, declined: str, profile: LegalProfile
+def _find_extension_effect(
+    act: Act, right: Right, part: RegisterPart | None, refusal_reason: str, profile: LegalProfile
 ) -> LegalEffect:
-    """The office's own answer decides, and then the state of the right in its register."""
-    grounds = _opposition_grounds(profile, right.kind)
+    """Derive the effect of an extension from the office's answer, and then from the right's state in its register."""
+    grounds = _list_opposition_grounds(profile, right.kind)
     if act.refusal:
         return LegalEffect(None, "no", None, "office-refused", (("refusal", act.refusal),))
     if not profile.is_known and (part is None or part.is_live):
         return UNDER_UNKNOWN_LAW
     if part is None:
-        limit = profile.madrid.refusal_months
-        known = () if limit is None else (ground("madrid.refusal_months", limit),)
-        return LegalEffect(None, "unknown", None, "not-answered", grounds=known)
+        time_limit = profile.madrid.refusal_months
+        time_limit_grounds = () if time_limit is None else (ground("madrid.refusal_months", time_limit),)
+        return LegalEffect(None, "unknown", None, "not-answered", grounds=time_limit_grounds)
     if part.phase is Phase.PROTECTED:
         return LegalEffect(None, "yes", protected_on(part), "protected", grounds=grounds)
     if part.phase is Phase.PENDING:
         return LegalEffect(None, "no", None, "not-registered-yet", grounds=grounds)
     if PHASE[part.stays[0].state] is Phase.ENDED:
-        return LegalEffect(None, "no", None, "office-refused", (("refusal", declined),))
+        return LegalEffect(None, "no", None, "office-refused", (("refusal", refusal_reason),))
     return LegalEffect(None, "no", None, "right-ended", grounds=grounds)
 
 
-def _opposition_grounds(profile: LegalProfile, kind: Kind) -> tuple[Ground, ...]:
-    law = profile.opposition.get(kind)
-    if law is None:
+def _list_opposition_grounds(profile: LegalProfile, kind: Kind) -> tuple[Ground, ...]:
+    opposition = profile.opposition.get(kind)
+    if opposition is None:
         return ()
-    leaf = f"registers.{kind.value}.opposition"
-    mode = ground(f"{leaf}.mode", law.mode)
-    return (mode,) if law.window is None else (mode, ground(f"{leaf}.window", law.window))
+    path = f"registers.{kind.value}.opposition"
+    mode = ground(f"{path}.mode", opposition.mode)
+    if opposition.window is None:
+        return (mode,)
+    return mode, ground(f"{path}.window", opposition.window)
 
 
-def _declined(acts: Sequence[tuple[int, Act]]) -> Mapping[RightId, str]:
-    """Why the office declined each extension, if it did. Only an earlier mark turns an acceptance into a refusal."""
-    return {
-        act.action.right: "earlier-mark" if act.action.accept else act.action.reason
-        for _, act in reversed(acts)
-        if isinstance(act.action, Answer) and not (act.action.accept and act.refusal)
-    }
+def _collect_refusal_reasons(acts: Sequence[_IndexedAct]) -> Mapping[RightId, str]:
+    """Map each right to the reason that applies if the office's first answer ended in a refusal.
+
+    Only an earlier mark turns an acceptance into a refusal.
+    """
+    reasons: dict[RightId, str] = {}
+    for _, act in reversed(acts):
+        answer = act.action
+        if not isinstance(answer, Answer):
+            continue
+        if not answer.accept:
+            reasons[answer.right] = answer.reason
+        elif not act.refusal:
+            reasons[answer.right] = "earlier-mark"
+    return reasons

@@ -1,0 +1,74 @@
+"""Finds the deals that fall when a challenge to the title of a right is upheld.
+
+The decision undoes the sales that took the right from the successful claimant, such as a forged one. Nobody can grant
+more than they have, so the losing parties' own sales have no effect either. Whether good faith saves their licences and
+pledges is unknown.
+"""
+
+from collections.abc import Iterator, Mapping, Sequence
+
+from ipchain.names import OfficeId, PartyId, RightId
+from ipchain.rights.actions import Assign
+from ipchain.rights.deal_history import Deal, build_shares, split_history
+from ipchain.rights.recorded_dealings import Act
+from ipchain.rights.right import Right
+from ipchain.rights.view import Owners
+
+
+def find_overturned_deals(
+    right: Right, acts: Sequence[Act], office: OfficeId, rights: Mapping[RightId, Right]
+) -> Iterator[tuple[str, str]]:
+    """Yield the reference of each overturned deal, with its flaw: a key of `legal_effect.OVERTURNED`."""
+    claimants = _find_successful_claimants(right)
+    segments = list(split_history(right, acts, office)) if claimants else []
+    # The owners of record after the correction, if any, that ends each segment.
+    corrected_owners = [segment.owners_before for segment in segments[1:]]
+    corrected_owners.append(right.title.owners())
+
+    original_owners: Owners = ()
+    entered_deals: list[Deal] = []
+    for segment, owners in zip(segments, corrected_owners, strict=False):
+        original_owners = original_owners or segment.owners_before
+        entered_deals += (deal for deal in segment.deals if deal.is_entered)
+        is_claimant_sole_owner = len(owners) == 1 and owners[0][0] in claimants
+        if is_claimant_sole_owner and build_shares(owners) != segment.shares_after:
+            claimant = PartyId(owners[0][0])
+            for deal in _find_adverse_deals(claimant, original_owners, entered_deals, acts):
+                yield deal.reference, "sale-undone" if deal.verb == "assign" else "title-lost"
+            original_owners = ()
+            entered_deals = []
+
+    # A partial assignment is undone if its assignor has won back the right that it split off.
+    for act in acts:
+        division = rights.get(RightId(act.divided)) if act.divided else None
+        if division is None or not isinstance(act.action, Assign):
+            continue
+        if act.action.assignor in _find_successful_claimants(division):
+            yield act.reference, "sale-undone"
+
+
+def _find_successful_claimants(right: Right) -> set[PartyId]:
+    challenges = right.items.challenges
+    return {challenge.by for challenge in challenges if challenge.ground == "title" and challenge.result == "upheld"}
+
+
+def _find_adverse_deals(
+    claimant: PartyId, original_owners: Owners, deals: Sequence[Deal], acts: Sequence[Act]
+) -> Iterator[Deal]:
+    """Yield the deals that bypassed a rightful party, and all that derive from them.
+
+    The rightful parties are the claimant, and anybody whose sale to the claimant was refused. Only the deals after the
+    last purchase by one of them count.
+    """
+    refused_sales = (act.action for act in acts if act.refusal and isinstance(act.action, Assign))
+    rightful_parties = {claimant, *(sale.assignor for sale in refused_sales if sale.assignee == claimant)}
+    after_last_purchase = 0
+    for index, deal in enumerate(deals):
+        if deal.share and deal.grantee in rightful_parties:
+            after_last_purchase = index + 1
+
+    losing_parties = {party for party, _, _ in original_owners} - rightful_parties
+    for deal in deals[after_last_purchase:]:
+        if deal.grantor in losing_parties or (deal.share and deal.grantor in rightful_parties):
+            losing_parties.add(deal.grantee)
+            yield deal
