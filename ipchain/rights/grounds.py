@@ -1,6 +1,6 @@
-"""The grounds of a ruling, a period or an end: its clause, the facts that it read, and its days.
+"""The legal grounds of a ruling, a period or the end of a right: its clause, the facts relied on, and its dates.
 
-Nothing of this is stored or hashed. A run finds it again when it executes its entries once more.
+Grounds are neither stored nor hashed. They are derived again whenever the entries are executed again.
 """
 
 from datetime import date
@@ -16,9 +16,10 @@ from ipchain.rights.legal_profile import Confidence, Fact, Kind
 class Grounds(Struct, frozen=True):
     """Why the law of `office` decides as it does for a right of this `kind`.
 
-    `facts` are by their path in the office's file; None where it is silent. An act is taken from `first_day` until
-    `last_day`, which would be `unmoved` if the office were never closed. Of an end, `last_day` is the last on which the
-    right had effect. A day is None if none decides, or if it is unknown.
+    `facts` are by their path in the office's file; a fact is None where the file is silent. An act is admissible from
+    `first_day` until `last_day`. `unmoved` is the last day before any extension for days on which the office is closed.
+    For the end of a right, `last_day` is the last day on which it had effect. A day is None if it is irrelevant or
+    unknown.
     """
 
     clause: Clause
@@ -31,28 +32,28 @@ class Grounds(Struct, frozen=True):
 
     @property
     def article(self) -> str:
-        """The article of a treaty that has the clause; empty if there is none."""
+        """The treaty article that contains the clause; empty if there is none."""
         return self.clause.article(self.kind.value if self.kind else "")
 
     @property
     def stated(self) -> tuple[Fact[Any], ...]:
-        """The facts that the office's file has."""
+        """The facts that the office's file states."""
         return tuple(fact for _, fact in self.facts if fact is not None)
 
     @property
     def missing(self) -> tuple[str, ...]:
-        """The paths of the facts that it lacks."""
+        """The paths of the facts that the office's file lacks."""
         return tuple(path for path, fact in self.facts if fact is None)
 
     @property
     def is_unverified(self) -> bool:
-        """True if it rests on a fact for which no source was read, or on one that is missing."""
+        """Whether any fact is missing, or was not checked against a source."""
         return any(fact is None or fact.confidence is Confidence.UNVERIFIED for _, fact in self.facts)
 
     def is_over(self, on: date) -> bool:
-        """True if an act of this day is too late."""
+        """Return whether an act on this day is too late."""
         return self.last_day is not None and on > self.last_day
 
     def has_begun(self, on: date) -> bool:
-        """False if an act of this day is too early."""
+        """Return whether the period has begun by this day, so that an act is not premature."""
         return self.first_day is None or on >= self.first_day

@@ -15,7 +15,10 @@ from ipchain.rights.ruling import Entered, Imported, Refused, RuleContext, Rulin
 
 
 def judge(act: Action, case: RuleContext, fingerprint: Fingerprint | None = None) -> Ruling | Imported:
-    """Return the refusal, or the right after the action and the deposit that came with it. Changes nothing."""
+    """Return the refusal, or the right after the action, without changing any state.
+
+    `fingerprint` identifies the confidential contents that are deposited with the action, if any.
+    """
     if fingerprint is None:
         return Refused("unreadable") if type(act) is Deposit else _judge(act, case)
     if not case.law.has(clauses.DEPOSITS) or isinstance(act, HandOut | Publish | Erase | Import):
@@ -25,63 +28,88 @@ def judge(act: Action, case: RuleContext, fingerprint: Fingerprint | None = None
 
 
 def _judge(act: Action, case: RuleContext) -> Ruling | Imported:
-    kind = ACTS[VERB_OF[type(act)]]
-    if not kind.is_readable(act, case.law):
+    """Run the shared checks and then the verb's rule. A rule gets the right, and the part, only if it needs them."""
+    act_kind = ACTS[VERB_OF[type(act)]]
+    if not act_kind.is_readable(act, case.law):
         return Refused("unreadable")
-    if kind.needs == "nothing":
-        return kind.rule(act, case)
+    if act_kind.needs == "nothing":
+        return act_kind.rule(act, case)
+
     if getattr(act, "ordered", False) and case.at.office not in case.courts:
         return Refused("not-a-court")
     right = case.ledger.right(act.right)
     if right is None:
-        is_elsewhere = kind.moves_title and case.ledger.is_known_elsewhere(act.right)
-        return Refused("title-elsewhere" if is_elsewhere else "unknown-right")
-    if kind.needs == "right":
-        return _add_to_history(kind.rule(act, case, right), case)
-    if right.abroad is not None and (reason := _refusal_without_title(kind, right)):
+        is_title_elsewhere = act_kind.moves_title and case.ledger.is_known_elsewhere(act.right)
+        return Refused("title-elsewhere" if is_title_elsewhere else "unknown-right")
+    if act_kind.needs == "right":
+        return _add_to_history(act_kind.rule(act, case, right), case)
+
+    reason = "" if right.abroad is None else _refusal_without_title(act_kind, right)
+    if reason:
         return Refused(reason)
     part = right.part(case.office, case.today)
     if part is None:
-        return Refused("title-elsewhere" if kind.moves_title and right.title_place == "elsewhere" else "no-part-here")
-    # A designation ends in the state of an application at WIPO, for which its own table may have no row.
-    is_always_open = kind.event is Event.CORRECT and not part.is_live and case.law.has(clauses.STATED_DAYS)
-    if kind.event is not None and not part.allows(kind.event) and not is_always_open:
+        is_title_elsewhere = act_kind.moves_title and right.title_place == "elsewhere"
+        return Refused("title-elsewhere" if is_title_elsewhere else "no-part-here")
+
+    # An ended designation takes the state of an application at WIPO, for which its own table may have no row.
+    corrects_ended_part = act_kind.event is Event.CORRECT and not part.is_live and case.law.has(clauses.STATED_DAYS)
+    if act_kind.event is not None and not part.allows(act_kind.event) and not corrects_ended_part:
         return Refused("life-cycle")
-    if kind.permitted_by and (forbidden := _prohibition(act, kind, case, right)):
-        return Refused(f"not-{kind.permitted_by}", forbidden)
-    return _add_to_history(kind.rule(act, case, right, part), case)
+    if act_kind.permitted_by:
+        prohibition = _find_prohibition(act, act_kind, case, right)
+        if prohibition is not None:
+            return Refused(f"not-{act_kind.permitted_by}", prohibition)
+    return _add_to_history(act_kind.rule(act, case, right, part), case)
 
 
-def _prohibition(act: Action, kind: ActKind, case: RuleContext, right: Right) -> Grounds | None:
-    """The law of a register that the dealing reaches, if it forbids it for this kind of right. Heirs can take any."""
-    named = getattr(act, "territory", (case.office,))
-    laws = (case.laws[part.office] for part in right.live_parts(case.today) if not named or part.office in named)
-    path = f"registers.KIND.{kind.permitted_by}"
-    forbidding = (law.grounds(kind.clause, right.kind, path) for law in laws if law.value(path, right.kind) is False)
-    return None if getattr(act, "inherited", False) else next(forbidding, None)
+def _find_prohibition(act: Action, act_kind: ActKind, case: RuleContext, right: Right) -> Grounds | None:
+    """Find a law in the dealing's territory that forbids it for this kind of right. Inheritance is never forbidden."""
+    if getattr(act, "inherited", False):
+        return None
+    territory = getattr(act, "territory", (case.office,))
+    path = f"registers.KIND.{act_kind.permitted_by}"
+    for part in right.live_parts(case.today):
+        if territory and part.office not in territory:
+            continue
+        law = case.laws[part.office]
+        if law.value(path, right.kind) is False:
+            return law.grounds(act_kind.clause, right.kind, path)
+    return None
 
 
-def _refusal_without_title(kind: ActKind, right: Right) -> str:
-    """A ledger that has sent the title enters no dealing until it has the answer.
+def _refusal_without_title(act_kind: ActKind, right: Right) -> str:
+    """Return the reason code if the act needs a title that this ledger does not have, else "".
 
-    Only the ledger with the title enters a sale. Of a shared record, the register finds that by comparison.
+    A ledger that has sent the title away enters no dealing until it has the answer. Only the ledger with the title
+    enters a sale; for a shared record, `Registers` enforces that by comparing the right before and after the entry.
     """
-    if right.title_place == "moving" and kind.is_dealing:
+    if right.title_place == "moving" and act_kind.is_dealing:
         return "title-in-transit"
-    return "title-elsewhere" if right.title_place == "elsewhere" and kind.moves_title and not right.is_shared else ""
+    if right.title_place == "elsewhere" and act_kind.moves_title and not right.is_shared:
+        return "title-elsewhere"
+    return ""
 
 
 def _add_to_history(ruling: Ruling | Imported, case: RuleContext) -> Ruling | Imported:
-    """Append an accepted entry to the history of its right, and follow what it means for the right's duties."""
+    """Append an accepted entry to the history of its right, and update the right's duties."""
     if not isinstance(ruling, Entered):
         return ruling
-    right, divided = ruling.right, ruling.divided
+    right = ruling.right
+    division = ruling.divided
     if right.items.duties:
-        right, divided = with_lapses(right, case), divided and owed_once(divided, right)
-    return Entered(right.entered(case.at), ruling.outcome, divided, grounds=ruling.grounds)
+        right = with_lapses(right, case)
+        if division is not None:
+            division = owed_once(division, ruling.right)
+    return Entered(right.entered(case.at), ruling.outcome, division, grounds=ruling.grounds)
 
 
 def is_order(act: Action, law: OfficeLaw) -> bool:
-    """True if a court signs this action for the register that it binds. A dealing must say that it is ordered."""
-    kind = ACTS[VERB_OF[type(act)]]
-    return kind.is_order or (law.has(clauses.ORDERS) and kind.needs != "nothing" and getattr(act, "ordered", True))
+    """Return whether this action, if a court signs it, is an order for the register that the court binds.
+
+    A dealing counts only if it is marked as `ordered`.
+    """
+    act_kind = ACTS[VERB_OF[type(act)]]
+    if act_kind.is_order:
+        return True
+    return law.has(clauses.ORDERS) and act_kind.needs != "nothing" and getattr(act, "ordered", True)

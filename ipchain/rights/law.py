@@ -50,17 +50,20 @@ TABLES: Final[Mapping[Kind, Mapping[OppositionMode, LifeCycle]]] = MappingProxyT
         Kind.SECRET: UNREGISTERED,
     }
 )
-"""The life-cycle tables of each kind. Those of utility models, indications and varieties are stand-ins."""
+"""The life-cycle tables of each kind. Utility models, geographical indications and plant varieties borrow theirs."""
 
 
 @replaceable
 class KindLaw(Struct, frozen=True):
-    """One office's law for one kind of right. `window` None: no opposition, or one without a stated end.
+    """One office's law for one kind of right.
 
-    Before the edition 2027-01 periods and terms left out their last day, and there was no `closing`.
-    Unless `is_known`, there is no term, and `mode` only says that an opposition is taken.
-    A term without renewal lasts `at_least` so long from registration. `transitions` have the values for older rights.
-    With `keeps_entered`, a change by an entry is never taken for one that the calendar was to make on the same day.
+    `window` is the opposition period: None if there is no opposition, or no stated end to it. `most` is the longest
+    protection, with all renewals. A term that cannot be renewed lasts `at_least` so long from registration.
+    `transitions` have the values for older rights. `closing` are the days on which the office is closed; it is None
+    before the edition 2027-01, when periods and terms also left out their last day.
+
+    Unless `is_known`, there is no term, and `mode` only means that oppositions are accepted. With `keeps_entered`, a
+    change made by an entry is never mistaken for a date-driven change that was due on the same day.
     """
 
     kind: Kind
@@ -80,32 +83,34 @@ class KindLaw(Struct, frozen=True):
     keeps_entered: bool = False
 
     def for_right(self, filed_on: date, registered_on: date) -> "KindLaw":
-        """This law with the terms that hold for a right of these days."""
-        older = {
-            path.removeprefix("protection."): fact.value
-            for one in self.transitions
-            if one.covers(filed_on, registered_on)
-            for path, fact in one.facts.items()
-            if path.startswith("protection.")
-        }
-        return replace(self, transitions=(), **older) if older else self
+        """Apply the transitional terms for a right that was filed and registered on these days."""
+        older_terms = {}
+        for transition in self.transitions:
+            if not transition.covers(filed_on, registered_on):
+                continue
+            for path, fact in transition.facts.items():
+                if path.startswith("protection."):
+                    older_terms[path.removeprefix("protection.")] = fact.value
+        return replace(self, transitions=(), **older_terms) if older_terms else self
 
     @property
     def counts_last_day(self) -> bool:
-        """True under the clause `LAST_DAY_COUNTS`."""
+        """Whether periods and terms include their last day (the clause `LAST_DAY_COUNTS`)."""
         return self.closing is not None
 
     def last_day_of(self, over_on: date) -> date:
-        """The day that an office states for a term that is over on this one."""
+        """Convert the first day after a term to the expiry date that the office states."""
         return day_before(over_on) if self.counts_last_day else over_on
 
-    def over_after(self, stated: date | None) -> date | None:
-        """The inverse: the day on which a term is over whose last day an office states."""
-        return day_after(stated) if stated and self.counts_last_day else stated
+    def over_after(self, stated_expiry: date | None) -> date | None:
+        """Convert an expiry date that the office states to the first day after the term. None stays None."""
+        return day_after(stated_expiry) if stated_expiry and self.counts_last_day else stated_expiry
 
     def period_over(self, start: date, length: Term) -> date:
-        """Return the first day on which an act is too late."""
-        return add_term(start, length) if self.closing is None else day_after(last_day(start, length, self.closing))
+        """Return the first day on which an act is too late, for a period that begins with an event on `start`."""
+        if self.closing is None:
+            return add_term(start, length)
+        return day_after(last_day(start, length, self.closing))
 
     def term_over(self, start: date, length: Term) -> date:
         """Return the first day after a term of protection. Closing days do not move it."""
@@ -115,9 +120,9 @@ class KindLaw(Struct, frozen=True):
         if self.ends == "year-end":
             return day_after(date(anniversary.year, 12, 31))
         # A month without the corresponding day is protected to its end (China: Trademark Regulations Art. 12).
-        has_that_day = length.days or anniversary.day == start.day
-        is_left_out = not self.counts_last_day or (self.ends == "day-before" and has_that_day)
-        return anniversary if is_left_out else day_after(anniversary)
+        has_corresponding_day = length.days or anniversary.day == start.day
+        excludes_anniversary = not self.counts_last_day or (self.ends == "day-before" and has_corresponding_day)
+        return anniversary if excludes_anniversary else day_after(anniversary)
 
     @property
     def cycle(self) -> LifeCycle:
@@ -127,7 +132,7 @@ class KindLaw(Struct, frozen=True):
 
 @replaceable
 class OfficeLaw(Struct, frozen=True):
-    """One office's law. `kept` are the kinds it keeps, `kinds` those whose law is stated."""
+    """One office's law. `kept` are the kinds of right that it registers, `kinds` those whose law is stated."""
 
     office: OfficeId
     kept: frozenset[Kind]
@@ -140,27 +145,27 @@ class OfficeLaw(Struct, frozen=True):
 
     @property
     def licence(self) -> LicenceRules:
-        """What the office's file says on licences."""
+        """The office's rules on licences."""
         return self.profile.licence
 
     @property
     def transfer(self) -> TransferRules:
-        """What the office's file says on transfers."""
+        """The office's rules on transfers."""
         return self.profile.transfer
 
     @property
     def since_2027(self) -> bool:
-        """True under the edition 2027-01 or a later one. For users' programs; rules ask `has`."""
+        """Whether the edition 2027-01 or a later one applies. This is for users' programs; rules call `has`."""
         return self.profile.since_2027
 
     @property
     def values(self) -> Mapping[str, Any]:
-        """The values of `LegalProfile.facts` and of the time to refuse, by path. For users' programs."""
+        """The values of `LegalProfile.facts` and of the Madrid refusal period, by path. This is for users' programs."""
         paths = (*self.profile.facts, "madrid.refusal_months", "madrid.opposition_after_18")
         return {path: self.value(path) for path in self.stated(None, *paths)}
 
     def has(self, clause: clauses.Clause) -> bool:
-        """True if the clause is part of this law."""
+        """Return whether the clause is part of this law."""
         return self.profile.has(clause)
 
     def value(self, path: str, kind: Kind | None = None) -> Any:
@@ -169,7 +174,7 @@ class OfficeLaw(Struct, frozen=True):
         return None if fact is None else fact.value
 
     def last_day(self, start: date, length: Term) -> date:
-        """Return the last day on which this office takes an act, for a period that an event on `start` begins."""
+        """Return the last day on which this office accepts an act, in a period triggered by an event on `start`."""
         return last_day(start, length, self.closing)
 
     def grounds(
@@ -180,45 +185,45 @@ class OfficeLaw(Struct, frozen=True):
         first_day: date | None = None,
         last_day: date | None = None,
     ) -> Grounds:
-        """A clause with the facts that it has read. An office without a file has none."""
+        """Build grounds from a clause and the facts at these paths. An office without a file has no facts to cite."""
         facts = tuple((path_for(path, kind), self.profile.fact(path, kind)) for path in paths if self.is_known)
         return Grounds(clause, self.office, kind, facts, first_day, last_day, last_day)
 
     def period(self, clause: clauses.Clause, kind: Kind | None, start: date, length: Term, *paths: str) -> Grounds:
-        """The same for a period that an event on `start` begins. The weekend is a fact if it moves the last day."""
-        unmoved = add_term(start, length)
-        last = self.closing.working_day(unmoved) if self.has(clauses.LAST_DAY_COUNTS) else unmoved
-        weekend = ("calendar.weekend",) if last != unmoved and unmoved.weekday() in self.closing.weekend else ()
-        return replace(self.grounds(clause, kind, *paths, *weekend, last_day=last), unmoved=unmoved)
+        """Build the grounds of a period that begins with an event on `start`. Cite the weekend if it extends it."""
+        nominal_end = add_term(start, length)
+        deadline = self.closing.working_day(nominal_end) if self.has(clauses.LAST_DAY_COUNTS) else nominal_end
+        if deadline != nominal_end and nominal_end.weekday() in self.closing.weekend:
+            paths = (*paths, "calendar.weekend")
+        return replace(self.grounds(clause, kind, *paths, last_day=deadline), unmoved=nominal_end)
 
     def for_part(self, kind: Kind, filed_on: date, registered_on: date) -> "OfficeLaw":
-        """This law, whose grounds cite the transitional facts for a part of these days."""
+        """Return this law with the transitional facts for a part of these dates, so that its grounds cite them."""
         profile = self.profile.for_right(kind, filed_on, registered_on) if self.profile.transitions else self.profile
         return self if profile is self.profile else replace(self, profile=profile)
 
     def stated(self, kind: Kind | None, *paths: str) -> tuple[str, ...]:
-        """Those of these paths at which the office's file has a fact."""
+        """Return those of these paths at which the office's file states a fact."""
         return tuple(path for path in paths if self.profile.fact(path, kind))
 
     def refusal_of(self, kind: Kind) -> str:
-        """The reason code for which this office cannot take a right of the kind; empty when it can."""
+        """Return the reason code for which this office cannot accept a right of the kind, or "" if it can."""
         if kind not in self.kept:
             return "kind-not-kept"
         return "" if kind in self.kinds else "law-not-stated"
 
 
 def office_law(profile: LegalProfile) -> OfficeLaw:
-    """Extract the values of a profile."""
+    """Extract from a profile the values that the rules use."""
+    kinds = {
+        kind: _build_kind_law(profile, kind)
+        for kind in profile.kinds
+        if not profile.is_known or (kind in profile.opposition and kind in profile.protection)
+    }
     return OfficeLaw(
         office=profile.office,
         kept=frozenset(profile.kinds),
-        kinds=MappingProxyType(
-            {
-                kind: _kind_law(profile, kind)
-                for kind in profile.kinds
-                if not profile.is_known or (kind in profile.opposition and kind in profile.protection)
-            }
-        ),
+        kinds=MappingProxyType(kinds),
         examines_earlier_marks=profile.earlier_marks is not None and profile.earlier_marks.value,
         profile=profile,
         closing=closing_days(profile),
@@ -228,18 +233,18 @@ def office_law(profile: LegalProfile) -> OfficeLaw:
 
 
 def closing_days(profile: LegalProfile) -> ClosingDays:
-    """The days on which the office is known to be closed."""
+    """Collect the days on which the office is known to be closed."""
     weekend = profile.fact("calendar.weekend")
     return ClosingDays(weekend.value if weekend else frozenset(), profile.closed)
 
 
 def laws_of(profiles: Mapping[OfficeId, LegalProfile]) -> dict[OfficeId, OfficeLaw]:
-    """The law of every office."""
+    """Build the law of every office from its profile."""
     return {office: office_law(profile) for office, profile in profiles.items()}
 
 
 def without_kinds(laws: Mapping[OfficeId, OfficeLaw], courts: Collection[OfficeId]) -> Mapping[OfficeId, OfficeLaw]:
-    """A court keeps no kind of right."""
+    """Return the laws with no kinds of right for the courts, because a court keeps no register."""
     if not courts:
         return laws
     return {code: replace(law, kept=frozenset()) if code in courts else law for code, law in laws.items()}
@@ -247,28 +252,29 @@ def without_kinds(laws: Mapping[OfficeId, OfficeLaw], courts: Collection[OfficeI
 
 def law_in(version: str) -> str:
     """Return the law that an `upgrade` to this version adopts, as in `law 2026-12`; empty for any other version."""
-    found = re.fullmatch(r"law ([0-9]{4}-[0-9]{2}(?: \{.*)?)", version)
-    return found[1] if found else ""
+    match = re.fullmatch(r"law ([0-9]{4}-[0-9]{2}(?: \{.*)?)", version)
+    return match[1] if match else ""
 
 
-def _kind_law(profile: LegalProfile, kind: Kind) -> KindLaw:
+def _build_kind_law(profile: LegalProfile, kind: Kind) -> KindLaw:
     closing = closing_days(profile) if profile.has(clauses.LAST_DAY_COUNTS) else None
     if not profile.is_known:
         return KindLaw(
-            kind,
-            OppositionMode.POST,
-            None,
-            Term(),
+            kind=kind,
+            mode=OppositionMode.POST,
+            window=None,
+            term=Term(),
             renewable=True,
             grace=None,
             most=None,
             closing=closing,
             is_known=False,
         )
+
     opposition = profile.opposition[kind]
     protection: Protection = profile.protection[kind]
     keys = ("ends", "renewal_opens", "at_least")
-    ends, opens, at_least = (profile.fact(f"registers.KIND.protection.{key}", kind) for key in keys)
+    ends, renewal_opens, at_least = (profile.fact(f"registers.KIND.protection.{key}", kind) for key in keys)
     return KindLaw(
         kind=kind,
         mode=opposition.mode.value,
@@ -280,7 +286,7 @@ def _kind_law(profile: LegalProfile, kind: Kind) -> KindLaw:
         term_from=protection.term_from.value if protection.term_from else TermStart.FILING,
         closing=closing,
         ends=ends.value if ends else "anniversary",
-        renewal_opens=opens.value if opens else None,
+        renewal_opens=renewal_opens.value if renewal_opens else None,
         at_least=at_least.value if at_least else None,
         transitions=profile.transitions_of(kind),
         keeps_entered=profile.has(clauses.STATED_DAYS),
@@ -288,31 +294,32 @@ def _kind_law(profile: LegalProfile, kind: Kind) -> KindLaw:
 
 
 def table_for_imports(cycle: LifeCycle) -> LifeCycle:
-    """The table that a right follows in place of `cycle` if it is imported, or stays `filed` until an entry."""
-    return cycle if cycle.imported else _import_tables()[cycle.name]
+    """Return the table that replaces `cycle` for a right that is imported, or that stays `filed` until an entry."""
+    return cycle if cycle.imported else _build_import_tables()[cycle.name]
 
 
-def _for_imports(cycle: LifeCycle, family: Mapping[OppositionMode, LifeCycle]) -> LifeCycle:
-    """The table with the rows of the other opposition modes for the states it lacks, and rows for `filed`."""
+def _build_import_table(cycle: LifeCycle, family: Mapping[OppositionMode, LifeCycle]) -> LifeCycle:
+    """Extend a table with rows for `filed`, and with the other opposition modes' rows for the states that it lacks."""
     rows = {(row.state, row.event): row for row in cycle.rows}
-    own = {row.state for row in cycle.rows}
-    for other in family.values():
-        rows |= {(row.state, row.event): row for row in other.rows if row.state not in own}
+    own_states = {row.state for row in cycle.rows}
+    for sibling in family.values():
+        rows |= {(row.state, row.event): row for row in sibling.rows if row.state not in own_states}
+
     surrenders = [row for row in rows.values() if row.event is Event.SURRENDER]
-    given_up = next((row for row in surrenders if PHASE[row.state] is Phase.PENDING), surrenders[0]).to
+    withdrawal = next((row for row in surrenders if PHASE[row.state] is Phase.PENDING), surrenders[0])
     source = "an application that was imported"
-    filed = (
+    filed_rows = (
         TransitionRow(State.FILED, Event.DECIDE_FOR, cycle.opened, Role.OFFICE, "D", source),
         TransitionRow(State.FILED, Event.DECIDE_AGAINST, rows[State.NONE, Event.DECLINE].to, Role.OFFICE, "B", source),
-        TransitionRow(State.FILED, Event.SURRENDER, given_up, Role.OWNER, "B", source),
+        TransitionRow(State.FILED, Event.SURRENDER, withdrawal.to, Role.OWNER, "B", source),
         *dealings(State.FILED),
         *corrections(State.FILED),
     )
     states = frozenset(state for state, _ in rows) - {State.NONE}
-    return LifeCycle(f"{cycle.name}, imported", cycle.opening, (*rows.values(), *filed), imported=states)
+    return LifeCycle(f"{cycle.name}, imported", cycle.opening, (*rows.values(), *filed_rows), imported=states)
 
 
 @cache
-def _import_tables() -> Mapping[str, LifeCycle]:
-    """By the name of the table for filed rights."""
-    return {cycle.name: _for_imports(cycle, family) for family in TABLES.values() for cycle in family.values()}
+def _build_import_tables() -> Mapping[str, LifeCycle]:
+    """Build all import tables, by the name of the table that each extends."""
+    return {cycle.name: _build_import_table(cycle, family) for family in TABLES.values() for cycle in family.values()}

@@ -1,9 +1,9 @@
-"""The legal effect of an act at one office on one day. Every legal sentence on an act comes from `effect_of`.
+"""The legal effect of an act at one office on one day. Every legal statement about an act comes from `effect_of`.
 
-It asks first whether the entry has a flaw, then whether the right and the licence still live, then for the rank against
-a rival, and last for the class of effect (`legal_profile.Effect`), which the office's profile selects. Where the
-profile is silent the answer is unknown, never no. An act reaches an office through its own register, through the
-International Bureau (Madrid system, if the profile says so), or not at all.
+A flaw in the entry decides first, then the end of the right or the licence, then the rank against a rival deal, and
+last the class of effect (`legal_profile.Effect`) that the office's law gives to a recordal. Where the office's profile
+is silent, the answer is "unknown", never "no". An act reaches an office through its own register, through the
+International Bureau (in the Madrid system, if the profile says so), or not at all.
 
 Sources: nodes/offices/*.yaml.
 
@@ -27,16 +27,16 @@ INTERNATIONAL_BUREAU: Final = OfficeId("IB")
 """The keeper of the international register (WIPO ST.3: IB). It has no territory of its own."""
 
 UNRECORDABLE_BINDS: Final = "registers.KIND.rank.unrecordable_binds"
-"""The fact that a licence which the register does not take binds third parties all the same."""
+"""The path of the fact that a licence which the register does not record still binds third parties."""
 
 Has = Literal["yes", "no", "unknown"]
-"""Whether an act holds against third parties at an office."""
+"""Whether an act is effective against third parties at an office."""
 
 Standing = Literal["in-effect", "ended", "no-effect", "contested", "unknown"]
-"""`Has` in full: an act that has ended has no effect, and the effect of a contested one is unknown."""
+"""A finer form of `Has`: "ended" is a special case of "no", and "contested" of "unknown"."""
 
 OVERTURNED: Final[Mapping[str, Has]] = {"sale-undone": "no", "title-lost": "unknown"}
-"""What an upheld challenge to the title leaves of a sale, and of a licence or pledge."""
+"""The flaws from an upheld challenge to the title, with the effect left: of a sale, and of a licence or pledge."""
 
 FLAWS: Final[Mapping[str, Has]] = {
     **OVERTURNED,
@@ -50,7 +50,7 @@ FLAWS: Final[Mapping[str, Has]] = {
 """Why an entry is not taken at face value, and what is left of its effect."""
 
 ENDS: Final = ("discharged", "licence-ended", "ended-with-parent", "ended-with-right", "ended-with-goods")
-"""Why an act has ended. The fact `on` is the first day without effect."""
+"""The reasons why an act has ended. The accompanying fact `on` is the first day without effect."""
 
 PLEDGE_EFFECT: Final = "registers.KIND.rank.pledge_effect"
 
@@ -66,7 +66,7 @@ class Route(Enum):
 
 
 class End(Struct, frozen=True):
-    """An act is over from `day` on, for one of the reasons in `ENDS`."""
+    """The end of an act: it has no effect from `day` on, for one of the reasons in `ENDS`."""
 
     reason: str
     day: date
@@ -75,11 +75,11 @@ class End(Struct, frozen=True):
 
 @replaceable
 class Dealing(Struct, frozen=True):
-    """An assignment, a licence or a pledge before one office's law.
+    """An assignment, a licence or a pledge, with the facts that one office's law needs to judge it.
 
-    `entered_on` is the legal date of the entry on the route at hand; None when the office refused it, and then
-    `refusal` is the reason code. `flaw` is a key of `FLAWS`, and `rank` the effect that a rival deal leaves it.
-    `has_right` is False if the right is neither in the office's register nor on its way there; `by_madrid` is True if
+    `entered_on` is the legal date of the entry that counts at the office. It is None if the entry was refused, and then
+    `refusal` is the reason code. `flaw` is a key of `FLAWS`, and `rank` is the effect left against a rival deal.
+    `has_right` is False if the right is neither in the office's register nor designated to it. `by_madrid` is True if
     it came there as a Madrid designation.
     """
 
@@ -109,11 +109,11 @@ class Ground(Struct, frozen=True):
 
 @replaceable
 class LegalEffect(Struct, frozen=True):
-    """What the act does at the office.
+    """The effect of an act at one office.
 
-    `effect` is the class of the entry's effect, None where no class is stated or none is meant (an extension).
-    `since` is a day only where the answer is yes. `reason` is one of `EFFECT_REASONS`; `facts` are what its
-    sentence needs, by name. `grounds` are in the order of their weight, the deciding one first.
+    `effect` is the class of effect of the entry: None if the law states none, or if none applies, as for an extension.
+    `since` is set only if `has_effect` is "yes". `reason` is one of `EFFECT_REASONS`, and `facts` fill the placeholders
+    of its sentence. `grounds` are in order of importance, the deciding one first.
     """
 
     effect: Effect | None
@@ -127,7 +127,7 @@ class LegalEffect(Struct, frozen=True):
 UNDER_UNKNOWN_LAW: Final = LegalEffect(None, "unknown", None, "law-unknown")
 
 EFFECT_REASONS: Final = (
-    # ---- the entry stands in a register that counts here
+    # ---- the act is recorded in a register that counts here
     "made-by-entry",
     "against-others-from-entry",
     "recorded-in-time",
@@ -137,7 +137,7 @@ EFFECT_REASONS: Final = (
     "time-not-stated",
     "class-not-stated",
     "law-unknown",
-    # ---- the entry that the law asks for is missing
+    # ---- the recordal that the law requires is missing
     "not-made-without-entry",
     "not-against-others-without-entry",
     "time-to-record-runs",
@@ -164,195 +164,219 @@ EFFECT_REASONS: Final = (
     *FLAWS,
     *ENDS,
 )
-"""Why an act has effect at an office, or has not: each code is a key of the language files' section `legal`."""
+"""Why an act has or lacks effect at an office. Each code is a key in the section `legal` of the language files."""
 
 
 def effect_of(dealing: Dealing, profile: LegalProfile, route: Route, today: date) -> LegalEffect:
-    """What the dealing does at the profile's office, on the legal date `today`."""
+    """Find the effect of the dealing at the profile's office, on the legal date `today`."""
     if dealing.flaw:
         return flawed(dealing.flaw)
     if not dealing.has_right:
         return LegalEffect(None, "no", None, "no-right-here")
+
     effect = UNDER_UNKNOWN_LAW
     if profile.is_known:
         effect = _by_class(dealing, profile, route, today)
-        effect = replace(dealing.rank, effect=effect.effect) if dealing.rank else effect
-    if dealing.end is not None and (dealing.entered_on is not None or effect.has_effect != "no"):
+        if dealing.rank:
+            effect = replace(dealing.rank, effect=effect.effect)
+
+    was_refused_without_effect = dealing.entered_on is None and effect.has_effect == "no"
+    if dealing.end is not None and not was_refused_without_effect:
         return ended(dealing.end, profile, dealing.kind)
     return effect
 
 
-def graver(flaw: str, other: str) -> str:
-    """The one of two flaws that counts; `other` may be no flaw. A decision on the title ends a mere doubt."""
-    return other if other in OVERTURNED and FLAWS.get(flaw) != "no" else flaw
+def graver(flaw: str, new_flaw: str) -> str:
+    """Choose which of two flaws counts; either may be empty. A decision on the title overrides a mere doubt."""
+    return new_flaw if new_flaw in OVERTURNED and FLAWS.get(flaw) != "no" else flaw
 
 
 def flawed(flaw: str) -> LegalEffect:
-    """The effect of an entry with this flaw."""
+    """Build the effect of an entry with this flaw."""
     return LegalEffect(None, FLAWS[flaw], None, flaw)
 
 
 def ended(end: End, profile: LegalProfile, kind: Kind) -> LegalEffect:
-    """The effect of an act that is over. If the right has run out, that rests on its term."""
+    """Build the effect of an act that has ended. If the right expired, cite its term of protection."""
     protection = profile.protection.get(kind) if end.is_expiry else None
     grounds = (ground(f"registers.{kind.value}.protection.term", protection.term),) if protection else ()
     return LegalEffect(None, "no", None, end.reason, (("on", end.day.isoformat()),), grounds)
 
 
-def standing_of(has: str, reason: str) -> Standing:
-    """The standing of an act with this answer and reason."""
-    if has == "unknown":
+def standing_of(has_effect: str, reason: str) -> Standing:
+    """Classify an act by whether it has effect, and why."""
+    if has_effect == "unknown":
         return "contested" if reason in FLAWS else "unknown"
-    return "in-effect" if has == "yes" else "ended" if reason in ENDS else "no-effect"
+    if has_effect == "yes":
+        return "in-effect"
+    return "ended" if reason in ENDS else "no-effect"
 
 
 def _by_class(dealing: Dealing, profile: LegalProfile, route: Route, today: date) -> LegalEffect:
-    # The international register keeps the owner of a designation (Madrid Protocol Art. 9, Rule 27).
+    """Decide whether the entry counts as a recordal at this office, and apply the office's law to it."""
+    # The international register is authoritative for the owner of a designation (Madrid Protocol Art. 9, Rule 27).
     if route is not Route.INTERNATIONAL or (dealing.verb == "assign" and dealing.by_madrid):
-        is_entered = route is not Route.ELSEWHERE and dealing.entered_on is not None
-        return _by_own_law(dealing, profile, entered=is_entered, today=today)
+        is_recorded = route is not Route.ELSEWHERE and dealing.entered_on is not None
+        return _apply_office_law(dealing, profile, is_recorded=is_recorded, today=today)
     if dealing.verb != "license":
-        # The files say nothing of other dealings that are recorded at the International Bureau.
+        # The office files say nothing of other dealings that are recorded at the International Bureau.
         return LegalEffect(None, "unknown", None, "international-entry-not-stated")
-    counts = profile.madrid.ib_licence_effect
-    if counts is None:
+
+    recognition = profile.madrid.ib_licence_effect
+    if recognition is None:
         return LegalEffect(None, "unknown", None, "international-entry-not-stated")
-    decisive = ground("madrid.ib_licence_effect", counts)
-    if counts.value:
-        own = _by_own_law(dealing, profile, entered=dealing.entered_on is not None, today=today)
-        return LegalEffect(own.effect, own.has_effect, own.since, own.reason, own.facts, (decisive, *own.grounds))
+    deciding_ground = ground("madrid.ib_licence_effect", recognition)
+    if recognition.value:
+        effect = _apply_office_law(dealing, profile, is_recorded=dealing.entered_on is not None, today=today)
+        return replace(effect, grounds=(deciding_ground, *effect.grounds))
+
     opt_out = profile.madrid.ib_licence_opt_out
-    grounds = (decisive,) if opt_out is None else (decisive, ground("madrid.ib_licence_opt_out", opt_out))
-    reason = _OPT_OUTS[opt_out.value if opt_out else None]
-    return LegalEffect(Effect.NONE, "no", None, reason, grounds=grounds)
+    if opt_out is None:
+        return LegalEffect(Effect.NONE, "no", None, _OPT_OUT_REASONS[None], grounds=(deciding_ground,))
+    grounds = (deciding_ground, ground("madrid.ib_licence_opt_out", opt_out))
+    return LegalEffect(Effect.NONE, "no", None, _OPT_OUT_REASONS[opt_out.value], grounds=grounds)
 
 
 def class_of(verb: Literal["assign", "license"], kind: Kind, profile: LegalProfile) -> tuple[str, Fact[Effect]]:
-    """The leaf of the profile that states the effect of an entry on this kind of right, and its fact."""
+    """Find the fact that states the effect of recording such a dealing in this kind of right, with its path."""
     rules, group = (profile.licence, "licence") if verb == "license" else (profile.transfer, "transfer")
     if kind in rules.effect_by_kind:
         return f"{group}.effect_by_kind.{kind.value}", rules.effect_by_kind[kind]
     return f"{group}.effect", rules.effect
 
 
-def ground(leaf: str, fact: Fact[object]) -> Ground:
-    """The leaf as a ground of an answer, its value in the words of the office file."""
-    return Ground(leaf, _word(fact.value), fact.source, fact.as_of, fact.confidence, fact.note)
+def ground(path: str, fact: Fact[object]) -> Ground:
+    """Cite the fact at this path as a ground, with its value written as in the office file."""
+    return Ground(path, _format_value(fact.value), fact.source, fact.as_of, fact.confidence, fact.note)
 
 
-_OPT_OUTS: Final[Mapping[OptOut | None, str]] = {
+_OPT_OUT_REASONS: Final[Mapping[OptOut | None, str]] = {
     OptOut.BY_LAW: "international-entry-ignored-by-law",
     OptOut.BY_DECLARATION: "international-entry-ignored-by-declaration",
     None: "international-entry-ignored",
 }
 
-_NOT_TAKEN: Final = frozenset({"licence-not-recordable", "sublicence-not-recordable", "partial-not-allowed"})
-"""Refusals because the register does not take such an entry at all: that says nothing about the act itself."""
+_UNRECORDABLE_REASONS: Final = frozenset({"licence-not-recordable", "sublicence-not-recordable", "partial-not-allowed"})
+"""Refusals because the register does not record such an act at all. They say nothing about the act's validity."""
 
 
-def _by_own_law(dealing: Dealing, profile: LegalProfile, *, entered: bool, today: date) -> LegalEffect:
-    """The rule of the class that the profile states, for an entry that stands or for one that is missing."""
-    if dealing.verb != "pledge":
-        leaf, fact = class_of(dealing.verb, dealing.kind, profile)
-    elif (stated := profile.fact(PLEDGE_EFFECT, dealing.kind)) is not None:
-        leaf, fact = path_for(PLEDGE_EFFECT, dealing.kind), stated
+def _apply_office_law(dealing: Dealing, profile: LegalProfile, *, is_recorded: bool, today: date) -> LegalEffect:
+    """Apply the rule for the class of effect that the profile states, to a recorded or an unrecorded dealing."""
+    if dealing.verb == "pledge":
+        pledge_effect = profile.fact(PLEDGE_EFFECT, dealing.kind)
+        if pledge_effect is None:
+            return LegalEffect(None, "unknown", None, "class-not-stated")
+        path = path_for(PLEDGE_EFFECT, dealing.kind)
+        effect_class = pledge_effect
     else:
-        return LegalEffect(None, "unknown", None, "class-not-stated")
-    by = ground(leaf, fact)
-    binds = profile.fact(UNRECORDABLE_BINDS, dealing.kind)
-    if dealing.refusal == "licence-not-recordable" and binds is not None and binds.value:
-        by = ground(path_for(UNRECORDABLE_BINDS, dealing.kind), binds)
-        return LegalEffect(Effect.DECLARATORY, "yes", dealing.contract_on, "by-contract", grounds=(by,))
-    if dealing.refusal in _NOT_TAKEN and fact.value is not Effect.NONE:
+        path, effect_class = class_of(dealing.verb, dealing.kind, profile)
+    citation = ground(path, effect_class)
+
+    exemption = profile.fact(UNRECORDABLE_BINDS, dealing.kind)
+    if dealing.refusal == "licence-not-recordable" and exemption is not None and exemption.value:
+        citation = ground(path_for(UNRECORDABLE_BINDS, dealing.kind), exemption)
+        return LegalEffect(Effect.DECLARATORY, "yes", dealing.contract_on, "by-contract", grounds=(citation,))
+    if dealing.refusal in _UNRECORDABLE_REASONS and effect_class.value is not Effect.NONE:
         facts = (("refusal", dealing.refusal),)
-        return LegalEffect(fact.value, "unknown", None, "sort-not-recorded", facts, (by,))
-    rule = (_ENTERED if entered else _MISSING)[fact.value]
-    return rule(dealing, profile, by, today)
+        return LegalEffect(effect_class.value, "unknown", None, "sort-not-recorded", facts, (citation,))
+
+    rules = _RULES_IF_RECORDED if is_recorded else _RULES_IF_UNRECORDED
+    return rules[effect_class.value](dealing, profile, citation, today)
 
 
 _Rule = Callable[[Dealing, LegalProfile, Ground, date], LegalEffect]
 
 
-def _made_by_entry(dealing: Dealing, _profile: LegalProfile, by: Ground, _today: date) -> LegalEffect:
-    return LegalEffect(Effect.CONSTITUTIVE, "yes", dealing.entered_on, "made-by-entry", grounds=(by,))
+def _judge_constitutive_recorded(
+    dealing: Dealing, _profile: LegalProfile, citation: Ground, _today: date
+) -> LegalEffect:
+    return LegalEffect(Effect.CONSTITUTIVE, "yes", dealing.entered_on, "made-by-entry", grounds=(citation,))
 
 
-def _against_others(dealing: Dealing, _profile: LegalProfile, by: Ground, _today: date) -> LegalEffect:
-    return LegalEffect(Effect.THIRD_PARTY, "yes", dealing.entered_on, "against-others-from-entry", grounds=(by,))
+def _judge_third_party_recorded(
+    dealing: Dealing, _profile: LegalProfile, citation: Ground, _today: date
+) -> LegalEffect:
+    return LegalEffect(Effect.THIRD_PARTY, "yes", dealing.entered_on, "against-others-from-entry", grounds=(citation,))
 
 
-def _race_entered(dealing: Dealing, profile: LegalProfile, by: Ground, _today: date) -> LegalEffect:
-    """Recorded in time, the act holds from its own day; later, from the entry, and a buyer in between wins."""
-    within = profile.fact("transfer.record_within", dealing.kind)
-    if within is None:
-        return LegalEffect(Effect.RACE_NOTICE, "unknown", None, "time-not-stated", grounds=(by,))
+def _judge_race_notice_recorded(dealing: Dealing, profile: LegalProfile, citation: Ground, _today: date) -> LegalEffect:
+    """Date the effect from the contract if recorded in time, else from the recordal, so an interim buyer wins."""
+    time_limit = profile.fact("transfer.record_within", dealing.kind)
+    if time_limit is None:
+        return LegalEffect(Effect.RACE_NOTICE, "unknown", None, "time-not-stated", grounds=(citation,))
     assert dealing.entered_on is not None, dealing
-    in_time = dealing.entered_on <= add_term(dealing.contract_on, within.value)
+    is_in_time = dealing.entered_on <= add_term(dealing.contract_on, time_limit.value)
     return LegalEffect(
         Effect.RACE_NOTICE,
         "yes",
-        dealing.contract_on if in_time else dealing.entered_on,
-        "recorded-in-time" if in_time else "recorded-late",
-        (("term", _word(within.value)),),
-        (by, ground("transfer.record_within", within)),
+        dealing.contract_on if is_in_time else dealing.entered_on,
+        "recorded-in-time" if is_in_time else "recorded-late",
+        (("term", _format_value(time_limit.value)),),
+        (citation, ground("transfer.record_within", time_limit)),
     )
 
 
-def _race_missing(dealing: Dealing, profile: LegalProfile, by: Ground, today: date) -> LegalEffect:
-    within = profile.fact("transfer.record_within", dealing.kind)
-    if within is None:
-        return LegalEffect(Effect.RACE_NOTICE, "unknown", None, "time-not-stated", grounds=(by,))
-    open_still = today <= add_term(dealing.contract_on, within.value)
+def _judge_race_notice_unrecorded(
+    dealing: Dealing, profile: LegalProfile, citation: Ground, today: date
+) -> LegalEffect:
+    time_limit = profile.fact("transfer.record_within", dealing.kind)
+    if time_limit is None:
+        return LegalEffect(Effect.RACE_NOTICE, "unknown", None, "time-not-stated", grounds=(citation,))
+    can_still_record = today <= add_term(dealing.contract_on, time_limit.value)
     return LegalEffect(
         Effect.RACE_NOTICE,
-        "unknown" if open_still else "no",
+        "unknown" if can_still_record else "no",
         None,
-        "time-to-record-runs" if open_still else "not-recorded-in-time",
-        (("term", _word(within.value)),),
-        (by, ground("transfer.record_within", within)),
+        "time-to-record-runs" if can_still_record else "not-recorded-in-time",
+        (("term", _format_value(time_limit.value)),),
+        (citation, ground("transfer.record_within", time_limit)),
     )
 
 
-def _by_contract(dealing: Dealing, _profile: LegalProfile, by: Ground, _today: date) -> LegalEffect:
+def _judge_declaratory(dealing: Dealing, _profile: LegalProfile, citation: Ground, _today: date) -> LegalEffect:
     if dealing.refusal:
         facts = (("refusal", dealing.refusal),)
-        return LegalEffect(Effect.DECLARATORY, "unknown", None, "refused-yet-by-contract", facts, (by,))
-    return LegalEffect(Effect.DECLARATORY, "yes", dealing.contract_on, "by-contract", grounds=(by,))
+        return LegalEffect(Effect.DECLARATORY, "unknown", None, "refused-yet-by-contract", facts, (citation,))
+    return LegalEffect(Effect.DECLARATORY, "yes", dealing.contract_on, "by-contract", grounds=(citation,))
 
 
-def _note_only(_dealing: Dealing, _profile: LegalProfile, by: Ground, _today: date) -> LegalEffect:
-    return LegalEffect(Effect.NONE, "no", None, "note-only", grounds=(by,))
+def _judge_informational(_dealing: Dealing, _profile: LegalProfile, citation: Ground, _today: date) -> LegalEffect:
+    return LegalEffect(Effect.NONE, "no", None, "note-only", grounds=(citation,))
 
 
-def _not_made(_dealing: Dealing, _profile: LegalProfile, by: Ground, _today: date) -> LegalEffect:
-    return LegalEffect(Effect.CONSTITUTIVE, "no", None, "not-made-without-entry", grounds=(by,))
+def _judge_constitutive_unrecorded(
+    _dealing: Dealing, _profile: LegalProfile, citation: Ground, _today: date
+) -> LegalEffect:
+    return LegalEffect(Effect.CONSTITUTIVE, "no", None, "not-made-without-entry", grounds=(citation,))
 
 
-def _not_against_others(_dealing: Dealing, _profile: LegalProfile, by: Ground, _today: date) -> LegalEffect:
-    return LegalEffect(Effect.THIRD_PARTY, "no", None, "not-against-others-without-entry", grounds=(by,))
+def _judge_third_party_unrecorded(
+    _dealing: Dealing, _profile: LegalProfile, citation: Ground, _today: date
+) -> LegalEffect:
+    return LegalEffect(Effect.THIRD_PARTY, "no", None, "not-against-others-without-entry", grounds=(citation,))
 
 
-_ENTERED: Final[Mapping[Effect, _Rule]] = {
-    Effect.CONSTITUTIVE: _made_by_entry,
-    Effect.THIRD_PARTY: _against_others,
-    Effect.RACE_NOTICE: _race_entered,
-    Effect.DECLARATORY: _by_contract,
-    Effect.NONE: _note_only,
+_RULES_IF_RECORDED: Final[Mapping[Effect, _Rule]] = {
+    Effect.CONSTITUTIVE: _judge_constitutive_recorded,
+    Effect.THIRD_PARTY: _judge_third_party_recorded,
+    Effect.RACE_NOTICE: _judge_race_notice_recorded,
+    Effect.DECLARATORY: _judge_declaratory,
+    Effect.NONE: _judge_informational,
 }
-"""What an entry that counts at the office does, by the class of its law."""
+"""The rule for each class of effect, if a recordal counts at the office."""
 
-_MISSING: Final[Mapping[Effect, _Rule]] = {
-    Effect.CONSTITUTIVE: _not_made,
-    Effect.THIRD_PARTY: _not_against_others,
-    Effect.RACE_NOTICE: _race_missing,
-    Effect.DECLARATORY: _by_contract,
-    Effect.NONE: _note_only,
+_RULES_IF_UNRECORDED: Final[Mapping[Effect, _Rule]] = {
+    Effect.CONSTITUTIVE: _judge_constitutive_unrecorded,
+    Effect.THIRD_PARTY: _judge_third_party_unrecorded,
+    Effect.RACE_NOTICE: _judge_race_notice_unrecorded,
+    Effect.DECLARATORY: _judge_declaratory,
+    Effect.NONE: _judge_informational,
 }
-"""What the act does at an office whose register has no entry of it."""
+"""The rule for each class of effect, if no recordal counts at the office."""
 
 
-def _word(value: object) -> str:
-    """A value as the office file writes it."""
+def _format_value(value: object) -> str:
+    """Format a value as the office file writes it."""
     match value:
         case bool():
             return "yes" if value else "no"

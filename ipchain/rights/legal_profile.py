@@ -35,7 +35,7 @@ class Confidence(Enum):
 class Fact(Generic[Value_co]):
     """A legal value and its source. `note` states doubts and details; `article` is the provision, if it is known.
 
-    `borrowed_from` is set by `LegalProfile.fact`: the source is the law of this kind, not of the one asked for.
+    `LegalProfile.fact` sets `borrowed_from` if the source is the law for that kind of right, not for the one requested.
     """
 
     value: Value_co
@@ -83,7 +83,12 @@ class TermStart(Enum):
 
 
 class Effect(Enum):
-    """What an entry in the register does in law."""
+    """The legal effect of a recordal.
+
+    Constitutive: the dealing takes effect only when it is recorded. Third party: it binds third parties from its
+    recordal. Race notice: it binds them from the contract if it is recorded within a time limit. Declaratory: the
+    contract alone decides. None: the entry is only a note.
+    """
 
     CONSTITUTIVE = "constitutive"
     THIRD_PARTY = "third_party"
@@ -93,9 +98,9 @@ class Effect(Enum):
 
 
 class OptOut(Enum):
-    """Why a licence recorded at the International Bureau has no effect here, as WIPO's licence page tells them apart.
+    """Why a licence recorded at the International Bureau has no effect here. WIPO's page on licences names two cases.
 
-    By law: the country records no licences. By declaration: it does, at its own office alone.
+    By law: the country records no licences. By declaration: it does, but only at its own office.
     """
 
     BY_LAW = "by_law"
@@ -112,10 +117,10 @@ class Term(Struct, frozen=True):
 
 
 class DatedBy(Struct, frozen=True):
-    """The consortium's rule on the day from which an act counts: its receipt at the office, or its place in the order.
+    """The consortium's rule on the day from which an act counts: its receipt at the office, or its place in the ledger.
 
     A receipt may lie `at_most` before the ledger's day, and an older entry is refused. Without `at_most` the limit is
-    `USUAL_LIMIT`, and an entry that a cut line kept longer counts from the ledger's day.
+    `USUAL_LIMIT`, and an entry that a network partition delayed for longer counts from the ledger's day.
     """
 
     model: Literal["receipt", "order"] = "receipt"
@@ -139,7 +144,7 @@ class Opposition(Struct, frozen=True):
 
 @replaceable
 class UnrecordableLicence(Struct, frozen=True):
-    """A sort of licence that a register does not take, such as Japan's non-exclusive patent licences."""
+    """A sort of licence that a register does not record, such as Japan's non-exclusive patent licences."""
 
     kind: Kind
     exclusive: bool
@@ -147,11 +152,11 @@ class UnrecordableLicence(Struct, frozen=True):
 
 @replaceable
 class LicenceRules(Struct, frozen=True):
-    """How an office treats licences. `exclusivity_blocks`: an exclusive licence on record stops a conflicting one.
+    """How an office treats licences. With `exclusivity_blocks`, a recorded exclusive licence bars a conflicting one.
 
-    `recordable` no: the register refuses every licence. `recordable` yes with effect `none`: the entry is taken
-    as a note without legal effect. `unrecordable` are the sorts that a register refuses while it takes others.
-    `effect_by_kind` are the kinds of right for which the effect is another one.
+    Unless `recordable`, the register refuses every licence. If it is recordable with the effect `none`, the entry is
+    accepted as a note without legal effect. `unrecordable` are the sorts that a register refuses while it accepts
+    others. `effect_by_kind` overrides `effect` for some kinds of right.
     """
 
     recordable: Fact[bool]
@@ -168,8 +173,8 @@ class LicenceRules(Struct, frozen=True):
 class TransferRules(Struct, frozen=True):
     """How an office treats a change of owner.
 
-    `record_within`: under race-notice, how long after the contract an entry still protects it from its first day.
-    `effect_by_kind` are the kinds of right for which the effect is another one.
+    `record_within` is the time limit under a race-notice rule: a timely recordal protects the contract from its date.
+    `effect_by_kind` overrides `effect` for some kinds of right.
     """
 
     effect: Fact[Effect]
@@ -193,7 +198,10 @@ class MadridRules(Struct, frozen=True):
 
 @replaceable
 class Protection(Struct, frozen=True):
-    """The term of a kind of right, from filing unless `term_from` says otherwise. `most` limits all renewals."""
+    """The term of a kind of right, from filing unless `term_from` says otherwise.
+
+    `grace` is the grace period for renewal, and `most` the longest protection with all renewals.
+    """
 
     term: Fact[Term]
     renewable: Fact[bool]
@@ -214,18 +222,18 @@ class Transition(Struct, frozen=True):
     facts: Mapping[str, Fact[Any]]
 
     def covers(self, filed_on: date, registered_on: date) -> bool:
-        """True if a right with these days is one of the older ones."""
+        """Return whether this transitional law applies to a right that was filed and registered on these days."""
         return (filed_on if self.event is TermStart.FILING else registered_on) < self.before
 
 
 @replaceable
 class LegalProfile(Struct, frozen=True):
-    """One office's law. Mappings are by kind of right; a kind the office does not keep is absent.
+    """One office's law. Mappings are by kind of right; a kind that the office does not register is absent.
 
-    `earlier_marks`: the office refuses a mark for an earlier one of its own motion.
+    `earlier_marks` says whether the office refuses a mark of its own motion because of an earlier one.
     `edition` says which clauses apply; unless `since_2027` is set, it is one before 2027-01.
-    `facts` are the values that those editions lack, by their path in the office file.
-    `closed` (days besides the weekend) and `dated_by` come from the scenario.
+    `facts` are the values that those older editions lack, by their path in the office file.
+    `closed` (closing days besides the weekend) and `dated_by` come from the scenario.
     `is_known` is False for an office without a file (`unknown_law`).
     """
 
@@ -246,27 +254,39 @@ class LegalProfile(Struct, frozen=True):
     transitions: tuple[Transition, ...] = ()
 
     def has(self, clause: Clause) -> bool:
-        """True if the clause is part of this law."""
+        """Return whether the clause is part of this law."""
         return clause.is_in(max(self.edition, EDITION_2027) if self.since_2027 else EDITION_2026)
 
     def under(self, edition: str) -> "LegalProfile":
-        """The same values under the clauses of an edition."""
+        """Return the same values under the clauses of another edition."""
         is_new = edition >= EDITION_2027
         return replace(self, edition=edition, since_2027=is_new, facts=self.facts if is_new else {})
 
     def transitions_of(self, kind: Kind) -> tuple[Transition, ...]:
-        """The transitional law of a kind, newest first. Of two that cover a right and state a fact, the older holds."""
-        return tuple(one for one in self.transitions if one.kind is kind and self.has(TRANSITIONAL_LAW))
+        """List a kind's transitional law, newest first. If two cover a right and state a fact, the older holds."""
+        return tuple(
+            transition for transition in self.transitions if transition.kind is kind and self.has(TRANSITIONAL_LAW)
+        )
 
     def for_right(self, kind: Kind, filed_on: date, registered_on: date) -> "LegalProfile":
-        """This law with the facts that hold for a right of these days. Only today's law can be asked."""
-        covering = (one for one in self.transitions_of(kind) if one.covers(filed_on, registered_on))
-        older = {path: fact for one in covering for path, fact in one.facts.items()}
-        if not older:
+        """Apply the transitional facts for a right that was filed and registered on these days.
+
+        Call this on the current law only: the result has no transitions left.
+        """
+        older_facts: dict[str, Fact[Any]] = {}
+        for transition in self.transitions_of(kind):
+            if transition.covers(filed_on, registered_on):
+                older_facts.update(transition.facts)
+        if not older_facts:
             return self
-        terms = {key: older[path] for key in Protection.__struct_fields__ if (path := f"protection.{key}") in older}
-        protection = {**self.protection, kind: replace(self.protection[kind], **terms)}
-        facts = {**self.facts, **{f"registers.{kind.value}.{path}": fact for path, fact in older.items()}}
+
+        older_terms = {}
+        for field in Protection.__struct_fields__:
+            path = f"protection.{field}"
+            if path in older_facts:
+                older_terms[field] = older_facts[path]
+        protection = {**self.protection, kind: replace(self.protection[kind], **older_terms)}
+        facts = {**self.facts, **{f"registers.{kind.value}.{path}": fact for path, fact in older_facts.items()}}
         return replace(self, protection=protection, facts=facts, transitions=())
 
     def fact(self, path: str, kind: Kind | None = None) -> Fact[Any] | None:
@@ -282,24 +302,27 @@ class LegalProfile(Struct, frozen=True):
             case ["licence", "unrecordable", name]:
                 return next((sort for sort in self.licence.unrecordable if sort.value.kind.value == name), None)
             case ["licence" | "transfer" as group, "effect_by_kind", name]:
-                return _fact_in(getattr(self, group).effect_by_kind.get(_KINDS.get(name)))
+                return _as_fact(getattr(self, group).effect_by_kind.get(_KINDS.get(name)))
             case ["licence" | "transfer" as group, key]:
-                if kind is not None and (own := self.fact(f"{path}_by_kind.KIND", kind)):
-                    return own
-                fact = _fact_in(getattr(getattr(self, group), key, None))
-                if fact and kind and fact.confidence is not Confidence.UNVERIFIED and kind not in self.kinds[:1]:
+                kind_fact = None if kind is None else self.fact(f"{path}_by_kind.KIND", kind)
+                if kind_fact is not None:
+                    return kind_fact
+                fact = _as_fact(getattr(getattr(self, group), key, None))
+                if fact is None or kind is None:
+                    return fact
+                if fact.confidence is not Confidence.UNVERIFIED and kind not in self.kinds[:1]:
                     return dataclasses.replace(fact, borrowed_from=next(iter(self.kinds), None))
                 return fact
             case ["registers", name, "opposition" | "protection" as group, key]:
-                return _fact_in(getattr(getattr(self, group).get(_KINDS.get(name)), key, None))
+                return _as_fact(getattr(getattr(self, group).get(_KINDS.get(name)), key, None))
             case ["registers", "trade-mark", "examination", "earlier_marks"]:
                 return self.earlier_marks
             case ["madrid", key]:
-                return _fact_in(getattr(self.madrid, key, None))
+                return _as_fact(getattr(self.madrid, key, None))
         return None
 
 
-def _fact_in(field: object) -> Fact[Any] | None:
+def _as_fact(field: object) -> Fact[Any] | None:
     return field if isinstance(field, Fact) else None
 
 

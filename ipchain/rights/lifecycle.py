@@ -1,12 +1,13 @@
-"""A life cycle of a right in one register is a table: state and event give the next state.
+"""The life cycle of a right in one register, as a transition table: a state and an event give the next state.
 
-The words for states are shared by all kinds; each kind has its own tables (`trademark`, `patent`, `design`),
-one per opposition mode of the office. A table checks itself when it is made: no row is ambiguous, no state
-out of reach, nothing but a correction or a restoration follows an end.
-The category letter of a row is that of WIPO ST.27 (legal status of patents), as INPADOC lists its titles;
-ST.61 and ST.87 (marks, designs) could not be read, so their rows carry the ST.27 letter of the like event.
+All kinds of right share the states. Each kind has its own tables (`trademark`, `patent`, `design`), one per opposition
+mode. A table validates itself when it is built: no row is ambiguous, every state is reachable, and only a correction or
+a restoration follows an end.
 
-Not here: appeals (V).
+The category letter of a row is that of WIPO ST.27 (legal status of patents), with the titles that INPADOC lists.
+ST.61 and ST.87 (marks, designs) were not available, so their rows carry the ST.27 letter of the corresponding event.
+
+Not here: appeals (category V).
 """
 
 from collections.abc import Mapping
@@ -121,7 +122,7 @@ class Event(Enum):
 
 
 BY_DATE: Final = (Event.WINDOW_PASSED, Event.RENEWAL_MISSED, Event.TERM_PASSED, Event.GRACE_PASSED)
-"""The events that a date brings about without any entry, in a part whose duties count as done."""
+"""The events that a date causes without any entry, in a part whose duties count as fulfilled."""
 
 
 class Role(Enum):
@@ -172,9 +173,9 @@ class TransitionRow(Struct, frozen=True):
 
 @dataclass(frozen=True, slots=True)
 class LifeCycle:
-    """One table. `opening` are the events that an office makes at once when it takes a right in.
+    """A transition table. `opening` are the events that happen at once when an office accepts a right.
 
-    `imported` are the states in which an existing right may enter it.
+    `imported` are the states in which an existing right may be imported.
     """
 
     name: str
@@ -182,7 +183,7 @@ class LifeCycle:
     rows: tuple[TransitionRow, ...] = field(hash=False)
     imported: frozenset[State] = frozenset()
     opened: State = field(init=False, hash=False)
-    """The state in which a right stands when its office has taken it in."""
+    """The state of a right after the `opening` events."""
     _next: Mapping[tuple[State, Event], TransitionRow] = field(init=False, repr=False, compare=False)
 
     def __post_init__(self) -> None:
@@ -201,20 +202,20 @@ class LifeCycle:
             )
             table[key] = row
         object.__setattr__(self, "_next", table)
-        object.__setattr__(self, "opened", self._state_after_opening())
-        reached = self._reached()
+        object.__setattr__(self, "opened", self._find_state_after_opening())
+        reached = self._find_reachable_states()
         for row in self.rows:
             invariant(row.state in reached, "lifecycle.every-state-reachable", table=self.name, row=row)
 
     def row(self, state: State, event: Event) -> TransitionRow | None:
-        """The row for this event in this state; None when the law knows no such step."""
+        """Find the row for this event in this state. Return None if the law has no such transition."""
         return self._next.get((state, event))
 
     def states(self) -> tuple[State, ...]:
-        """Every state of this table, in order of first mention, NONE first."""
+        """List every state of this table in order of first mention, NONE first."""
         return tuple(dict.fromkeys(state for row in self.rows for state in (row.state, row.to)))
 
-    def _state_after_opening(self) -> State:
+    def _find_state_after_opening(self) -> State:
         state = State.NONE
         for event in self.opening:
             row = self.row(state, event)
@@ -223,55 +224,57 @@ class LifeCycle:
             state = row.to
         return state
 
-    def _reached(self) -> frozenset[State]:
+    def _find_reachable_states(self) -> frozenset[State]:
         reached = {State.NONE, *self.imported}
-        grown = True
-        while grown:
-            grown = False
+        has_grown = True
+        while has_grown:
+            has_grown = False
             for row in self.rows:
                 if row.state in reached and row.to not in reached:
                     reached.add(row.to)
-                    grown = True
+                    has_grown = True
         return frozenset(reached)
 
 
 def staying(event: Event, by: Role, category: str, source: str, *states: State) -> tuple[TransitionRow, ...]:
-    """Rows for an event that is entered and leaves the state as it is."""
+    """Build the rows for an event that is recorded but leaves the state unchanged."""
     return tuple(TransitionRow(state, event, state, by, category, source) for state in states)
 
 
-def dealings(*live: State) -> tuple[TransitionRow, ...]:
-    """The entries that every live right can take without a change of state."""
+def dealings(*live_states: State) -> tuple[TransitionRow, ...]:
+    """Build the rows for the entries that every live right accepts without a change of state."""
     return (
-        *staying(Event.EXTEND, Role.OWNER, "W", "Madrid Protocol Art. 3ter", *live),
-        *staying(Event.ASSIGN, Role.OWNER, "R", "EUTMR Art. 20; EPC Art. 71, 72", *live),
-        *staying(Event.LICENSE, Role.OWNER, "S", "EUTMR Art. 25; EPC Art. 73", *live),
-        *staying(Event.FREEZE, Role.OFFICE, "T", "an order of a court or of the office", *live),
-        *staying(Event.UNFREEZE, Role.OFFICE, "T", "an order of a court or of the office", *live),
-        *staying(Event.CHALLENGE, Role.OPPONENT, "L", "EUTMR Art. 63", *live),
-        *staying(Event.LIMIT, Role.OFFICE, "M", "EUTMR Art. 47(5), 57(1), 58(2)", *live),
-        *staying(Event.ENCUMBER, Role.OWNER, "S", "EUTMR Art. 22 to 24", *live),
+        *staying(Event.EXTEND, Role.OWNER, "W", "Madrid Protocol Art. 3ter", *live_states),
+        *staying(Event.ASSIGN, Role.OWNER, "R", "EUTMR Art. 20; EPC Art. 71, 72", *live_states),
+        *staying(Event.LICENSE, Role.OWNER, "S", "EUTMR Art. 25; EPC Art. 73", *live_states),
+        *staying(Event.FREEZE, Role.OFFICE, "T", "an order of a court or of the office", *live_states),
+        *staying(Event.UNFREEZE, Role.OFFICE, "T", "an order of a court or of the office", *live_states),
+        *staying(Event.CHALLENGE, Role.OPPONENT, "L", "EUTMR Art. 63", *live_states),
+        *staying(Event.LIMIT, Role.OFFICE, "M", "EUTMR Art. 47(5), 57(1), 58(2)", *live_states),
+        *staying(Event.ENCUMBER, Role.OWNER, "S", "EUTMR Art. 22 to 24", *live_states),
     )
 
 
-def cancelling(to: State, source: str, *protected: State) -> tuple[TransitionRow, ...]:
-    """Rows for a revocation or a declaration of invalidity."""
-    return tuple(TransitionRow(state, Event.CANCEL, to, Role.OFFICE, "H", source) for state in protected)
+def cancelling(to: State, source: str, *protected_states: State) -> tuple[TransitionRow, ...]:
+    """Build the rows for a revocation or a declaration of invalidity."""
+    return tuple(TransitionRow(state, Event.CANCEL, to, Role.OFFICE, "H", source) for state in protected_states)
 
 
-def lapsing(to: State, *live: State) -> tuple[TransitionRow, ...]:
-    """Rows for a fee or a declaration that is not made by its last day."""
-    category = "B" if PHASE[live[0]] is Phase.PENDING else "H"
+def lapsing(to: State, *live_states: State) -> tuple[TransitionRow, ...]:
+    """Build the rows for a fee or a declaration whose deadline is missed."""
+    category = "B" if PHASE[live_states[0]] is Phase.PENDING else "H"
     source = "Paris Convention Art. 5bis(1); national law"
-    return tuple(TransitionRow(state, Event.DUTY_MISSED, to, Role.CALENDAR, category, source) for state in live)
+    return tuple(TransitionRow(state, Event.DUTY_MISSED, to, Role.CALENDAR, category, source) for state in live_states)
 
 
-def restoring(to: State, *ended: State) -> tuple[TransitionRow, ...]:
-    """Rows for the restoration of a part that has lapsed."""
+def restoring(to: State, *ended_states: State) -> tuple[TransitionRow, ...]:
+    """Build the rows for the restoration of a part that has lapsed."""
     category = "C" if PHASE[to] is Phase.PENDING else "K"
-    return tuple(TransitionRow(state, Event.RESTORE, to, Role.OFFICE, category, "national law") for state in ended)
+    return tuple(
+        TransitionRow(state, Event.RESTORE, to, Role.OFFICE, category, "national law") for state in ended_states
+    )
 
 
 def corrections(*states: State) -> tuple[TransitionRow, ...]:
-    """Corrections, which stay possible after the end."""
+    """Build the rows for corrections, which remain possible after a right has ended."""
     return staying(Event.CORRECT, Role.OFFICE, "Y", "EUTMR Art. 102; EPC Rule 140", *states)

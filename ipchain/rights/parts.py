@@ -1,9 +1,10 @@
-"""A part: one right in one office's register, with its state and dates.
+"""A part: one right's entry in one office's register, with its state and dates.
 
-A part changes state only as its life-cycle table allows, through actions (`moved`) or dates (`as_of`). Each end is
-stored as the first day on which the window or term is over. An opposition window runs from publication, or from the
+A part changes state only as its life-cycle table allows, through actions (`moved`) or dates (`as_of`). The end of a
+period or term is stored as the first day on which it is over. The opposition period runs from publication or from the
 grant. The term runs from filing, from registration or from a later event, as the office's law says.
-The functions take today's law, and choose its transitional terms by the days of the part.
+
+The functions take the current law, and select its transitional terms by the part's dates.
 """
 
 from collections.abc import Collection, Iterable
@@ -27,14 +28,14 @@ _BEFORE_REGISTRATION: Final = frozenset({State.FILED, State.PUBLISHED})
 
 
 class Stay(Struct, frozen=True, array_like=True):
-    """A state and the legal date on which the part entered it."""
+    """One element of a part's status history: a state, and the legal date on which the part entered it."""
 
     state: State
     since: date
 
 
 class Lapse(Struct, frozen=True, array_like=True):
-    """The day on which a part ends unless a duty is done, and the day from which that counts in law, if known."""
+    """The day on which a part lapses unless a duty is fulfilled, and the day the lapse takes legal effect, if known."""
 
     day: date
     counts_from: date | None
@@ -44,19 +45,26 @@ class Lapse(Struct, frozen=True, array_like=True):
 class RegisterPart(Struct, frozen=True):
     """A right's entry in one register.
 
-    `opposable_until` None: no window, or one without a stated end. `expires_on` is the end of the paid term,
-    `ends_on` that of the longest one (None: without limit), `grace_until` the end of the grace after the paid
-    term (None: no grace). `frozen_by` is empty while dealings are free. `stays` end with the present state; they
-    follow from entries and dates, so the state root omits them.
-
-    Since the edition 2027-01: `term_from` is the day from which all terms count. `route` is the one
-    by which a designation came, `ranks_from` an earlier day that it inherits, and `shares_term` is true if the
-    international registration sets its term. `struck` are the classes that the part has lost, each with the day on
-    which the proceedings for that began. `lapse` is None while its duties count as done. `is_revoked` is true once a
-    decision on a challenge has taken all that was left of it, before its end or after.
-    `awaits` are the verbs `advertise` and `grant`, while the office has still to enter what it otherwise does at once.
-    Since the edition 2027-02, a national phase keeps the day of its `international_filing`. `entered_stays` counts
-    the stays up to one that an entry began, if the calendar was to begin the same one on that day; else it is 0.
+    Attributes:
+        opposable_until: The end of the opposition period. None if there is none, or if it has no stated end.
+        expires_on: The end of the paid term.
+        grace_until: The end of the grace period after the paid term. None if there is none.
+        ends_on: The end of the longest possible protection. None if it is unlimited.
+        frozen_by: The authority that has frozen dealings. Empty if none has.
+        stays: The status history, ending with the present state. It follows from entries and dates, so the state root
+            omits it.
+        term_from: The day from which all terms count. This field and the following ones are used since the edition
+            2027-01.
+        route: The route by which a designation came.
+        ranks_from: An earlier priority date that a designation inherits.
+        shares_term: Whether the international registration sets the term.
+        struck: The Nice classes that the part has lost, each with the day on which the proceedings began.
+        lapse: None while the part's duties count as fulfilled.
+        is_revoked: Whether a decision on a challenge has taken all that was left of the part, before its end or after.
+        awaits: The steps `advertise` and `grant`, while the office has yet to enter what is otherwise automatic.
+        international_filing: The international filing date of a national phase (since the edition 2027-02).
+        entered_stays: If an entry began a stay that a date would have begun on the same day, the number of stays up to
+            and including it; else 0 (since the edition 2027-02).
     """
 
     office: OfficeId
@@ -83,7 +91,7 @@ class RegisterPart(Struct, frozen=True):
 
     @property
     def filing_date(self) -> date:
-        """The day of filing by which transitional law goes (PCT Art. 11(3))."""
+        """The filing date that decides which transitional law applies (PCT Art. 11(3))."""
         return self.international_filing or self.filed_on
 
     @property
@@ -93,55 +101,58 @@ class RegisterPart(Struct, frozen=True):
 
     @property
     def is_live(self) -> bool:
-        """True while the part is pending or protected."""
+        """Whether the part is pending or protected."""
         return PHASE[self.state] is not Phase.ENDED
 
     @property
     def has_lapsed(self) -> bool:
-        """True if a missed duty has ended it."""
+        """Whether the part has ended because a duty was missed."""
         return self.lapse is not None and not self.is_live and self.stays[-1].since == self.lapse.day
 
     @property
     def has_run_out(self) -> bool:
-        """True if its register shows it as given up or over. For a patent, it shows a revocation in the same way."""
+        """Whether the register shows the part as surrendered or expired. A revoked patent shows the same state."""
         return self.state in {State.SURRENDERED, State.EXPIRED, State.CEASED}
 
     def is_open_to(self, ground: str) -> bool:
-        """True if it lives, or has run out and a decision on this ground could date its loss earlier."""
+        """Return whether it can be challenged: it is live, or has run out and this ground could end it earlier."""
         return self.is_live or (self.has_run_out and not self.is_revoked and ground in {"invalidity", "non-use"})
 
     @property
     def registered_on(self) -> date:
-        """The first day of protection. Before it, the end of the opposition window, or the day of the latest change."""
-        protected = (stay.since for stay in self.stays if PHASE[stay.state] is Phase.PROTECTED)
-        return next(protected, self.opposable_until or self.stays[-1].since)
+        """The first day of protection. Until then, the end of the opposition period, or else the latest change."""
+        protected_days = (stay.since for stay in self.stays if PHASE[stay.state] is Phase.PROTECTED)
+        return next(protected_days, self.opposable_until or self.stays[-1].since)
 
     @property
     def counts_last_day(self) -> bool:
-        """True if it was opened under the edition 2027-01 or later. Only such a part keeps the start of its terms."""
+        """Whether the part was opened under the edition 2027-01 or later. Only such a part stores `term_from`."""
         return self.term_from is not None
 
     def stated(self, over_on: date | None) -> date | None:
-        """The day that an office states for one of the ends: since the edition 2027-01 the last day, not the next."""
+        """Convert a stored end to the day that an office states: since the edition 2027-01, the last day before it."""
         return day_before(over_on) if over_on and self.counts_last_day else over_on
 
     def allows(self, event: Event) -> bool:
-        """True when the table has a row for this event in this state."""
+        """Return whether the life-cycle table permits this event in the present state."""
         return self.cycle.row(self.state, event) is not None
 
 
 def new_office_record(office: OfficeId, law: KindLaw, number: str, filed_on: date, today: date) -> RegisterPart:
-    """The part of a right that its office takes into the register today."""
+    """Open the part of a right that the office enters in its register today."""
     cycle = law.cycle
     state = cycle.opened
-    published = law.mode is OppositionMode.PRE or PHASE[state] is Phase.PROTECTED
-    opposable_until = _window_end(law, today) if published else None
-    # An unopposed application is registered when its window ends. A grant by decision sets the dates again.
+    is_published = law.mode is OppositionMode.PRE or PHASE[state] is Phase.PROTECTED
+    opposable_until = _window_end(law, today) if is_published else None
+    # An unopposed application is registered when its opposition period ends. A grant by decision resets the dates.
     registered_on = (opposable_until or today) if PHASE[state] is Phase.PENDING else today
+
     law = law.for_right(filed_on, registered_on)
     starts_on = registered_on if law.term_from is TermStart.REGISTRATION else filed_on
-    is_open = law.term_from in {TermStart.DEATH, TermStart.PUBLICATION} or not law.is_known
-    expires_on, grace_until, ends_on = (None, None, None) if is_open else _first_term(law, starts_on, registered_on)
+    if law.term_from in {TermStart.DEATH, TermStart.PUBLICATION} or not law.is_known:
+        expires_on = grace_until = ends_on = None
+    else:
+        expires_on, grace_until, ends_on = _compute_first_term(law, starts_on, registered_on)
     return RegisterPart(
         office=office,
         cycle=cycle,
@@ -158,16 +169,21 @@ def new_office_record(office: OfficeId, law: KindLaw, number: str, filed_on: dat
 
 
 def awaiting(part: RegisterPart, law: KindLaw, verbs: Collection[str]) -> RegisterPart:
-    """A new part whose office advertises or grants it by an entry of its own."""
-    is_granted_unasked = part.state in {State.PUBLISHED, State.REGISTERED}
-    awaits = tuple(verb for verb in (ADVERTISE, GRANT) if verb in verbs and (verb != GRANT or is_granted_unasked))
+    """Make a new part wait for the office's own entries for these verbs: `advertise`, `grant`, or both."""
+    is_grant_automatic = part.state in {State.PUBLISHED, State.REGISTERED}
+    deferrable_verbs = (ADVERTISE, GRANT) if is_grant_automatic else (ADVERTISE,)
+    awaits = tuple(verb for verb in deferrable_verbs if verb in verbs)
     if not awaits or not law.is_known:
         return part
-    if (part.state is State.PUBLISHED and ADVERTISE in awaits) or (part.state is State.REGISTERED and GRANT in awaits):
+
+    is_published_too_early = part.state is State.PUBLISHED and ADVERTISE in awaits
+    is_registered_too_early = part.state is State.REGISTERED and GRANT in awaits
+    if is_published_too_early or is_registered_too_early:
         stays = (Stay(State.FILED, part.stays[0].since),)
         part = replace(part, cycle=table_for_imports(part.cycle), state=State.FILED, stays=stays)
     if part.state is State.FILED or ADVERTISE in awaits:
         part = replace(part, opposable_until=None)
+
     term_from = law.for_right(part.filing_date, part.registered_on).term_from
     if term_from is TermStart.REGISTRATION and part.state in _BEFORE_REGISTRATION and not part.shares_term:
         part = replace(part, expires_on=None, grace_until=None, ends_on=None)
@@ -175,19 +191,22 @@ def awaiting(part: RegisterPart, law: KindLaw, verbs: Collection[str]) -> Regist
 
 
 def advertised(part: RegisterPart, law: KindLaw, today: date) -> RegisterPart:
-    """The part after the publication that it waited for. Its window opens, unless it does so only with the grant."""
+    """Apply the publication that the part awaited. It opens the opposition period, unless that awaits the grant."""
     if part.allows(Event.PUBLISH) and law.mode is OppositionMode.PRE:
         part = moved(part, law, Event.PUBLISH, today)
     part = replace(part, awaits=tuple(verb for verb in part.awaits if verb != ADVERTISE))
+
+    if law.mode is OppositionMode.PRE:
+        return replace(part, opposable_until=_window_end(law, today))
     if part.phase is Phase.PROTECTED and law.mode is OppositionMode.POST:
         return replace(part, opposable_until=_window_end(law, today))
-    return replace(part, opposable_until=_window_end(law, today)) if law.mode is OppositionMode.PRE else part
+    return part
 
 
 def with_term_from(part: RegisterPart, law: KindLaw, starts_on: date) -> RegisterPart:
-    """The part with a first term that begins on this day."""
-    own = law.for_right(part.filing_date, part.registered_on)
-    expires_on, grace_until, ends_on = _first_term(own, starts_on, part.registered_on)
+    """Return the part with a first term that begins on this day."""
+    applicable_law = law.for_right(part.filing_date, part.registered_on)
+    expires_on, grace_until, ends_on = _compute_first_term(applicable_law, starts_on, part.registered_on)
     term_from = starts_on if law.counts_last_day else None
     return replace(part, expires_on=expires_on, grace_until=grace_until, ends_on=ends_on, term_from=term_from)
 
@@ -201,40 +220,48 @@ def existing_part(
     registered_on: date | None,
     expires_on: date | None,
 ) -> RegisterPart:
-    """The part of an imported right with its windows and terms. `part` has its state, number and filing date.
+    """Add the periods and terms to the part of an imported right. `part` has only its state, number and filing date.
 
-    A live right without an expiry date has been renewed until today. An application that is still published after its
-    window waits for a decision.
+    A live right without an expiry date is taken to have been renewed until today. An application that is still
+    published after its opposition period waits for a decision.
     """
-    granted_on = registered_on or part.filed_on
     if part.phase is Phase.ENDED:
-        lived = (Stay(protected_state(part.cycle), registered_on),) if registered_on else ()
-        ended = Stay(part.state, min(expires_on or today, today))
-        return replace(part, expires_on=law.over_after(expires_on), stays=(*lived, ended))
+        protected_stays = (Stay(protected_state(part.cycle), registered_on),) if registered_on else ()
+        final_stay = Stay(part.state, min(expires_on or today, today))
+        return replace(part, expires_on=law.over_after(expires_on), stays=(*protected_stays, final_stay))
+
     if part.phase is Phase.PENDING:
         since = published_on or part.filed_on
-        window = _window_end(law, since) if law.mode is OppositionMode.PRE and part.state is State.PUBLISHED else None
-        opposable_until = window if window and window > today else None
+        is_opposable = law.mode is OppositionMode.PRE and part.state is State.PUBLISHED
+        opposition_end = _window_end(law, since) if is_opposable else None
+        opposable_until = opposition_end if opposition_end and opposition_end > today else None
         granted_on = opposable_until or today
     else:
-        since = granted_on
+        since = granted_on = registered_on or part.filed_on
         opposable_until = _window_end(law, granted_on) if law.mode is OppositionMode.POST else None
-    if not law.is_known:  # only what the office states
-        over = law.over_after(expires_on)
+    stays = (Stay(part.state, since),)
+
+    # In these two cases no term can be computed, so only the expiry date that the office states counts.
+    if not law.is_known:
         term_from = since if law.counts_last_day else None
-        return replace(part, expires_on=over, stays=(Stay(part.state, since),), term_from=term_from)
+        return replace(part, expires_on=law.over_after(expires_on), stays=stays, term_from=term_from)
     if law.term_from in {TermStart.DEATH, TermStart.PUBLICATION}:
-        over = expires_on and day_after(expires_on)
-        return replace(part, expires_on=over, ends_on=over, stays=(Stay(part.state, since),), term_from=since)
-    own = law.for_right(part.filing_date, granted_on)
-    starts_on = granted_on if own.term_from is TermStart.REGISTRATION else part.filed_on
-    paid_until, _, ends_on = _first_term(own, starts_on, granted_on)
+        term_end = expires_on and day_after(expires_on)
+        return replace(part, expires_on=term_end, ends_on=term_end, stays=stays, term_from=since)
+
+    applicable_law = law.for_right(part.filing_date, granted_on)
+    starts_on = granted_on if applicable_law.term_from is TermStart.REGISTRATION else part.filed_on
+    paid_until, _, ends_on = _compute_first_term(applicable_law, starts_on, granted_on)
     expires_on = law.over_after(expires_on)
     if expires_on is None and part.state is State.IN_GRACE:
         expires_on = today
-    while expires_on is None and law.renewable and paid_until <= today and paid_until < (ends_on or LAST_DAY):
-        paid_until = min(next_expiry(_for_renewal(law, own, paid_until), paid_until, starts_on), ends_on or LAST_DAY)
-    expires_on = expires_on or paid_until
+    elif expires_on is None:
+        latest_end = ends_on or LAST_DAY
+        while law.renewable and paid_until <= today and paid_until < latest_end:
+            renewal_law = _select_renewal_law(law, applicable_law, paid_until)
+            paid_until = min(next_expiry(renewal_law, paid_until, starts_on), latest_end)
+        expires_on = paid_until
+
     ends_on = ends_on and max(ends_on, expires_on)
     grace_until = grace_end(law, expires_on, ends_on)
     return replace(
@@ -243,18 +270,18 @@ def existing_part(
         expires_on=expires_on,
         grace_until=grace_until or (expires_on if part.state is State.IN_GRACE else None),
         ends_on=ends_on,
-        stays=(Stay(part.state, since),),
+        stays=stays,
         term_from=starts_on if law.counts_last_day else None,
     )
 
 
 def protected_state(cycle: LifeCycle) -> State:
-    """The state of a protected right that nobody challenges."""
+    """Return the state that this table uses for a protected right that nobody has opposed."""
     return State.IN_FORCE if cycle.row(State.IN_FORCE, Event.RENEW) else State.REGISTERED
 
 
 def declined_part(office: OfficeId, cycle: LifeCycle, today: date) -> RegisterPart:
-    """The part of a right that its office refused to take in."""
+    """Build the part of a right that the office refused to accept."""
     row = cycle.row(State.NONE, Event.DECLINE)
     invariant(row is not None, "parts.every-table-can-decline", table=cycle.name)
     assert row is not None
@@ -262,43 +289,49 @@ def declined_part(office: OfficeId, cycle: LifeCycle, today: date) -> RegisterPa
 
 
 def moved(part: RegisterPart, law: KindLaw, event: Event, today: date) -> RegisterPart:
-    """The part after an act that its table allows. A grant opens the window where opposition comes after it."""
+    """Apply an event that the part's table allows. A grant opens the period for post-grant opposition, if any."""
     row = part.cycle.row(part.state, event)
     invariant(row is not None, "parts.moves-by-rows", state=part.state, event=event)
     assert row is not None
     if row.to is part.state:
         return part
-    after = entering(part, row.to, today)
-    granted = part.phase is Phase.PENDING and after.phase is Phase.PROTECTED
-    if granted:
-        after = replace(after, awaits=tuple(verb for verb in part.awaits if verb != GRANT))
-        expected, own = (law.for_right(part.filing_date, day) for day in (part.registered_on, today))
-        if own.term_from is TermStart.REGISTRATION:
-            after = with_term_from(after, law, today)
-        elif own.at_least or own != expected:
-            after = with_term_from(after, law, part.term_from or part.filed_on)
-    if granted and after.allows(Event.OPPOSE) and ADVERTISE not in after.awaits:
-        after = replace(after, opposable_until=_window_end(law, today))
-    is_like_calendar = law.keeps_entered and rewound(after) is not after
-    return replace(after, entered_stays=len(after.stays)) if is_like_calendar else after
+    updated_part = entering(part, row.to, today)
+
+    is_grant = part.phase is Phase.PENDING and updated_part.phase is Phase.PROTECTED
+    if is_grant:
+        updated_part = replace(updated_part, awaits=tuple(verb for verb in part.awaits if verb != GRANT))
+        # The term was computed for the expected day of registration. The actual day may change it.
+        expected_law = law.for_right(part.filing_date, part.registered_on)
+        applicable_law = law.for_right(part.filing_date, today)
+        if applicable_law.term_from is TermStart.REGISTRATION:
+            updated_part = with_term_from(updated_part, law, today)
+        elif applicable_law.at_least or applicable_law != expected_law:
+            updated_part = with_term_from(updated_part, law, part.term_from or part.filed_on)
+        if updated_part.allows(Event.OPPOSE) and ADVERTISE not in updated_part.awaits:
+            updated_part = replace(updated_part, opposable_until=_window_end(law, today))
+
+    looks_date_driven = law.keeps_entered and rewound(updated_part) is not updated_part
+    if looks_date_driven:
+        return replace(updated_part, entered_stays=len(updated_part.stays))
+    return updated_part
 
 
 def entering(part: RegisterPart, state: State, day: date) -> RegisterPart:
-    """The part in a new state. An act that was received before the last change follows that change."""
+    """Put the part into a new state. An act that was received before the last change is dated to that change."""
     if part.counts_last_day:
         day = max(day, part.stays[-1].since)
     return replace(part, state=state, stays=(*part.stays, Stay(state, day)))
 
 
 def without_classes(part: RegisterPart, classes: Iterable[int], began_on: date) -> RegisterPart:
-    """The part after it has lost some of its classes."""
+    """Strike these Nice classes from the part. `began_on` is the day on which the proceedings began."""
     return replace(part, struck=(*part.struck, *((number, began_on) for number in sorted(set(classes)))))
 
 
 def as_of(part: RegisterPart, on: date) -> RegisterPart:
-    """The part on a legal date, after everything that the calendar brought about until then."""
+    """Return the part as of a legal date, with all date-driven changes until then applied."""
     while True:
-        due = _due(part, on)
+        due = _find_due_event(part, on)
         if due is None:
             return part
         event, day = due
@@ -308,66 +341,69 @@ def as_of(part: RegisterPart, on: date) -> RegisterPart:
 
 
 def rewound(part: RegisterPart, day: date = date.min) -> RegisterPart:
-    """The part without the latest changes that the calendar made after this day. `as_of` makes them again."""
+    """Undo the part's latest date-driven changes after this day. `as_of` applies them again."""
     while len(part.stays) > (part.entered_stays or 1) and part.stays[-1].since > day:
-        before = replace(part, state=part.stays[-2].state, stays=part.stays[:-1])
-        due = _due(before, LAST_DAY)
-        row = before.cycle.row(before.state, due[0]) if due else None
-        if due is None or row is None or Stay(row.to, due[1]) != part.stays[-1]:
+        previous_part = replace(part, state=part.stays[-2].state, stays=part.stays[:-1])
+        due = _find_due_event(previous_part, LAST_DAY)
+        if due is None:
             break
-        part = before
+        event, due_on = due
+        row = previous_part.cycle.row(previous_part.state, event)
+        if row is None or Stay(row.to, due_on) != part.stays[-1]:
+            break
+        part = previous_part
     return part
 
 
 def renewed(part: RegisterPart, law: KindLaw) -> RegisterPart:
-    """The part with its paid term moved on by one term, at most to the longest one. It is in force or in grace."""
+    """Extend the paid term by one term, at most to the longest protection. The part must be in force or in grace."""
     assert part.expires_on is not None, part
-    law = _for_renewal(law, law.for_right(part.filing_date, part.registered_on), part.expires_on)
+    law = _select_renewal_law(law, law.for_right(part.filing_date, part.registered_on), part.expires_on)
     expires_on = next_expiry(law, part.expires_on, part.term_from)
     if part.ends_on is not None:
         expires_on = min(expires_on, part.ends_on)
     return replace(part, expires_on=expires_on, grace_until=grace_end(law, expires_on, part.ends_on))
 
 
-def _for_renewal(law: KindLaw, own: KindLaw, begins_on: date) -> KindLaw:
-    """A right keeps its own law, but a renewal is for the term that a new right gets on the day when it begins."""
-    return replace(own, term=law.for_right(begins_on, begins_on).term)
+def _select_renewal_law(law: KindLaw, applicable_law: KindLaw, begins_on: date) -> KindLaw:
+    """Keep the right's own law, but with the term that a new right would get on the day when the renewal begins."""
+    return replace(applicable_law, term=law.for_right(begins_on, begins_on).term)
 
 
 def next_expiry(law: KindLaw, expires_on: date, term_from: date | None) -> date:
-    """The end of the term after the one that is over on `expires_on`."""
+    """Compute the end of the term that follows the one that is over on `expires_on`."""
     term = law.term
     if not law.counts_last_day:
         return add_term(expires_on, term)
-    # Terms count from their first start: 29 February comes back, although a term between ended on the 28th.
+    # Terms count from the start of the first, so 29 February returns even if an intermediate term ended on the 28th.
     if term_from is not None and term == Term(years=term.years):
         years = day_before(expires_on).year - term_from.year
-        for paid in (years, years + 1):
-            if law.term_over(term_from, Term(years=max(paid, 0))) == expires_on:
-                return law.term_over(term_from, Term(years=paid + term.years))
+        for paid_years in (years, years + 1):
+            if law.term_over(term_from, Term(years=max(paid_years, 0))) == expires_on:
+                return law.term_over(term_from, Term(years=paid_years + term.years))
     return day_after(add_term(day_before(expires_on), term))
 
 
 def first_day_to_renew(law: KindLaw, expires_on: date) -> date:
-    """The first day of the office's window for renewal. Where that is unknown, the whole running term counts."""
+    """Compute the first day on which renewal can be requested. If the law is silent, the whole current term is open."""
     return first_day(law.last_day_of(expires_on), law.renewal_opens or law.term)
 
 
 def _window_end(law: KindLaw, opens_on: date) -> date | None:
-    """The day on which opposition is over; None where there is none, or none with a stated end."""
+    """Compute the first day after the opposition period. None if there is no opposition, or no stated end to it."""
     if law.window is None or law.mode is OppositionMode.NONE:
         return None
     return law.period_over(opens_on, law.window)
 
 
 def grace_end(law: KindLaw, expires_on: date, ends_on: date | None) -> date | None:
-    """The end of the grace after a paid term. The last possible term has none: nothing can be renewed any more."""
+    """Compute the end of the grace period after a paid term. None if there is none, as after the last possible term."""
     if law.grace is None or not law.renewable or (ends_on is not None and expires_on >= ends_on):
         return None
     return law.period_over(law.last_day_of(expires_on), law.grace)
 
 
-def _first_term(law: KindLaw, starts_on: date, registered_on: date) -> tuple[date, date | None, date | None]:
+def _compute_first_term(law: KindLaw, starts_on: date, registered_on: date) -> tuple[date, date | None, date | None]:
     """Return the ends of the first term, of its grace period and of the longest protection."""
     expires_on = law.term_over(starts_on, law.term)
     if law.at_least is not None and not law.renewable:
@@ -379,15 +415,19 @@ def _first_term(law: KindLaw, starts_on: date, registered_on: date) -> tuple[dat
     return expires_on, grace_end(law, expires_on, ends_on), ends_on
 
 
-def _due(part: RegisterPart, on: date) -> tuple[Event, date] | None:
-    """What the calendar has brought about by this date and the part has not gone through yet, and on which day."""
-    missed = Event.TERM_PASSED if part.grace_until is None else Event.RENEWAL_MISSED
+def _find_due_event(part: RegisterPart, on: date) -> tuple[Event, date] | None:
+    """Find the part's next date-driven event, with its day. Return None if none is due by the date `on`."""
+    expiry_event = Event.TERM_PASSED if part.grace_until is None else Event.RENEWAL_MISSED
     lapses_on = None if part.lapse is None or not part.allows(Event.DUTY_MISSED) else part.lapse.day
-    for event, due in (
+    for event, due_on in (
         (Event.WINDOW_PASSED, None if GRANT in part.awaits else part.opposable_until),
-        (missed, part.expires_on),
+        (expiry_event, part.expires_on),
         (Event.GRACE_PASSED, part.grace_until),
     ):
-        if due is not None and due <= on and part.cycle.row(part.state, event) is not None:
-            return (Event.DUTY_MISSED, lapses_on) if lapses_on is not None and lapses_on <= due else (event, due)
-    return (Event.DUTY_MISSED, lapses_on) if lapses_on is not None and lapses_on <= on else None
+        if due_on is not None and due_on <= on and part.cycle.row(part.state, event) is not None:
+            if lapses_on is not None and lapses_on <= due_on:
+                return Event.DUTY_MISSED, lapses_on
+            return event, due_on
+    if lapses_on is not None and lapses_on <= on:
+        return Event.DUTY_MISSED, lapses_on
+    return None

@@ -1,11 +1,13 @@
-"""The life of a patent in one register: three tables, one per opposition mode.
+"""The life cycle of a patent in one register: three transition tables, one per opposition mode.
 
 Modelled on the stages of WIPO ST.27 and, as an example of each step, on the European Patent Convention (EPC);
-for opposition before grant, on the Indian Patents Act s. 25(1). Filing and the start of examination happen at
-once; the office's decision grants or refuses. Utility models run through the same tables: unverified, since
-many offices register them without examination.
+for pre-grant opposition, on the Indian Patents Act s. 25(1). Examination starts at once on filing, and the office's
+decision grants or refuses the patent. Utility models use the same tables. That is unverified, since many offices
+register them without examination.
 
-Not here: search, publication after 18 months, limitation, supplementary protection (G).
+Each row gives a state, an event, the next state, the actor, the ST.27 category letter and the source.
+
+Not here: search, publication after 18 months, limitation, supplementary protection (category G).
 """
 
 from collections.abc import Mapping
@@ -39,7 +41,7 @@ _APPLICATION = (
     *corrections(State.EXAMINATION, State.DISCONTINUED),
 )
 
-_OPPOSITION_BEFORE = (
+_PRE_GRANT_OPPOSITION = (
     TransitionRow(
         State.EXAMINATION, Event.OPPOSE, State.PRE_GRANT_CHALLENGE, Role.OPPONENT, "E", "Patents Act (IN) s. 25(1)"
     ),
@@ -57,7 +59,7 @@ _OPPOSITION_BEFORE = (
     *corrections(State.PRE_GRANT_CHALLENGE),
 )
 
-_OPPOSITION_AFTER = (
+_POST_GRANT_OPPOSITION = (
     TransitionRow(State.IN_FORCE, Event.OPPOSE, State.POST_GRANT_CHALLENGE, Role.OPPONENT, "L", "EPC Art. 99"),
     TransitionRow(
         State.POST_GRANT_CHALLENGE, Event.DECIDE_FOR, State.IN_FORCE, Role.OFFICE, "M", "EPC Art. 101(2), second half"
@@ -99,10 +101,10 @@ _OPENING = (Event.FILE, Event.EXAMINE)
 PATENT: Final[Mapping[OppositionMode, LifeCycle]] = MappingProxyType(
     {
         OppositionMode.PRE: LifeCycle(
-            "patent, opposition before grant", _OPENING, (*_APPLICATION, *_OPPOSITION_BEFORE, *_PROTECTED)
+            "patent, opposition before grant", _OPENING, (*_APPLICATION, *_PRE_GRANT_OPPOSITION, *_PROTECTED)
         ),
         OppositionMode.POST: LifeCycle(
-            "patent, opposition after grant", _OPENING, (*_APPLICATION, *_OPPOSITION_AFTER, *_PROTECTED)
+            "patent, opposition after grant", _OPENING, (*_APPLICATION, *_POST_GRANT_OPPOSITION, *_PROTECTED)
         ),
         OppositionMode.NONE: LifeCycle("patent, no opposition", _OPENING, (*_APPLICATION, *_PROTECTED)),
     }

@@ -1,6 +1,6 @@
-"""The periods of the law and the end of a part, each with its grounds.
+"""Legal time limits, terms and the end of a part, each as `Grounds`: its dates with the clause and facts behind them.
 
-A rule asks its period, and hands it on with its ruling. Reports and measures ask the same functions.
+A rule looks up its period here and passes it on with its ruling. Reports and metrics call the same functions.
 
 Not here: the periods of a treaty's route (`routes`), of a challenge (`challenges`) and of a fee (`duties`).
 """
@@ -37,93 +37,112 @@ TERM: Final = "registers.KIND.protection.term"
 GRACE: Final = "registers.KIND.protection.grace"
 OPENS: Final = "registers.KIND.protection.renewal_opens"
 RESTORATION: Final = "registers.KIND.restoration"
-_SHAPE_OF_TERM: Final = tuple(f"registers.KIND.protection.{key}" for key in ("term_from", "ends", "at_least"))
+_TERM_DETAIL_PATHS: Final = tuple(f"registers.KIND.protection.{key}" for key in ("term_from", "ends", "at_least"))
 
 
-def to_claim_priority(first: Kind, filed_on: date, kind: Kind, law: OfficeLaw) -> Grounds | None:
-    """The period for a filing of this `kind` that claims a `first` one; None if the pair has no priority."""
-    length = PRIORITY.get((first, kind))
+def to_claim_priority(first_kind: Kind, filed_on: date, kind: Kind, law: OfficeLaw) -> Grounds | None:
+    """Find the period in which a filing of `kind` can claim a first filing's priority. None if it cannot at all."""
+    length = PRIORITY.get((first_kind, kind))
     return None if length is None else law.period(clauses.PRIORITY, kind, filed_on, length)
 
 
-def to_restore_priority(missed: Grounds, key: str, law: OfficeLaw) -> Grounds:
-    """The window after a `missed` priority period: for the filing (`priority`) or the `priority_request`."""
+def to_restore_priority(missed_period: Grounds, key: str, law: OfficeLaw) -> Grounds:
+    """Find the period to restore a missed priority. `key` is "priority" for the filing, or "priority_request"."""
     path = f"{RESTORATION}.{key}"
-    length = law.value(path, missed.kind)
-    if not isinstance(length, Term) or missed.unmoved is None:
-        return law.grounds(clauses.RESTORATION_OF_PRIORITY, missed.kind, path)
-    return law.period(clauses.RESTORATION_OF_PRIORITY, missed.kind, missed.unmoved, length, path)
+    length = law.value(path, missed_period.kind)
+    if not isinstance(length, Term) or missed_period.unmoved is None:
+        return law.grounds(clauses.RESTORATION_OF_PRIORITY, missed_period.kind, path)
+    return law.period(clauses.RESTORATION_OF_PRIORITY, missed_period.kind, missed_period.unmoved, length, path)
 
 
 def to_restore(kind: Kind, days: Mapping[str, date], law: OfficeLaw) -> Grounds:
-    """The window to restore a lapsed part. `days` are those of the missed payment, by the words of `runs_from`."""
-    within, runs_from, falls_on = (f"{RESTORATION}.{key}" for key in ("within", "runs_from", "falls_on"))
-    length, start = law.value(within, kind), days.get(law.value(runs_from, kind))
-    if not isinstance(length, Term) or start is None:
-        return law.grounds(clauses.RESTORATION, kind, within, *[runs_from] * isinstance(length, Term))
-    if law.value(falls_on, kind):
-        return law.period(clauses.RESTORATION, kind, end_of_month(add_term(start, length)), Term(), within, runs_from)
-    return law.period(clauses.RESTORATION, kind, start, length, within, runs_from)
+    """Find the period to restore a lapsed part. `days` are the missed payment's dates, by the values of `runs_from`."""
+    length_path = f"{RESTORATION}.within"
+    start_path = f"{RESTORATION}.runs_from"
+    length = law.value(length_path, kind)
+    start = days.get(law.value(start_path, kind))
+    if not isinstance(length, Term):
+        return law.grounds(clauses.RESTORATION, kind, length_path)
+    if start is None:
+        return law.grounds(clauses.RESTORATION, kind, length_path, start_path)
+    if law.value(f"{RESTORATION}.falls_on", kind):
+        month_end = end_of_month(add_term(start, length))
+        return law.period(clauses.RESTORATION, kind, month_end, Term(), length_path, start_path)
+    return law.period(clauses.RESTORATION, kind, start, length, length_path, start_path)
 
 
 def to_oppose(kind: Kind, part: RegisterPart, law: OfficeLaw) -> Grounds:
-    """The window for opposition. One without a length ends with the grant; that of a designation may end sooner."""
-    own, path = law.kinds[kind], "registers.KIND.opposition"
-    if own.window is None or part.opposable_until is None:
-        granted = protected_on(part) if own.mode is OppositionMode.PRE else None
-        return law.grounds(clauses.OPPOSITION, kind, f"{path}.mode", last_day=granted)
-    published = (stay.since for stay in part.stays if stay.state is State.PUBLISHED)
-    opened = next(published, None) if own.mode is OppositionMode.PRE else protected_on(part)
-    if opened and law.has(clauses.LAST_DAY_COUNTS) and own.period_over(opened, own.window) == part.opposable_until:
-        return law.period(clauses.OPPOSITION, kind, opened, own.window, f"{path}.window")
+    """Find the opposition period. Without a stated length it ends with the grant; a designation's may end sooner."""
+    kind_law = law.kinds[kind]
+    path = "registers.KIND.opposition"
+    is_pre_grant = kind_law.mode is OppositionMode.PRE
+    if kind_law.window is None or part.opposable_until is None:
+        granted_on = protected_on(part) if is_pre_grant else None
+        return law.grounds(clauses.OPPOSITION, kind, f"{path}.mode", last_day=granted_on)
+
+    if is_pre_grant:
+        opened_on = next((stay.since for stay in part.stays if stay.state is State.PUBLISHED), None)
+    else:
+        opened_on = protected_on(part)
+    if opened_on and law.has(clauses.LAST_DAY_COUNTS):
+        has_full_length = kind_law.period_over(opened_on, kind_law.window) == part.opposable_until
+        if has_full_length:
+            return law.period(clauses.OPPOSITION, kind, opened_on, kind_law.window, f"{path}.window")
     return law.grounds(clauses.OPPOSITION, kind, f"{path}.window", last_day=day_before(part.opposable_until))
 
 
 def to_renew(kind: Kind, part: RegisterPart, law: OfficeLaw) -> Grounds:
-    """Until the end of the grace period, or else of the term."""
-    own, expires_on = law.kinds[kind], part.expires_on
-    if not own.renewable or expires_on is None:
+    """Find the period for renewal. It lasts until the end of the grace period, or else of the term."""
+    kind_law = law.kinds[kind]
+    if not kind_law.renewable or part.expires_on is None:
         return law.grounds(clauses.RENEWAL, kind, "registers.KIND.protection.renewable")
+
     law = law.for_part(kind, part.filing_date, part.registered_on)
-    paid_until, last = day_before(expires_on), day_before(part.grace_until or expires_on)
-    if own.grace and law.has(clauses.LAST_DAY_COUNTS) and law.last_day(paid_until, own.grace) == last:
-        return law.period(clauses.RENEWAL, kind, paid_until, own.grace, TERM, GRACE)
-    return law.grounds(clauses.RENEWAL, kind, TERM, GRACE, last_day=last)
+    paid_until = day_before(part.expires_on)
+    last_day = day_before(part.grace_until or part.expires_on)
+    if kind_law.grace and law.has(clauses.LAST_DAY_COUNTS) and law.last_day(paid_until, kind_law.grace) == last_day:
+        return law.period(clauses.RENEWAL, kind, paid_until, kind_law.grace, TERM, GRACE)
+    return law.grounds(clauses.RENEWAL, kind, TERM, GRACE, last_day=last_day)
 
 
 def to_renew_from(kind: Kind, first_day: date | None, law: OfficeLaw) -> Grounds:
-    """The opening of the window for renewal."""
+    """Build the grounds for the first day on which renewal can be requested."""
     return law.grounds(clauses.RENEWAL, kind, OPENS, first_day=first_day)
 
 
 def of_term(kind: Kind, part: RegisterPart, law: OfficeLaw) -> Grounds:
-    """The term that is paid for."""
-    last, law = (
-        part.expires_on and day_before(part.expires_on),
-        law.for_part(kind, part.filing_date, part.registered_on),
-    )
+    """Build the grounds for the term that has been paid for."""
+    last_day = part.expires_on and day_before(part.expires_on)
+    law = law.for_part(kind, part.filing_date, part.registered_on)
     if part.shares_term:
-        return law.grounds(clauses.INTERNATIONAL_TERM, kind, last_day=last)
-    return law.grounds(clauses.TERM, kind, TERM, *law.stated(kind, *_SHAPE_OF_TERM), last_day=last)
+        return law.grounds(clauses.INTERNATIONAL_TERM, kind, last_day=last_day)
+    return law.grounds(clauses.TERM, kind, TERM, *law.stated(kind, *_TERM_DETAIL_PATHS), last_day=last_day)
 
 
 def of_longest_term(kind: Kind, part: RegisterPart, law: OfficeLaw) -> Grounds:
-    """The term with all its renewals."""
+    """Build the grounds for the longest possible protection, with all renewals."""
     law = law.for_part(kind, part.filing_date, part.registered_on)
-    paths = law.stated(kind, "registers.KIND.protection.most") or (TERM, *law.stated(kind, *_SHAPE_OF_TERM))
+    paths = law.stated(kind, "registers.KIND.protection.most") or (TERM, *law.stated(kind, *_TERM_DETAIL_PATHS))
     return law.grounds(clauses.TERM, kind, *paths, last_day=part.ends_on and day_before(part.ends_on))
 
 
 def of_end(right: Right, part: RegisterPart, law: OfficeLaw) -> Grounds:
-    """Why a part has ended, and its last day in law."""
-    kind, (cause, day) = right.kind, right.end(part)
-    last = day and day_before(day)
+    """Build the grounds for the end of a part, with its last day of legal effect."""
+    kind = right.kind
+    cause, ended_on = right.end(part)
+    last_day = ended_on and day_before(ended_on)
     if cause is clauses.LAPSE and part.lapse is not None:
-        duty = f"registers.KIND.duties.{part.lapse.duty}"
-        return law.grounds(cause, kind, f"{duty}.due", f"{duty}.grace", f"{duty}.counts_from", last_day=last)
+        path = f"registers.KIND.duties.{part.lapse.duty}"
+        return law.grounds(cause, kind, f"{path}.due", f"{path}.grace", f"{path}.counts_from", last_day=last_day)
     if cause is clauses.TERM:
         is_longest = part.expires_on == part.ends_on
-        return replace((of_longest_term if is_longest else of_term)(kind, part, law), last_day=last)
-    upheld = (one.ground for one in right.items.challenges if one.office == part.office and one.is_upheld)
-    paths = (f"registers.KIND.challenges.{ground}.counts_from" for ground in upheld if cause is clauses.REVOCATION)
-    return law.grounds(cause, kind, *paths, last_day=last)
+        term = of_longest_term(kind, part, law) if is_longest else of_term(kind, part, law)
+        return replace(term, last_day=last_day)
+    if cause is clauses.REVOCATION:
+        paths = (
+            f"registers.KIND.challenges.{challenge.ground}.counts_from"
+            for challenge in right.items.challenges
+            if challenge.office == part.office and challenge.is_upheld
+        )
+        return law.grounds(cause, kind, *paths, last_day=last_day)
+    return law.grounds(cause, kind, last_day=last_day)

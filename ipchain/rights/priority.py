@@ -1,9 +1,9 @@
-"""Judges a claim of priority: the same applicant, the same subject, the first application, and in time.
+"""Judges a claim of priority: the same applicant, the same subject matter, the first application, and in time.
 
 Sources: Paris Convention Art. 4; Madrid Protocol Art. 4(2); Geneva Act of the Hague Agreement Art. 6.
-The ledger does not know inventions or designs. It takes two filings with the same words for the same subject.
+The ledger cannot compare inventions or designs. It takes two filings with the same words to have the same subject.
 
-Not here: the length of the period (`periods`), and a priority that is restored (`restoration`).
+Not here: the length of the period (`periods`), and the restoration of a priority (`restoration`).
 """
 
 from datetime import date
@@ -22,26 +22,37 @@ _INVENTIONS = frozenset({Kind.PATENT, Kind.UTILITY_MODEL})
 
 
 def claimed(act: Register, kind: Kind, earlier: Right, case: RuleContext) -> tuple[Basis, Grounds | None]:
-    """The priority of a filing, and its period. Since the edition 2027-01 a claim that fails costs nothing else."""
+    """Judge a filing's claim to the priority of an earlier right. Return its basis, and the period if it was checked.
+
+    Since the edition 2027-01 a failed claim loses only the priority: the basis then has the reason code in `lost`.
+    """
     period = periods.to_claim_priority(earlier.kind, earlier.filed_on, kind, case.law)
-    classes = tuple(number for number in sorted(act.nice_classes) if not earlier.scope or number in earlier.scope)
     if period is None:
-        lost = "priority-not-offered"
-    elif not earlier.title.share_of(act.owner):
-        lost = "priority-other-applicant"
-    elif (kind is Kind.TRADE_MARK and differ(act.words, earlier.words)) or (act.nice_classes and not classes):
-        lost = "priority-other-subject"  # the words of other kinds are a title, and not what is protected
-    elif (first := first_classes(earlier, classes, case)) is None:
-        lost = "priority-not-first"
-    elif period.is_over(case.today):
+        return Basis("priority", earlier.id, lost="priority-not-offered"), None
+    if not earlier.title.share_of(act.owner):
+        return Basis("priority", earlier.id, lost="priority-other-applicant"), None
+
+    common_classes = tuple(
+        number for number in sorted(act.nice_classes) if not earlier.scope or number in earlier.scope
+    )
+    # For other kinds the words are only a title, not what is protected.
+    is_other_mark = kind is Kind.TRADE_MARK and differ(act.words, earlier.words)
+    if is_other_mark or (act.nice_classes and not common_classes):
+        return Basis("priority", earlier.id, lost="priority-other-subject"), None
+
+    priority_classes = first_classes(earlier, common_classes, case)
+    if priority_classes is None:
+        return Basis("priority", earlier.id, lost="priority-not-first"), None
+    if period.is_over(case.today):
         return Basis("priority", earlier.id, lost="priority-too-late"), period
-    else:
-        return Basis("priority", earlier.id, earlier.filed_on, first), period
-    return Basis("priority", earlier.id, lost=lost), None
+    return Basis("priority", earlier.id, earlier.filed_on, priority_classes), period
 
 
 def refusal_of_filing(act: Register, kind: Kind, case: RuleContext) -> Refused | None:
-    """Before the edition 2027-01 a failed claim costs the filing: same kind, same applicant or successor, in time."""
+    """Check a priority claim under the editions before 2027-01, where a failed claim defeats the whole filing.
+
+    The claim needs the same kind of right, the same applicant or a successor, and must be in time. None: it succeeds.
+    """
     earlier = case.ledger.right(act.priority_of)
     if earlier is None:
         return Refused("priority-unknown")
@@ -54,48 +65,61 @@ def refusal_of_filing(act: Register, kind: Kind, case: RuleContext) -> Refused |
 
 
 def of_designation(right: Right, case: RuleContext) -> date | None:
-    """The priority date of a Madrid or Hague designation of today that claims one; None if the claim fails.
+    """Find the priority date of a Madrid or Hague designation of today that claims one. None if the claim fails.
 
-    A filing at WIPO is the international one, and so no earlier filing of itself.
+    A filing at WIPO is itself the international application, so it cannot serve as its own first filing.
     """
     has_priority = right.basis is not None and right.basis.route == "priority" and not right.basis.lost
-    is_first = right.origin != INTERNATIONAL_BUREAU and first_classes(right, right.scope, case) is not None
-    period = periods.to_claim_priority(right.kind, priority_date(right), right.kind, case.law)
-    return priority_date(right) if (has_priority or is_first) and period and not period.is_over(case.today) else None
+    is_first_filing = right.origin != INTERNATIONAL_BUREAU and first_classes(right, right.scope, case) is not None
+    if not has_priority and not is_first_filing:
+        return None
+
+    claimed_date = priority_date(right)
+    period = periods.to_claim_priority(right.kind, claimed_date, right.kind, case.law)
+    if period is None or period.is_over(case.today):
+        return None
+    return claimed_date
 
 
 def priority_date(right: Right) -> date:
-    """The day of the first filing whose priority the right has, or else its own."""
+    """Return the date of the first filing whose priority the right has, or else its own filing date."""
     return (right.basis and right.basis.ranks_from) or right.filed_on
 
 
 def first_classes(right: Right, classes: tuple[int, ...], case: RuleContext) -> tuple[int, ...] | None:
-    """Those of these classes for which a right is its owner's first application; None if it is none at all.
+    """Find those of these classes for which the right is its owner's first application. None if it is not first at all.
 
-    A filing that came too late for the priority of its predecessor still has that predecessor.
+    A filing that came too late to claim the priority of its predecessor is still not the first.
     """
     if right.basis is not None and right.basis.lost in {"", "priority-too-late", "priority-not-first"}:
         return None
-    alike = case.ledger.filed_alike(right) if case.law.has(clauses.FIRST_APPLICATION) else ()
-    for other in alike:
-        is_same_kind = other.kind is right.kind or {other.kind, right.kind} == _INVENTIONS
-        if not is_same_kind or other.filed_on >= right.filed_on:
+    similar_rights = case.ledger.filed_alike(right) if case.law.has(clauses.FIRST_APPLICATION) else ()
+    for previous in similar_rights:
+        is_same_kind = previous.kind is right.kind or {previous.kind, right.kind} == _INVENTIONS
+        if not is_same_kind or previous.filed_on >= right.filed_on:
             continue
-        if _is_replaced(other, right) and not case.ledger.has_given_priority(other.id):
+        if _is_replaced(previous, right) and not case.ledger.has_given_priority(previous.id):
             continue
-        is_by_class = right.kind is Kind.TRADE_MARK and other.scope and classes
-        if not is_by_class or not (classes := tuple(number for number in classes if number not in other.scope)):
+
+        can_compare_classes = right.kind is Kind.TRADE_MARK and previous.scope and classes
+        if not can_compare_classes:
+            return None
+        classes = tuple(number for number in classes if number not in previous.scope)
+        if not classes:
             return None
     return classes
 
 
 def _is_replaced(previous: Right, later: Right) -> bool:
-    """True if an application in the same country had ended and left no rights when the later was filed (Art. 4C(4))."""
-    part, *others = previous.parts_on(later.filed_on)
+    """Return whether a later application in the same country counts as the first (Paris Convention Art. 4C(4)).
+
+    That is so if the previous one had ended, without leaving any rights, when the later one was filed.
+    """
+    part, *other_parts = previous.parts_on(later.filed_on)
     has_ended = not part.is_live and part.stays[-1].since <= later.filed_on
-    return part.office == later.origin and not others and has_ended and protected_on(part) is None
+    return part.office == later.origin and not other_parts and has_ended and protected_on(part) is None
 
 
-def differ(words: str, other: str) -> bool:
-    """True if both marks have words, and not the same."""
-    return bool(words and other) and normalise_mark(words) != normalise_mark(other)
+def differ(words: str, other_words: str) -> bool:
+    """Return whether both marks have words, and these differ after normalisation."""
+    return bool(words and other_words) and normalise_mark(words) != normalise_mark(other_words)
