@@ -1,6 +1,6 @@
 """Encodes the long lists of a right, such as its licences, without encoding their earlier items again.
 
-The root of the registers covers a whole right after each entry, so a list that grows is hashed again and again.
+The state root covers the whole right after each entry, so a growing list would otherwise be encoded again and again.
 """
 
 from collections.abc import Callable, Hashable
@@ -13,27 +13,32 @@ from ipchain.encoding import encode
 LONG: Final = 16
 """From this length on, MessagePack writes the length of an array in two or four bytes."""
 
-_MOST_KEPT: Final = 256
+_MAX_CACHED_LISTS: Final = 256
 
 
 class GrowingLists:
-    """Keeps the last long lists with the bytes of their items."""
+    """A cache of the most recently used long lists, each with the encoding of its items."""
 
-    __slots__ = ("_last",)
+    __slots__ = ("_cache",)
 
     def __init__(self) -> None:
-        self._last: dict[Hashable, tuple[tuple[Any, ...], bytes]] = {}
+        self._cache: dict[Hashable, tuple[tuple[Any, ...], bytes]] = {}
 
-    def plain(self, key: Hashable, items: tuple[Any, ...], plain: Callable[[Any], Any] = lambda item: item) -> Any:
-        """A value that is encoded as `tuple(map(plain, items))` is. `key` names the list."""
+    def plain(self, key: Hashable, items: tuple[Any, ...], convert: Callable[[Any], Any] = lambda item: item) -> Any:
+        """Return a value with the same encoding as `tuple(map(convert, items))`. `key` identifies the list."""
         count = len(items)
         if count < LONG:
-            return tuple(map(plain, items))
-        before, raw = self._last.pop(key, ((), b""))
-        if items[: len(before)] != before:
-            before, raw = (), b""
-        raw += b"".join(encode(plain(item)) for item in items[len(before) :])
-        if len(self._last) >= _MOST_KEPT:
-            del self._last[next(iter(self._last))]
-        self._last[key] = items, raw
-        return Raw((b"\xdc" + count.to_bytes(2) if count < 1 << 16 else b"\xdd" + count.to_bytes(4)) + raw)
+            return tuple(map(convert, items))
+
+        cached_items, encoded_items = self._cache.pop(key, ((), b""))
+        if items[: len(cached_items)] != cached_items:
+            cached_items, encoded_items = (), b""
+        encoded_items += b"".join(encode(convert(item)) for item in items[len(cached_items) :])
+
+        if len(self._cache) >= _MAX_CACHED_LISTS:
+            del self._cache[next(iter(self._cache))]
+        self._cache[key] = items, encoded_items
+
+        # The header of MessagePack's "array 16" or "array 32".
+        header = b"\xdc" + count.to_bytes(2) if count < 1 << 16 else b"\xdd" + count.to_bytes(4)
+        return Raw(header + encoded_items)

@@ -1,11 +1,11 @@
-"""The rules for entering rights that existed before the ledger.
+"""Rules for importing rights that existed before the ledger.
 
-An import is no filing: the office states each right's state and dates, and nothing is examined again. An entry takes
-all its rights or none. A right with a wider territory waits for the other offices, and each adds its own part with an
-import of its own.
+An import is not a filing: the office states each right's status and dates, and nothing is examined again. An entry
+imports all its rights or none. A right with a wider territory waits for the other offices, and each adds its part with
+an import of its own.
 
-An existing right can be in a state in which no filed right rests here, such as an application that is not examined yet.
-It therefore follows its office's table with further rows (`table_for_imports`).
+An existing right can be in a state that a right filed on the ledger passes through at once, such as an application
+that is not yet examined. It therefore follows an extended life-cycle table (`law.table_for_imports`).
 
 Not here: reading an office's files (`ipchain.scenario.holdings`).
 """
@@ -47,22 +47,32 @@ def import_rights(act: Import, case: RuleContext) -> Refused | Imported:
     numbers = [(holding.kind, holding.number) for holding in act.holdings if holding.number]
     if len(set(numbers)) < len(numbers):
         return Refused("number-taken")
-    rights, particulars = [], {one.right: one for one in act.particulars}
+
+    particulars_by_right = {particulars.right: particulars for particulars in act.particulars}
+    rights = []
     for holding in act.holdings:
-        known, more = case.ledger.right(holding.right), particulars.get(holding.right)
-        if reason := _refusal(holding, known, case) or (more and _refusal_of_particulars(more, holding)):
+        existing_right = case.ledger.right(holding.right)
+        particulars = particulars_by_right.get(holding.right)
+        reason = _check_holding(holding, existing_right, case)
+        if particulars and not reason:
+            reason = _check_particulars(particulars, holding)
+        if reason:
             return Refused(reason)
+
         part = part_of(holding, case.office, case.law.kinds[_KINDS[holding.kind]], case.today)
-        if known is not None:
-            rights.append(_with_part(known, part, case))
+        if existing_right is not None:
+            right = _add_part(existing_right, part, case)
+        elif particulars:
+            right = _build_right(holding, part, particulars.licence_goods, case)
+            right = _add_particulars(right, particulars, case)
         else:
-            right = _new_right(holding, part, more.licence_goods if more else (), case)
-            rights.append(_with_particulars(right, more, case) if more else right)
+            right = _build_right(holding, part, (), case)
+        rights.append(right)
     return Imported(tuple(rights))
 
 
 def part_of(holding: Holding, office: OfficeId, law: KindLaw, today: date) -> RegisterPart:
-    """The part that a valid holding has in an office's register, before the calendar moves it."""
+    """Build the part of a valid holding in an office's register, before any date-driven change such as expiry."""
     days = (holding.filed_on, holding.published_on, holding.registered_on, holding.expires_on)
     filed_on, published_on, registered_on, expires_on = (date.fromordinal(day) if day else None for day in days)
     return existing_part(
@@ -75,76 +85,93 @@ def part_of(holding: Holding, office: OfficeId, law: KindLaw, today: date) -> Re
     )
 
 
-def _refusal(holding: Holding, known: Right | None, case: RuleContext) -> str:
+def _check_holding(holding: Holding, existing_right: Right | None, case: RuleContext) -> str:
+    """Return the reason code for which a holding cannot be imported, or "" if it can."""
     kind = _KINDS.get(holding.kind)
     if kind is None:
         return "kind-not-kept"
     if reason := case.law.refusal_of(kind):
         return reason
-    if known is not None and (known.kind is not kind or known.designation(case.office) is None):
-        return "right-exists"
+    if existing_right is not None:
+        awaits_this_office = existing_right.kind is kind and existing_right.designation(case.office) is not None
+        if not awaits_this_office:
+            return "right-exists"
     if _STATES.get(holding.state) not in table_for_imports(case.law.kinds[kind].cycle).imported:
         return "life-cycle"
     if holding.number and not case.ledger.number_is_free(case.office, kind, holding.number):
         return "number-taken"
     if not holding.right or not holding.owners or not all(holding.owners):
         return "name-missing"
-    if len(_NICE_CLASSES.intersection(holding.nice_classes)) < len(holding.nice_classes):
+    if len(_NICE_CLASSES.intersection(holding.nice_classes)) < len(holding.nice_classes):  # unknown, or named twice
         return "class-unknown"
+
     days = [holding.filed_on, holding.published_on, holding.registered_on, holding.expires_on]
     for licence in holding.licences:
         days += (licence.begins_on, licence.until)
     if min(days) < 0 or max(days) > _LAST_ORDINAL:
         return "date-impossible"
-    return _refusal_of_reach(holding, case) if holding.territory or holding.licences else ""
+    if holding.territory or holding.licences:
+        return _check_territory_and_licences(holding, case)
+    return ""
 
 
-def _refusal_of_reach(holding: Holding, case: RuleContext) -> str:
-    reach = {case.office, *holding.territory}
-    if len(reach) <= len(holding.territory):
+def _check_territory_and_licences(holding: Holding, case: RuleContext) -> str:
+    offices = {case.office, *holding.territory}
+    if len(offices) <= len(holding.territory):  # the territory names this office, or another one twice
         return "already-extended"
-    if not reach <= case.laws.keys():
+    if not offices <= case.laws.keys():
         return "unknown-office"
     if not all(licence.licensee for licence in holding.licences):
         return "name-missing"
-    return "" if all(reach.issuperset(one.territory) for one in holding.licences) else "territory-outside-right"
+    if not all(offices.issuperset(licence.territory) for licence in holding.licences):
+        return "territory-outside-right"
+    return ""
 
 
-def _refusal_of_particulars(more: Particulars, holding: Holding) -> str:
-    if not all(0 <= day <= _LAST_ORDINAL for day in (more.ranks_from, *(one.entered_on for one in more.pledges))):
+def _check_particulars(particulars: Particulars, holding: Holding) -> str:
+    days = (particulars.ranks_from, *(pledge.entered_on for pledge in particulars.pledges))
+    if not all(0 <= day <= _LAST_ORDINAL for day in days):
         return "date-impossible"
-    if not all(one.pledgee for one in more.pledges):
+    if not all(pledge.pledgee for pledge in particulars.pledges):
         return "name-missing"
-    if more.basic_mark and (holding.kind != Kind.TRADE_MARK.value or more.basic_mark == holding.right):
+    if particulars.basic_mark and (holding.kind != Kind.TRADE_MARK.value or particulars.basic_mark == holding.right):
         return "route-not-offered"
-    limited = (*more.licence_goods, *(one.goods for one in more.pledges))
-    return "" if all(map(_NICE_CLASSES.issuperset, limited)) else "class-unknown"
+    class_lists = (*particulars.licence_goods, *(pledge.goods for pledge in particulars.pledges))
+    return "" if all(map(_NICE_CLASSES.issuperset, class_lists)) else "class-unknown"
 
 
-def _with_particulars(right: Right, more: Particulars, case: RuleContext) -> Right:
-    if more.ranks_from:
-        basis = Basis("priority", more.priority_of, date.fromordinal(more.ranks_from), right.scope)
-        right = replace(right, priority_of=more.priority_of, basis=basis)
+def _add_particulars(right: Right, particulars: Particulars, case: RuleContext) -> Right:
+    """Add the priority, the pledges and the basic mark to a newly imported right."""
+    if particulars.ranks_from:
+        basis = Basis("priority", particulars.priority_of, date.fromordinal(particulars.ranks_from), right.scope)
+        right = replace(right, priority_of=particulars.priority_of, basis=basis)
+
     pledges = (
         Interest(
-            case.office,
-            f"{case.reference}/{right.id}/{number}",
-            "pledge",
-            one.pledgee,
-            right.title.tokens[0].owner,
-            one.goods,
-            date.fromordinal(one.entered_on) if one.entered_on else case.today,
+            office=case.office,
+            reference=f"{case.reference}/{right.id}/{number}",
+            sort="pledge",
+            holder=pledge.pledgee,
+            debtor=right.title.tokens[0].owner,
+            goods=pledge.goods,
+            entered_on=date.fromordinal(pledge.entered_on) if pledge.entered_on else case.today,
         )
-        for number, one in enumerate(more.pledges, 1)
+        for number, pledge in enumerate(particulars.pledges, 1)
     )
     right = right.with_items(interests=tuple(pledges))
-    return resting_on(right, more.basic_mark, OfficeId(more.basic_at), case) if more.basic_mark else right
+
+    if particulars.basic_mark:
+        return resting_on(right, particulars.basic_mark, OfficeId(particulars.basic_at), case)
+    return right
 
 
-def _new_right(holding: Holding, part: RegisterPart, goods: Sequence[tuple[int, ...]], case: RuleContext) -> Right:
+def _build_right(
+    holding: Holding, part: RegisterPart, licence_goods: Sequence[tuple[int, ...]], case: RuleContext
+) -> Right:
+    """Build a right that is new to the ledger. A licence without an element in `licence_goods` covers all goods."""
     licences: list[Licence] = []
-    for held, classes in zip(holding.licences, chain(goods, repeat(())), strict=False):
-        licence = replace(_licence(held, len(licences) + 1, holding, part, case), goods=classes)
+    for imported_licence, classes in zip(holding.licences, chain(licence_goods, repeat(())), strict=False):
+        licence = replace(_build_licence(imported_licence, len(licences) + 1, holding, part, case), goods=classes)
         licences.append(replace(licence, conflicts=collisions(licence, licences)))
     return Right(
         id=holding.right,
@@ -156,7 +183,7 @@ def _new_right(holding: Holding, part: RegisterPart, goods: Sequence[tuple[int, 
         ipc=(),
         documents=(),
         priority_of=RightId(""),
-        title=_equal_shares(holding.owners),
+        title=_build_title(holding.owners),
         parts=(part,),
         history=(case.at,),
         awaiting=tuple(Designation(office, part.filed_on) for office in holding.territory),
@@ -164,30 +191,31 @@ def _new_right(holding: Holding, part: RegisterPart, goods: Sequence[tuple[int, 
     )
 
 
-def _with_part(right: Right, part: RegisterPart, case: RuleContext) -> Right:
-    """A further office takes the right into its register. Title and licences stay as the first one entered them."""
-    awaiting = tuple(asked for asked in right.awaiting if asked.office != case.office)
+def _add_part(right: Right, part: RegisterPart, case: RuleContext) -> Right:
+    """Add a further office's part to the right. Title and licences stay as the first office imported them."""
+    awaiting = tuple(designation for designation in right.awaiting if designation.office != case.office)
     return replace(right, awaiting=awaiting).with_part(part).entered(case.at)
 
 
-def _equal_shares(owners: tuple[PartyId, ...]) -> Title:
-    """Registers name co-owners without their shares."""
+def _build_title(owners: tuple[PartyId, ...]) -> Title:
+    """Give all owners equal shares, because registers name co-owners without their shares."""
     if len(owners) == 1:
         return sole_title(owners[0])
     share = Fraction(1, len(owners))
     return Title(tuple(Token(number, 1, owner, share) for number, owner in enumerate(owners, 1)), len(owners))
 
 
-def _licence(held: HeldLicence, number: int, holding: Holding, part: RegisterPart, case: RuleContext) -> Licence:
+def _build_licence(terms: HeldLicence, number: int, holding: Holding, part: RegisterPart, case: RuleContext) -> Licence:
+    territory = terms.territory or (case.office, *holding.territory)
     return Licence(
         number=number,
         office=case.office,
         licensor=holding.owners[0],
-        licensee=held.licensee,
-        territory=tuple(sorted(set(held.territory or (case.office, *holding.territory)))),
-        exclusive=held.exclusive,
-        begins=date.fromordinal(held.begins_on) if held.begins_on else part.filed_on,
-        until=date.fromordinal(held.until) if held.until else None,
+        licensee=terms.licensee,
+        territory=tuple(sorted(set(territory))),
+        exclusive=terms.exclusive,
+        begins=date.fromordinal(terms.begins_on) if terms.begins_on else part.filed_on,
+        until=date.fromordinal(terms.until) if terms.until else None,
         may_sublicense=False,
         parent=0,
         entry=case.at.entry,

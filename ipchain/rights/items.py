@@ -1,7 +1,7 @@
-"""The items that registers keep on a right besides title, parts and licences, such as interests and deposits.
+"""The items that registers keep on a right besides its title, parts and licences, such as interests and deposits.
 
-Each item belongs to the register that entered it (`office`), and is named by the reference of its entry. `goods` are
-Nice classes; empty means all goods of the right.
+Each item belongs to the register that entered it (`office`), and is identified by the reference of its entry. `goods`
+are Nice classes; empty means all goods of the right.
 
 Not here: the rules that write them (`challenges`, `interests`, `payments`), and their rank (`ranking`).
 """
@@ -15,7 +15,7 @@ from ipchain.identity.confidential import Length
 from ipchain.names import Digest, OfficeId, PartyId, RightId
 
 GROUNDS: Final = ("opposition", "non-use", "invalidity", "title")
-"""Why a right can be challenged."""
+"""The grounds on which a right can be challenged."""
 
 ANNUAL_FEE: Final = "annual-fee"
 RENEWAL_FEE: Final = "renewal-fee"
@@ -26,22 +26,23 @@ FEES: Final = (ANNUAL_FEE, RENEWAL_FEE, DECLARATION, EXTENSION_FEE)
 ROYALTY: Final = "royalty"
 
 LARGEST_AMOUNT: Final = 10**12
-"""No sum of such amounts over the calendar leaves 64 bits."""
+"""Small enough that any sum of such amounts over the whole calendar fits into 64 bits."""
 
 
 DEPOSIT_KINDS: Final = ("document", "work", "secret", "priority-document", "proof-of-use")
-"""What a deposit is said to be."""
+"""What a depositor can declare a deposit to be."""
 
 ChallengeResult = Literal["pending", "upheld", "partly-upheld", "dismissed", "lapsed"]
 InterestSort = Literal["pledge", "seizure", "insolvency"]
 
 
 class Challenge(Struct, frozen=True, array_like=True):
-    """An opposition, a request for revocation or invalidity, or a claim to the title.
+    """An opposition, a request for revocation or invalidity, or a claim to the title, brought `by` a party.
 
-    It has `lapsed` if what it attacks ended first. `lost` are the classes that the decision took, and `counts_from` is
-    the day from which that counts: None unless it was upheld and the law says. `decision` is the deciding entry.
-    `surrendered` are the goods of a surrender that came while it was pending, and may wait for its decision.
+    It has `lapsed` if the part that it attacks ended first. `decision` is the deciding entry, and `lost` the classes
+    that it took. `counts_from` is the day from which the loss takes effect: None unless the challenge was upheld and
+    the law states that day. `surrendered` are the goods of a surrender that was declared while the challenge was
+    pending, and that may have to wait for the decision.
     """
 
     office: OfficeId
@@ -59,7 +60,7 @@ class Challenge(Struct, frozen=True, array_like=True):
 
     @property
     def is_upheld(self) -> bool:
-        """True if it succeeded for all or some of its goods."""
+        """Whether it succeeded for all or some of its goods."""
         return self.result in {"upheld", "partly-upheld"}
 
 
@@ -67,7 +68,7 @@ class Interest(Struct, frozen=True, array_like=True):
     """A pledge, a seizure or an insolvency. `holder` is the creditor or the administrator.
 
     `debtor` is the owner who gave the pledge or is insolvent; it is empty for a seizure, which binds every owner.
-    `signed_on` is the day of the contract, if one was stated. `knew_of` names an earlier deal that the holder knew.
+    `signed_on` is the contract date, if one was stated. `knew_of` names an earlier deal of which the holder had notice.
     """
 
     office: OfficeId
@@ -83,7 +84,7 @@ class Interest(Struct, frozen=True, array_like=True):
 
 
 class RecordedUse(Struct, frozen=True, array_like=True):
-    """A mark was used for these goods on this day."""
+    """A record that a mark was used for these goods on this day."""
 
     office: OfficeId
     reference: str
@@ -92,7 +93,10 @@ class RecordedUse(Struct, frozen=True, array_like=True):
 
 
 class Royalty(Struct, frozen=True, array_like=True):
-    """What the licence with this entry costs. It goes on for `beyond` after the right. `creditors` have shares."""
+    """The royalty for a licence: `amount` falls due `every` period. `licence` is the entry that recorded the licence.
+
+    It continues for the period `beyond` after the right has ended. `creditors` are (party, numerator, denominator).
+    """
 
     licence: Digest
     amount: int
@@ -103,7 +107,7 @@ class Royalty(Struct, frozen=True, array_like=True):
 
 
 class Duty(Struct, frozen=True, array_like=True):
-    """The register of `office` follows a duty, with the instalments that fall due from the day `since` on."""
+    """A duty that the register of `office` tracks, for the instalments that fall due from the day `since` on."""
 
     office: OfficeId
     reference: str
@@ -113,7 +117,7 @@ class Duty(Struct, frozen=True, array_like=True):
 
 
 class Payment(Struct, frozen=True, array_like=True):
-    """A payment of a duty. `amount` None: what was due, which the office's file does not state.
+    """A payment of a duty. `amount` is None if what was due was paid, and the office's file does not state how much.
 
     A fee is paid for the instalment of `due_on`, a royalty for the licence with the reference `of`.
     """
@@ -130,10 +134,10 @@ class Payment(Struct, frozen=True, array_like=True):
 
 
 class Deposited(Struct, frozen=True, array_like=True):
-    """Contents that existed on `day`. `right` is empty for a deposit without one, which no right lists.
+    """A deposit, which proves that its contents existed on `day`. `right` is empty if it belongs to no right.
 
-    `holders` are the offices that were given the contents before their publication. `release_on` is the first day on
-    which they may be published unasked. `erased_on` may lie in the future.
+    `holders` are the offices that received the contents before their publication. `release_on` is the first day on
+    which the contents may be published without a request. `erased_on` may lie in the future.
     """
 
     office: OfficeId
@@ -152,34 +156,34 @@ class Deposited(Struct, frozen=True, array_like=True):
 
     @property
     def key(self) -> tuple[OfficeId, str]:
-        """Its name on the ledger."""
+        """The key that identifies the deposit on the ledger."""
         return self.office, self.reference
 
     @property
     def record(self) -> RightId:
-        """The record in which it crosses links: that of its right, or else one of its own."""
+        """The name of the record in which it is shared with other ledgers: its right's, or else one of its own."""
         return self.right or record_alone(*self.key)
 
     def is_erased(self, on: date) -> bool:
-        """True from the day of its erasure."""
+        """Return whether the contents count as erased on this day."""
         return self.erased_on is not None and self.erased_on <= on
 
     def asks_code_at(self, office: OfficeId) -> bool:
-        """True if this office hands it out only for the access code."""
+        """Return whether this office releases the contents only against the access code."""
         return self.has_code and office == self.office and self.published_on is None
 
     def is_open_to(self, office: OfficeId) -> bool:
-        """True if this office may have a copy until the erasure."""
+        """Return whether this office may keep a copy until the erasure."""
         return office in self.holders or self.published_on is not None
 
 
 def record_alone(office: OfficeId, reference: str) -> RightId:
-    """The name of the record of a deposit without a right."""
+    """Format the name of the record of a deposit that belongs to no right."""
     return RightId(f"deposit {office} {reference}")
 
 
 class MissingFact(Struct, frozen=True, array_like=True):
-    """An entry was taken although the file of `office` lacks a fact that could have decided otherwise."""
+    """A note that an entry was accepted although the file of `office` lacks a fact that might have barred it."""
 
     office: OfficeId
     reference: str

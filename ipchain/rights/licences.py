@@ -1,10 +1,10 @@
-"""Licences on record: scope, sub-licences, and which licences collide.
+"""Licences on record: their scope, sub-licences, and conflicts between them.
 
-A licence covers goods of its right (all of them, or some Nice classes), a territory of offices, and a half-open
-span of days. Two licences collide when one of them is exclusive and they share goods, territory and days, unless
-one is a sub-licence below the other. The same two parties never collide with themselves: they
-may record one licence in several registers. What a collision means is the law of the register: it refuses the
-entry or takes it and keeps the flag. A sub-licence lies within its parent's scope.
+A licence covers goods of its right (all of them, or some Nice classes), a territory of offices, and a half-open span of
+days. Two licences conflict if one of them is exclusive and they share goods, territory and days, unless one is a
+sub-licence under the other. Licences between the same two parties never conflict, because the parties may record one
+licence in several registers. The register's law decides whether a conflicting licence is refused, or accepted and
+flagged. A sub-licence lies within its parent's scope.
 """
 
 from collections.abc import Sequence
@@ -21,11 +21,11 @@ NO_ENTRY = Digest(b"")
 
 
 class Licence(Struct, frozen=True, array_like=True):
-    """One licence on record in `office`'s register. `number` counts the licences of the right from 1.
+    """A licence recorded in the register of `office`. `number` counts the licences of the right from 1.
 
-    `until` None: as long as the right. `parent` is the licence it is taken from, 0 when from an owner.
-    `may_sublicense`: the licensee can grant sub-licences. `conflicts` are earlier licences it collides with.
-    `goods` are Nice classes, empty for all goods of the right. `entry` is the entry that put it on record.
+    `until` is the first day without it, or None if it lasts as long as the right. `parent` is the number of the licence
+    under which it was granted, or 0 if an owner granted it. `conflicts` are the earlier licences with which it
+    conflicts. `goods` are Nice classes, empty for all goods of the right. `entry` is the entry that recorded it.
     """
 
     number: int
@@ -43,61 +43,62 @@ class Licence(Struct, frozen=True, array_like=True):
     entry: Digest = NO_ENTRY
 
     def runs(self, on: date) -> bool:
-        """True when the day lies within the licence's span."""
+        """Return whether the day lies within the licence's term."""
         return self.begins <= on and (self.until is None or on < self.until)
 
 
 def with_ends(licences: Sequence[Licence]) -> tuple[Licence, ...]:
-    """The licences, where no sub-licence outlasts one above it that was ended early."""
+    """Return the licences with each sub-licence ending no later than its parent, which may have been ended early."""
     by_number: dict[int, Licence] = {}
     for licence in licences:
-        end = by_number[licence.parent].until if licence.parent in by_number else None
-        by_number[licence.number] = licence if ends_by(licence.until, end) else replace(licence, until=end)
+        parent_end = by_number[licence.parent].until if licence.parent in by_number else None
+        ends_in_time = ends_by(licence.until, parent_end)
+        by_number[licence.number] = licence if ends_in_time else replace(licence, until=parent_end)
     return tuple(by_number.values())
 
 
 def running(licences: Sequence[Licence], on: date) -> tuple[Licence, ...]:
-    """The licences whose span holds this day."""
+    """List the licences whose term includes this day."""
     return tuple(licence for licence in with_ends(licences) if licence.runs(on))
 
 
 def collisions(licence: Licence, others: Sequence[Licence]) -> tuple[int, ...]:
-    """The numbers of the other licences that this one collides with, in order."""
+    """Find the numbers of the other licences with which this one conflicts, in order."""
     by_number = {other.number: other for other in others}
-    above = ancestors(licence, by_number)
-    return tuple(
-        other.number
-        for other in others
-        if (licence.exclusive or other.exclusive)
-        and other.number not in above
-        and (licence.licensor, licence.licensee) != (other.licensor, other.licensee)
-        and not set(licence.territory).isdisjoint(other.territory)
-        and goods_overlap(licence.goods, other.goods)
-        and spans_overlap(licence.begins, licence.until, other.begins, other.until)
-    )
+    ancestor_numbers = ancestors(licence, by_number)
+    conflicts = []
+    for other in others:
+        if not (licence.exclusive or other.exclusive) or other.number in ancestor_numbers:
+            continue
+        if licence.licensor == other.licensor and licence.licensee == other.licensee:
+            continue
+        if set(licence.territory).isdisjoint(other.territory) or not goods_overlap(licence.goods, other.goods):
+            continue
+        if spans_overlap(licence.begins, licence.until, other.begins, other.until):
+            conflicts.append(other.number)
+    return tuple(conflicts)
 
 
 def ancestors(licence: Licence, by_number: dict[int, Licence]) -> frozenset[int]:
-    """The numbers of the licences that this one is taken from, directly or through others."""
-    above: set[int] = set()
+    """Find the numbers of the licences under which this one was granted, directly or indirectly."""
+    ancestor_numbers: set[int] = set()
     number = licence.parent
     while number:
-        above.add(number)
+        ancestor_numbers.add(number)
         number = by_number[number].parent if number in by_number else 0
-    return frozenset(above)
+    return frozenset(ancestor_numbers)
 
 
-def goods_overlap(goods: Sequence[int], others: Sequence[int]) -> bool:
-    """True when two scopes share a Nice class; an empty scope means all goods."""
-    return not goods or not others or not set(goods).isdisjoint(others)
+def goods_overlap(goods: Sequence[int], other_goods: Sequence[int]) -> bool:
+    """Return whether two scopes share a Nice class. An empty scope means all goods."""
+    return not goods or not other_goods or not set(goods).isdisjoint(other_goods)
 
 
 def lies_within(licence: Licence, parent: Licence) -> bool:
-    """True when a sub-licence stays within its parent: territory, goods, days, no exclusivity it never had."""
-    return (
-        set(licence.territory) <= set(parent.territory)
-        and (not parent.goods or (bool(licence.goods) and set(licence.goods) <= set(parent.goods)))
-        and parent.begins <= licence.begins
-        and ends_by(licence.until, parent.until)
-        and (parent.exclusive or not licence.exclusive)
-    )
+    """Return whether a sub-licence stays within its parent's territory, goods, term and exclusivity."""
+    if not set(licence.territory) <= set(parent.territory):
+        return False
+    if parent.goods and not (licence.goods and set(licence.goods) <= set(parent.goods)):
+        return False
+    is_within_term = parent.begins <= licence.begins and ends_by(licence.until, parent.until)
+    return is_within_term and (parent.exclusive or not licence.exclusive)

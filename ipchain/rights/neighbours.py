@@ -1,4 +1,4 @@
-"""What a ledger is configured to know of the other ledgers, so that its rules can judge a whole record."""
+"""What a ledger is configured to know about other ledgers, so that its rules can judge a right that spans them."""
 
 from collections.abc import Mapping
 from typing import Final
@@ -11,15 +11,17 @@ from ipchain.rights.law import OfficeLaw
 from ipchain.rights.legal_profile import LegalProfile
 
 SHARES: Final = ("title", "parts", "licences", "interests", "dealings", "deposits")
-"""What a link can share of a record."""
+"""The groups of items in a right's record that a link between two ledgers can share."""
 
 
 class Neighbours(Struct, frozen=True):
-    """The view of the ledger `here`. Without a name it stands alone, or its edition of the law publishes nothing.
+    """The other ledgers as the ledger named `here` sees them.
 
-    `seats` are the offices of every ledger. `profiles` and `laws` are those of the offices that do not sit here, and
-    `link_to` names the link that leads to each of them, if one does. `shares` is by link.
-    A ledger that may still vote for the edition 2027-01 has as `later` the view when all its links publish.
+    `here` is empty if the ledger stands alone, or if its edition of the law publishes no records. `seats` are each
+    ledger's member offices. `profiles` and `laws` are those of the offices that are not members here, and `link_to`
+    names the link that leads to each of them, if any. `shares` says for each link which of `SHARES` it publishes.
+
+    If the ledger may still vote for the edition 2027-01, `later` is its view once all its links publish.
     """
 
     here: str = ""
@@ -31,25 +33,25 @@ class Neighbours(Struct, frozen=True):
     later: "Neighbours | None" = None
 
     def sharing(self, link: str) -> "Neighbours":
-        """The view once this link publishes too."""
-        later = self.later
-        assert later is not None, link
-        shares = {one: words for one, words in later.shares.items() if one == link or one in self.shares}
-        link_to = {office: one for office, one in later.link_to.items() if one in shares}
-        return replace(later, shares=shares, link_to=link_to, later=later)
+        """Return the view after this link has begun to publish too."""
+        final_view = self.later
+        assert final_view is not None, link
+        shares = {name: groups for name, groups in final_view.shares.items() if name == link or name in self.shares}
+        link_to = {office: name for office, name in final_view.link_to.items() if name in shares}
+        return replace(final_view, shares=shares, link_to=link_to, later=final_view)
 
     @property
     def linked_profiles(self) -> Mapping[OfficeId, LegalProfile]:
-        """The laws of the offices that a link leads to."""
+        """The legal profiles of the offices to which a link leads."""
         return {office: self.profiles[office] for office in self.link_to}
 
     @property
     def deposit_links(self) -> tuple[str, ...]:
         """The links that share deposits."""
-        return tuple(link for link, words in self.shares.items() if "deposits" in words)
+        return tuple(link for link, groups in self.shares.items() if "deposits" in groups)
 
     def reaches(self, office: OfficeId) -> bool:
-        """False for an office of another ledger to which no link leads."""
+        """Return whether the office is reachable. Only an office of another ledger without a link is not."""
         return office in self.link_to or office not in self.laws
 
 

@@ -30,13 +30,13 @@ from ipchain.rights.unknown_law import recording_table
 from ipchain.rights.view import Owners
 
 LATER_FIELDS: Final = frozenset({"awaits", "homes", "international_filing", "entered_stays"})
-"""The fields that came after links first published records. Empty ones are left out: old records keep their bytes."""
+"""Fields added after links first published records. Empty ones are left out, so that old records keep their bytes."""
 
 NEWEST: Final = 64
 """Between this many recently written rights and twice as many stay unpacked."""
 
 SEARCHED: Final = 2000
-"""A search looks at so many rights at once, so that it does not keep an office from its peers."""
+"""The most rights that one search examines, so that it does not keep an office from serving its peers."""
 
 
 class PackedRights(MutableMapping[RightId, Right]):
@@ -51,13 +51,13 @@ class PackedRights(MutableMapping[RightId, Right]):
         """The names of unpacked rights, least recently written first."""
 
     def __getitem__(self, name: RightId) -> Right:
-        held = self._rights[name]
-        return unpacked(held) if isinstance(held, bytes) else held
+        stored = self._rights[name]
+        return unpacked(stored) if isinstance(stored, bytes) else stored
 
     def get(self, name: RightId, default: Any = None) -> Any:
-        """Faster than the inherited `get`; the register calls it several times per entry."""
-        held = self._rights.get(name, default)
-        return unpacked(held) if isinstance(held, bytes) else held
+        """Look up a right, faster than the inherited `get`. The registers call this several times per entry."""
+        stored = self._rights.get(name, default)
+        return unpacked(stored) if isinstance(stored, bytes) else stored
 
     def __contains__(self, name: object) -> bool:
         return name in self._rights
@@ -81,28 +81,35 @@ class PackedRights(MutableMapping[RightId, Right]):
         raise InvariantViolation("shelf.rights-stay", right=name)
 
     def copy(self) -> "PackedRights":
-        """The same rights in another mapping."""
-        other = PackedRights()
-        other._rights, other._names = self._rights.copy(), self._names.copy()
-        return other
+        """Return an independent mapping of the same rights."""
+        duplicate = PackedRights()
+        duplicate._rights = self._rights.copy()
+        duplicate._names = self._names.copy()
+        return duplicate
 
     def page(self, first: int, count: int, text: str) -> tuple[list[RightId], int | None]:
-        """Up to `count` names from a position on, and the position to go on from; None at the end.
+        """Return up to `count` names from the index `first` on, and the index to continue from, or None at the end.
 
-        With a `text`, only rights that have it in their name, words, owners or numbers, among the next `SEARCHED`.
+        With a `text`, return only rights that contain it in their name, words, owners or numbers. At most `SEARCHED`
+        rights are examined.
         """
-        text, end = text.casefold(), min(len(self._names), first + SEARCHED)
-        places = list(islice((at for at in range(first, end) if not text or self._has(self._names[at], text)), count))
-        after = places[-1] + 1 if places and len(places) == count else end
-        return [self._names[at] for at in places], after if after < len(self._names) else None
+        text = text.casefold()
+        end = min(len(self._names), first + SEARCHED)
+        matches = (index for index in range(first, end) if not text or self._matches(self._names[index], text))
+        indexes = list(islice(matches, count))
+        names = [self._names[index] for index in indexes]
 
-    def _has(self, name: RightId, text: str) -> bool:
-        held = self._rights[name]
-        if isinstance(held, bytes) and text not in held.decode(errors="ignore").casefold():
+        next_index = indexes[-1] + 1 if indexes and len(indexes) == count else end
+        return names, next_index if next_index < len(self._names) else None
+
+    def _matches(self, name: RightId, text: str) -> bool:
+        stored = self._rights[name]
+        if isinstance(stored, bytes) and text not in stored.decode(errors="ignore").casefold():
             return False  # ten times as fast as unpacking
         right = self[name]
-        texts = (name, right.words, *(one[0] for one in right.title.owners()), *(part.number for part in right.parts))
-        return any(text in one.casefold() for one in texts)
+        owners = (party for party, _, _ in right.title.owners())
+        numbers = (part.number for part in right.parts)
+        return any(text in value.casefold() for value in (name, right.words, *owners, *numbers))
 
     def _pack(self) -> None:
         for name in tuple(islice(self._unpacked, NEWEST)):
@@ -111,7 +118,7 @@ class PackedRights(MutableMapping[RightId, Right]):
 
 
 class Dealings(Sequence[Act]):
-    """Dealings on record, in the order of the ledger, all of them as bytes."""
+    """The dealings on record, in ledger order, all stored as bytes."""
 
     __slots__ = ("_acts",)
 
@@ -120,7 +127,7 @@ class Dealings(Sequence[Act]):
 
     def append(self, act: Act) -> None:
         """Append a dealing."""
-        self._acts.append(_encoded(tuple(getattr(act, field.name) for field in fields(act))))
+        self._acts.append(_encode_compactly(tuple(getattr(act, field.name) for field in fields(act))))
 
     def __len__(self) -> int:
         return len(self._acts)
@@ -133,94 +140,96 @@ class Dealings(Sequence[Act]):
 
     def __getitem__(self, index: int | slice) -> Act | Sequence[Act]:
         if isinstance(index, slice):
-            return [self[at] for at in range(*index.indices(len(self)))]
+            return [self[position] for position in range(*index.indices(len(self)))]
         return Act(*_ACT_DECODER.decode(self._acts[index]))
 
 
 def packed(right: Right) -> bytes:
     """Encode a right. The format is private to this process."""
-    whole = list(astuple(right))
-    whole[_PARTS] = [_packed_part(part) for part in right.parts]
+    values = list(astuple(right))
+    values[_PARTS_INDEX] = [_list_part_values(part) for part in right.parts]
     if right.tacit:
-        whole[_TACIT] = [_packed_part(part) for part in right.tacit]
-    return _encoded(whole)
+        values[_TACIT_INDEX] = [_list_part_values(part) for part in right.tacit]
+    return _encode_compactly(values)
 
 
-def _encoded(value: object) -> bytes:
-    """A copy of the encoder's bytes, which keep up to half as much memory again as they use."""
+def _encode_compactly(value: object) -> bytes:
+    """Encode a value and copy the result, because the encoder's bytes occupy up to half as much memory again."""
     return memoryview(_ENCODER.encode(value)).tobytes()
 
 
-def _packed_part(part: RegisterPart) -> list[object]:
+def _list_part_values(part: RegisterPart) -> list[object]:
     values = list(without_empty(part, LATER_FIELDS))
-    values[_CYCLE] = part.cycle.name
+    values[_CYCLE_INDEX] = part.cycle.name
     return values
 
 
-def unpacked(right: bytes) -> Right:
-    """The inverse of `packed`."""
-    read = _DECODER.decode(right)
-    return Right(*_with(read, parts=_unpacked_parts(read.parts), tacit=_unpacked_parts(read.tacit)))
+def unpacked(raw: bytes) -> Right:
+    """Decode a right that `packed` encoded."""
+    decoded = _DECODER.decode(raw)
+    return Right(*_replace_fields(decoded, parts=_restore_parts(decoded.parts), tacit=_restore_parts(decoded.tacit)))
 
 
 def packed_part(part: RegisterPart) -> bytes:
-    """Encode a part. Its life cycle goes by name."""
-    return _ENCODER.encode(_packed_part(part))
+    """Encode a part. Its life cycle is stored by name."""
+    return _ENCODER.encode(_list_part_values(part))
 
 
 def unpacked_part(raw: bytes) -> RegisterPart:
-    """The inverse of `packed_part`. Raises EncodingError."""
-    part: Any = decode(raw, _PackedPart, lambda one: encode(without_empty(one, LATER_FIELDS)))
-    if _cycle_named(part.cycle) is None:
+    """Decode a part that `packed_part` encoded. Raise EncodingError if the bytes are invalid."""
+    part: Any = decode(raw, _PackedPart, lambda decoded: encode(without_empty(decoded, LATER_FIELDS)))
+    if _find_cycle(part.cycle) is None:
         raise EncodingError(f"no such life cycle: {part.cycle}")
-    return _unpacked_parts((part,))[0]
+    return _restore_parts((part,))[0]
 
 
-def _unpacked_parts(parts: Sequence[Any]) -> tuple[RegisterPart, ...]:
-    return tuple(RegisterPart(*_with(part, cycle=_cycle_named(part.cycle))) for part in parts)
+def _restore_parts(parts: Sequence[Any]) -> tuple[RegisterPart, ...]:
+    return tuple(RegisterPart(*_replace_fields(part, cycle=_find_cycle(part.cycle))) for part in parts)
 
 
-def _with(struct: Struct, **changed: object) -> Iterator[Any]:
-    """The fields in their order, one of them changed."""
-    return (changed.get(name, value) for name, value in zip(struct.__struct_fields__, astuple(struct), strict=True))
+def _replace_fields(struct: Struct, **replacements: object) -> Iterator[Any]:
+    """Yield the values of the struct's fields in order, with the named ones replaced."""
+    return (
+        replacements.get(name, value) for name, value in zip(struct.__struct_fields__, astuple(struct), strict=True)
+    )
 
 
-def _like(kind: type[Struct], **changed: object) -> Any:
-    """The same struct as an array, one of its fields of another type."""
-    types = get_type_hints(kind) | changed
-    empty = {one.name: (one.default,) for one in structs.fields(kind) if one.name in LATER_FIELDS}
-    typed: list[Any] = [(name, types[name], *empty.get(name, ())) for name in kind.__struct_fields__]
-    return defstruct(f"Packed{kind.__name__}", typed, array_like=True)
+def _define_packed_struct(struct_type: type[Struct], **changed_types: object) -> Any:
+    """Define an array-like struct with the same fields, the named ones with other types."""
+    types = get_type_hints(struct_type) | changed_types
+    defaults = {field.name: (field.default,) for field in structs.fields(struct_type) if field.name in LATER_FIELDS}
+    field_specs: list[Any] = [(name, types[name], *defaults.get(name, ())) for name in struct_type.__struct_fields__]
+    return defstruct(f"Packed{struct_type.__name__}", field_specs, array_like=True)
 
 
-def _plain(value: object) -> object:
+def _encode_fraction(value: object) -> object:
     assert isinstance(value, Fraction), value
     return value.numerator, value.denominator
 
 
-def _fraction(_kind: type, value: Any) -> Fraction:
+def _decode_fraction(_kind: type, value: Any) -> Fraction:
     return WHOLE if value == [1, 1] else Fraction(*value)
 
 
-def _cycle_named(name: str) -> LifeCycle | None:
-    """The tables for unknown law are built when the first is asked for."""
-    return _CYCLES.get(name) or next((one for one in map(recording_table, Kind) if one.name == name), None)
+def _find_cycle(name: str) -> LifeCycle | None:
+    """Find a life-cycle table by name, or return None. The tables for unknown law are built on first use."""
+    return _CYCLES.get(name) or next((cycle for cycle in map(recording_table, Kind) if cycle.name == name), None)
 
 
 _CYCLES: Final = {
     cycle.name: cycle
     for tables in TABLES.values()
-    for filed in tables.values()
-    for cycle in (filed, table_for_imports(filed))
+    for base_cycle in tables.values()
+    for cycle in (base_cycle, table_for_imports(base_cycle))
 }
-_PackedPart: Final = _like(RegisterPart, cycle=str)
+_PackedPart: Final = _define_packed_struct(RegisterPart, cycle=str)
 _PackedParts: Final = GenericAlias(tuple, (_PackedPart, ...))
-_PackedRight: Final = _like(Right, parts=_PackedParts, tacit=_PackedParts)
-_CYCLE: Final = RegisterPart.__struct_fields__.index("cycle")
-_PARTS: Final = Right.__struct_fields__.index("parts")
-_TACIT: Final = Right.__struct_fields__.index("tacit")
-_ENCODER: Final = msgpack.Encoder(enc_hook=_plain)
-_DECODER: Final = msgpack.Decoder(_PackedRight, dec_hook=_fraction)
+_PackedRight: Final = _define_packed_struct(Right, parts=_PackedParts, tacit=_PackedParts)
+_CYCLE_INDEX: Final = RegisterPart.__struct_fields__.index("cycle")
+_PARTS_INDEX: Final = Right.__struct_fields__.index("parts")
+_TACIT_INDEX: Final = Right.__struct_fields__.index("tacit")
+_ENCODER: Final = msgpack.Encoder(enc_hook=_encode_fraction)
+_DECODER: Final = msgpack.Decoder(_PackedRight, dec_hook=_decode_fraction)
 _ACT_DECODER: Final = msgpack.Decoder(
     tuple[str, OfficeId, Digest, Assign | Record | License | Extend | Answer | Pledge, date, date, str, Owners, str]
 )

@@ -1,13 +1,13 @@
-"""The reason codes for refused entries, each with its clause. Receipts carry no other codes.
+"""The reason codes for refused entries, each with the clause on which it rests. Receipts carry no other codes.
 
-Their sentences are the section `reasons` of the language files.
+The text shown for each code is in the section `reasons` of the language files.
 """
 
 from typing import Final
 
 from ipchain.rights import clauses
 
-_OF_LINKS: Final = {
+_CLAUSE_BY_LINK_REASON: Final = {
     # ---- the proof
     "proof-unreadable": clauses.LINKS,
     "unknown-link": clauses.LINKS,
@@ -56,8 +56,8 @@ _OF_LINKS: Final = {
     "nothing-to-split": clauses.REGISTRY,
     "second-office-needed": clauses.REGISTRY,
 }
-LINK_REASONS: Final = tuple(_OF_LINKS)
-"""The codes that need a link to another ledger, or a court."""
+LINK_REASONS: Final = tuple(_CLAUSE_BY_LINK_REASON)
+"""The codes that can arise only with a link to another ledger, or with a court."""
 
 CLAUSE_OF: Final = {
     # ---- the entry itself
@@ -126,7 +126,7 @@ CLAUSE_OF: Final = {
     "term-impossible": clauses.REQUEST,
     "term-beyond-right": clauses.TERM,
     "exclusive-conflict": clauses.LICENCE,
-    # ---- keeping up and giving up
+    # ---- renewal and restoration
     "not-renewable": clauses.RENEWAL,
     "too-early": clauses.RENEWAL,
     "longest-term-reached": clauses.TERM,
@@ -185,7 +185,7 @@ CLAUSE_OF: Final = {
     "field-not-correctable": clauses.CORRECTION,
     "already-frozen": clauses.FREEZE,
     "not-frozen": clauses.FREEZE,
-    **_OF_LINKS,
+    **_CLAUSE_BY_LINK_REASON,
 }
 REASONS: Final = tuple(CLAUSE_OF)
-"""Every code is covered by a test."""
+"""All reason codes. Each is covered by a test."""

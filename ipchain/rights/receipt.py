@@ -1,7 +1,7 @@
 """The result of executing one entry.
 
-Outcomes: `final`, accepted; `refused`, with a code of `reasons`; `pending`, accepted and awaiting a decision;
-`repeated`, executed before and ignored now. A final filing has a code if its claim of priority failed.
+The outcome is `final` (accepted), `refused` (with a code from `reasons`), `pending` (accepted, but awaiting a decision)
+or `repeated` (executed before, and ignored now). A final filing has a reason code if its claim of priority failed.
 """
 
 from datetime import date
@@ -18,12 +18,13 @@ Outcome = Literal["final", "refused", "pending", "repeated"]
 class Receipt(Struct, frozen=True):
     """What one entry did.
 
-    `status_before` and `status_after` are life-cycle states at the register that it wrote, else at the signer's.
-    `owners` are the owners of record afterwards as (party, numerator, denominator). `changed` names the
-    registers this entry wrote: one, or none. `divided` is the right that a partial assignment split off.
-    `grounds` are those of a refusal or a failed claim, or else the period that the entry kept. `lacking_consent` are
-    the parties who had to consent, and did not. `counted_on` is the day on which an act was judged, if that is not the
-    date of its entry.
+    `status_before` and `status_after` are life-cycle states in the register that the entry wrote, or else the signer's.
+    `owners` are the owners of record afterwards, as (party, numerator, denominator). `changed` names the register that
+    the entry wrote, if any. `divided` is the right that a partial assignment split off.
+
+    `grounds` are those of a refusal or a failed claim, or else the time limit that the entry met. `lacking_consent` are
+    the parties whose required consent was missing. `counted_on` is the day as of which the act was judged, if that is
+    not the date of its entry.
     """
 
     entry: Digest

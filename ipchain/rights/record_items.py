@@ -1,8 +1,8 @@
-"""The items of a right's record as they cross a link: their sorts, their bytes, and what a valid one is.
+"""The items in which a right's record is sent to other ledgers: their sorts, their encoding and their validation.
 
-An item is validated like an entry, because enough dishonest members can sign anything.
+An item is validated like an entry, because enough Byzantine members of the sending ledger can sign anything.
 
-Not here: versions, keepers, and making a right of its items (`shared_record`).
+Not here: versions, which ledger may write an item, and assembling a right from its items (`shared_record`).
 """
 
 from collections.abc import Collection, Iterable, Mapping
@@ -30,17 +30,20 @@ from ipchain.rights.routes import ROUTES, USUAL_ROUTE
 from ipchain.rights.view import Owners
 
 Key = tuple[str, int, str]
-"""(sort, place, name). A part is named by its office. An item of a list has a place in it, and its ledger's name."""
+"""(sort, position, name).
+
+A part is named by its office. An item of a list has a position from 1, and the name of the ledger that added it.
+"""
 
 FILING: Final[Key] = ("filing", 0, "")
 TITLE: Final[Key] = ("title", 0, "")
 INTERNATIONAL: Final[Key] = ("international", 0, "")
 
-_LARGEST: Final = 2**62
+_NUMBER_LIMIT: Final = 2**62
 
 
 class RecordItem(Struct, frozen=True, array_like=True):
-    """One version of one item, as the ledger `keeper` wrote it. An empty `value` takes an item off its list."""
+    """One version of one item, as the ledger `keeper` wrote it. An empty `value` removes the item from its list."""
 
     key: Key
     version: int
@@ -54,17 +57,20 @@ class RecordItem(Struct, frozen=True, array_like=True):
 
     @property
     def rank(self) -> tuple[int, str]:
-        """The higher one is kept. Two ledgers write the same version only if both made the item at once."""
+        """Of two versions the higher rank wins. Two ledgers write the same version only if both created it at once."""
         return self.version, self.keeper
 
     @property
     def content(self) -> Any:
-        """The value as the type of its sort; None if it is empty. Raises EncodingError."""
-        return _decoded(self.sort, self.value) if self.value else None
+        """The decoded value; None if it is empty. Raises EncodingError."""
+        return _decode_value(self.sort, self.value) if self.value else None
 
 
 class Filing(Struct, frozen=True, array_like=True):
-    """Only a restored priority changes it. `entry` names the right on every ledger. A division `inherits` entries."""
+    """The item for the filing. Only a restored priority changes it.
+
+    `entry` identifies the right on every ledger. `inherits` are the entries that a division takes from its parent.
+    """
 
     entry: Digest
     kind: Kind
@@ -79,7 +85,7 @@ class Filing(Struct, frozen=True, array_like=True):
 
 
 class Ownership(Struct, frozen=True, array_like=True):
-    """The item of the title. `owed` has, for each office that is to record a sale, the version of that sale."""
+    """The item for the title. `owed` has, for each office that has yet to record a sale, the version of that sale."""
 
     tokens: Tokens
     scope: tuple[int, ...]
@@ -88,7 +94,11 @@ class Ownership(Struct, frozen=True, array_like=True):
 
 
 class HeldPart(Struct, frozen=True, array_like=True):
-    """One register: its packed part if any, the place of the designation it answered, and the title it recorded."""
+    """The item for one register.
+
+    `packed` is its part, if any. `answered` is the position of the designation that it has answered, and `recorded` the
+    version of the title that it has recorded.
+    """
 
     packed: bytes = b""
     answered: int = 0
@@ -96,24 +106,24 @@ class HeldPart(Struct, frozen=True, array_like=True):
 
     @property
     def part(self) -> RegisterPart | None:
-        """Raises EncodingError."""
-        return _part(self.packed)
+        """The decoded part, if any. Raises EncodingError."""
+        return _decode_part(self.packed)
 
 
 class Asked(Struct, frozen=True, array_like=True):
-    """A designation, and the packed part that silence brings about, if it does."""
+    """The item for a designation. `packed` is the part that arises by tacit acceptance, if the route has that."""
 
     designation: Designation
     packed: bytes
 
     @property
     def tacit(self) -> RegisterPart | None:
-        """Raises EncodingError."""
-        return _part(self.packed)
+        """The decoded part that arises by tacit acceptance, if any. Raises EncodingError."""
+        return _decode_part(self.packed)
 
 
 class Granted(Struct, frozen=True, array_like=True):
-    """A licence. Numbers differ from ledger to ledger, so it names others by their keys."""
+    """The item for a licence. It refers to other licences by key, because their numbers differ between ledgers."""
 
     licence: Licence
     parent: Key | None
@@ -121,7 +131,7 @@ class Granted(Struct, frozen=True, array_like=True):
 
 
 class Dealt(Struct, frozen=True, array_like=True):
-    """The fields of a `recorded_dealings.Act`."""
+    """The item for a dealing, with the fields of a `recorded_dealings.Act`."""
 
     reference: str
     register: OfficeId
@@ -134,10 +144,15 @@ class Dealt(Struct, frozen=True, array_like=True):
     divided: str
 
 
-_OF_ITEMS: Final = {name: get_args(hint)[0] for name, hint in get_type_hints(Items).items()}
+_ITEMS_FIELD_TYPES: Final = {name: get_args(hint)[0] for name, hint in get_type_hints(Items).items()}
 
-LISTS: Final[Mapping[str, type]] = {"licences": Granted, "corrections": Correction, "goods": Goods, **_OF_ITEMS}
-"""The lists of a right, by their field. A new list in `Items` crosses without a line here."""
+LISTS: Final[Mapping[str, type]] = {
+    "licences": Granted,
+    "corrections": Correction,
+    "goods": Goods,
+    **_ITEMS_FIELD_TYPES,
+}
+"""The item type of each list of a right, by field name. A new list in `Items` is included automatically."""
 
 SORTS: Final[Mapping[str, type]] = {
     "filing": Filing,
@@ -149,7 +164,7 @@ SORTS: Final[Mapping[str, type]] = {
     **LISTS,
 }
 
-_SHARED_AS: Final = {
+_SHARE_GROUPS: Final = {
     "title": "title",
     "licences": "licences",
     "interests": "interests",
@@ -159,28 +174,28 @@ _SHARED_AS: Final = {
 
 
 def shared_as(sort: str) -> str:
-    """The word of `shares` that covers a sort."""
-    return _SHARED_AS.get(sort, "dealings")
+    """Return the group that a link must share to publish items of this sort (see `Neighbours.shares`)."""
+    return _SHARE_GROUPS.get(sort, "dealings")
 
 
 def is_shared(sort: str, shares: Collection[str]) -> bool:
-    """True if a link with these `shares` publishes the sort."""
+    """Return whether a link that shares these groups publishes items of this sort."""
     return sort == "filing" or shared_as(sort) in shares
 
 
 def listed(right: Right, sort: str) -> tuple[Any, ...]:
-    """One of the `LISTS` of a right."""
-    found: tuple[Any, ...] = getattr(right.items if sort in _OF_ITEMS else right, sort)
-    return found
+    """Return the right's list of this sort, which must be a key of `LISTS`."""
+    elements: tuple[Any, ...] = getattr(right.items if sort in _ITEMS_FIELD_TYPES else right, sort)
+    return elements
 
 
 def deposits_in(name: RightId, items: Iterable[RecordItem]) -> list[Deposited]:
-    """The deposits among these items of a record. Those that a division has inherited are its parent's."""
+    """List the deposits among these items of a record. Those that a division has inherited belong to its parent."""
     return [item.content for item in items if isinstance(item.content, Deposited) and item.content.record == name]
 
 
 def encode_value(value: object) -> bytes:
-    """The bytes of the value of an item."""
+    """Encode the value of an item."""
     if isinstance(value, Asked):
         return encode(replace(value, designation=without_empty(value.designation, LATER_FIELDS)))
     if isinstance(value, Dealt):
@@ -189,88 +204,95 @@ def encode_value(value: object) -> bytes:
 
 
 def encode_items(items: Collection[RecordItem]) -> bytes:
-    """The bytes of some items; empty for none."""
+    """Encode these items. No items give no bytes."""
     return encode(tuple(items)) if items else b""
 
 
 def decode_items(raw: bytes) -> tuple[RecordItem, ...]:
-    """The inverse of `encode_items`. Raises EncodingError, also for a value that is not of its sort."""
+    """Decode what `encode_items` encoded. Raise EncodingError if it is malformed, or a value is not of its sort."""
     items = decode(raw, tuple[RecordItem, ...]) if raw else ()
     for item in items:
         content = item.content
         if isinstance(content, HeldPart | Asked):
-            _part(content.packed)
+            _decode_part(content.packed)
     return items
 
 
 @lru_cache(maxsize=4096)
-def _decoded(sort: str, value: bytes) -> Any:
+def _decode_value(sort: str, value: bytes) -> Any:
     if sort not in SORTS:
         raise EncodingError(f"no such sort of item: {sort}")
     return decode(value, SORTS[sort], encode_value)
 
 
 @lru_cache(maxsize=1024)
-def _part(packed: bytes) -> RegisterPart | None:
+def _decode_part(packed: bytes) -> RegisterPart | None:
     return unpacked_part(packed) if packed else None
 
 
 def is_valid(item: RecordItem, name: RightId, kind: Kind | None, laws: Mapping[OfficeId, OfficeLaw]) -> bool:
-    """True if the rules could have written this item of a right, and so can read it. No `kind`: there is no right."""
-    sort, place, named = item.key
-    is_listed = sort in LISTS or sort in {"designation", "dealing"}
-    if not 0 < item.version < _LARGEST or not 0 <= place < _LARGEST or is_listed != bool(place):
+    """Return whether the rules could have written this item of the right `name`, and so can safely read it.
+
+    `kind` is None for a record without a right, which can only contain a deposit.
+    """
+    sort, position, key_name = item.key
+    is_list_item = sort in LISTS or sort in {"designation", "dealing"}
+    if not 0 < item.version < _NUMBER_LIMIT or not 0 <= position < _NUMBER_LIMIT or is_list_item != bool(position):
         return False
-    if not is_listed and bool(named) != (sort == "part"):
+    if not is_list_item and bool(key_name) != (sort == "part"):
         return False
     if kind is None:
-        return any(not one.right and one.office in laws for one in deposits_in(name, (item,)))
+        return any(not deposit.right and deposit.office in laws for deposit in deposits_in(name, (item,)))
 
-    def keeps(office: OfficeId) -> bool:
+    def registers_kind(office: OfficeId) -> bool:
         return office in laws and kind in laws[office].kinds
 
-    def fits(part: RegisterPart | None, office: str) -> bool:
+    def is_valid_part(part: RegisterPart | None, office: str) -> bool:
         if part is None:
             return True
-        is_whole = bool(part.stays) and part.stays[-1].state is part.state and part.state in part.cycle.states()
-        can_live = keeps(part.office) and is_route(part.route)
-        return is_whole and part.office == office and office in laws and (can_live or not part.is_live)
+        has_valid_state = bool(part.stays) and part.stays[-1].state is part.state and part.state in part.cycle.states()
+        if not has_valid_state or part.office != office or office not in laws:
+            return False
+        return not part.is_live or (registers_kind(part.office) and is_valid_route(part.route))
 
-    def is_route(route: str) -> bool:
+    def is_valid_route(route: str) -> bool:
         return not route or (route in USUAL_ROUTE.values() and (kind, kind) in ROUTES[route].open_for)
 
     match item.content:
         case None:
-            return is_listed and sort != "dealing"
+            return is_list_item and sort != "dealing"
         case Filing() as filing:
-            return bool(name) and filing.kind is kind and keeps(filing.origin)
+            return bool(name) and filing.kind is kind and registers_kind(filing.origin)
         case Ownership(tokens, scope):
             return title_of(tokens) is not None and list(scope) == sorted(set(scope) & set(range(1, 46)))
-        case International() as one:
-            is_treaty = bool(one.route) and is_route(one.route) and isinstance(ROUTES[one.route].term, Term)
-            return is_treaty and (one.keeper not in laws or keeps(one.keeper)) and one.basis_in != name
-        case HeldPart() as held:
-            return fits(held.part, named) and max(held.answered, held.recorded) < _LARGEST
-        case Asked(asked) as one:
-            return asked.office in laws and is_route(asked.route) and fits(one.tacit, asked.office)
+        case International(route=route, keeper=keeper, basis_in=basis_in):
+            is_treaty = bool(route) and is_valid_route(route) and isinstance(ROUTES[route].term, Term)
+            return is_treaty and (keeper not in laws or registers_kind(keeper)) and basis_in != name
+        case HeldPart() as part_item:
+            are_numbers_valid = max(part_item.answered, part_item.recorded) < _NUMBER_LIMIT
+            return is_valid_part(part_item.part, key_name) and are_numbers_valid
+        case Asked(designation) as designation_item:
+            if designation.office not in laws or not is_valid_route(designation.route):
+                return False
+            return is_valid_part(designation_item.tacit, designation.office)
         case Granted(licence, parent):
             return licence.office in laws and (parent is None or parent < item.key)
-        case Dealt() as dealt:
-            return dealt.action.right == name and _is_sound(dealt)
+        case Dealt() as dealing:
+            return dealing.action.right == name and _has_valid_shares(dealing)
         case Duty(office, royalty=Royalty() as royalty):
             has_terms = any(royalty.every) and is_term(*royalty.every) and is_term(*royalty.beyond)
-            has_shares = all(0 < share <= whole for _, share, whole in royalty.creditors)
+            has_shares = all(0 < numerator <= denominator for _, numerator, denominator in royalty.creditors)
             return office in laws and has_terms and has_shares and 0 < royalty.amount <= LARGEST_AMOUNT
         case Payment(office, amount=amount):
             return office in laws and 0 <= (amount or 0) <= LARGEST_AMOUNT
-        case other:
-            return not hasattr(other, "office") or other.office in laws
+        case content:
+            return not hasattr(content, "office") or content.office in laws
 
 
-def _is_sound(dealt: Dealt) -> bool:
-    """A refused action may say anything, unless it is kept as a claim."""
-    action = dealt.action
-    shares = [(share, whole) for _, share, whole in dealt.owners]
-    if isinstance(action, Assign) and dealt.refusal in {"", "not-owner"}:
+def _has_valid_shares(dealing: Dealt) -> bool:
+    """Check the owners' shares, and the share sold. A refused sale may state any share, unless kept as a claim."""
+    action = dealing.action
+    shares = [(numerator, denominator) for _, numerator, denominator in dealing.owners]
+    if isinstance(action, Assign) and dealing.refusal in {"", "not-owner"}:
         shares.append((action.share_numerator, action.share_denominator))
-    return bool(dealt.owners) and all(0 < share <= whole for share, whole in shares)
+    return bool(dealing.owners) and all(0 < numerator <= denominator for numerator, denominator in shares)

@@ -1,9 +1,9 @@
-"""What one ledger asks of another that has the whole record: an extension, a recognition, or to take the title.
+"""Rules for requests between ledgers that share a right's record: to extend it, recognise a licence, or take the title.
 
-Each is an ordinary act of the receiving office. An extension is its `answer`, and a recognition a `license`. A move
-changes only the title's keeper, and is also an extension where that office has no part.
+Each request becomes an ordinary act of the receiving office: an extension its `answer`, and a recognition a `license`.
+Moving the title changes only which ledger keeps it, and also extends the right if the receiving office has no part.
 
-Not here: the editions before 2027-01, whose packets are partial pictures (`crossing`).
+Not here: the editions before 2027-01, whose packets carry only a part of the record (`crossing`).
 """
 
 from collections.abc import Collection
@@ -23,11 +23,14 @@ from ipchain.rights.right import Right, shared
 from ipchain.rights.ruling import Entered, Refused, RuleContext, Ruling
 from ipchain.rights.title import Title
 
-_NOBODY: Final = OfficeId("")
+_NO_OFFICE: Final = OfficeId("")
 
 
 class Sent(Struct, frozen=True):
-    """The right after a request left, and what the receiver is told. `licence` is as it was first entered."""
+    """A request that leaves this ledger: the right afterwards, and the dossier for the receiver.
+
+    `licence` is the action by which the licence to be recognised was first entered.
+    """
 
     ruling: Entered
     dossier: Dossier
@@ -35,7 +38,7 @@ class Sent(Struct, frozen=True):
 
 
 class RequestDecision(Struct, frozen=True):
-    """What the receiver made of a request, and the act that it amounts to. A declined extension leaves a part."""
+    """The receiver's ruling on a request, and the act that it amounts to. A declined extension still opens a part."""
 
     ruling: Ruling
     act: Answer | License | None = None
@@ -53,7 +56,10 @@ def send(
     registers: Registers,
     shares: Collection[str],
 ) -> Sent | Refused:
-    """Judge a `send`. `entry` names a licence, in hexadecimal. An extension leaves with its `extend` entry."""
+    """Judge a `send`, which asks the office `to` to recognise a licence or to take the title.
+
+    `entry` is the licence's entry, in hexadecimal. An extension is not sent this way, but with its `extend` entry.
+    """
     right = case.ledger.right(name)
     if cargo == "extension":
         return Refused("other-mechanism")
@@ -64,50 +70,61 @@ def send(
     if not to:
         return Refused("nothing-asked")
     if cargo == "licence":
-        return _show_licence(shared(right), to, entry, case, registers)
+        return _send_licence(shared(right), to, entry, case, registers)
+
     if right.title_place != "here":
         return Refused("title-elsewhere")
-    if reason := refusal_to_leave(right, to, case) or ("" if "interests" in shares else crossing.barred(right, case)):
+    reason = refusal_to_leave(right, to, case)
+    if not reason and "interests" not in shares:
+        reason = crossing.barred(right, case)
+    if reason:
         return Refused(reason)
+
     abroad = crossing.abroad_of(shared(right))
     right = replace(right, abroad=replace(abroad, title="moving", moves=abroad.moves + 1))
-    return Sent(_noted(right, case), crossing.dossier_of(right, case.today, None))
+    return Sent(_add_history_note(right, case), crossing.dossier_of(right, case.today, None))
 
 
 def refusal_to_leave(right: Right, to: OfficeId, case: RuleContext) -> str:
-    """Why the title cannot go from this office to that one. It may leave an ended part for a live one."""
-    own = right.part(case.office, case.today)
-    if own is None:
+    """Return the reason code for which the title cannot move to the office `to`, or "" if it can.
+
+    The title may leave an ended part for a live one.
+    """
+    own_part = right.part(case.office, case.today)
+    if own_part is None:
         return "no-part-here"
-    if not (right.part(to, case.today) or own).allows(Event.ASSIGN):
+    deciding_part = right.part(to, case.today) or own_part
+    if not deciding_part.allows(Event.ASSIGN):
         return "life-cycle"
     return "frozen" if crossing.is_frozen(right, case.today) else ""
 
 
-def _show_licence(right: Right, to: OfficeId, entry: str, case: RuleContext, registers: Registers) -> Sent | Refused:
-    licence = next((one for one in right.licences if one.entry.hex() == entry), None)
-    first = next((act for act in registers.acts_on(right.id) if act.entry.hex() == entry), None)
-    if licence is None or first is None or not isinstance(first.action, License):
+def _send_licence(right: Right, to: OfficeId, entry: str, case: RuleContext, registers: Registers) -> Sent | Refused:
+    licence = next((licence for licence in right.licences if licence.entry.hex() == entry), None)
+    original_act = next((act for act in registers.acts_on(right.id) if act.entry.hex() == entry), None)
+    if licence is None or original_act is None or not isinstance(original_act.action, License):
         return Refused("entry-unknown")
     if to not in licence.territory:
         return Refused("outside-territory")
-    # The receiver judges it by the owners at its first entry.
-    tokens = tuple((number, 1, *owner) for number, owner in enumerate(first.owners, 1))
+
+    # The receiver judges the licence by who owned the right when it was first entered.
+    tokens = tuple((number, 1, *owner) for number, owner in enumerate(original_act.owners, 1))
     dossier = replace(crossing.dossier_of(right, case.today, crossing.terms_of(licence)), tokens=tokens)
-    return Sent(Entered(right), dossier, first.action)
+    return Sent(Entered(right), dossier, original_act.action)
 
 
 def withdraw(right: Right, office: OfficeId, case: RuleContext, *, taken: bool) -> Entered:
-    """End a designation whose part will not be published. If the office took it, the part counts as live."""
+    """End a designation whose part will not be published. If the office accepted it (`taken`), it counts as live."""
     abroad = crossing.abroad_of(right)
-    rest = replace(
+    updated_right = replace(
         right,
-        awaiting=tuple(one for one in right.awaiting if one.office != office),
-        tacit=tuple(one for one in right.tacit if one.office != office),
+        awaiting=tuple(designation for designation in right.awaiting if designation.office != office),
+        tacit=tuple(part for part in right.tacit if part.office != office),
     )
     if taken and right.designation(office):
-        rest = replace(rest, abroad=replace(abroad, offices=tuple(sorted({*abroad.offices, office}))))
-    return _noted(rest, case)
+        offices = tuple(sorted({*abroad.offices, office}))
+        updated_right = replace(updated_right, abroad=replace(abroad, offices=offices))
+    return _add_history_note(updated_right, case)
 
 
 # ---- the receiver -------------------------------------------------------------------------------
@@ -123,7 +140,8 @@ def take(
 ) -> RequestDecision:
     """Judge a request under the law of the receiving office."""
     if cargo == "extension":
-        return _answer(right, case, registers)
+        return _answer_designation(right, case, registers)
+
     title = crossing.title_of(dossier.tokens) if dossier else None
     if dossier is None or title is None or not crossing.is_readable(dossier):
         return RequestDecision(Refused("unreadable"))
@@ -134,17 +152,18 @@ def take(
         if dossier.licence is None or licence is None:
             return RequestDecision(Refused("unreadable"))
         return recognise(licence, dossier.licence, title, right, case)
+
     if abroad.title == "here" or dossier.moves <= abroad.moves:
         return RequestDecision(Refused("right-exists"))
-    judged = arrive(right, case, registers)
-    if isinstance(judged.ruling, Refused) or judged.ruling.reason:
-        return judged
-    right = judged.ruling.right
-    unseen = {office for office in (*abroad.offices, *dossier.offices) if not right.part(office, case.today)}
-    abroad = replace(abroad, title="here", moves=dossier.moves, offices=tuple(sorted(unseen)))
-    return RequestDecision(
-        Entered(replace(right, title=title, scope=tuple(sorted({*dossier.scope})), abroad=abroad)), judged.act
-    )
+    decision = arrive(right, case, registers)
+    if isinstance(decision.ruling, Refused) or decision.ruling.reason:
+        return decision
+
+    right = decision.ruling.right
+    offices_abroad = {office for office in (*abroad.offices, *dossier.offices) if not right.part(office, case.today)}
+    abroad = replace(abroad, title="here", moves=dossier.moves, offices=tuple(sorted(offices_abroad)))
+    updated_right = replace(right, title=title, scope=tuple(sorted({*dossier.scope})), abroad=abroad)
+    return RequestDecision(Entered(updated_right), decision.act)
 
 
 def arrive(right: Right, case: RuleContext, registers: Registers) -> RequestDecision:
@@ -155,43 +174,55 @@ def arrive(right: Right, case: RuleContext, registers: Registers) -> RequestDeci
     if crossing.is_frozen(right, case.today):
         return RequestDecision(Refused("frozen"))
     if part is not None:
-        return RequestDecision(_noted(right, case))
-    origin = right.part(right.origin, case.today)
-    if origin is not None and not origin.allows(Event.EXTEND) and not right.designation(case.office):
+        return RequestDecision(_add_history_note(right, case))
+    if right.designation(case.office):
+        return _answer_designation(right, case, registers)
+
+    origin_part = right.part(right.origin, case.today)
+    if origin_part is not None and not origin_part.allows(Event.EXTEND):
         return RequestDecision(Refused("life-cycle"))
-    asked = right if right.designation(case.office) else routes.designate(right, Extend(right.id, (case.office,)), case)
-    return RequestDecision(asked) if isinstance(asked, Refused) else _answer(asked, case, registers)
+    designated_right = routes.designate(right, Extend(right.id, (case.office,)), case)
+    if isinstance(designated_right, Refused):
+        return RequestDecision(designated_right)
+    return _answer_designation(designated_right, case, registers)
 
 
-def _answer(right: Right, case: RuleContext, registers: Registers) -> RequestDecision:
+def _answer_designation(right: Right, case: RuleContext, registers: Registers) -> RequestDecision:
+    """Enter the answer that this office's law requires to its designation."""
     act = registers.answer_to(case.office, right)
     ruling = filing.answer(act, case, right)
     if isinstance(ruling, Refused):
         return RequestDecision(ruling)
-    return RequestDecision(Entered(ruling.right.entered(replace(case.at, office=case.office)), reason=act.reason), act)
+    updated_right = ruling.right.entered(replace(case.at, office=case.office))
+    return RequestDecision(Entered(updated_right, reason=act.reason), act)
 
 
-def recognise(first: License, terms: LicenceTerms, owners: Title, right: Right, case: RuleContext) -> RequestDecision:
-    """Judge a licence of another ledger for this office's territory, by the owners at its `first` entry."""
-    today, abroad = case.today.toordinal(), crossing.abroad_of(right)
+def recognise(
+    original: License, terms: LicenceTerms, owners: Title, right: Right, case: RuleContext
+) -> RequestDecision:
+    """Judge another ledger's licence for this office's territory. `owners` are those at its `original` entry."""
+    today = case.today.toordinal()
+    abroad = crossing.abroad_of(right)
     act = replace(
         crossing.licence_asked(right.id, terms, case.office, case.today),
-        signed_on=first.signed_on or (terms.begins if terms.begins < today else 0),
-        consent=first.consent,
-        knew_of=first.knew_of,
+        signed_on=original.signed_on or (terms.begins if terms.begins < today else 0),
+        consent=original.consent,
+        knew_of=original.knew_of,
     )
     if reason := crossing.refusal_to_recognise(terms, case, right):
         return RequestDecision(Refused(reason), None if reason == "already-recognised" else act)
+
     part = right.part(case.office, case.today)
     assert part is not None, right.id
     ruling = license_use(act, case, replace(right, title=owners), part)
     if isinstance(ruling, Refused):
         return RequestDecision(ruling, act)
+
     abroad = replace(abroad, recognised=(*abroad.recognised, (terms.entry, case.office)))
-    entered = replace(ruling.right, title=right.title, abroad=abroad).entered(replace(case.at, office=case.office))
-    return RequestDecision(Entered(entered), act)
+    updated_right = replace(ruling.right, title=right.title, abroad=abroad)
+    return RequestDecision(Entered(updated_right.entered(replace(case.at, office=case.office))), act)
 
 
-def _noted(right: Right, case: RuleContext) -> Entered:
-    """The right with an entry on its record that is no act of an office."""
-    return Entered(right.entered(replace(case.at, office=_NOBODY)))
+def _add_history_note(right: Right, case: RuleContext) -> Entered:
+    """Add the entry to the right's history without attributing it to any office."""
+    return Entered(right.entered(replace(case.at, office=_NO_OFFICE)))
