@@ -1,15 +1,14 @@
-"""The restoration of a lapsed part or a missed priority, within the window of the office's law.
+"""Rules for restoring a lapsed part or a missed priority, within the time limit of the office's law.
 
-The entry is the office's decision: whether the excuse was good enough is not judged. A restored part counts as if it
-had never ended, and what fell due meanwhile counts as paid. Where the file is silent, the entry is taken and the
-missing fact is noted.
+The entry is the office's decision, so whether the excuse was good enough is not judged. A restored part counts as if it
+had never ended, and the fees that fell due meanwhile count as paid. If the office's file states no time limit, the
+entry is accepted and the missing fact is noted.
 
-Not here: the rights of those who began to use the subject meanwhile.
+Not here: the intervening rights of third parties who began to use the subject matter meanwhile.
 """
 
 from collections.abc import Iterator, Mapping
 from datetime import date
-from itertools import takewhile
 
 from msgspec.structs import replace
 
@@ -28,49 +27,66 @@ from ipchain.rights.ruling import Entered, Refused, RuleContext, Ruling
 
 
 def restore(case: RuleContext, right: Right, part: RegisterPart) -> Ruling:
-    """Restore a part that has lapsed, or else the priority that its filing missed."""
+    """Restore a lapsed part. If the part is live, restore the priority that its filing missed."""
     if not case.law.is_known:
         return Entered(right)
     if part.is_live:
         return _restore_priority(case, right)
-    missed = _missed_days(case, right, part)
-    if missed is None or not part.allows(Event.RESTORE):
+
+    missed_dates = _find_missed_dates(case, right, part)
+    if missed_dates is None or not part.allows(Event.RESTORE):
         return Refused("nothing-to-restore", periods.of_end(right, part, case.law))
     if part.shares_term:
         return Refused("renewed-centrally")
-    window = periods.to_restore(right.kind, missed, case.law)
-    if refusal := _refusal(window, case.today):
+    period = periods.to_restore(right.kind, missed_dates, case.law)
+    if refusal := _refusal(period, case.today):
         return refusal
-    back = _restored(case, right, part)
-    if back.ends_on is not None and back.ends_on <= case.today:
-        return Refused("nothing-to-restore", periods.of_longest_term(right.kind, back, case.law))
-    challenges = tuple(
-        replace(one, result="lapsed")
-        if (one.office, one.result) == (case.office, "pending") and not part.is_open_to(one.ground)
-        else one
-        for one in right.items.challenges
-    )
-    payments = (*right.items.payments, *_arrears(case, right, back))
-    return _entered(right.with_part(back).with_items(challenges=challenges, payments=payments), window, case)
+    restored_part = _restored(case, right, part)
+    if restored_part.ends_on is not None and restored_part.ends_on <= case.today:
+        return Refused("nothing-to-restore", periods.of_longest_term(right.kind, restored_part, case.law))
+
+    # Challenges that lapsed with the part do not revive with it.
+    challenges = []
+    for challenge in right.items.challenges:
+        is_pending_here = challenge.office == case.office and challenge.result == "pending"
+        has_lapsed = is_pending_here and not part.is_open_to(challenge.ground)
+        challenges.append(replace(challenge, result="lapsed") if has_lapsed else challenge)
+
+    payments = (*right.items.payments, *_pay_arrears(case, right, restored_part))
+    restored_right = right.with_part(restored_part).with_items(challenges=tuple(challenges), payments=payments)
+    return _enter_restoration(restored_right, period, case)
 
 
-def _missed_days(case: RuleContext, right: Right, part: RegisterPart) -> Mapping[str, date] | None:
-    """The days of the fee or renewal for want of which a part has ended; None if it has ended otherwise."""
-    cause, law = right.end(part).cause, case.law.kinds.get(right.kind)
-    duty = followed(right, part.office, part.lapse.duty) if part.lapse and cause is clauses.LAPSE else None
-    if duty and (one := next_due(duty, Schedule(duty.name, right, replace(part, lapse=None), case.law))):
-        return {"due": one.due_on, "anniversary": one.anniversary, "last-day": one.last_day}
-    if cause is clauses.TERM and law and law.renewable and part.expires_on and part.expires_on != part.ends_on:
-        due = day_before(part.expires_on)
-        return {"due": due, "anniversary": due, "last-day": day_before(part.grace_until or part.expires_on)}
-    return None
+def _find_missed_dates(case: RuleContext, right: Right, part: RegisterPart) -> Mapping[str, date] | None:
+    """Find the dates of the missed fee or renewal that ended a part. Return None if it ended for another reason.
+
+    The keys name the days from which an office's restoration period can run.
+    """
+    cause = right.end(part).cause
+    if cause is clauses.LAPSE and part.lapse:
+        duty = followed(right, part.office, part.lapse.duty)
+        if duty is None:
+            return None
+        instalment = next_due(duty, Schedule(duty.name, right, replace(part, lapse=None), case.law))
+        if instalment is None:
+            return None
+        return {"due": instalment.due_on, "anniversary": instalment.anniversary, "last-day": instalment.last_day}
+
+    law = case.law.kinds.get(right.kind)
+    if cause is not clauses.TERM or law is None or not law.renewable:
+        return None
+    if part.expires_on is None or part.expires_on == part.ends_on:
+        return None
+    due_on = day_before(part.expires_on)
+    return {"due": due_on, "anniversary": due_on, "last-day": day_before(part.grace_until or part.expires_on)}
 
 
 def _restored(case: RuleContext, right: Right, part: RegisterPart) -> RegisterPart:
-    """The part in force again, and renewed as often as its term has run out."""
+    """Put the part back in force, and renew it for each term that has run out meanwhile."""
     law = case.law.kinds[right.kind]
     if part.term_from is None:  # it was imported after its end, or filed under an older edition
         part = replace(part, ends_on=part.ends_on or with_term_from(part, law, part.filed_on).ends_on)
+
     part = moved(replace(part, lapse=None), law, Event.RESTORE, case.today)
     while law.renewable and part.expires_on and part.expires_on <= case.today < (part.ends_on or LAST_DAY):
         part = renewed(part, law)
@@ -79,40 +95,69 @@ def _restored(case: RuleContext, right: Right, part: RegisterPart) -> RegisterPa
     return part
 
 
-def _arrears(case: RuleContext, right: Right, part: RegisterPart) -> Iterator[Payment]:
-    """A payment of each instalment that fell due before today."""
+def _pay_arrears(case: RuleContext, right: Right, part: RegisterPart) -> Iterator[Payment]:
+    """Yield a payment for each unpaid instalment that fell due before today."""
     for duty in right.items.duties:
-        if duty.office == part.office and duty.name not in {RENEWAL_FEE, ROYALTY}:
-            unpaid = Schedule(duty.name, right, part, case.law).unpaid(max(duty.since, part.stays[0].since))
-            for one in takewhile(lambda one: one.due_on < case.today, unpaid):
-                paid = case.today, None, case.law.value(CURRENCY) or "", one.due_on
-                yield Payment(case.office, case.reference, duty.name, PartyId(""), *paid)
+        if duty.office != part.office or duty.name in {RENEWAL_FEE, ROYALTY}:
+            continue
+        schedule = Schedule(duty.name, right, part, case.law)
+        for instalment in schedule.unpaid(max(duty.since, part.stays[0].since)):
+            if instalment.due_on >= case.today:
+                break
+            yield Payment(
+                office=case.office,
+                reference=case.reference,
+                duty=duty.name,
+                by=PartyId(""),
+                day=case.today,
+                amount=None,
+                currency=case.law.value(CURRENCY) or "",
+                due_on=instalment.due_on,
+            )
 
 
 def _restore_priority(case: RuleContext, right: Right) -> Ruling:
-    """The later application must lie in the window. So must the request, unless the law gives it one of its own."""
+    """Restore a priority claim that failed because the application was filed too late.
+
+    The application must have been filed within the restoration period. So must the request, unless the law gives it a
+    period of its own.
+    """
     basis = right.basis
-    is_missed = basis is not None and basis.lost == "priority-too-late" and case.office == right.origin
-    earlier = case.ledger.right(basis.right) if basis and is_missed else None
-    missed = periods.to_claim_priority(earlier.kind, earlier.filed_on, right.kind, case.law) if earlier else None
-    if earlier is None or missed is None:
+    if basis is None or basis.lost != "priority-too-late" or case.office != right.origin:
         return Refused("nothing-to-restore")
-    window = periods.to_restore_priority(missed, "priority", case.law)
-    own = periods.to_restore_priority(missed, "priority_request", case.law)
-    to_ask = own if own.stated else window
-    if refusal := _refusal(window, right.filed_on) or _refusal(to_ask, case.today):
+    earlier_right = case.ledger.right(basis.right)
+    if earlier_right is None:
+        return Refused("nothing-to-restore")
+    priority_period = periods.to_claim_priority(earlier_right.kind, earlier_right.filed_on, right.kind, case.law)
+    if priority_period is None:
+        return Refused("nothing-to-restore")
+
+    filing_period = periods.to_restore_priority(priority_period, "priority", case.law)
+    request_period = periods.to_restore_priority(priority_period, "priority_request", case.law)
+    if not request_period.stated:
+        request_period = filing_period
+    filing_refusal = _refusal(filing_period, right.filed_on)
+    if refusal := filing_refusal or _refusal(request_period, case.today):
         return refusal
-    shared = tuple(number for number in right.scope if not earlier.scope or number in earlier.scope)
-    restored = Basis("priority", earlier.id, earlier.filed_on, first_classes(earlier, shared, case) or ())
-    return _entered(replace(right, priority_of=earlier.id, basis=restored), window, case)
+
+    common_classes = tuple(
+        nice_class for nice_class in right.scope if not earlier_right.scope or nice_class in earlier_right.scope
+    )
+    priority_classes = first_classes(earlier_right, common_classes, case) or ()
+    restored_basis = Basis("priority", earlier_right.id, earlier_right.filed_on, priority_classes)
+    return _enter_restoration(replace(right, priority_of=earlier_right.id, basis=restored_basis), filing_period, case)
 
 
-def _refusal(window: Grounds, day: date) -> Refused | None:
-    if any(fact.value == NOT_OFFERED for fact in window.stated):
-        return Refused("restoration-not-offered", window)
-    return Refused("restoration-too-late", window) if window.is_over(day) else None
+def _refusal(period: Grounds, day: date) -> Refused | None:
+    """Refuse if the office offers no restoration, or if the period is over on this day."""
+    if any(fact.value == NOT_OFFERED for fact in period.stated):
+        return Refused("restoration-not-offered", period)
+    if period.is_over(day):
+        return Refused("restoration-too-late", period)
+    return None
 
 
-def _entered(right: Right, window: Grounds, case: RuleContext) -> Entered:
-    missing = (MissingFact(case.office, case.reference, path) for path in window.missing)
-    return Entered(right.with_items(missing_facts=(*right.items.missing_facts, *missing)), grounds=window)
+def _enter_restoration(right: Right, period: Grounds, case: RuleContext) -> Entered:
+    """Accept the entry, and note the facts about the period that the office's file lacks."""
+    missing_facts = (MissingFact(case.office, case.reference, path) for path in period.missing)
+    return Entered(right.with_items(missing_facts=(*right.items.missing_facts, *missing_facts)), grounds=period)

@@ -1,10 +1,11 @@
-"""One right as the ledger keeps it: one title and one scope for the whole, one part per register.
+"""An intellectual-property right as the ledger stores it, and its status in law on a given date.
 
-A right is a frozen value; acts make the next one. `plain` gives everything that decides its future as plain
-values, for the digest of the state.
+A `Right` has one title (who owns it), one scope (its Nice classes), and one `RegisterPart` in each office's register.
+It is immutable: each accepted entry produces a new one. Changes that come with time alone, such as an expiry, are
+computed on reading, which is why many methods take a date `on`. A part's `stays` are its states, oldest first, each
+with the day on which it began.
 """
 
-from collections.abc import Mapping
 from datetime import date
 from typing import Final, NamedTuple
 
@@ -17,32 +18,30 @@ from ipchain.rights import clauses
 from ipchain.rights.calendar import day_before
 from ipchain.rights.growing_lists import GrowingLists
 from ipchain.rights.items import Challenge, Interest, Items
-from ipchain.rights.law import OfficeLaw
 from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU, End
 from ipchain.rights.legal_profile import Kind, LegalProfile
-from ipchain.rights.licences import Licence, ancestors, goods_overlap, with_ends
+from ipchain.rights.licences import Licence, ancestors, goods_overlap
 from ipchain.rights.lifecycle import PHASE, Phase, State
 from ipchain.rights.parts import RegisterPart, Stay, as_of, entering, rewound
+from ipchain.rights.right_view import view_of as view_of  # noqa: PLC0414 - moved
 from ipchain.rights.title import Title, Token
-from ipchain.rights.view import EntryAt, LicenceView, RightView, TitlePlace
+from ipchain.rights.view import EntryAt, TitlePlace
 
-Plain = str | int | bytes | bool | tuple["Plain", ...]
+PlainValue = str | int | bytes | bool | tuple["PlainValue", ...]
 
-
-_CONTESTED = frozenset({State.OPPOSED, State.CHALLENGED})
+_CONTESTED_STATES = frozenset({State.OPPOSED, State.CHALLENGED})
 
 NO_ITEMS: Final = Items()
 
-_FILED = RightId("")
-"""The `divided_from` of a right that was filed directly."""
+_NO_RIGHT = RightId("")
 
 
 class Designation(Struct, frozen=True, array_like=True):
-    """An office that was asked to take the right, on that date, and has not answered.
+    """A request to extend the right to an office, which that office has not answered yet.
 
-    `inherits`: the office holds the right from which this one was split off, and is to divide its own part.
-    `route` is empty for a direct extension. `ranks_from` is the priority date that it inherits, if any.
-    Its part `awaits` these entries of the office.
+    `inherits` is true if the office holds the right from which this one was split off, and has to divide its own part.
+    `route` is empty for a direct extension. `ranks_from` is the inherited priority date, if any.
+    `awaits` are the entries (`advertise`, `grant`) that the office will make separately once it has opened its part.
     """
 
     office: OfficeId
@@ -54,9 +53,9 @@ class Designation(Struct, frozen=True, array_like=True):
 
 
 class Basis(Struct, frozen=True, array_like=True):
-    """The earlier right that a filing names, and the day from which these classes rank through it.
+    """A filing's claim to an earlier right, by priority or transformation.
 
-    A claim that failed has no day, and the reason code in `lost`.
+    The `classes` rank from `ranks_from`. If the claim failed, that date is None and `lost` holds the reason code.
     """
 
     route: str
@@ -67,12 +66,14 @@ class Basis(Struct, frozen=True, array_like=True):
 
 
 class International(Struct, frozen=True, array_like=True):
-    """The international registration on which the designations of one route rest. It is renewed at `keeper`.
+    """The international registration on which the designations of one route (Madrid or Hague) rest.
 
-    They end with the part at `basis`, if there is one, if that ends, or is attacked, before `independent_from`.
-    The other dates are as in `RegisterPart`.
-    After a sale by offices, `basis_in` is the other right that has that part; `fall` and `lost` are then
-    copies of what `Right.fall` and `Right.lost_with_basis` say there.
+    `keeper` is the office that renews it, and `basis` the office of the basic mark, if there is one. The designations
+    end with the basic mark if that ends, or is attacked, before `independent_from`. The other dates are as in
+    `RegisterPart`.
+
+    If another right holds the basic mark, as after an assignment for some offices only, `basis_in` names that right.
+    `fall` and `lost` are then copies of its `Right.fall` and `Right.lost_with_basis`.
     """
 
     route: str
@@ -82,13 +83,13 @@ class International(Struct, frozen=True, array_like=True):
     term_from: date
     expires_on: date
     grace_until: date | None
-    basis_in: RightId = _FILED
+    basis_in: RightId = _NO_RIGHT
     fall: Stay | None = None
     lost: tuple[int, ...] = ()
 
 
 class Goods(Struct, frozen=True, array_like=True):
-    """A batch of certified goods, who holds it, and the entry that says so."""
+    """A batch of certified goods, its holder, and the entry that records the handover."""
 
     name: str
     holder: PartyId
@@ -96,7 +97,7 @@ class Goods(Struct, frozen=True, array_like=True):
 
 
 class Correction(Struct, frozen=True, array_like=True):
-    """What an entry put right: `entry` is the corrected one, `at` the correcting one. Both stay on record."""
+    """The correction of an entry: `entry` is the corrected one, `at` the correcting one. Both stay on record."""
 
     at: EntryAt
     entry: Digest
@@ -106,12 +107,15 @@ class Correction(Struct, frozen=True, array_like=True):
 
 
 class Abroad(Struct, frozen=True, array_like=True):
-    """What a ledger knows of a right that other ledgers have too.
+    """What a ledger knows about a right that also exists on other ledgers.
 
-    `filing` is the entry that filed it, and identifies it on every ledger. `moves` counts how often its title left a
-    ledger. `asked` are offices of other ledgers that have not answered an extension, `offices` those that have a part.
-    `recognised` are the licences of other ledgers that stand here: their entry there, and the register here.
-    `is_whole`: the ledgers publish its items. Then nothing is `asked`, and `offices` have unshared parts.
+    `filing` is the entry that filed the right, and identifies it on every ledger. `title` says where the title is, and
+    `moves` counts how often it has left a ledger. `asked` are the offices of other ledgers that have not answered an
+    extension, and `offices` those that have a part. `recognised` are the licences of other ledgers that are recognised
+    here, each as its entry there and the register here.
+
+    `is_whole` is true if the ledgers publish the right's record to each other. Then `asked` is empty, and `offices`
+    has only those whose parts are not shared.
     """
 
     filing: Digest
@@ -124,20 +128,22 @@ class Abroad(Struct, frozen=True, array_like=True):
 
 
 class Ending(NamedTuple):
-    """The clause by which a part has ended, and its first day without effect in law; None if that is unknown."""
+    """The legal cause of a part's end, and its first day without legal effect (None if unknown)."""
 
     cause: clauses.Clause
     day: date | None
 
 
 class Right(Struct, frozen=True, gc=False):
-    """One right.
+    """A trade mark, patent, design or other right, with its parts in all registers of this ledger.
 
-    `scope` are its Nice classes. `parts` are in order of entry, one per office at most; `awaiting` never names
-    an office that has a live part. `divided_from` is the right it was split off from, empty for a filed one.
-    `unrecorded_at` are the offices, in order of their codes, whose registers lack a change of owner that another has.
-    `history` are the effective entries, oldest first; a divided right starts with its parent's.
-    `tacit` are the parts that offices in `awaiting` get if they stay silent, each from the day of its first state.
+    `scope`: its Nice classes.
+    `parts`: at most one per office, in order of entry.
+    `history`: the entries that took effect, oldest first. That of a divided right starts with its parent's.
+    `awaiting`: the unanswered designations. None of them is for an office that has a live part.
+    `divided_from`: the right from which it was split off; empty if it was filed.
+    `unrecorded_at`: the offices, sorted by code, that have yet to record a change of owner that another has recorded.
+    `tacit`: the parts that designated offices get if they do not refuse in time, each from the day of its first state.
     """
 
     id: RightId
@@ -155,7 +161,7 @@ class Right(Struct, frozen=True, gc=False):
     awaiting: tuple[Designation, ...] = ()
     licences: tuple[Licence, ...] = ()
     corrections: tuple[Correction, ...] = ()
-    divided_from: RightId = _FILED
+    divided_from: RightId = _NO_RIGHT
     unrecorded_at: tuple[OfficeId, ...] = ()
     abroad: Abroad | None = None
     basis: Basis | None = None
@@ -166,12 +172,12 @@ class Right(Struct, frozen=True, gc=False):
 
     @property
     def title_place(self) -> TitlePlace:
-        """Where the title is. Unless it is here, `title` has the owners that this ledger was shown last."""
+        """Where the title is. If it is not here, `title` has the owners that this ledger last learned of."""
         return "here" if self.abroad is None else self.abroad.title
 
     @property
     def is_shared(self) -> bool:
-        """True if its record is published between ledgers."""
+        """Whether the ledgers publish the right's record to each other."""
         return self.abroad is not None and self.abroad.is_whole
 
     @property
@@ -180,286 +186,397 @@ class Right(Struct, frozen=True, gc=False):
         return () if self.abroad is None else self.abroad.offices
 
     def part(self, office: OfficeId, on: date) -> RegisterPart | None:
-        """The part in this office's register as of the date; None when it has none."""
-        for part in self._held(on) if self.tacit else self.parts:
+        """Return the part in this office's register as of the date, or None if there is none."""
+        parts = self._list_parts_with_tacit(on) if self.tacit else self.parts
+        for part in parts:
             if part.office == office:
-                return self._following(part, on) if part.route else as_of(part, on)
+                return self._follow_international(part, on) if part.route else as_of(part, on)
         return None
 
     def parts_on(self, on: date) -> tuple[RegisterPart, ...]:
-        """All parts as of the date."""
-        return tuple(self._following(part, on) if part.route else as_of(part, on) for part in self._held(on))
+        """Return all parts as of the date."""
+        parts = self._list_parts_with_tacit(on)
+        return tuple(self._follow_international(part, on) if part.route else as_of(part, on) for part in parts)
 
     def live_parts(self, on: date) -> tuple[RegisterPart, ...]:
-        """The parts that are pending or protected on the date."""
+        """Return the parts that are pending or protected on the date."""
         return tuple(part for part in self.parts_on(on) if part.is_live)
 
     def is_tacitly_protected(self, office: OfficeId, on: date) -> bool:
-        """True if this office has not answered its designation, and its time to refuse is over."""
+        """Return whether the office has let its refusal period pass without answering its designation."""
         return any(part.office == office and part.stays[0].since <= on for part in self.tacit)
 
     def renunciation(self) -> Stay | None:
-        """The surrender at WIPO, if any. There the holder gives up the international registration itself."""
+        """Find a surrender at WIPO, by which the holder gives up the international registration itself."""
         for part in self.parts:
             if part.office == INTERNATIONAL_BUREAU and part.route and part.state is State.SURRENDERED:
                 return part.stays[-1]
         return None
 
     def fall(self, on: date) -> Stay | None:
-        """How and when the international registration ended with its basis; None if it has not by this date.
+        """Return how and when the international registration ended by renunciation or with its basic mark.
 
-        The basic mark takes it along for five years, and later if what ends it began within them (Madrid Protocol
-        Art. 6(3)).
+        It depends on the basic mark for five years, and beyond them if what ends that mark began within them (Madrid
+        Protocol Art. 6(3)). Return None if it has not ended in either way by this date.
         """
-        international = self.international
-        end = self.renunciation() or (self._fall_with_basis(international, on) if international else None)
-        return end if end and end.since <= on else None
-
-    def _fall_with_basis(self, international: International, on: date) -> Stay | None:
-        stored = next((part for part in self.parts if part.office == international.basis), None)
-        if stored is None:  # another right has the basic mark, or there is none
-            return international.fall
-        basis = as_of(stored, on)
-        end, was_declined = basis.stays[-1], len(basis.stays) == 1
-        if basis.is_live or was_declined:
+        end = self.renunciation()
+        if end is None and self.international is not None:
+            end = self._find_end_with_basic_mark(self.international, on)
+        if end is None or end.since > on:
             return None
+        return end
+
+    def _find_end_with_basic_mark(self, international: International, on: date) -> Stay | None:
+        stored_part = next((part for part in self.parts if part.office == international.basis), None)
+        if stored_part is None:  # another right has the basic mark, or there is none
+            return international.fall
+
+        basic_part = as_of(stored_part, on)
+        was_declined = len(basic_part.stays) == 1
+        if basic_part.is_live or was_declined:
+            return None
+
+        end = basic_part.stays[-1]
         if international.basis == INTERNATIONAL_BUREAU:
-            return None if end.state is State.EXPIRED else end  # the designations have terms of their own then
-        is_dependent = self._beginning_of_end(basis, on) < international.independent_from
+            # An expiry at WIPO does not end the designations: they have terms of their own.
+            return None if end.state is State.EXPIRED else end
+        is_dependent = self._find_start_of_cause(basic_part, on) < international.independent_from
         return Stay(State.CANCELLED, end.since) if is_dependent else None
 
-    def _beginning_of_end(self, basis: RegisterPart, on: date) -> date:
-        """The day on which that began which has ended a basic mark: an attack, the end of its term, or its end."""
-        *_, before, end = basis.stays
-        challenges = [one for one in self.items.challenges if one.office == basis.office and one.ground != "title"]
-        classes = self.classes_in(basis)
-        upheld = [one for one in challenges if one.is_upheld and goods_overlap(one.lost, classes)]
-        evaded = [one for one in challenges if one.surrendered is not None and (one.decided_on or on) >= end.since]
-        attacks = evaded if end.state is State.SURRENDERED else [] if basis.has_run_out else upheld
-        opposed_since = before.since if before.state in _CONTESTED else end.since
-        unrenewed_since = before.since if before.state is State.IN_GRACE else end.since
-        return min(min((one.asked_on for one in attacks), default=opposed_since), unrenewed_since, end.since)
+    def _find_start_of_cause(self, basic_part: RegisterPart, on: date) -> date:
+        """Find when the cause of a basic mark's end arose: a challenge, a missed renewal or the end itself."""
+        *_, previous, end = basic_part.stays
+        classes = self.classes_in(basic_part)
 
-    def ranks_from(self, part: RegisterPart, number: int | None = None) -> date:
-        """The day from which a part ranks for a Nice class, or for its earliest class."""
+        challenge_dates = []
+        for challenge in self.items.challenges:
+            if challenge.office != basic_part.office or challenge.ground == "title":
+                continue
+            if end.state is State.SURRENDERED:
+                # The owner surrendered while the challenge was pending.
+                is_cause = challenge.surrendered is not None and (challenge.decided_on or on) >= end.since
+            else:
+                is_cause = challenge.is_upheld and not basic_part.has_run_out and goods_overlap(challenge.lost, classes)
+            if is_cause:
+                challenge_dates.append(challenge.asked_on)
+
+        opposed_since = previous.since if previous.state in _CONTESTED_STATES else end.since
+        challenged_since = min(challenge_dates, default=opposed_since)
+        unrenewed_since = previous.since if previous.state is State.IN_GRACE else end.since
+        return min(challenged_since, unrenewed_since, end.since)
+
+    def ranks_from(self, part: RegisterPart, nice_class: int | None = None) -> date:
+        """Return the day from which a part ranks for a Nice class, or for its earliest class if none is given."""
         basis = self.basis
-        if basis and basis.ranks_from and part.office == self.origin and (number is None or number in basis.classes):
-            return basis.ranks_from
-        return self.inherited_rank(part.ranks_from, number) or part.filed_on
+        if basis and basis.ranks_from and part.office == self.origin:
+            is_claimed = nice_class is None or nice_class in basis.classes
+            if is_claimed:
+                return basis.ranks_from
+        return self.inherited_rank(part.ranks_from, nice_class) or part.filed_on
 
-    def inherited_rank(self, priority_date: date | None, number: int | None) -> date | None:
-        """What a designation with this priority inherits for a class. One that the filing has added ranks from it."""
-        is_added = number is not None and self.basis is not None and number not in self.basis.classes
-        return self.filed_on if priority_date and is_added else priority_date
+    def inherited_rank(self, priority_date: date | None, nice_class: int | None) -> date | None:
+        """Return the date that a designation with this priority date inherits for a class, or None without priority.
 
-    def _held(self, on: date) -> tuple[RegisterPart, ...]:
-        """The stored parts, and those that silence has brought about."""
-        accepted = {part.office: part for part in self.tacit if part.stays[0].since <= on}
-        return tuple({**{part.office: part for part in self.parts}, **accepted}.values()) if accepted else self.parts
+        A class that the priority claim does not cover ranks only from the right's own filing date.
+        """
+        is_added_class = nice_class is not None and self.basis is not None and nice_class not in self.basis.classes
+        return self.filed_on if priority_date and is_added_class else priority_date
 
-    def _following(self, part: RegisterPart, on: date) -> RegisterPart:
-        """A designation as of the date, with the term and the fate of its international registration."""
+    def _list_parts_with_tacit(self, on: date) -> tuple[RegisterPart, ...]:
+        """List the stored parts, and those of offices whose refusal period has passed by this date."""
+        tacit_parts = {part.office: part for part in self.tacit if part.stays[0].since <= on}
+        if not tacit_parts:
+            return self.parts
+        stored_parts = {part.office: part for part in self.parts}
+        return tuple((stored_parts | tacit_parts).values())
+
+    def _follow_international(self, part: RegisterPart, on: date) -> RegisterPart:
+        """Return a designated part as of the date, with the term and any end of its international registration."""
         international = self.international
         if international is None or part.route != international.route:
             return as_of(part, on)
+
         part = rewound(part)
         if part.shares_term and part.ends_on is not None and part.ends_on <= international.expires_on:
             part = replace(part, expires_on=part.ends_on, grace_until=None)
         elif part.shares_term:
             part = replace(part, expires_on=international.expires_on, grace_until=international.grace_until)
-        fall = self.fall(on)
-        if fall is not None and (then := as_of(part, fall.since)).is_live:
-            return entering(then, fall.state, fall.since)
+
+        cessation = self.fall(on)
+        if cessation is not None:
+            part_at_cessation = as_of(part, cessation.since)
+            if part_at_cessation.is_live:
+                return entering(part_at_cessation, cessation.state, cessation.since)
         return as_of(part, on)
 
     def classes_in(self, part: RegisterPart) -> tuple[int, ...]:
-        """The classes that a part has kept. A designation loses a class with its basis, as in `fall`."""
-        lost = {number for number, _ in part.struck}
+        """Return the Nice classes that a part still has. A designation also loses those that its basic mark loses."""
+        lost_classes = {nice_class for nice_class, _ in part.struck}
         if self.international is not None and part.route == self.international.route:
-            lost.update(self.lost_with_basis())
-        return tuple(number for number in self.scope if number not in lost) if lost else self.scope
+            lost_classes.update(self.lost_with_basis())
+        if not lost_classes:
+            return self.scope
+        return tuple(nice_class for nice_class in self.scope if nice_class not in lost_classes)
 
     def lost_with_basis(self) -> tuple[int, ...]:
-        """The classes that the international registration has lost with its basis."""
+        """Return the Nice classes that the international registration has lost with its basic mark."""
         international = self.international
         if international is None:
             return ()
-        struck = (one for basis in self.parts if basis.office == international.basis for one in basis.struck)
-        until = date.max if international.basis == INTERNATIONAL_BUREAU else international.independent_from
-        return international.lost or tuple(number for number, began in struck if began < until)
+        if international.lost:  # copied from the right that holds the basic mark
+            return international.lost
+
+        independent_from = date.max if international.basis == INTERNATIONAL_BUREAU else international.independent_from
+        losses = (loss for part in self.parts if part.office == international.basis for loss in part.struck)
+        return tuple(nice_class for nice_class, began_on in losses if began_on < independent_from)
 
     def end_at(self, office: OfficeId, on: date, goods: tuple[int, ...] = ()) -> End | None:
-        """When the part at this office ended, or lost the last of these goods; None if it lives, or there is none."""
+        """Find when the part at this office ended, or lost the last of these goods.
+
+        Return None if there is no part, or if it is still live for some of the goods.
+        """
         part = self.part(office, on)
         if part is None:
             return None
         end = None if part.is_live else End("ended-with-right", self.ended_on(part), part.state is State.EXPIRED)
         if goods_overlap(goods, self.classes_in(part)):
             return end
-        lost_on = max((self._lost_on(part, number, on) for number in goods if number in self.scope), default=on)
-        return end if end and end.day <= lost_on else End("ended-with-goods", lost_on)
+
+        loss_dates = (self._find_loss_date(part, nice_class, on) for nice_class in goods if nice_class in self.scope)
+        goods_lost_on = max(loss_dates, default=on)
+        if end and end.day <= goods_lost_on:
+            return end
+        return End("ended-with-goods", goods_lost_on)
 
     def end(self, part: RegisterPart) -> Ending:
-        """Why and when an ended part has ended."""
-        cause = self._cause(part)
-        is_unknown = cause is clauses.LAPSE and part.lapse is not None and part.lapse.counts_from is None
-        return Ending(cause, None if is_unknown else self.for_part(part).ended_on(part))
+        """Return why and when a part ended. The part must not be live."""
+        cause = self._find_cause_of_end(part)
+        if cause is clauses.LAPSE and part.lapse is not None and part.lapse.counts_from is None:
+            return Ending(cause, None)
+        return Ending(cause, self.for_part(part).ended_on(part))
 
     def for_part(self, part: RegisterPart) -> "Right":
-        """The right with only those challenges whose decision can date a loss of this part."""
-        # A right without classes loses none with its basis, so only a fall lets that office's decision count.
-        follows_basis = self.scope or self._cause(part) is clauses.DEPENDENCY
-        basis = self.international.basis if self.international and follows_basis else ""
-        counting = (
-            one
-            for one in self.items.challenges
-            if (_concerns(one, part) if one.office == part.office else one.office == basis)
-        )
-        return self.with_items(challenges=tuple(counting))
+        """Return the right with only those challenges whose decision can determine when this part lost its effect."""
+        # For a right without classes, decisions on the basic mark count only if the part ended with that mark.
+        follows_basic_mark = self.scope or self._find_cause_of_end(part) is clauses.DEPENDENCY
+        basic_office = self.international.basis if self.international and follows_basic_mark else ""
+
+        relevant_challenges = []
+        for challenge in self.items.challenges:
+            if challenge.office == part.office:
+                is_relevant = _is_challenge_to(challenge, part)
+            else:
+                is_relevant = challenge.office == basic_office
+            if is_relevant:
+                relevant_challenges.append(challenge)
+        return self.with_items(challenges=tuple(relevant_challenges))
 
     def for_office(self, office: OfficeId, on: date, law: LegalProfile) -> "Right":
-        """As `for_part`. Before 2027-02, a decision of any office could date the end of a right without classes."""
-        part = self.part(office, on) if self.items.challenges and not self.scope else None
+        """Apply `for_part` to this office's part, if the right has no classes.
+
+        Before the edition 2027-02, a decision of any office could determine when such a right ended.
+        """
+        if self.scope or not self.items.challenges:
+            return self
+        part = self.part(office, on)
         return self.for_part(part) if part and law.has(clauses.OWN_END) else self
 
-    def _cause(self, part: RegisterPart) -> clauses.Clause:
-        """The states of a patent do not tell a surrender from a refusal."""
-        end, international = part.stays[-1], self.international
-        fall = self.fall(end.since) if international and part.route == international.route else None
-        over = part.grace_until or part.expires_on
-        if fall is not None and fall.since == end.since:
-            return clauses.SURRENDER if self.renunciation() else clauses.DEPENDENCY
+    def _find_cause_of_end(self, part: RegisterPart) -> clauses.Clause:
+        """Find the clause under which a part ended. The states of a patent do not tell a surrender from a refusal."""
+        end = part.stays[-1]
+        if self.international and part.route == self.international.route:
+            cessation = self.fall(end.since)
+            if cessation is not None and cessation.since == end.since:
+                return clauses.SURRENDER if self.renunciation() else clauses.DEPENDENCY
         if part.is_revoked:
             return clauses.REVOCATION
         if part.has_lapsed:
             return clauses.LAPSE
-        if end.state is State.EXPIRED or (end.state is State.CEASED and over is not None and over <= end.since):
+
+        term_over_on = part.grace_until or part.expires_on
+        was_term_over = term_over_on is not None and term_over_on <= end.since
+        if end.state is State.EXPIRED or (end.state is State.CEASED and was_term_over):
             return clauses.TERM
         if end.state in {State.SURRENDERED, State.WITHDRAWN}:
             return clauses.SURRENDER
         return clauses.ENDED_BY_ENTRY
 
     def ended_on(self, part: RegisterPart) -> date:
-        """The first day on which an ended part surely has no effect in law. Its register may show the end only later.
+        """Return the first day on which an ended part certainly has no legal effect. The register may show a later one.
 
-        A right that is not renewed ends with its term (MarkenG s. 47(8)), and a decision may count from an earlier day.
+        A right that is not renewed ends with its term (MarkenG s. 47(8)), and a decision may be retroactive.
         """
-        *before, end = part.stays
-        is_unrenewed = before and before[-1].state is State.IN_GRACE and end.state in {State.EXPIRED, State.CEASED}
-        last = min(part.expires_on or end.since, end.since) if is_unrenewed else end.since
+        *earlier_stays, end = part.stays
+        end_date = end.since
+        was_in_grace = earlier_stays and earlier_stays[-1].state is State.IN_GRACE
+        if was_in_grace and end.state in {State.EXPIRED, State.CEASED}:
+            end_date = min(part.expires_on or end_date, end_date)
         if part.lapse is not None and part.has_lapsed:
-            last = min(last, part.lapse.counts_from or last)
-        if not any(PHASE[stay.state] is Phase.PROTECTED for stay in before):
-            return last
-        return max(self._lost_on(part, number, last) for number in self.scope or (0,))
+            end_date = min(end_date, part.lapse.counts_from or end_date)
+
+        was_protected = any(PHASE[stay.state] is Phase.PROTECTED for stay in earlier_stays)
+        if not was_protected:
+            return end_date
+        return max(self._find_loss_date(part, nice_class, end_date) for nice_class in self.scope or (0,))
 
     def last_day(self, part: RegisterPart) -> date | None:
-        """The last day on which a part had effect in law, or by its present term will have. None: unknown."""
-        over = part.expires_on if part.is_live else self.end(part).day
-        return over and day_before(over)
+        """Return a part's last day of legal effect, or that of its current term if it is live. None means unknown."""
+        over_on = part.expires_on if part.is_live else self.end(part).day
+        return None if over_on is None else day_before(over_on)
 
-    def _lost_on(self, part: RegisterPart, number: int, at_latest: date) -> date:
-        """The day from which a part is without a class. The class 0 stands for a right without classes."""
-        upheld = [
-            one
-            for one in self.items.challenges
-            if one.is_upheld and one.ground != "title" and (number in one.lost or not self.scope)
-        ]
-        own = [one for one in upheld if one.office == part.office and one.asked_on >= part.filed_on]
-        if own:
-            return min(at_latest, *(one.counts_from or one.decided_on or at_latest for one in own))
-        if number in self.classes_in(part):
+    def _find_loss_date(self, part: RegisterPart, nice_class: int, at_latest: date) -> date:
+        """Find the first day on which a part is without a class. The class 0 stands for a right without classes."""
+        upheld_challenges = []
+        loss_dates = []
+        for challenge in self.items.challenges:
+            if not challenge.is_upheld or challenge.ground == "title":
+                continue
+            if self.scope and nice_class not in challenge.lost:
+                continue
+            upheld_challenges.append(challenge)
+            if challenge.office == part.office and challenge.asked_on >= part.filed_on:
+                loss_dates.append(challenge.counts_from or challenge.decided_on or at_latest)
+        if loss_dates:
+            return min(at_latest, *loss_dates)
+
+        if nice_class in self.classes_in(part):
             return at_latest
-        if number in (struck := dict(part.struck)):
-            return min(at_latest, struck[number])
-        # It went with the basic mark: there a class is struck when the proceedings begin, and lost with the decision.
-        decided = [one.decided_on for one in upheld if one.decided_on]
-        began = [day for held in self.parts for lost, day in held.struck if lost == number]
-        return min(at_latest, max(decided or began, default=at_latest))
+        struck_dates = dict(part.struck)
+        if nice_class in struck_dates:
+            return min(at_latest, struck_dates[nice_class])
+
+        # The class went with the basic mark. There it is struck as of the start of proceedings, but lost on decision.
+        decision_dates = [challenge.decided_on for challenge in upheld_challenges if challenge.decided_on]
+        start_dates = [
+            day for any_part in self.parts for struck_class, day in any_part.struck if struck_class == nice_class
+        ]
+        return min(at_latest, max(decision_dates or start_dates, default=at_latest))
 
     def end_of(self, licence: Licence, office: OfficeId, on: date) -> End | None:
-        """When a licence ended at this office: by its own term, with a licence above it, or with its goods."""
-        by_number = {one.number: one for one in self.licences} if licence.parent else {}
-        above = (by_number[number].until for number in ancestors(licence, by_number) if number in by_number)
-        days = [("licence-ended", licence.until), *(("ended-with-parent", until) for until in above)]
-        ends = [End(reason, day) for reason, day in days if day is not None and day <= on]
-        return min(filter(None, (*ends, self.end_at(office, on, licence.goods))), key=lambda end: end.day, default=None)
+        """Find a licence's earliest end at this office: by its own term, with a head licence, or with the right.
+
+        Return None if it has not ended by this date.
+        """
+        ends = []
+        if licence.until is not None and licence.until <= on:
+            ends.append(End("licence-ended", licence.until))
+
+        if licence.parent:
+            licences_by_number = {recorded.number: recorded for recorded in self.licences}
+            for number in ancestors(licence, licences_by_number):
+                head_licence = licences_by_number.get(number)
+                if head_licence is not None and head_licence.until is not None and head_licence.until <= on:
+                    ends.append(End("ended-with-parent", head_licence.until))
+
+        if end_of_right := self.end_at(office, on, licence.goods):
+            ends.append(end_of_right)
+        return min(ends, key=lambda end: end.day, default=None)
 
     def is_in_force(self, licence: Licence, on: date) -> bool:
-        """True if a licence has begun, and has not ended somewhere in its territory."""
-        offices = (one for one in licence.territory if one in self.offices_abroad or self.part(one, on))
+        """Return whether a licence has begun, and still runs at some office of its territory."""
+        offices = (office for office in licence.territory if office in self.offices_abroad or self.part(office, on))
         return licence.begins <= on and any(self.end_of(licence, office, on) is None for office in offices)
 
     def standing_interests(self, on: date) -> tuple[Interest, ...]:
-        """The interests that were not discharged, in parts and classes that live on the date."""
+        """List the undischarged pledges, seizures and insolvencies that affect a live part and class on the date."""
         if not self.items.interests:
             return ()
-        live = {part.office: self.classes_in(part) for part in self.live_parts(on)}
-        interests = (one for one in self.items.interests if one.ended_on is None and one.office in live)
-        return tuple(
-            one
-            for one in interests
-            if goods_overlap(one.goods, live[one.office])
-            and (one.sort != "insolvency" or self.title.share_of(one.debtor))
-        )
+
+        live_classes = {part.office: self.classes_in(part) for part in self.live_parts(on)}
+        interests = []
+        for interest in self.items.interests:
+            if interest.ended_on is not None or interest.office not in live_classes:
+                continue
+            if not goods_overlap(interest.goods, live_classes[interest.office]):
+                continue
+            if interest.sort == "insolvency" and not self.title.share_of(interest.debtor):
+                continue
+            interests.append(interest)
+        return tuple(interests)
 
     def batch(self, name: str) -> Goods | None:
-        """The last handing over of these goods."""
-        return next((one for one in reversed(self.goods) if one.name == name), None)
+        """Return the latest handover of the batch of goods with this name, if any."""
+        return next((batch for batch in reversed(self.goods) if batch.name == name), None)
 
-    def with_items(self, **changed: object) -> "Right":
-        """The right with other items of the named sorts."""
-        return replace(self, items=replace(self.items, **changed))
+    def with_items(self, **new_lists: object) -> "Right":
+        """Return the right with these fields of `items` replaced."""
+        return replace(self, items=replace(self.items, **new_lists))
 
     def designation(self, office: OfficeId) -> Designation | None:
         """Return this office's unanswered designation, if any."""
-        for asked in self.awaiting:
-            if asked.office == office:
-                return asked
+        for designation in self.awaiting:
+            if designation.office == office:
+                return designation
         return None
 
     def is_madrid_at(self, office: OfficeId) -> bool:
-        """True if the right has come to this office, or is on its way there, as a Madrid designation."""
-        came = self.designation(office) or next((part for part in self.parts if part.office == office), None)
-        return came is not None and came.route == "madrid"
+        """Return whether the office's unanswered designation, or else its part, came by the Madrid route."""
+        if designation := self.designation(office):
+            return designation.route == "madrid"
+        for part in self.parts:
+            if part.office == office:
+                return part.route == "madrid"
+        return False
 
     def with_part(self, part: RegisterPart) -> "Right":
-        """The right with this part put in the place of the office's earlier one, or added."""
-        kept = [part if held.office == part.office else held for held in self.parts]
-        if part not in kept:
-            kept.append(part)
-        if any(silent.office == part.office for silent in self.tacit):
-            awaiting = tuple(asked for asked in self.awaiting if asked.office != part.office)
-            tacit = tuple(silent for silent in self.tacit if silent.office != part.office)
-            return replace(self, parts=tuple(kept), awaiting=awaiting, tacit=tacit)
-        return replace(self, parts=tuple(kept))
+        """Return the right with this part added, or in place of the office's earlier or tacit part."""
+        parts = [part if old_part.office == part.office else old_part for old_part in self.parts]
+        if part not in parts:
+            parts.append(part)
+
+        if any(tacit_part.office == part.office for tacit_part in self.tacit):
+            awaiting = tuple(designation for designation in self.awaiting if designation.office != part.office)
+            tacit = tuple(tacit_part for tacit_part in self.tacit if tacit_part.office != part.office)
+            return replace(self, parts=tuple(parts), awaiting=awaiting, tacit=tacit)
+        return replace(self, parts=tuple(parts))
 
     def before(self, day: date) -> "Right":
-        """The right without what the calendar did to its stored parts after this day."""
+        """Return the right without the changes that time alone made to its stored parts after this day."""
         return replace(self, parts=tuple(rewound(part, day) for part in self.parts))
 
     def entered(self, at: EntryAt) -> "Right":
-        """The right with one more effective entry on its record."""
+        """Return the right with this entry appended to its history."""
         return replace(self, history=(*self.history, at))
 
 
-def _concerns(challenge: Challenge, part: RegisterPart) -> bool:
-    """False for a challenge to an earlier part of the same office, also one of the day on which this one began."""
-    is_later = (challenge.decided_on or date.max) > part.stays[0].since
-    has_lost = part.is_revoked or any(number in challenge.lost for number, _ in part.struck)
-    return challenge.asked_on >= part.filed_on and (is_later or has_lost)
+def _is_challenge_to(challenge: Challenge, part: RegisterPart) -> bool:
+    """Return whether a challenge at the part's office concerns this part, and not an earlier one there.
+
+    The earlier part may have been challenged on the very day on which this one began.
+    """
+    is_decided_later = (challenge.decided_on or date.max) > part.stays[0].since
+    has_caused_loss = part.is_revoked or any(nice_class in challenge.lost for nice_class, _ in part.struck)
+    return challenge.asked_on >= part.filed_on and (is_decided_later or has_caused_loss)
 
 
 def shared(right: Right) -> Right:
-    """The right, whose record is published from now on."""
+    """Mark the right as one whose record is published to other ledgers from now on."""
     abroad = right.abroad or Abroad(right.history[0].entry)
-    return right if abroad.is_whole else replace(right, abroad=replace(abroad, is_whole=True))
+    if abroad.is_whole:
+        return right
+    return replace(right, abroad=replace(abroad, is_whole=True))
 
 
-def plain(right: Right, lists: GrowingLists | None = None) -> Plain:
-    """Everything that decides the right's future, as plain values in a fixed order. `lists` saves time on long ones."""
+def licensees_of(right: Right, on: date) -> tuple[PartyId, ...]:
+    """List the parties with a licence in force, in order of recordal."""
+    return tuple(dict.fromkeys(licence.licensee for licence in right.licences if right.is_in_force(licence, on)))
+
+
+# ---- the values that the state root covers ------------------------------------------------------
+
+
+def plain(right: Right, lists: GrowingLists | None = None) -> PlainValue:
+    """Flatten all that later rulings on the right depend on into plain values, in a fixed order, for the state root.
+
+    `lists` caches the encoding of long lists.
+    """
     lists = lists or GrowingLists()
-    return (
+    designations = tuple(map(_flatten_designation, right.awaiting)) if right.awaiting else ()
+    licences = lists.plain((right.id, "licences"), right.licences, _plain_licence) if right.licences else ()
+    corrections = (
+        lists.plain((right.id, "corrections"), right.corrections, _flatten_correction) if right.corrections else ()
+    )
+    values: tuple[PlainValue, ...] = (
         right.id,
         right.kind.value,
         right.origin,
@@ -468,65 +585,80 @@ def plain(right: Right, lists: GrowingLists | None = None) -> Plain:
         right.scope,
         right.priority_of,
         right.divided_from,
-        tuple(map(_plain_token, right.title.tokens)),
-        tuple(map(_plain_part, right.parts)),
-        tuple(map(_plain_designation, right.awaiting)) if right.awaiting else (),
-        lists.plain((right.id, "licences"), right.licences, _plain_licence) if right.licences else (),
-        lists.plain((right.id, "corrections"), right.corrections, _plain_correction) if right.corrections else (),
+        tuple(map(_flatten_token, right.title.tokens)),
+        tuple(map(_flatten_part, right.parts)),
+        designations,
+        licences,
+        corrections,
         len(right.history),
-        # Left out while there is none: ledgers without such a sale keep their digests.
-        *((right.unrecorded_at,) if right.unrecorded_at else ()),
-        *(() if right.abroad is None else (astuple(right.abroad)[: None if right.is_shared else -1],)),
-        *(_plain_bases(right, lists) if right.basis or right.international or right.goods else ()),
-        *(() if right.items is NO_ITEMS or right.items == NO_ITEMS else (_plain_items(right, lists),)),
     )
 
+    # These are left out while they are empty, so that ledgers which do not use them keep their digests.
+    if right.unrecorded_at:
+        values += (right.unrecorded_at,)
+    if right.abroad is not None:
+        abroad = astuple(right.abroad)
+        values += (abroad if right.is_shared else abroad[:-1],)  # the last field is `is_whole`
+    if right.basis or right.international or right.goods:
+        values += _flatten_routes_and_goods(right, lists)
+    if right.items is not NO_ITEMS and right.items != NO_ITEMS:
+        values += (_encode_items(right, lists),)
+    return values
 
-def _plain_bases(right: Right, lists: GrowingLists) -> tuple[Plain, ...]:
+
+def _flatten_routes_and_goods(right: Right, lists: GrowingLists) -> tuple[PlainValue, ...]:
     goods = lists.plain((right.id, "goods"), right.goods)
-    return encode((right.basis, right.international, goods)), tuple(map(_plain_part, right.tacit))
+    return encode((right.basis, right.international, goods)), tuple(map(_flatten_part, right.tacit))
 
 
-def _plain_items(right: Right, lists: GrowingLists) -> bytes:
-    return encode([one and lists.plain((right.id, sort), one) for sort, one in enumerate(astuple(right.items))])
+def _encode_items(right: Right, lists: GrowingLists) -> bytes:
+    item_lists = enumerate(astuple(right.items))
+    return encode([lists.plain((right.id, index), items) if items else items for index, items in item_lists])
 
 
-def _plain_token(token: Token) -> Plain:
+def _flatten_token(token: Token) -> PlainValue:
     return (token.number, token.version, token.owner, *token.fraction.as_integer_ratio())
 
 
-def _plain_designation(asked: Designation) -> Plain:
-    routed = (asked.route, _plain_date(asked.ranks_from)) if asked.route else ()
-    return (asked.office, asked.asked_on.toordinal(), asked.inherits, *routed, *asked.awaits)
+def _flatten_designation(designation: Designation) -> PlainValue:
+    route = (designation.route, _to_ordinal(designation.ranks_from)) if designation.route else ()
+    return (designation.office, designation.asked_on.toordinal(), designation.inherits, *route, *designation.awaits)
 
 
-def _plain_correction(noted: Correction) -> Plain:
-    return (noted.entry, noted.field, noted.value)
+def _flatten_correction(correction: Correction) -> PlainValue:
+    return (correction.entry, correction.field, correction.value)
 
 
-def _plain_part(part: RegisterPart) -> Plain:
-    has_later_fields = part.international_filing or part.entered_stays
-    return (
+def _flatten_part(part: RegisterPart) -> PlainValue:
+    values: tuple[PlainValue, ...] = (
         part.office,
         part.cycle.name,
         part.state.value,
         part.number,
         part.filed_on.toordinal(),
-        _plain_date(part.opposable_until),
-        _plain_date(part.expires_on),
-        _plain_date(part.grace_until),
-        _plain_date(part.ends_on),
+        _to_ordinal(part.opposable_until),
+        _to_ordinal(part.expires_on),
+        _to_ordinal(part.grace_until),
+        _to_ordinal(part.ends_on),
         part.frozen_by,
-        *((part.route, _plain_date(part.ranks_from), part.shares_term) if part.route else ()),
-        *((encode(part.struck),) if part.struck else ()),
-        *((encode(part.lapse),) if part.lapse else ()),
-        *((True,) if part.is_revoked else ()),
-        *part.awaits,
-        *((encode((part.international_filing, part.entered_stays)),) if has_later_fields else ()),
     )
 
+    if part.route:
+        values += (part.route, _to_ordinal(part.ranks_from), part.shares_term)
+    if part.struck:
+        values += (encode(part.struck),)
+    if part.lapse:
+        values += (encode(part.lapse),)
+    if part.is_revoked:
+        values += (True,)
+    if part.awaits:
+        values = (*values, *part.awaits)
+    if part.international_filing or part.entered_stays:
+        values += (encode((part.international_filing, part.entered_stays)),)
+    return values
 
-def _plain_licence(licence: Licence) -> Plain:
+
+def _plain_licence(licence: Licence) -> PlainValue:
     return (
         licence.number,
         licence.office,
@@ -535,7 +667,7 @@ def _plain_licence(licence: Licence) -> Plain:
         licence.territory,
         licence.exclusive,
         licence.begins.toordinal(),
-        _plain_date(licence.until),
+        _to_ordinal(licence.until),
         licence.may_sublicense,
         licence.parent,
         licence.conflicts,
@@ -543,61 +675,6 @@ def _plain_licence(licence: Licence) -> Plain:
     )
 
 
-def _plain_date(day: date | None) -> int:
-    """The day's ordinal; 0 for none, as no day has it."""
+def _to_ordinal(day: date | None) -> int:
+    """Return the day's ordinal, or 0 for None. No date has the ordinal 0."""
     return 0 if day is None else day.toordinal()
-
-
-def view_of(right: Right, on: date, laws: Mapping[OfficeId, OfficeLaw]) -> RightView:
-    """Return the right as users see it on a legal date."""
-    parts = right.parts_on(on)
-    licences = tuple(_licence_view(licence, right, on, laws[licence.office]) for licence in with_ends(right.licences))
-    return RightView(
-        right=right.id,
-        kind=right.kind,
-        origin=right.origin,
-        words=right.words,
-        nice_classes=right.scope,
-        owners=right.title.owners(),
-        licensees=tuple(dict.fromkeys(licence.licensee for licence in licences if licence.in_force)),
-        licences=licences,
-        statuses=tuple((part.office, part.state.value) for part in parts),
-        awaiting=tuple(asked.office for asked in right.awaiting if not right.is_tacitly_protected(asked.office, on)),
-        frozen_at=tuple(part.office for part in parts if part.frozen_by),
-        newest_entry=right.history[-1],
-        history=right.history,
-        title=right.title_place,
-        challenges=tuple(
-            replace(one, result="lapsed")
-            if one.result == "pending"
-            and not any(part.office == one.office and part.is_open_to(one.ground) for part in parts)
-            else one
-            for one in right.items.challenges
-        ),
-        uses=right.items.uses,
-        missing_facts=right.items.missing_facts,
-        deposits=tuple(one for one in right.items.deposits if one.right == right.id),
-    )
-
-
-def licensees_of(right: Right, on: date) -> tuple[PartyId, ...]:
-    """The parties with a licence in force, in order of recording."""
-    return tuple(dict.fromkeys(one.licensee for one in right.licences if right.is_in_force(one, on)))
-
-
-def _licence_view(licence: Licence, right: Right, on: date, law: OfficeLaw) -> LicenceView:
-    # Before 2027-01 a right kept its licences for goods that were split off, and old traces say so.
-    in_force = right.is_in_force(licence if law.has(clauses.PARTIAL_REFUSAL) else replace(licence, goods=()), on)
-    return LicenceView(
-        number=licence.number,
-        office=licence.office,
-        licensor=licence.licensor,
-        licensee=licence.licensee,
-        territory=licence.territory,
-        exclusive=licence.exclusive,
-        begins=licence.begins,
-        until=licence.until,
-        in_force=in_force,
-        effect=law.value("licence.effect", right.kind),
-        conflicts=licence.conflicts,
-    )

@@ -1,16 +1,18 @@
-"""The routes by which a filing or a designation rests on an earlier right, since the edition 2027-01.
+"""Rules for the treaty routes (Madrid, PCT, Hague) by which a filing or a designation rests on an earlier right.
 
-The table says for each route what must match, how long it is open, and what is inherited: rank, term or fate.
-Sources: Madrid Protocol Art. 4 to 7 and 9quinquies; PCT Art. 11(3), 22 and 24; Geneva Act of
-the Hague Agreement Art. 12, 14 and 17.
+`ROUTES` says for each route which kinds of right can use it, how long it is open, and what is inherited: rank, term or
+dependency. Routes exist since the edition 2027-01 of the simulated law.
+Sources: Madrid Protocol Art. 4 to 7 and 9quinquies; PCT Art. 11(3), 22 and 24; Geneva Act of the Hague Agreement
+Art. 12, 14 and 17.
 
 Where WIPO is not on the ledger, the first filing also stands for the international one: the international term runs
-from it, and the office of origin takes the renewal.
+from it, and the office of origin accepts the renewal.
 
-Not here: a claim of priority (`priority`), reading a designation's term and fate (`right.Right.part`).
+Not here: priority claims (`priority`), transformations (`transformation`), and the status of a designation on a given
+date (`right.Right.part`).
 """
 
-from collections.abc import Collection, Container, Mapping
+from collections.abc import Collection, Mapping
 from datetime import date
 from operator import attrgetter
 from typing import Final, Literal
@@ -26,7 +28,7 @@ from ipchain.rights.grounds import Grounds
 from ipchain.rights.law import KindLaw, OfficeLaw
 from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
 from ipchain.rights.legal_profile import Kind, OppositionMode, Term, TermStart
-from ipchain.rights.lifecycle import Phase, State
+from ipchain.rights.lifecycle import Phase
 from ipchain.rights.parts import (
     ADVERTISE,
     RegisterPart,
@@ -38,19 +40,21 @@ from ipchain.rights.parts import (
     protected_state,
     with_term_from,
 )
-from ipchain.rights.priority import differ, priority_date
+from ipchain.rights.priority import priority_date
 from ipchain.rights.right import Basis, Designation, International, Right
 from ipchain.rights.ruling import Refused, RuleContext
 from ipchain.rights.split_by_offices import following
+from ipchain.rights.transformation import judge_transformation
 
 
 class Route(Struct, frozen=True):
-    """One route.
+    """What one route requires and what it passes on.
 
-    `open_for` has the permitted pairs (kind of the basis, kind that rests on it), each with its period; None: as long
-    as the basis lives. `term` is the part's own, or runs from the filing of the basis, or is an international one of
-    this length. `fate` is how long the basis takes the designations along. `refusal_months` is the longest time to
-    refuse that an office may declare.
+    `open_for` maps each permitted pair (kind of the earlier right, kind of the later one) to its time limit; None means
+    as long as the earlier right lives. `rank` is true if the earlier right's rank is inherited. `term` is the part's
+    own, or runs from the filing of the earlier right, or is an international term of the given length. `fate` is how
+    long the designations depend on the basic mark. `refusal_months` is the longest refusal period that an office may
+    declare.
     """
 
     open_for: Mapping[tuple[Kind, Kind], Term | None]
@@ -71,10 +75,10 @@ ROUTES: Final[Mapping[str, Route]] = {
 }
 
 DIRECT: Final = "direct"
-"""An extension that rests on nothing: each office treats it as a filing of that day."""
+"""An extension outside any treaty: each office treats it as a filing of that day."""
 
 USUAL_ROUTE: Final = {Kind.TRADE_MARK: "madrid", Kind.PATENT: "pct", Kind.DESIGN: "hague"}
-"""The route of an extension that names none."""
+"""The default route of an extension, by kind of right."""
 
 _INTERNATIONAL_GRACE: Final = Term(months=6)
 
@@ -83,170 +87,157 @@ _INTERNATIONAL_GRACE: Final = Term(months=6)
 
 
 def basis_of(act: Register, kind: Kind, case: RuleContext) -> tuple[Basis, Grounds | None] | Refused:
-    """The basis that a filing names, and its period. A failed priority costs only itself, a transformation all."""
-    earlier = case.ledger.right(act.transforms or act.priority_of)
+    """Judge a filing's claim to an earlier right, and return its basis with the period for the claim.
+
+    A failed priority claim loses only the priority, whereas a failed transformation has the whole filing refused.
+    """
+    earlier_right = case.ledger.right(act.transforms or act.priority_of)
     if act.transforms and act.priority_of:
         return Refused("route-not-offered")
-    if earlier is None:
+    if earlier_right is None:
         return Refused("basis-unknown" if act.transforms else "priority-unknown")
-    return (_transformation if act.transforms else priority.claimed)(act, kind, earlier, case)
+    if not act.transforms:
+        return priority.claimed(act, kind, earlier_right, case)
 
-
-def _transformation(act: Register, kind: Kind, earlier: Right, case: RuleContext) -> tuple[Basis, Grounds] | Refused:
-    period = ROUTES["transformation"].open_for.get((earlier.kind, kind))
-    if period is None:
+    time_limit = ROUTES["transformation"].open_for.get((earlier_right.kind, kind))
+    if time_limit is None:
         return Refused("route-not-offered")
-    part, asked = earlier.part(case.office, case.today), earlier.designation(case.office)
-    if asked is not None and asked.route == "madrid" and not (part and part.is_live):
-        filed_on, inherited, cancelled = asked.asked_on, asked.ranks_from, _cancelled(earlier, (), case.today)
-    elif part is not None and part.route == "madrid":
-        is_affected = part.is_live or part.stays[-1] == earlier.fall(case.today)
-        lived_until = case.today if is_affected else day_before(part.stays[-1].since)
-        filed_on, inherited, cancelled = (
-            part.filed_on,
-            part.ranks_from,
-            _cancelled(earlier, dict(part.struck), lived_until),
-        )
-    else:
-        filed_on, inherited, cancelled = case.today, None, {}
-    # A class that the basic mark lost earlier was never designated.
-    cancelled = {number: day for number, day in cancelled.items() if day >= filed_on}
-    if not cancelled:
-        return Refused("nothing-to-transform")
-    if not earlier.title.share_of(act.owner):
-        return Refused("not-owner")
-    if differ(act.words, earlier.words):
-        return Refused("other-mark")
-    classes = tuple(sorted(act.nice_classes or cancelled.keys() - {0}))
-    if not cancelled.keys() >= set(classes):
-        return Refused("goods-outside-right")
-    window = case.law.period(clauses.TRANSFORMATION, kind, min(cancelled[one] for one in classes or cancelled), period)
-    if window.is_over(case.today):
-        return Refused("route-closed", window)
-    ranks_from = max(earlier.inherited_rank(inherited, number) or filed_on for number in classes or (None,))
-    return Basis("transformation", earlier.id, ranks_from, classes), window
-
-
-def _cancelled(right: Right, lost_before: Container[int], on: date) -> dict[int, date]:
-    """The classes that a designation has lost with its basis by this date, each with the day of the loss.
-
-    The class 0 stands for a mark without classes.
-    """
-    international, fall = right.international, right.fall(on)
-    basis = right.part(international.basis, on) if international else None
-    if international is None or basis is None:
-        return {}
-    days = dict.fromkeys(right.scope or (0,), fall.since) if fall and fall.state is State.CANCELLED else {}
-    decided = {one: it.decided_on for it in right.items.challenges if it.office == basis.office for one in it.lost}
-    for number, began in basis.struck:
-        if number in decided if basis.office == INTERNATIONAL_BUREAU else began < international.independent_from:
-            days[number] = decided.get(number) or began
-        elif basis.office == INTERNATIONAL_BUREAU:
-            days.pop(number, None)  # its holder gave it up
-    return {number: day for number, day in days.items() if number not in lost_before and day <= on}
+    return judge_transformation(act, kind, earlier_right, time_limit, case)
 
 
 # ---- designations -------------------------------------------------------------------------------
 
 
 def designate(right: Right, act: Extend, case: RuleContext) -> Right | Refused:
-    """The right with these offices designated. A named route must lead to all of them."""
-    offices, named = act.to, act.route
-    route = "" if named == DIRECT else named or USUAL_ROUTE.get(right.kind, "")
+    """Designate the offices that the act names. If it also names a route, that route must lead to all of them."""
+    requested_route = act.route
+    route = "" if requested_route == DIRECT else (requested_route or USUAL_ROUTE.get(right.kind, ""))
     if route and (route not in USUAL_ROUTE.values() or (right.kind, right.kind) not in ROUTES[route].open_for):
         return Refused("route-not-offered")
-    for law in (case.laws[office] for office in offices if named):
-        if law.value(f"{route}.member") is False:
-            return Refused("route-not-offered", law.grounds(clauses.ROUTES, right.kind, f"{route}.member"))
+    if requested_route:
+        for office in act.to:
+            law = case.laws[office]
+            if law.value(f"{route}.member") is False:
+                return Refused("route-not-offered", law.grounds(clauses.ROUTES, right.kind, f"{route}.member"))
+
     owners = {token.owner for token in right.title.tokens}
     if refusal := refusal_of_holder(route, right.kind, owners, act.homes, case.law):
-        if named or INTERNATIONAL_BUREAU in offices:
+        if requested_route or INTERNATIONAL_BUREAU in act.to:
             return refusal
-        named = DIRECT
-    if INTERNATIONAL_BUREAU in offices and right.renunciation():
+        requested_route = DIRECT  # an owner who may not use the default route can still file directly
+    if INTERNATIONAL_BUREAU in act.to and right.renunciation():
         return Refused("route-closed", case.law.grounds(clauses.SURRENDER, right.kind))
-    ways = {office: route_to(case.laws[office], right.kind, named) for office in offices}
-    asked = tuple(
-        Designation(
+
+    routes_by_office = {office: route_to(case.laws[office], right.kind, requested_route) for office in act.to}
+    designations = []
+    entry_periods = []
+    for office, office_route in routes_by_office.items():
+        designation = Designation(
             office,
             case.today,
-            route=way,
-            ranks_from=_priority_of_designation(right, way, act, case),
-            awaits=tuple(verb for at, verb in act.awaits if at == office),
+            route=office_route,
+            ranks_from=_priority_of_designation(right, office_route, act, case),
+            awaits=tuple(verb for awaited_office, verb in act.awaits if awaited_office == office),
         )
-        for office, way in ways.items()
-    )
-    over = [period for one in asked if (period := to_enter(right, one, case.laws[one.office]))]
-    if len(over) == len(asked) and all(period.is_over(case.today) for period in over):
-        return Refused("route-closed", max(over, key=lambda period: period.last_day or LAST_DAY))
-    right = replace(right, awaiting=(*right.awaiting, *asked))
-    if not any(one.route for one in asked) or not isinstance(ROUTES[route].term, Term):
+        designations.append(designation)
+        if entry_period := to_enter(right, designation, case.laws[office]):
+            entry_periods.append(entry_period)
+
+    all_have_time_limits = len(entry_periods) == len(designations)
+    if all_have_time_limits and all(period.is_over(case.today) for period in entry_periods):
+        return Refused("route-closed", max(entry_periods, key=lambda period: period.last_day or LAST_DAY))
+
+    right = replace(right, awaiting=(*right.awaiting, *designations))
+    has_international_registration = any(routes_by_office.values()) and isinstance(ROUTES[route].term, Term)
+    if not has_international_registration:
         return right
-    international = right.international or _registered(right, route, case)
-    if ended := _end_of(international, right, case):
-        return Refused("route-closed", ended)
+
+    international = right.international or _register_internationally(right, route, case)
+    if end_grounds := _find_end_grounds(international, right, case):
+        return Refused("route-closed", end_grounds)
     right = replace(right, international=international)
-    silent = (
-        _tacit_part(right, one, case.laws[one.office])
-        for one in asked
-        if one.route and not case.laws[one.office].refusal_of(right.kind)
-    )
-    return replace(right, tacit=(*right.tacit, *silent))
+
+    tacit_parts = []
+    for designation in designations:
+        law = case.laws[designation.office]
+        if designation.route and not law.refusal_of(right.kind):
+            tacit_parts.append(_build_tacit_part(right, designation, law))
+    return replace(right, tacit=(*right.tacit, *tacit_parts))
 
 
 def _priority_of_designation(right: Right, route: str, act: Extend, case: RuleContext) -> date | None:
-    """A national phase has the priority date. A Madrid or Hague designation must claim it."""
-    if route and ROUTES[route].rank:
+    """Return a designation's priority date, if any. A national phase inherits it; Madrid and Hague need a claim."""
+    if not route:
+        return None
+    if ROUTES[route].rank:
         return priority_date(right)
-    return priority.of_designation(right, case) if route and act.claims_priority else None
+    return priority.of_designation(right, case) if act.claims_priority else None
 
 
 def refusal_of_holder(
     route: str, kind: Kind, parties: Collection[PartyId], homes: Homes, law: OfficeLaw
 ) -> Refused | None:
-    """Only a party with a link to a member of the treaty can hold an international registration."""
+    """Refuse parties whose home is outside the treaty, since they cannot hold an international registration."""
     path = f"{route}.non_members"
-    outside = (home for party, home in homes if party in parties and home in (law.value(path) or ()))
-    return Refused("not-entitled", law.grounds(clauses.ENTITLEMENT, kind, path)) if any(outside) else None
+    non_member_homes = (home for party, home in homes if party in parties and home in (law.value(path) or ()))
+    if any(non_member_homes):
+        return Refused("not-entitled", law.grounds(clauses.ENTITLEMENT, kind, path))
+    return None
 
 
-def route_from(origin: OfficeLaw, named: str) -> str:
-    """The route that an extension names. From an office whose treaties are unknown, there is no usual one."""
-    return named if origin.has(clauses.ROUTES) and (named or origin.is_known) else DIRECT
+def route_from(origin: OfficeLaw, requested_route: str) -> str:
+    """Return the route that an extension from this office requests: `DIRECT`, a treaty's, or empty for the default.
 
-
-def route_to(law: OfficeLaw, kind: Kind, named: str) -> str:
-    """The route by which an extension reaches this office; empty for a direct one.
-
-    An office outside the Madrid or Hague system is asked directly. One that takes no national phase is reached through
-    a regional one, in the same time. No treaty is known to lead to an office without a file.
+    An office whose treaties are unknown has no default route.
     """
-    route = "" if named == DIRECT or not law.is_known else named or USUAL_ROUTE.get(kind, "")
-    return "" if route != "pct" and law.value(f"{route}.member") is False else route
+    if origin.has(clauses.ROUTES) and (requested_route or origin.is_known):
+        return requested_route
+    return DIRECT
 
 
-def to_enter(right: Right, asked: Designation, law: OfficeLaw) -> Grounds | None:
-    """The period in which a route leads to this office; None if it does so as long as the right lives."""
-    usual = ROUTES[asked.route].open_for[right.kind, right.kind] if asked.route else None
-    if usual is None:
+def route_to(law: OfficeLaw, kind: Kind, requested_route: str) -> str:
+    """Return the route by which an extension reaches this office, or an empty string if it does so directly.
+
+    An office outside the Madrid or Hague system is reached directly, and so is one whose law is unknown. An office
+    without a PCT national phase is reached through a regional phase, within the same time limit.
+    """
+    if requested_route == DIRECT or not law.is_known:
+        return ""
+    route = requested_route or USUAL_ROUTE.get(kind, "")
+    if route != "pct" and law.value(f"{route}.member") is False:
+        return ""
+    return route
+
+
+def to_enter(right: Right, designation: Designation, law: OfficeLaw) -> Grounds | None:
+    """Return the period for entering the national phase at this office, or None if the route has no time limit."""
+    if not designation.route:
         return None
+    treaty_limit = ROUTES[designation.route].open_for[right.kind, right.kind]
+    if treaty_limit is None:
+        return None
+
     # The period runs from the priority date, and an office may allow a longer one.
-    path = f"{asked.route}.national_phase"
-    return law.period(clauses.NATIONAL_PHASE, right.kind, priority_date(right), law.value(path) or usual, path)
+    path = f"{designation.route}.national_phase"
+    time_limit = law.value(path) or treaty_limit
+    return law.period(clauses.NATIONAL_PHASE, right.kind, priority_date(right), time_limit, path)
 
 
-def designated_part(right: Right, asked: Designation, law: OfficeLaw, today: date) -> RegisterPart:
-    """The part that an office opens when it accepts a designation, and publishes it today."""
+def designated_part(right: Right, designation: Designation, law: OfficeLaw, today: date) -> RegisterPart:
+    """Build the part that an office opens when it accepts a designation and publishes it today."""
     kind_law = law.kinds[right.kind]
-    part = new_office_record(law.office, kind_law, "", asked.asked_on, today)
-    if not asked.route:
+    part = new_office_record(law.office, kind_law, "", designation.asked_on, today)
+    if not designation.route:
         return part
-    route, international = ROUTES[asked.route], right.international
-    part = replace(part, route=asked.route, ranks_from=asked.ranks_from)
-    if route.term == "from-basis" and law.has(clauses.TRANSITIONAL_LAW):
-        part = replace(part, international_filing=right.filed_on)
-    if route.term == "from-basis" and kind_law.term_from is TermStart.FILING:
-        return with_term_from(part, kind_law, right.filed_on)
+
+    part = replace(part, route=designation.route, ranks_from=designation.ranks_from)
+    if ROUTES[designation.route].term == "from-basis":
+        if law.has(clauses.TRANSITIONAL_LAW):
+            part = replace(part, international_filing=right.filed_on)
+        if kind_law.term_from is TermStart.FILING:
+            return with_term_from(part, kind_law, right.filed_on)
+
+    international = right.international
     if international is None:
         return part
     if kind_law.renewable:
@@ -255,124 +246,160 @@ def designated_part(right: Right, asked: Designation, law: OfficeLaw, today: dat
 
 
 def within_time_to_refuse(part: RegisterPart, kind: Kind, law: OfficeLaw) -> RegisterPart:
-    """No opposition to a designation leads to a refusal after the time to refuse, unless the office has declared so."""
-    mode = law.kinds[kind].mode
-    is_unpublished = mode is OppositionMode.POST and ADVERTISE in part.awaits and part.phase is Phase.PROTECTED
-    has_window = mode is OppositionMode.PRE or part.opposable_until is not None or is_unpublished
-    if not has_window or law.value(f"{part.route}.opposition_after_18"):
-        return part
-    over = _refusal_over(Designation(part.office, part.filed_on, route=part.route), law)
-    return replace(part, opposable_until=min(part.opposable_until or over, over))
+    """End a designation's opposition period with the refusal period at the latest.
 
-
-def _tacit_part(right: Right, asked: Designation, law: OfficeLaw) -> RegisterPart:
-    """An office that has not refused in time protects the right."""
-    over = _refusal_over(asked, law)
-    part = designated_part(right, asked, law, over)
-    state = protected_state(part.cycle)
-    return replace(part, state=state, stays=(Stay(state, over),), opposable_until=over)
-
-
-def to_refuse(asked: Designation, law: OfficeLaw, kind: Kind | None = None) -> Grounds | None:
-    """The time in which the office can refuse a designation; None if its route sets none.
-
-    An office whose time is unknown gets the longest one.
+    A later opposition can lead to a refusal only at an office that has declared so.
     """
-    longest, path = ROUTES[asked.route].refusal_months if asked.route else 0, f"{asked.route}.refusal_months"
-    length = Term(months=law.value(path) or longest)
-    return law.period(clauses.TIME_TO_REFUSE, kind, asked.asked_on, length, path) if longest else None
+    mode = law.kinds[kind].mode
+    awaits_publication = mode is OppositionMode.POST and ADVERTISE in part.awaits and part.phase is Phase.PROTECTED
+    is_opposable = mode is OppositionMode.PRE or part.opposable_until is not None or awaits_publication
+    if not is_opposable or law.value(f"{part.route}.opposition_after_18"):
+        return part
+
+    refusal_over_on = _find_end_of_refusal_period(Designation(part.office, part.filed_on, route=part.route), law)
+    return replace(part, opposable_until=min(part.opposable_until or refusal_over_on, refusal_over_on))
 
 
-def last_day_to_refuse(asked: Designation, law: OfficeLaw) -> date | None:
-    """The last day of that time."""
-    period = to_refuse(asked, law)
+def _build_tacit_part(right: Right, designation: Designation, law: OfficeLaw) -> RegisterPart:
+    """Build the protected part that a designated office gets if it does not refuse in time."""
+    protected_from = _find_end_of_refusal_period(designation, law)
+    part = designated_part(right, designation, law, protected_from)
+    state = protected_state(part.cycle)
+    return replace(part, state=state, stays=(Stay(state, protected_from),), opposable_until=protected_from)
+
+
+def to_refuse(designation: Designation, law: OfficeLaw, kind: Kind | None = None) -> Grounds | None:
+    """Return the period in which the office can refuse a designation, or None if the route sets none.
+
+    An office whose period is unknown gets the longest that the treaty allows.
+    """
+    max_months = ROUTES[designation.route].refusal_months if designation.route else 0
+    if not max_months:
+        return None
+    path = f"{designation.route}.refusal_months"
+    length = Term(months=law.value(path) or max_months)
+    return law.period(clauses.TIME_TO_REFUSE, kind, designation.asked_on, length, path)
+
+
+def last_day_to_refuse(designation: Designation, law: OfficeLaw) -> date | None:
+    """Return the last day on which the office can refuse a designation, or None if there is no limit."""
+    period = to_refuse(designation, law)
     return period.last_day if period else None
 
 
-def _refusal_over(asked: Designation, law: OfficeLaw) -> date:
-    return day_after(last_day_to_refuse(asked, law) or LAST_DAY)
+def _find_end_of_refusal_period(designation: Designation, law: OfficeLaw) -> date:
+    """Find the first day on which a refusal is too late."""
+    return day_after(last_day_to_refuse(designation, law) or LAST_DAY)
 
 
 # ---- the international registration -------------------------------------------------------------
 
 
-def _registered(right: Right, route: str, case: RuleContext) -> International:
-    """The international registration that the first designation makes."""
-    has_bureau = INTERNATIONAL_BUREAU in case.laws and right.kind in case.laws[INTERNATIONAL_BUREAU].kinds
-    keeper = (
-        INTERNATIONAL_BUREAU if has_bureau and case.ledger.neighbours.reaches(INTERNATIONAL_BUREAU) else right.origin
-    )
-    law = _international_law(route, case.laws[keeper].kinds[right.kind])
+def _register_internationally(right: Right, route: str, case: RuleContext) -> International:
+    """Create the international registration that comes about with the right's first designation."""
+    wipo_keeps_kind = INTERNATIONAL_BUREAU in case.laws and right.kind in case.laws[INTERNATIONAL_BUREAU].kinds
+    if wipo_keeps_kind and case.ledger.neighbours.reaches(INTERNATIONAL_BUREAU):
+        keeper = INTERNATIONAL_BUREAU
+    else:
+        keeper = right.origin
+    keeper_law = case.laws[keeper].kinds[right.kind]
+    law = _build_international_law(route, keeper_law)
     term_from = right.filed_on if keeper == right.origin else case.today
+
+    # Past renewals of the first filing count for both, although its terms may begin on another day.
+    paid_until = None
+    keeper_part = right.part(keeper, case.today)
+    if keeper_part and keeper == right.origin:
+        national_term = keeper_law.for_right(keeper_part.filed_on, keeper_part.registered_on).term
+        if national_term == law.term:
+            paid_until = keeper_part.expires_on
+
+    # Take the expiry nearest to that of the first filing. It may lie in the past only if the first filing's does.
+    has_national_term_ended = paid_until is not None and paid_until <= case.today
     expires_on = law.term_over(term_from, law.term)
-    # The renewals of the first filing so far count for both, although its terms may begin on another day.
-    # The international term is not over while the first filing's is not.
-    own, national = right.part(keeper, case.today), case.laws[keeper].kinds[right.kind]
-    counts = own and keeper == right.origin and national.for_right(own.filed_on, own.registered_on).term == law.term
-    paid_until = own.expires_on if own and counts else None
     while expires_on < LAST_DAY:
-        following = next_expiry(law, expires_on, term_from)
-        is_nearest = paid_until is None or paid_until - expires_on < following - paid_until
-        if is_nearest and (expires_on > case.today or (paid_until is not None and paid_until <= case.today)):
+        next_expires_on = next_expiry(law, expires_on, term_from)
+        is_nearest = paid_until is None or paid_until - expires_on < next_expires_on - paid_until
+        if is_nearest and (expires_on > case.today or has_national_term_ended):
             break
-        expires_on = following
-    fate = ROUTES[route].fate
-    independent_from = case.today if fate is None else day_after(add_term(case.today, fate))
-    # A registration that was filed at WIPO is itself what its designations rest on.
-    has_basis = fate or right.origin == INTERNATIONAL_BUREAU or not case.law.has(clauses.NO_BASIC_DESIGN)
-    basis = right.origin if has_basis else OfficeId("")
-    return International(
-        route, keeper, basis, independent_from, term_from, expires_on, grace_end(law, expires_on, None)
-    )
+        expires_on = next_expires_on
+
+    dependency = ROUTES[route].fate
+    independent_from = case.today if dependency is None else day_after(add_term(case.today, dependency))
+    # A registration that was filed at WIPO is itself the basis of its designations.
+    has_basis = dependency or right.origin == INTERNATIONAL_BUREAU or not case.law.has(clauses.NO_BASIC_DESIGN)
+    basic_office = right.origin if has_basis else OfficeId("")
+    grace_until = grace_end(law, expires_on, None)
+    return International(route, keeper, basic_office, independent_from, term_from, expires_on, grace_until)
 
 
 def resting_on(right: Right, basic_mark: RightId, office: OfficeId, case: RuleContext) -> Right:
-    """An imported Madrid designation. It has the filing date of its international registration, and is renewed here."""
-    part, fate = right.parts[0], ROUTES["madrid"].fate
-    assert fate is not None
-    independent_from, expires_on = day_after(add_term(part.filed_on, fate)), part.expires_on or part.filed_on
+    """Make an imported right a Madrid designation that depends on `basic_mark` at `office`.
+
+    Its filing date is that of its international registration, and it is renewed at the importing office.
+    """
+    part = right.parts[0]
+    dependency = ROUTES["madrid"].fate
+    assert dependency is not None
     international = International(
-        "madrid", case.office, office, independent_from, part.filed_on, expires_on, part.grace_until, basic_mark
+        route="madrid",
+        keeper=case.office,
+        basis=office,
+        independent_from=day_after(add_term(part.filed_on, dependency)),
+        term_from=part.filed_on,
+        expires_on=part.expires_on or part.filed_on,
+        grace_until=part.grace_until,
+        basis_in=basic_mark,
     )
     right = replace(right, parts=(replace(part, route="madrid"),), international=international)
-    holder = case.ledger.right(basic_mark)
-    return right if holder is None else following(holder, right)
+
+    basic_right = case.ledger.right(basic_mark)
+    return right if basic_right is None else following(basic_right, right)
 
 
 def renewed(right: Right, case: RuleContext, *, with_own_part: bool = False) -> Right | Refused:
-    """The right with its international registration, and so all its designations, renewed for one term.
+    """Renew the international registration, and with it all its designations, for one term.
 
-    Along with the keeper's own part it is renewed even if no designation gains by that, since more can follow.
+    `with_own_part` means that the renewing office's own part is renewed too. The registration is then renewed even if
+    no designation gains by that, since more designations can follow.
     """
     international = right.international
     assert international is not None, right.id
-    law = _international_law(international.route, case.law.kinds[right.kind])
-    if ended := _end_of(international, right, case):
-        return Refused("life-cycle", ended)
-    limits = [part.ends_on for part in (*right.parts, *right.tacit) if part.shares_term]
-    is_spent = limits and all(limit is not None and limit <= international.expires_on for limit in limits)
-    if is_spent and not (with_own_part and case.law.has(clauses.JOINT_RENEWAL)):
-        longest = max((part for part in (*right.parts, *right.tacit) if part.shares_term), key=attrgetter("ends_on"))
-        return Refused("longest-term-reached", periods.of_longest_term(right.kind, longest, case.laws[longest.office]))
-    if case.today < (opens := first_day_to_renew(law, international.expires_on)):
-        return Refused("too-early", periods.to_renew_from(right.kind, opens, case.law))
+    law = _build_international_law(international.route, case.law.kinds[right.kind])
+    if end_grounds := _find_end_grounds(international, right, case):
+        return Refused("life-cycle", end_grounds)
+
+    designated_parts = [part for part in (*right.parts, *right.tacit) if part.shares_term]
+    are_all_at_longest_term = designated_parts and all(
+        part.ends_on is not None and part.ends_on <= international.expires_on for part in designated_parts
+    )
+    if are_all_at_longest_term and not (with_own_part and case.law.has(clauses.JOINT_RENEWAL)):
+        last_part = max(designated_parts, key=attrgetter("ends_on"))
+        grounds = periods.of_longest_term(right.kind, last_part, case.laws[last_part.office])
+        return Refused("longest-term-reached", grounds)
+
+    first_day = first_day_to_renew(law, international.expires_on)
+    if case.today < first_day:
+        return Refused("too-early", periods.to_renew_from(right.kind, first_day, case.law))
+
     expires_on = next_expiry(law, international.expires_on, international.term_from)
-    dates = {"expires_on": expires_on, "grace_until": grace_end(law, expires_on, None)}
-    return replace(right, international=replace(international, **dates))
+    grace_until = grace_end(law, expires_on, None)
+    return replace(right, international=replace(international, expires_on=expires_on, grace_until=grace_until))
 
 
-def _end_of(international: International, right: Right, case: RuleContext) -> Grounds | None:
-    """Why an international registration can no longer be renewed or extended; None if it can."""
-    over = international.grace_until or international.expires_on
-    fall = right.fall(case.today)
-    if fall is not None and fall.since < over:
+def _find_end_grounds(international: International, right: Right, case: RuleContext) -> Grounds | None:
+    """Find why an international registration can no longer be renewed or extended. Return None if it still can."""
+    over_on = international.grace_until or international.expires_on
+    cessation = right.fall(case.today)
+    if cessation is not None and cessation.since < over_on:
         cause = clauses.SURRENDER if right.renunciation() else clauses.DEPENDENCY
-        return case.law.grounds(cause, right.kind, last_day=day_before(fall.since))
-    period = case.law.grounds(clauses.INTERNATIONAL_TERM, right.kind, last_day=day_before(over))
-    return period if case.today >= over else None
+        return case.law.grounds(cause, right.kind, last_day=day_before(cessation.since))
+
+    period = case.law.grounds(clauses.INTERNATIONAL_TERM, right.kind, last_day=day_before(over_on))
+    return period if case.today >= over_on else None
 
 
-def _international_law(route: str, keeper: KindLaw) -> KindLaw:
-    """The treaty's term and grace, with the closing days and the window for renewal of the office that renews."""
+def _build_international_law(route: str, keeper_law: KindLaw) -> KindLaw:
+    """Combine the treaty's term and grace period with the renewing office's closing days and renewal window."""
     term = ROUTES[route].term
-    return replace(keeper, term=term, renewable=True, grace=_INTERNATIONAL_GRACE, most=None, ends="anniversary")
+    return replace(keeper_law, term=term, renewable=True, grace=_INTERNATIONAL_GRACE, most=None, ends="anniversary")

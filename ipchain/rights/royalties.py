@@ -1,11 +1,11 @@
-"""The royalty of a licence: who gets it, when it stops, and how much has fallen due.
+"""Rules for the royalty of a licence: who receives it, when it stops, and how much has fallen due.
 
-A royalty falls due at the end of each period. When it stops within a period, that period is owed by its days. It stops
-with the licence, and with the right in the last office of its territory, unless the licence and the law of all these
-offices let it go on (in the US they do not: Kimble v. Marvel, 2015).
+A royalty falls due at the end of each period. If it stops within a period, that period is owed pro rata by days. It
+stops when the licence ends. It also stops when the right has ended at every office of the licence's territory, unless
+both the licence and the law of all these offices let it continue (US law does not: Kimble v. Marvel, 2015).
 
-A right that is not renewed has ended with its term, so the royalties of its grace period fall away. A decision against
-the right stops them on its own day, although it may count from an earlier one.
+A right that is not renewed has ended with its term, so no royalties are owed for its grace period. A decision against
+the right stops them on the day of the decision, even if that is retroactive.
 """
 
 from bisect import bisect_right
@@ -32,9 +32,11 @@ AFTER_END: Final = "registers.KIND.royalties.after_end"
 
 
 class Balance(Struct, frozen=True):
-    """A royalty on one day. `earned` is what was due for the time in which the right lived.
+    """The account of a royalty on one day.
 
-    `stopped_on` is the first day without it, and `right_ended_on` the first without the right; None until then.
+    `charged` is all that has fallen due, and `earned` the part of it for the time in which the right was live.
+    `stopped_on` is the first day without the royalty, and `right_ended_on` the first without the right.
+    Both are None until then.
     """
 
     licence: Licence
@@ -47,96 +49,131 @@ class Balance(Struct, frozen=True):
 
     @property
     def owed(self) -> int:
-        """What is due and not paid."""
+        """The amount that is due and unpaid."""
         return max(self.charged - self.paid, 0)
 
 
 def with_royalty(terms: RoyaltyTerms, case: RuleContext, right: Right) -> Ruling:
-    """Enter the royalty of the right's newest licence, as far as the law of its territory allows it."""
+    """Record the royalty of the right's newest licence, as far as the law of its territory allows it."""
     if not 0 < terms.amount <= LARGEST_AMOUNT or not terms.currency:
         return Refused("amount-impossible")
     if not (any(terms.every) and is_term(*terms.every) and is_term(*terms.beyond)):
         return Refused("term-impossible")
-    licence, missing = right.licences[-1], list[MissingFact]()
 
-    def is_law(path: str) -> bool:
-        offices = [office for office in licence.territory if office != INTERNATIONAL_BUREAU] or [case.office]
+    licence = right.licences[-1]
+    missing_facts: list[MissingFact] = []
+
+    def applies_everywhere(path: str) -> bool:
+        """Return whether the whole territory has this rule. Note the unknown values that could change the answer."""
+        national_offices = [office for office in licence.territory if office != INTERNATIONAL_BUREAU]
+        offices = national_offices or [case.office]
         values = {office: case.laws[office].value(path, right.kind) for office in offices if office in case.laws}
         if False not in values.values():
-            unknown = (office for office, value in values.items() if value is None)
-            missing.extend(MissingFact(office, case.reference, path_for(path, right.kind)) for office in unknown)
+            for office, value in values.items():
+                if value is None:
+                    missing_facts.append(MissingFact(office, case.reference, path_for(path, right.kind)))
         return all(values.values())
 
     owners = right.title.owners()
-    is_shared = len(owners) > 1 and not licence.parent and (is_law(SHARED) if terms.shared is None else terms.shared)
-    beyond = terms.beyond if any(terms.beyond) and is_law(AFTER_END) else (0, 0, 0)
+    is_shared = False
+    if len(owners) > 1 and not licence.parent:
+        is_shared = applies_everywhere(SHARED) if terms.shared is None else terms.shared
     creditors = owners if is_shared else ((licence.licensor, 1, 1),)
-    royalty = Royalty(licence.entry, terms.amount, terms.currency, terms.every, beyond, creditors)
+    term_after_end = terms.beyond if any(terms.beyond) and applies_everywhere(AFTER_END) else (0, 0, 0)
+
+    royalty = Royalty(licence.entry, terms.amount, terms.currency, terms.every, term_after_end, creditors)
     duty = Duty(case.office, case.reference, ROYALTY, licence.begins, royalty)
     items = right.items
-    return Entered(right.with_items(duties=(*items.duties, duty), missing_facts=(*items.missing_facts, *missing)))
+    return Entered(right.with_items(duties=(*items.duties, duty), missing_facts=(*items.missing_facts, *missing_facts)))
 
 
 def balance(duty: Duty, right: Right, on: date, law: LegalProfile) -> Balance | None:
-    """The royalty on a day; None for another duty, and if a sale has taken the licence's goods or offices away."""
-    terms, licence = duty.royalty, _licence(duty, right)
-    if terms is None or licence is None:
+    """Compute the account of a royalty on a day.
+
+    Return None if the duty is no royalty, or if an assignment has split off the licence's goods or offices.
+    """
+    royalty = duty.royalty
+    licence = _find_licence(duty, right)
+    if royalty is None or licence is None:
         return None
-    ends = [_end_at(office, licence, right.for_office(office, on, law), on) for office in _offices(licence, right)]
-    ended = None if None in ends else max(filter(None, ends))
-    stops = min(licence.until or LAST_DAY, add_term(ended, Term(*terms.beyond)) if ended else LAST_DAY)
-    payments = (one for one in right.items.payments if (one.office, one.duty) == (duty.office, ROYALTY))
-    paid = sum(one.amount or 0 for one in payments if one.of == duty.reference)
-    periods = _periods_until(on, duty.since, terms)
-    charged = _until(stops, duty.since, terms) if stops <= on else periods * terms.amount
-    earned = min(charged, _until(ended, duty.since, terms)) if ended else charged
-    if stops <= on:
-        return Balance(licence, charged, earned, paid, None, stops, ended)
-    return Balance(licence, charged, earned, paid, min(_period(periods + 1, duty.since, terms), stops), None, ended)
+
+    offices = _list_licensed_offices(licence, right)
+    end_dates = [_find_end_date(office, licence, right.for_office(office, on, law), on) for office in offices]
+    right_ended_on = None if None in end_dates else max(filter(None, end_dates))
+    stops_with_right_on = add_term(right_ended_on, Term(*royalty.beyond)) if right_ended_on else LAST_DAY
+    stops_on = min(licence.until or LAST_DAY, stops_with_right_on)
+    has_stopped = stops_on <= on
+
+    paid = 0
+    for payment in right.items.payments:
+        if payment.office == duty.office and payment.duty == ROYALTY and payment.of == duty.reference:
+            paid += payment.amount or 0
+
+    full_periods = _count_full_periods(on, duty.since, royalty)
+    charged = _compute_accrued(stops_on, duty.since, royalty) if has_stopped else full_periods * royalty.amount
+    earned = min(charged, _compute_accrued(right_ended_on, duty.since, royalty)) if right_ended_on else charged
+    if has_stopped:
+        return Balance(licence, charged, earned, paid, None, stops_on, right_ended_on)
+    next_due = min(_add_periods(full_periods + 1, duty.since, royalty), stops_on)
+    return Balance(licence, charged, earned, paid, next_due, None, right_ended_on)
 
 
 def split(amount: int, royalty: Royalty, licensor: str) -> Mapping[str, int]:
-    """Each creditor's whole share of an amount. The licensor gets what rounding leaves."""
-    shares = {party: int(amount * Fraction(share, whole)) for party, share, whole in royalty.creditors}
-    return shares | {licensor: shares.get(licensor, 0) + amount - sum(shares.values())}
+    """Divide an amount among the creditors by their shares, rounding down. The licensor gets the remainder."""
+    amounts = {
+        party: int(amount * Fraction(numerator, denominator)) for party, numerator, denominator in royalty.creditors
+    }
+    remainder = amount - sum(amounts.values())
+    return amounts | {licensor: amounts.get(licensor, 0) + remainder}
 
 
 def owed_once(divided: Right, parent: Right) -> Right:
-    """A right that is split off, without the royalties that stay with its parent."""
-    duties = tuple(one for one in divided.items.duties if _licence(one, parent) is None)
+    """Remove from a split-off right the royalties that stay with its parent, so that none is owed twice."""
+    duties = tuple(duty for duty in divided.items.duties if _find_licence(duty, parent) is None)
     return divided if duties == divided.items.duties else divided.with_items(duties=duties)
 
 
-def _licence(duty: Duty, right: Right) -> Licence | None:
-    entry = duty.royalty and duty.royalty.licence
-    found = next((one for one in with_ends(right.licences) if one.entry == entry), None)
-    return found if found and goods_overlap(found.goods, right.scope) and _offices(found, right) else None
+def _find_licence(duty: Duty, right: Right) -> Licence | None:
+    """Find the licence for which a duty is owed, if the right still has some of its goods and offices."""
+    entry = duty.royalty.licence if duty.royalty else None
+    for licence in with_ends(right.licences):
+        if licence.entry == entry:
+            is_covered = goods_overlap(licence.goods, right.scope) and _list_licensed_offices(licence, right)
+            return licence if is_covered else None
+    return None
 
 
-def _offices(licence: Licence, right: Right) -> Collection[OfficeId]:
-    held = {*right.offices_abroad, *(part.office for part in (*right.parts, *right.tacit))}
-    return [office for office in licence.territory if office in held]
+def _list_licensed_offices(licence: Licence, right: Right) -> Collection[OfficeId]:
+    """List the offices of the licence's territory at which the right has a part."""
+    offices_with_part = {*right.offices_abroad, *(part.office for part in (*right.parts, *right.tacit))}
+    return [office for office in licence.territory if office in offices_with_part]
 
 
-def _end_at(office: OfficeId, licence: Licence, right: Right, on: date) -> date | None:
-    """As `Right.end_at`, but each decision counts from its own day."""
-    challenges = tuple(replace(one, counts_from=None) for one in right.items.challenges)
+def _find_end_date(office: OfficeId, licence: Licence, right: Right, on: date) -> date | None:
+    """Find when the right ended at this office for the licensed goods, treating no decision as retroactive."""
+    challenges = tuple(replace(challenge, counts_from=None) for challenge in right.items.challenges)
     end = right.with_items(challenges=challenges).end_at(office, on, licence.goods)
     return None if end is None else end.day
 
 
-def _period(number: int, start: date, terms: Royalty) -> date:
-    """The first day after so many periods."""
-    return add_term(start, sum_of_terms(Term(), Term(*terms.every), number))
+def _add_periods(count: int, start: date, royalty: Royalty) -> date:
+    """Return the first day after `count` royalty periods."""
+    return add_term(start, sum_of_terms(Term(), Term(*royalty.every), count))
 
 
-def _periods_until(day: date, start: date, terms: Royalty) -> int:
-    """How many periods are over on this day."""
-    return bisect_right(range(1, (day - start).days + 1), day, key=lambda number: _period(number, start, terms))
+def _count_full_periods(day: date, start: date, royalty: Royalty) -> int:
+    """Count the royalty periods that are over on this day."""
+    possible_counts = range(1, (day - start).days + 1)
+    return bisect_right(possible_counts, day, key=lambda count: _add_periods(count, start, royalty))
 
 
-def _until(day: date, start: date, terms: Royalty) -> int:
-    """The royalty for all days before this one, rounded down."""
-    whole = _periods_until(day, start, terms)
-    began, ends = _period(whole, start, terms), _period(whole + 1, start, terms)
-    return whole * terms.amount + (terms.amount * (day - began).days // (ends - began).days if day > began else 0)
+def _compute_accrued(day: date, start: date, royalty: Royalty) -> int:
+    """Compute the royalty for all days before this one, rounded down."""
+    full_periods = _count_full_periods(day, start, royalty)
+    period_start = _add_periods(full_periods, start, royalty)
+    period_end = _add_periods(full_periods + 1, start, royalty)
+
+    amount = full_periods * royalty.amount
+    if day > period_start:
+        amount += royalty.amount * (day - period_start).days // (period_end - period_start).days
+    return amount

@@ -1,4 +1,4 @@
-"""The input (`RuleContext`) and the result (`Ruling`) of the rules."""
+"""The input (`RuleContext`) and the result (`Ruling`) of the rules that judge an entry in a register."""
 
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import date
@@ -22,58 +22,61 @@ class Ledger(Protocol):
 
     @property
     def neighbours(self) -> Neighbours:
-        """The other ledgers."""
+        """The other ledgers that this one is linked to."""
         ...
 
     @property
     def deposits(self) -> Mapping[tuple[OfficeId, str], Deposited]:
-        """The deposits of this ledger and those that it has heard of, by office and reference."""
+        """The deposits of this ledger and those that others have reported, by office and reference."""
         ...
 
     @property
     def today(self) -> date:
-        """The ledger's day."""
+        """The ledger's current legal date."""
         ...
 
     def right(self, name: RightId) -> Right | None:
-        """The right of this name, or None."""
+        """Return the right with this id, or None."""
         ...
 
     def has_earlier_mark(self, right: Right, office: OfficeId) -> bool:
-        """True if the office examines earlier marks and finds one that conflicts with this right."""
+        """Return whether the office examines earlier marks and finds one that conflicts with this right."""
         ...
 
     def like_marks(self, right: Right, office: OfficeId) -> Iterable[Right]:
-        """The other live marks in this register with the same words and a common class, if its law looks for them."""
+        """Find the other live marks in this register with the same words and a common class.
+
+        There are none unless the office's law looks for them.
+        """
         ...
 
     def filed_alike(self, right: Right) -> Sequence[Right]:
-        """The rights of its owners with the same words, in any register."""
+        """Find the rights of the same owners with the same words, in any register."""
         ...
 
     def has_given_priority(self, name: RightId) -> bool:
-        """True if a filing has taken its priority from this right."""
+        """Return whether a later filing has taken its priority from this right."""
         ...
 
     def is_known_elsewhere(self, name: RightId) -> bool:
-        """True if another ledger has shown a right of this name."""
+        """Return whether another ledger has reported a right with this id."""
         ...
 
     def number_is_free(self, office: OfficeId, kind: Kind, number: str) -> bool:
-        """True when the office has never given this number to a right of the kind."""
+        """Return whether the office has never given this number to a right of this kind."""
         ...
 
     def filed_parts(self, office: OfficeId, kind: Kind, number: str) -> tuple[RegisterPart, ...]:
-        """The parts of a right that is filed at this office today."""
+        """Build the parts that a right gets if it is filed at this office today."""
         ...
 
 
 class RuleContext(Struct, frozen=True):
-    """The context of one entry: its office, the law, the registers, the legal date and its ledger position.
+    """The context of one entry: its office, the law, the registers, the legal date and its position in the ledger.
 
-    `office` is the office whose register is concerned; `at.office` signed the entry. `courts` are its courts.
-    `laws` has the offices of other ledgers too. `reference` is the name that the signer gave to the entry.
-    `today` is the day on which the act counts. That of a receipt may lie before the day of an earlier entry.
+    `office` is the office whose register is concerned, and `courts` are its courts. `at.office` signed the entry, and
+    `reference` is the signer's name for it. `laws` also covers the offices of other ledgers.
+    `today` is the effective date of the act. If that is its date of receipt, it may precede that of an earlier entry.
     """
 
     office: OfficeId
@@ -87,9 +90,10 @@ class RuleContext(Struct, frozen=True):
 
 
 class Refused(Struct, frozen=True):
-    """The entry changes nothing; `reason` is a code of `reasons`, and `parties` are those whose consent is missing.
+    """The ruling that an entry changes nothing.
 
-    Without `grounds` of its own, a refusal rests on the clause of its reason alone.
+    `reason` is a code from the module `reasons`. If `grounds` is None, the refusal rests on the clause of that reason
+    alone. `parties` are those whose consent is missing.
     """
 
     reason: str
@@ -98,10 +102,11 @@ class Refused(Struct, frozen=True):
 
 
 class Entered(Struct, frozen=True):
-    """The entry is accepted: the right afterwards, and the right that was split off, if any.
+    """The ruling that an entry is accepted, with the updated `right`.
 
-    `reason` is the code of a claim that failed, although the entry stands. `deposit` is the one that it made or
-    changed. `grounds` are the period that it had to keep, or else why its claim failed.
+    `divided` is the right that the entry split off, and `deposit` the deposit that it made or changed.
+    `reason` is the code of a claim that failed although the entry stands.
+    `grounds` give the time limit that the entry had to meet, or else why its claim failed.
     """
 
     right: Right
@@ -113,7 +118,7 @@ class Entered(Struct, frozen=True):
 
 
 class Imported(Struct, frozen=True):
-    """An entry about no single right is accepted: the rights of an import, or a deposit without a right."""
+    """The ruling that accepts an entry about no single right: an import of rights, or a deposit without a right."""
 
     rights: tuple[Right, ...]
     deposit: Deposited | None = None

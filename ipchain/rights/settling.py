@@ -1,7 +1,7 @@
-"""The date on which a right's status is settled: it is registered or refused, and can no longer be opposed.
+"""Finds the date on which a right's status is settled: it is registered or refused, and can no longer be opposed.
 
-With opposition before registration, or none, that is the day of registration. With opposition after registration, it is
-the end of the window or the decision on an opposition.
+Where opposition comes before registration, or does not exist, that is the day of registration. Where it comes after
+registration, it is the end of the opposition period or the decision on an opposition.
 
 Not here: a later expiry or surrender, which is a new status.
 """
@@ -21,12 +21,15 @@ _CHALLENGED = frozenset({State.CHALLENGED, State.POST_GRANT_CHALLENGE})
 
 @replaceable
 class LifeView(Struct, frozen=True):
-    """One right in one office's register: its states with their days, and when its status was settled.
+    """The life of one right in one office's register: its states (`stays`), and when its status was settled.
 
-    `mode` and `window` are the office's law on opposition (window empty: none, or without a stated end), `source` and
-    `confidence` what that rests on. `protected_on` and `settled_on` are None while that has not come.
-    `opposed_while`: the phase in which an opposition stood (`pending` or `protected`), empty where there was none.
-    Since the edition 2027-01: `ranks_from`, and the `route` by which it rests on `basis`, or `lost` for a failed claim.
+    `mode` and `window` are the office's law on opposition; `window` is empty if there is no opposition period, or no
+    stated end. `source` and `confidence` say what that law rests on.
+    `protected_on` and `settled_on` are None until that has happened.
+    `opposed_while` is the phase in which the right was opposed (`pending` or `protected`), or empty if it never was.
+
+    Since the edition 2027-01 there are also `ranks_from`, the `route` by which the right rests on the earlier right
+    `basis`, and in `lost` the reason code of a failed claim.
     """
 
     office: OfficeId
@@ -49,37 +52,38 @@ class LifeView(Struct, frozen=True):
 
 
 def protected_on(part: RegisterPart) -> date | None:
-    """The first day on which the part was protected; None while it never was."""
+    """Return the first day on which the part was protected, or None if it never was."""
     return next((stay.since for stay in part.stays if PHASE[stay.state] is Phase.PROTECTED), None)
 
 
 def settled_on(part: RegisterPart, mode: OppositionMode, on: date) -> date | None:
-    """The day on which the part's status was settled, as of `on`; None while it is open.
+    """Return the day on which the part's status was settled, or None if it is still open on the date `on`.
 
     A refused or cancelled part is settled by the decision; a surrendered or expired one was settled before, if at all.
     """
     if part.phase is Phase.PENDING or part.state in _CHALLENGED:
         return None
-    granted = protected_on(part)
-    if granted is None:
+    granted_on = protected_on(part)
+    if granted_on is None:
         return part.stays[-1].since
     if mode is not OppositionMode.POST:
-        return granted
-    over = [granted]
-    for before, after in zip(part.stays, part.stays[1:], strict=False):
-        if before.state in _CHALLENGED and after.state not in _CHALLENGED:
-            if PHASE[after.state] is Phase.ENDED:
-                return after.since
-            over.append(after.since)
+        return granted_on
+
+    decision_dates = []
+    for stay, next_stay in zip(part.stays, part.stays[1:], strict=False):
+        if stay.state in _CHALLENGED and next_stay.state not in _CHALLENGED:
+            if PHASE[next_stay.state] is Phase.ENDED:
+                return next_stay.since
+            decision_dates.append(next_stay.since)
     if part.opposable_until is None:
-        return over[-1] if len(over) > 1 else None
-    settled = max(*over, part.opposable_until)
-    end = part.stays[-1].since if part.phase is Phase.ENDED else None
-    if end is not None and end < settled:
-        return end  # given up while it could still be opposed
-    return settled if settled <= on else None
+        return decision_dates[-1] if decision_dates else None
+
+    settles_on = max(granted_on, *decision_dates, part.opposable_until)
+    if part.phase is Phase.ENDED and part.stays[-1].since < settles_on:
+        return part.stays[-1].since  # given up while it could still be opposed
+    return settles_on if settles_on <= on else None
 
 
 def opposed_while(part: RegisterPart) -> str:
-    """The phase in which an opposition stood: `pending` or `protected`; empty where there never was one."""
+    """Return the phase in which the part was opposed (`pending` or `protected`), or an empty string if it never was."""
     return next((PHASE[stay.state].value for stay in part.stays if stay.state in OPPOSED), "")

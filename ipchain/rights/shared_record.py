@@ -1,13 +1,14 @@
-"""The record of a right that several ledgers have: items with versions, each written by one ledger, its keeper.
+"""The replicated record of a right that exists on several ledgers.
 
-The ledger with the title keeps owners, scope and words. Every other item stays with the ledger that entered it.
-A change is found by comparing the right before and after an entry, so this module knows no act.
+The record consists of versioned items. Each item has a single writer, the ledger called its keeper. The ledger that
+holds the title keeps the owners, scope and words; every other item is kept by the ledger that entered it. Changes are
+found by comparing the right before and after an entry, so this module needs no knowledge of individual acts.
 A deposit without a right is the only item of a record of its own.
 
-A new item of a list takes the place after the last one that its ledger has heard of. So all copies have one order, in
-which nothing stands before what it rests on (Lamport 1978).
+An item's key is (sort, position, name). A new element of a list takes the position after the highest that its ledger
+has seen. So all copies agree on one order, in which nothing precedes what it depends on (Lamport 1978).
 
-Not here: the form of the items (`record_items`), and who is told of them (`ipchain.interop.publishing`).
+Not here: the format of the items (`record_items`), and their delivery (`ipchain.interop.publishing`).
 """
 
 from collections import defaultdict
@@ -45,7 +46,7 @@ from ipchain.rights.right import Abroad, International, Right
 from ipchain.rights.view import EntryAt
 
 _VERSIONS_PER_MOVE: Final = 1 << 20
-"""After a move, the title's versions begin above all that its former keeper wrote."""
+"""Each move of the title starts a new range of versions, above all that its former keeper wrote."""
 
 
 class Kept(Struct, frozen=True):
@@ -58,288 +59,363 @@ class Kept(Struct, frozen=True):
 
 
 class SharedRecord:
-    """One ledger's copy. `items` is read-only."""
+    """One ledger's copy of a right's record. `here` names that ledger. Callers must not change `items`."""
 
-    __slots__ = ("_has_copied_filing", "_here", "_keys", "_last_place", "items")
+    __slots__ = ("_has_copied_filing", "_here", "_keys", "_last_position", "items")
 
     def __init__(self, here: str) -> None:
         self._here = here
         self.items: dict[Key, RecordItem] = {}
         self._keys: defaultdict[str, list[Key]] = defaultdict(list)
         """For each list of the right, the keys of its elements."""
-        self._last_place = 0
+        self._last_position = 0
         self._has_copied_filing = False
 
     def value(self, key: Key) -> Any:
-        """The content of an item; None if there is none."""
+        """Return the decoded content of an item, or None if there is none."""
         return self.items[key].content if key in self.items else None
 
     def entries(self) -> tuple[Digest, ...]:
-        """The entries of the dealings that took effect on any ledger, in this right or before it was split off."""
+        """List the entries of the dealings that took effect on any ledger, also those from before a division."""
         dealings = (item.content for item in self.items.values() if item.sort == "dealing")
-        return (*self.value(FILING).inherits, *(one.entry for one in dealings if not one.refusal))
+        return (*self.value(FILING).inherits, *(dealing.entry for dealing in dealings if not dealing.refusal))
 
     def keyed(self, sort: str, right: Right) -> Iterator[tuple[Key, Any]]:
-        """The elements of one of the right's lists, each with its key."""
+        """Pair each element of one of the right's lists with its key."""
         return zip(self._keys[sort], listed(right, sort), strict=True)
 
     # ---- what this ledger writes -----------------------------------------------------------------
 
     def may_change(self, before: Right, after: Right) -> bool:
-        """True if this ledger keeps every item in which the two differ."""
-        return all(self.keeps(key, before) for key, _ in self._differences(before, after))
+        """Return whether this ledger is the keeper of every item in which the two rights differ."""
+        return all(self.keeps(key, before) for key, _ in self._find_changes(before, after))
 
     def keeps(self, key: Key, right: Right | None) -> bool:
-        """True if only this ledger may write the item. An item that nobody has written yet is free."""
+        """Return whether this ledger may write the item. Any ledger may write one that does not exist yet."""
         if key == TITLE:
             return right is not None and right.title_place == "here"
         return key not in self.items or self.items[key].keeper == self._here
 
     def begin(self, right: Right, parent: "tuple[SharedRecord, Right] | None" = None) -> list[RecordItem]:
-        """Write all items of a right. One that was split off `parent` leaves its items with their keepers."""
+        """Write and return all items of a right. If it was split off `parent`, inherited items keep their keepers."""
         assert right.abroad is not None, right.id
-        facts = (right.kind, right.origin, right.filed_on, right.ipc, right.documents, right.priority_of)
-        inherits = (*(parent[0].entries() if parent else ()), *(at.entry for at in right.history if right.divided_from))
-        self._write(FILING, Filing(right.abroad.filing, *facts, right.divided_from, right.basis, inherits))
-        lists = {sort: self._inherit(sort, right, *parent) if parent else () for sort in LISTS}
-        bare = _with_lists(replace(right, parts=(), awaiting=(), international=None), lists)
-        self._write_title(right, is_sale=True)
-        self.note(bare, right)
-        for key, item in parent[0].items.items() if parent else ():
-            if item.sort == "part" and key in self.items:
-                self.items[key] = replace(self.items[key], keeper=item.keeper)
+        inherited_entries = parent[0].entries() if parent else ()
+        if right.divided_from:
+            inherited_entries += tuple(position.entry for position in right.history)
+        filing = Filing(
+            entry=right.abroad.filing,
+            kind=right.kind,
+            origin=right.origin,
+            filed_on=right.filed_on,
+            ipc=right.ipc,
+            documents=right.documents,
+            priority_of=right.priority_of,
+            divided_from=right.divided_from,
+            basis=right.basis,
+            inherits=inherited_entries,
+        )
+        self._write(FILING, filing)
+
+        # All other items are written as the changes from a right that has only what it inherits.
+        inherited_lists = {sort: self._inherit(sort, right, *parent) if parent else () for sort in LISTS}
+        bare_right = _replace_lists(replace(right, parts=(), awaiting=(), international=None), inherited_lists)
+        self._write_title(right, is_assignment=True)
+        self.note(bare_right, right)
+
+        if parent:
+            parent_record, _ = parent
+            for key, parent_item in parent_record.items.items():
+                if parent_item.sort == "part" and key in self.items:
+                    self.items[key] = replace(self.items[key], keeper=parent_item.keeper)
         return list(self.items.values())
 
     def rank_first_hand(self, right: Right) -> list[RecordItem]:
-        """Several ledgers begin the record of a right that crossed as a dossier. Returns all items.
+        """Give first-hand items higher versions than their copies on other ledgers, and return all items.
 
-        The filing of the ledger that entered it, and the title of its keeper, get higher versions than their copies.
+        If a right crossed a link as a dossier, several ledgers begin its record independently. The filing item of the
+        ledger where it was filed must then win, and so must the title item of the ledger that holds the title.
         """
         self._has_copied_filing = right.history[0].entry != abroad_of(right).filing
-        title = {"elsewhere": 1, "moving": 2, "here": max(3, self.items[TITLE].version)}[right.title_place]
-        for key, version in ((FILING, 1 if self._has_copied_filing else 2), (TITLE, title)):
-            self._put(replace(self.items[key], version=version))
+        filing_version = 1 if self._has_copied_filing else 2
+        title_versions = {"elsewhere": 1, "moving": 2, "here": max(3, self.items[TITLE].version)}
+
+        self._store(replace(self.items[FILING], version=filing_version))
+        self._store(replace(self.items[TITLE], version=title_versions[right.title_place]))
         return list(self.items.values())
 
-    def _inherit(self, sort: str, right: Right, record: "SharedRecord", parent: Right) -> tuple[Any, ...]:
-        """Take over the items with which a list of the right begins, as far as its parent has them too."""
-        theirs, own = record.keyed(sort, parent), listed(right, sort)
-        for one in own:
-            key = next((key for key, other in theirs if other == one), None)
+    def _inherit(self, sort: str, right: Right, parent_record: "SharedRecord", parent: Right) -> tuple[Any, ...]:
+        """Copy the items of the leading elements of a list that the parent has too, and return those elements."""
+        parent_elements = parent_record.keyed(sort, parent)  # an iterator: each search resumes after the last match
+        elements = listed(right, sort)
+        for element in elements:
+            key = next((key for key, parent_element in parent_elements if parent_element == element), None)
             if key is None:
                 break
-            self._put(record.items[key])
+            self._store(parent_record.items[key])
             self._keys[sort].append(key)
-        return own[: len(self._keys[sort])]
+        return elements[: len(self._keys[sort])]
 
     def note(self, before: Right, after: Right) -> list[RecordItem]:
-        """Give a new version to each item that an entry here has changed or added."""
-        written = [self._add("designation", asked) for asked in _new_designations(before, after)]
-        changed = [(key, value) for key, value in self._differences(before, after) if self.keeps(key, after)]
-        for key, value in changed:
+        """Write and return a new version of each item that an entry on this ledger has changed or added."""
+        new_items = [self._append("designation", designation) for designation in _find_new_designations(before, after)]
+
+        changes = [(key, value) for key, value in self._find_changes(before, after) if self.keeps(key, after)]
+        for key, value in changes:
             if key == TITLE:
-                is_sale = (before.title, before.scope) != (after.title, after.scope)
-                written.append(self._write_title(after, is_sale=is_sale))
+                is_assignment = (before.title, before.scope) != (after.title, after.scope)
+                new_items.append(self._write_title(after, is_assignment=is_assignment))
             elif key[0] == "part":
-                written.append(self._write_part(key, before, after))
+                new_items.append(self._write_part(key, before, after))
             else:
-                written.append(self._write(key, self._granted(value) if isinstance(value, Licence) else value))
-        # A title under a hash lock can come back before the news that it had another keeper.
-        has_arrived = abroad_of(after).moves > abroad_of(before).moves
-        if after.title_place == "here" and (has_arrived or self.items[TITLE].keeper != self._here):
-            written.append(self._write_title(after, is_sale=False))
-        for key, value in changed:
+                content = self._convert_licence(value) if isinstance(value, Licence) else value
+                new_items.append(self._write(key, content))
+
+        # A title under a hash lock can return before this ledger learns that it had another keeper.
+        has_title_arrived = abroad_of(after).moves > abroad_of(before).moves
+        if after.title_place == "here" and (has_title_arrived or self.items[TITLE].keeper != self._here):
+            new_items.append(self._write_title(after, is_assignment=False))
+
+        # Elements that were removed from a list, and those that were appended to one.
+        for key, value in changes:
             if value is None and key[0] in LISTS:
                 self._keys[key[0]].remove(key)
         for sort in LISTS:
-            for one in listed(after, sort)[len(listed(before, sort)) :]:
-                written.append(self._add(sort, self._granted(one) if isinstance(one, Licence) else one))
-                self._keys[sort].append(written[-1].key)
-        if _without_fate(before.international) != (international := _without_fate(after.international)):
-            written.append(self._write(INTERNATIONAL, international))
-        gone = {asked.office for asked in before.awaiting if not after.designation(asked.office)}
-        for office, key in self._awaiting().items():
-            if office in gone and self.keeps(key, after):
-                written.append(self._write(key, None))
-            elif office in gone and self.keeps(("part", 0, office), after):
-                # A second designation changes no part, which must say all the same that it is answered.
-                written.append(self._write_part(("part", 0, office), before, after))
-        return written
+            old_length = len(listed(before, sort))
+            for element in listed(after, sort)[old_length:]:
+                content = self._convert_licence(element) if isinstance(element, Licence) else element
+                item = self._append(sort, content)
+                new_items.append(item)
+                self._keys[sort].append(item.key)
+
+        international = _strip_basic_mark_status(after.international)
+        if _strip_basic_mark_status(before.international) != international:
+            new_items.append(self._write(INTERNATIONAL, international))
+
+        answered_offices = {
+            designation.office for designation in before.awaiting if not after.designation(designation.office)
+        }
+        for office, key in self._find_open_designations().items():
+            if office not in answered_offices:
+                continue
+            if self.keeps(key, after):
+                new_items.append(self._write(key, None))
+            elif self.keeps(("part", 0, office), after):
+                # A second designation leaves the part unchanged, but the part's item must still mark it as answered.
+                new_items.append(self._write_part(("part", 0, office), before, after))
+        return new_items
 
     def note_dealing(self, act: Act) -> RecordItem:
         """Write the item of an executed dealing."""
-        return self._add("dealing", Dealt(*astuple(act)))
+        return self._append("dealing", Dealt(*astuple(act)))
 
     def note_alone(self, deposit: Deposited) -> RecordItem:
         """Write the item of a deposit without a right."""
         return self._write(("deposits", 1, self._here), deposit)
 
-    def _differences(self, before: Right, after: Right) -> Iterator[tuple[Key, object]]:
-        """The existing items that differ, each with its new element if it is one of a list."""
+    def _find_changes(self, before: Right, after: Right) -> Iterator[tuple[Key, object]]:
+        """Yield the key and new value of each item that differs, apart from elements appended to a list.
+
+        The value is None for the title, for a part, and for a removed element.
+        """
         if before.basis != after.basis and after.basis is not None:
             yield FILING, replace(self.value(FILING), priority_of=after.priority_of, basis=after.basis)
         if (before.title, before.scope, before.words) != (after.title, after.scope, after.words):
             yield TITLE, None
-        old, new = ({part.office: part for part in right.parts} for right in (before, after))
-        recorded = set(before.unrecorded_at).difference(after.unrecorded_at)
-        for office in sorted({*old, *new, *recorded}):
-            if office in recorded or old.get(office) != new.get(office):
-                yield ("part", 0, office), None
-        for sort in LISTS:
-            had, has = listed(before, sort), listed(after, sort)
-            now = has if len(has) >= len(had) else [one if one in has else None for one in had]
-            yield from ((key, to) for key, was, to in zip(self._keys[sort], had, now, strict=False) if was != to)
 
-    def _write_title(self, right: Right, *, is_sale: bool) -> RecordItem:
+        old_parts = {part.office: part for part in before.parts}
+        new_parts = {part.office: part for part in after.parts}
+        recording_offices = set(before.unrecorded_at).difference(after.unrecorded_at)
+        for office in sorted({*old_parts, *new_parts, *recording_offices}):
+            if office in recording_offices or old_parts.get(office) != new_parts.get(office):
+                yield ("part", 0, office), None
+
+        for sort in LISTS:
+            old_elements = listed(before, sort)
+            new_elements: Sequence[Any] = listed(after, sort)
+            if len(new_elements) < len(old_elements):
+                # Align the two lists by putting None in the place of each removed element.
+                new_elements = [element if element in new_elements else None for element in old_elements]
+            for key, old_element, new_element in zip(self._keys[sort], old_elements, new_elements, strict=False):
+                if old_element != new_element:
+                    yield key, new_element
+
+    def _write_title(self, right: Right, *, is_assignment: bool) -> RecordItem:
+        """Write the title's item, with the version of the assignment that each office has yet to record."""
         assert right.abroad is not None, right.id
         version = max(self._next_version(TITLE), right.abroad.moves * _VERSIONS_PER_MOVE)
-        earlier = {} if is_sale else dict(self.value(TITLE).owed)
-        owed = tuple((office, earlier.get(office, version)) for office in right.unrecorded_at)
-        value = Ownership(tokens_of(right.title), right.scope, right.words, owed)
-        return self._put(RecordItem(TITLE, version, self._here, encode(value)))
+        earlier_versions = {} if is_assignment else dict(self.value(TITLE).owed)
+        pending_recordals = tuple((office, earlier_versions.get(office, version)) for office in right.unrecorded_at)
+        ownership = Ownership(tokens_of(right.title), right.scope, right.words, pending_recordals)
+        return self._store(RecordItem(TITLE, version, self._here, encode(ownership)))
 
     def _write_part(self, key: Key, before: Right, after: Right) -> RecordItem:
-        office, held = OfficeId(key[2]), self.value(key) or HeldPart()
-        held = replace(held, packed=_packed(after.parts, office))
-        if not after.designation(office) and (asked := self._awaiting().get(office)):
-            held = replace(held, answered=asked[1])
+        """Write an office's part, with the designation that it has answered and the assignment that it has recorded."""
+        office = OfficeId(key[2])
+        content = replace(self.value(key) or HeldPart(), packed=_pack_part_at(after.parts, office))
+        if not after.designation(office):
+            designation_key = self._find_open_designations().get(office)
+            if designation_key:
+                content = replace(content, answered=designation_key[1])
         if office in before.unrecorded_at and office not in after.unrecorded_at:
-            held = replace(held, recorded=dict(self.value(TITLE).owed).get(office, held.recorded))
-        return self._write(key, held)
+            pending_recordals = dict(self.value(TITLE).owed)
+            content = replace(content, recorded=pending_recordals.get(office, content.recorded))
+        return self._write(key, content)
 
-    def _granted(self, licence: Licence) -> Granted:
+    def _convert_licence(self, licence: Licence) -> Granted:
+        """Replace the licence's numbers, which differ from ledger to ledger, by keys."""
         keys = self._keys["licences"]
-        parent = keys[licence.parent - 1] if licence.parent else None
-        conflicts = tuple(keys[number - 1] for number in licence.conflicts)
-        return Granted(replace(licence, number=0, parent=0, conflicts=()), parent, conflicts)
+        parent_key = keys[licence.parent - 1] if licence.parent else None
+        conflict_keys = tuple(keys[number - 1] for number in licence.conflicts)
+        return Granted(replace(licence, number=0, parent=0, conflicts=()), parent_key, conflict_keys)
 
-    def _add(self, sort: str, value: object) -> RecordItem:
-        return self._write((sort, self._last_place + 1, self._here), value)
+    def _append(self, sort: str, value: object) -> RecordItem:
+        return self._write((sort, self._last_position + 1, self._here), value)
 
     def _write(self, key: Key, value: object) -> RecordItem:
-        raw = b"" if value is None else encode_value(value)
-        return self._put(RecordItem(key, self._next_version(key), self._here, raw))
+        encoded_value = b"" if value is None else encode_value(value)
+        return self._store(RecordItem(key, self._next_version(key), self._here, encoded_value))
 
     def _next_version(self, key: Key) -> int:
         return self.items[key].version + 1 if key in self.items else 1
 
-    def _put(self, item: RecordItem) -> RecordItem:
+    def _store(self, item: RecordItem) -> RecordItem:
         self.items[item.key] = item
-        self._last_place = max(self._last_place, item.key[1])
+        self._last_position = max(self._last_position, item.key[1])
         return item
 
-    def _awaiting(self) -> dict[OfficeId, Key]:
-        """The newest designation of each office that stands and is not answered."""
+    def _find_open_designations(self) -> dict[OfficeId, Key]:
+        """Map each office with an unanswered designation to the key of its newest one."""
         keys = sorted(key for key, item in self.items.items() if item.sort == "designation" and item.value)
-        newest = {self.value(key).designation.office: key for key in keys}
-        return {office: key for office, key in newest.items() if key[1] > self._held(office).answered}
+        newest_keys = {self.value(key).designation.office: key for key in keys}
+        return {office: key for office, key in newest_keys.items() if key[1] > self._read_part(office).answered}
 
-    def _held(self, office: OfficeId) -> HeldPart:
-        held: HeldPart = self.value(("part", 0, office)) or HeldPart()
-        return held
+    def _read_part(self, office: OfficeId) -> HeldPart:
+        return self.value(("part", 0, office)) or HeldPart()
 
     # ---- what other ledgers wrote ----------------------------------------------------------------
 
     def is_later(self, item: RecordItem) -> bool:
-        """True unless this copy has that version of the item, or a higher one."""
+        """Return whether this copy lacks the item, or has only an older version."""
         return item.key not in self.items or item.rank > self.items[item.key].rank
 
     def is_news(self, item: RecordItem, right: Right | None) -> bool:
-        """True for a higher version of an item that this ledger does not keep."""
-        held = self.items.get(item.key)
-        if held is None:
+        """Return whether a received item is unknown, or a later version of one that this ledger does not keep."""
+        stored_item = self.items.get(item.key)
+        if stored_item is None:
             return True
         if item.key == TITLE:
             return not self.keeps(TITLE, right) and self.is_later(item)
         if item.key == FILING:
-            return self._has_copied_filing and item.version > held.version
-        # The office that renews an international registration may sit on another ledger than the one that made it.
-        is_own = held.keeper == self._here and item.key != INTERNATIONAL
+            return self._has_copied_filing and item.version > stored_item.version
+        # The office that renews an international registration may be on another ledger than the one that created it.
+        is_own = stored_item.keeper == self._here and item.key != INTERNATIONAL
         return not is_own and self.is_later(item)
 
     def copy(self, items: Iterable[RecordItem]) -> None:
-        """Keep these items."""
+        """Store these items as they are."""
         for item in items:
-            self._put(item)
+            self._store(item)
 
     def merge(self, name: RightId, items: Iterable[RecordItem], right: Right | None) -> Right:
-        """Keep these items, and return the right that all items make. `right` is the one before, if there was one."""
+        """Store these items, and rebuild the right from the whole record. `right` is its previous state, if any."""
         self.copy(items)
         self._keys.clear()
         for key in sorted(self.items):
             if self.items[key].value:
                 self._keys[key[0]].append(key)
-        filing, title = self.value(FILING), self.value(TITLE)
-        held = {OfficeId(key[2]): self.value(key) for key in self._keys["part"]}
-        parts = [one.part for one in held.values() if one.packed]
-        asked = [self.value(key) for key in sorted(self._awaiting().values())]
+
+        filing = self.value(FILING)
+        ownership = self.value(TITLE)
+        parts_by_office = {OfficeId(key[2]): self.value(key) for key in self._keys["part"]}
+        parts = [content.part for content in parts_by_office.values() if content.packed]
+        open_designations = [self.value(key) for key in sorted(self._find_open_designations().values())]
         abroad = (right and right.abroad) or Abroad(filing.entry, "elsewhere", is_whole=True)
-        owners = title_of(title.tokens)
-        assert owners is not None, name
-        whole = Right(
+        unshared_offices = tuple(office for office in abroad.offices if office not in parts_by_office)
+        title = title_of(ownership.tokens)
+        assert title is not None, name
+
+        merged_right = Right(
             id=name,
             kind=filing.kind,
             origin=filing.origin,
             filed_on=filing.filed_on,
-            words=title.words,
-            scope=title.scope,
+            words=ownership.words,
+            scope=ownership.scope,
             ipc=filing.ipc,
             documents=filing.documents,
             priority_of=filing.priority_of,
-            title=owners,
+            title=title,
             parts=tuple(sorted(parts, key=lambda part: (part.office != filing.origin, part.stays[0].since))),
             history=right.history if right else (),
-            awaiting=tuple(one.designation for one in asked),
+            awaiting=tuple(content.designation for content in open_designations),
             divided_from=filing.divided_from,
-            unrecorded_at=tuple(office for office, version in title.owed if version > self._held(office).recorded),
-            abroad=replace(abroad, offices=tuple(office for office in abroad.offices if office not in held)),
+            unrecorded_at=tuple(
+                office for office, version in ownership.owed if version > self._read_part(office).recorded
+            ),
+            abroad=replace(abroad, offices=unshared_offices),
             basis=filing.basis,
             international=self.value(INTERNATIONAL),
-            tacit=tuple(one.tacit for one in asked if one.packed),
+            tacit=tuple(content.tacit for content in open_designations if content.packed),
         )
         lists = {sort: tuple(map(self.value, self._keys[sort])) for sort in LISTS}
-        return _with_lists(whole, {**lists, "licences": self._numbered(lists["licences"])})
+        lists["licences"] = self._number_licences(lists["licences"])
+        return _replace_lists(merged_right, lists)
 
-    def _numbered(self, granted: Sequence[Granted]) -> tuple[Licence, ...]:
-        """The licences with this copy's numbers. One also collides with those that its register had not heard of."""
+    def _number_licences(self, grants: Sequence[Granted]) -> tuple[Licence, ...]:
+        """Give the licences this copy's numbers, and add their conflicts with earlier licences of other ledgers.
+
+        The register that recorded a licence may not have known of those.
+        """
         keys = self._keys["licences"]
-        numbers = {key: number for number, key in enumerate(keys, 1)}
+        numbers_by_key = {key: number for number, key in enumerate(keys, 1)}
         licences = [
-            replace(one.licence, number=number, parent=numbers.get(one.parent or FILING, 0))
-            for number, one in enumerate(granted, 1)
+            replace(grant.licence, number=number, parent=numbers_by_key.get(grant.parent or FILING, 0))
+            for number, grant in enumerate(grants, 1)
         ]
-        lasting = {one.number: one for one in with_ends(licences) if one.until is None or one.begins < one.until}
-        exclusive = [one for one in lasting.values() if one.exclusive]
+        # A licence that ended before it began conflicts with no other.
+        effective_licences = {
+            licence.number: licence
+            for licence in with_ends(licences)
+            if licence.until is None or licence.begins < licence.until
+        }
+        exclusive_licences = [licence for licence in effective_licences.values() if licence.exclusive]
 
-        def conflicts(licence: Licence) -> tuple[int, ...]:
+        def find_conflicts(licence: Licence) -> tuple[int, ...]:
             number = licence.number
-            found = {numbers[key] for key in granted[number - 1].conflicts if numbers.get(key, number) < number}
-            if number in lasting:
-                rivals = lasting.values() if licence.exclusive else exclusive
-                unheard = [
-                    one for one in rivals if one.number < number and keys[one.number - 1][2] != keys[number - 1][2]
+            recorded_keys = grants[number - 1].conflicts
+            conflicts = {numbers_by_key[key] for key in recorded_keys if numbers_by_key.get(key, number) < number}
+            if number in effective_licences:
+                ledger = keys[number - 1][2]
+                rivals = effective_licences.values() if licence.exclusive else exclusive_licences
+                foreign_rivals = [
+                    rival for rival in rivals if rival.number < number and keys[rival.number - 1][2] != ledger
                 ]
-                found |= set(collisions(lasting[number], unheard)) - ancestors(licence, lasting)
-            return tuple(sorted(found))
+                foreign_conflicts = set(collisions(effective_licences[number], foreign_rivals))
+                conflicts |= foreign_conflicts - ancestors(licence, effective_licences)
+            return tuple(sorted(conflicts))
 
-        return tuple(replace(one, conflicts=conflicts(one)) for one in licences)
+        return tuple(replace(licence, conflicts=find_conflicts(licence)) for licence in licences)
 
 
-def _with_lists(right: Right, lists: dict[str, tuple[Any, ...]]) -> Right:
+def _replace_lists(right: Right, lists: dict[str, tuple[Any, ...]]) -> Right:
+    """Return the right with these lists. Some are fields of `Right.items`, and the others of the right itself."""
     items = Items(*(lists[sort] for sort in Items.__struct_fields__))
-    return replace(right, items=items, **{sort: one for sort, one in lists.items() if not hasattr(items, sort)})
+    other_lists = {sort: elements for sort, elements in lists.items() if not hasattr(items, sort)}
+    return replace(right, items=items, **other_lists)
 
 
-def _new_designations(before: Right, after: Right) -> Iterator[Asked]:
-    for asked in after.awaiting:
-        if not before.designation(asked.office):
-            yield Asked(asked, _packed(after.tacit, asked.office))
+def _find_new_designations(before: Right, after: Right) -> Iterator[Asked]:
+    for designation in after.awaiting:
+        if not before.designation(designation.office):
+            yield Asked(designation, _pack_part_at(after.tacit, designation.office))
 
 
-def _packed(parts: Iterable[RegisterPart], office: OfficeId) -> bytes:
+def _pack_part_at(parts: Iterable[RegisterPart], office: OfficeId) -> bytes:
     return next((packed_part(part) for part in parts if part.office == office), b"")
 
 
-def _without_fate(international: International | None) -> International | None:
-    """Each ledger reads the fate from its copy of the basic mark."""
-    return international and replace(international, fall=None, lost=())
+def _strip_basic_mark_status(international: International | None) -> International | None:
+    """Clear `fall` and `lost`, which are not replicated: each ledger derives them from its copy of the basic mark."""
+    if international is None:
+        return None
+    return replace(international, fall=None, lost=())

@@ -1,9 +1,9 @@
-"""The sale of a right at some of its offices: their parts become a right of their own.
+"""The assignment of a right for some of its offices only: their parts become a separate right.
 
-A designation that is sold has an international registration of its own, which is renewed separately, and still
-depends on the basic mark (Madrid Protocol Art. 9 and 6(3)).
+An assigned designation gets an international registration of its own. That is renewed separately, and still depends
+on the basic mark (Madrid Protocol Art. 9 and 6(3)).
 
-Not here: the checks that every sale must pass (`dealing`).
+Not here: the checks that every assignment must pass (`dealing`).
 """
 
 from collections.abc import Collection
@@ -23,18 +23,24 @@ def split(
     right: Right, offices: Collection[OfficeId], goods: tuple[int, ...], name: RightId, title: Title, case: RuleContext
 ) -> Entered:
     """Split off the live parts at these offices, or only these goods of them, under a new name and title."""
-    sold = [part for part in right.live_parts(case.today) if part.office in offices]
-    rest = right
-    for part in sold:
-        # Classes that are sold have not fallen, so no designation loses them with its basis.
-        rest = rest.with_part(without_classes(part, goods, LAST_DAY))
-    gone = {part.office for part in sold if not goods or set(right.classes_in(part)) <= set(goods)}
-    rest = _with_parts(rest, tuple(part for part in rest.parts if part.office not in gone), gone)
-    rest = replace(rest, unrecorded_at=tuple(office for office in right.unrecorded_at if office not in gone))
-    international = [part for part in right.parts if part.office == INTERNATIONAL_BUREAU]
-    others = {part.office for part in right.parts}.difference(offices)
+    assigned_parts = [part for part in right.live_parts(case.today) if part.office in offices]
+    remainder = right
+    for part in assigned_parts:
+        # Assigned classes were not cancelled. With this date, no designation loses them with its basic mark.
+        remainder = remainder.with_part(without_classes(part, goods, LAST_DAY))
+
+    fully_assigned_offices = {
+        part.office for part in assigned_parts if not goods or set(right.classes_in(part)) <= set(goods)
+    }
+    remaining_parts = tuple(part for part in remainder.parts if part.office not in fully_assigned_offices)
+    remainder = _replace_parts(remainder, remaining_parts, fully_assigned_offices)
+    unrecorded_at = tuple(office for office in right.unrecorded_at if office not in fully_assigned_offices)
+    remainder = replace(remainder, unrecorded_at=unrecorded_at)
+
+    wipo_parts = [part for part in right.parts if part.office == INTERNATIONAL_BUREAU]
+    other_offices = {part.office for part in right.parts}.difference(offices)
     divided = replace(
-        _with_parts(right, (*international, *sold), others),
+        _replace_parts(right, (*wipo_parts, *assigned_parts), other_offices),
         id=name,
         scope=goods or right.scope,
         title=title,
@@ -45,32 +51,44 @@ def split(
         history=(*right.history, case.at),
         divided_from=right.id,
     )
-    return Entered(_resting_on(divided, rest), divided=_resting_on(rest, divided))
+    return Entered(_link_to_sibling(remainder, divided), divided=_link_to_sibling(divided, remainder))
 
 
-def _with_parts(right: Right, parts: tuple[RegisterPart, ...], without: Collection[OfficeId]) -> Right:
-    """The right with these parts, and without the challenges and interests of the other offices."""
+def _replace_parts(right: Right, parts: tuple[RegisterPart, ...], dropped_offices: Collection[OfficeId]) -> Right:
+    """Return the right with these parts, and without the challenges and interests at the dropped offices."""
     return replace(right, parts=parts).with_items(
-        challenges=tuple(one for one in right.items.challenges if one.office not in without),
-        interests=tuple(one for one in right.items.interests if one.office not in without),
+        challenges=tuple(challenge for challenge in right.items.challenges if challenge.office not in dropped_offices),
+        interests=tuple(interest for interest in right.items.interests if interest.office not in dropped_offices),
     )
 
 
-def _resting_on(holder: Right, right: Right) -> Right:
-    """The right, which follows `holder` if the basic mark has gone there. A division by goods may have none."""
+def _link_to_sibling(right: Right, sibling: Right) -> Right:
+    """Make one half of a split depend on the other, if only that other half has the basic mark.
+
+    After a division by goods, neither may have it.
+    """
     international = right.international
     if international is None or international.basis_in:
         return right
-    there = (*(part.office for part in holder.parts), *(one.office for one in holder.awaiting if one.inherits))
-    is_here = any(part.office == international.basis for part in right.parts)
-    return following(holder, right) if international.basis in there and not is_here else right
+    if any(part.office == international.basis for part in right.parts):
+        return right
+
+    sibling_offices = [part.office for part in sibling.parts]
+    sibling_offices += (designation.office for designation in sibling.awaiting if designation.inherits)
+    return following(sibling, right) if international.basis in sibling_offices else right
 
 
-def following(holder: Right, right: Right) -> Right:
-    """The right with the fate of the one that holds its basic mark, as that will be unless another entry comes."""
+def following(basic_right: Right, right: Right) -> Right:
+    """Copy into the right how the basic mark, which `basic_right` holds, will end if no further entry is made."""
     assert right.international is not None, right.id
-    if any(part.office == right.international.basis for part in holder.parts):
+    if any(part.office == right.international.basis for part in basic_right.parts):
         # An imported basic mark does not know the registrations that rest on it.
-        holder = replace(holder, international=replace(right.international, fall=None, lost=()))
-    fate = {"basis_in": holder.id, "fall": holder.fall(LAST_DAY), "lost": holder.lost_with_basis()}
-    return replace(right, international=replace(right.international, **fate))
+        basic_right = replace(basic_right, international=replace(right.international, fall=None, lost=()))
+
+    international = replace(
+        right.international,
+        basis_in=basic_right.id,
+        fall=basic_right.fall(LAST_DAY),
+        lost=basic_right.lost_with_basis(),
+    )
+    return replace(right, international=international)

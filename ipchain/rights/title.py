@@ -1,8 +1,8 @@
-"""Title: who owns which share of a right, as share tokens that are used once.
+"""The title to a right: who owns which share, kept as tokens that can be spent only once.
 
-A token is (number, version), an owner and an exact fraction. A transfer consumes versions: what changes hands
-and what stays behind are new versions or new tokens, so no version ever has two owners or is sold twice. One right
-has one title, whatever the number of registers it stands in.
+A token has a number, a version, an owner and an exact fraction. A transfer spends versions: both the assigned share and
+the remainder are new versions or new tokens, so no version ever has two owners or is assigned twice. A right has one
+title, however many registers hold it.
 """
 
 from fractions import Fraction
@@ -19,7 +19,7 @@ WHOLE = Fraction(1)
 
 
 class Token(Struct, frozen=True, array_like=True):
-    """One share of a right. `fraction` > 0; the next version of a number exists only when this one is spent."""
+    """A positive share of a right. The next version of a token's number exists only once this one is spent."""
 
     number: int
     version: int
@@ -47,11 +47,11 @@ class Title(Struct, frozen=True, array_like=True):
         invariant(len(numbers) == len(self.tokens), "title.one-version-live", tokens=self.tokens)
 
     def share_of(self, party: PartyId) -> Fraction:
-        """All that the party owns; 0 when nothing."""
+        """Return the party's total share, which is 0 if it is no owner."""
         return sum((token.fraction for token in self.tokens if token.owner == party), Fraction())
 
     def owners(self) -> tuple[tuple[str, int, int], ...]:
-        """(party, numerator, denominator) for each owner, in the order of their first token."""
+        """List (party, numerator, denominator) for each owner, in the order of their first tokens."""
         if len(self.tokens) == 1:
             return interned(((self.tokens[0].owner, 1, 1),))
         shares: dict[PartyId, Fraction] = {}
@@ -62,30 +62,32 @@ class Title(Struct, frozen=True, array_like=True):
 
 @lru_cache(maxsize=1024)
 def sole_title(owner: PartyId) -> Title:
-    """The title of a right that one party files. All its filings share one."""
+    """Return the title of a sole owner. It is cached, so that all filings of a party share one object."""
     return Title((Token(1, 1, owner, WHOLE),), issued=1)
 
 
 def transferred(title: Title, assignor: PartyId, assignee: PartyId, share: Fraction) -> Title | None:
-    """The title after the assignor handed over so much of the whole; None when it does not own that much.
+    """Return the title after the assignment of a share, or None if the assignor does not own that much.
 
-    0 < share <= 1. The assignor's tokens are consumed in order of number.
+    `share` is a fraction of the whole right, with 0 < share <= 1. The assignor's tokens are spent in order of number.
     """
     if title.share_of(assignor) < share:
         return None
-    missing = share
+
+    outstanding = share
     tokens: list[Token] = []
     issued = title.issued
     for token in title.tokens:
-        if token.owner != assignor or not missing:
+        if token.owner != assignor or not outstanding:
             tokens.append(token)
-        elif token.fraction <= missing:
-            missing -= token.fraction
+        elif token.fraction <= outstanding:
+            outstanding -= token.fraction
             tokens.append(replace(token, version=token.version + 1, owner=assignee))
         else:
             issued += 1
-            tokens.append(replace(token, version=token.version + 1, fraction=token.fraction - missing))
-            tokens.append(Token(issued, 1, assignee, missing))
-            missing = Fraction()
+            tokens.append(replace(token, version=token.version + 1, fraction=token.fraction - outstanding))
+            tokens.append(Token(issued, 1, assignee, outstanding))
+            outstanding = Fraction()
+
     tokens.sort(key=lambda token: token.number)
     return Title(tuple(tokens), issued)

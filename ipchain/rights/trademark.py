@@ -1,9 +1,11 @@
-"""The life of a trade mark in one register: three tables, one per opposition mode.
+"""The life cycle of a trade mark in one register: three transition tables, one per opposition mode.
 
-Modelled on ST.66 status codes (the two-digit numbers) and, as an example of each step, on the EU Trade Mark
-Regulation 2017/1001 (EUTMR) or, for opposition after registration, on the German Trade Mark Act (MarkenG).
-Formalities are passed at once. A challenge keeps a mark on the register until it is decided, even past its
-term. Geographical indications and plant varieties run through the same tables: unverified, a stand-in.
+A row gives a state, an event, the next state, who causes the event, its legal-status category, and a source.
+The tables are modelled on WIPO's ST.66 status codes (the two-digit numbers). Each step cites as an example the EU Trade
+Mark Regulation 2017/1001 (EUTMR) or, for opposition after registration, the German Trade Mark Act (MarkenG).
+
+Formalities are passed at once. A challenge keeps a mark on the register until it is decided, even past its term.
+Geographical indications and plant varieties use the same tables, as an unverified stand-in.
 
 Not here: appeals, conversion.
 """
@@ -28,7 +30,8 @@ from ipchain.rights.lifecycle import (
 )
 
 
-def _while_live(*states: State) -> tuple[TransitionRow, ...]:
+def _build_live_rows(*states: State) -> tuple[TransitionRow, ...]:
+    """Build the rows that every live state has: dealings and records of use."""
     return (*dealings(*states), *staying(Event.USE, Role.OWNER, "W", "EUTMR Art. 18", *states))
 
 
@@ -41,7 +44,7 @@ _REGISTERED_AT_ONCE = (
     TransitionRow(State.FILED, Event.GRANT, State.REGISTERED, Role.OFFICE, "F", "ST.66 07; MarkenG s. 41"),
 )
 
-_OPPOSITION_BEFORE = (
+_OPPOSITION_BEFORE_REGISTRATION = (
     TransitionRow(State.FILED, Event.PUBLISH, State.PUBLISHED, Role.OFFICE, "Q", "ST.66 05; EUTMR Art. 44"),
     TransitionRow(
         State.PUBLISHED, Event.WINDOW_PASSED, State.REGISTERED, Role.CALENDAR, "F", "ST.66 07; EUTMR Art. 51(1)"
@@ -58,13 +61,13 @@ _OPPOSITION_BEFORE = (
     TransitionRow(State.OPPOSED, Event.DECIDE_AGAINST, State.REFUSED, Role.OFFICE, "B", "ST.66 08; EUTMR Art. 47(5)"),
     TransitionRow(State.OPPOSED, Event.SURRENDER, State.WITHDRAWN, Role.OWNER, "B", "ST.66 09; EUTMR Art. 49"),
     TransitionRow(State.OPPOSED, Event.DISMISS, State.PUBLISHED, Role.OFFICE, "E", "while others may still oppose"),
-    *_while_live(State.PUBLISHED, State.OPPOSED),
+    *_build_live_rows(State.PUBLISHED, State.OPPOSED),
     *lapsing(State.WITHDRAWN, State.PUBLISHED, State.OPPOSED),
     *restoring(State.PUBLISHED, State.WITHDRAWN),
     *corrections(State.PUBLISHED, State.OPPOSED, State.WITHDRAWN),
 )
 
-_OPPOSITION_AFTER = (
+_OPPOSITION_AFTER_REGISTRATION = (
     TransitionRow(State.REGISTERED, Event.OPPOSE, State.CHALLENGED, Role.OPPONENT, "L", "ST.66 06; MarkenG s. 42"),
     TransitionRow(State.CHALLENGED, Event.DECIDE_FOR, State.REGISTERED, Role.OFFICE, "M", "MarkenG s. 43(2)"),
     TransitionRow(
@@ -73,7 +76,7 @@ _OPPOSITION_AFTER = (
     TransitionRow(State.CHALLENGED, Event.RENEW, State.CHALLENGED, Role.OWNER, "U", "MarkenG s. 47"),
     TransitionRow(State.CHALLENGED, Event.SURRENDER, State.SURRENDERED, Role.OWNER, "H", "ST.66 14; MarkenG s. 48"),
     *cancelling(State.CANCELLED, "EUTMR Art. 58, 59", State.CHALLENGED),
-    *_while_live(State.CHALLENGED),
+    *_build_live_rows(State.CHALLENGED),
     *lapsing(State.CANCELLED, State.CHALLENGED),
     *corrections(State.CHALLENGED),
 )
@@ -87,7 +90,7 @@ _PROTECTED = (
     TransitionRow(State.IN_GRACE, Event.SURRENDER, State.SURRENDERED, Role.OWNER, "H", "ST.66 14; EUTMR Art. 57"),
     TransitionRow(State.IN_GRACE, Event.GRACE_PASSED, State.EXPIRED, Role.CALENDAR, "H", "EUTMR Art. 53(8)"),
     *cancelling(State.CANCELLED, "EUTMR Art. 58, 59", State.REGISTERED, State.IN_GRACE),
-    *_while_live(State.REGISTERED, State.IN_GRACE),
+    *_build_live_rows(State.REGISTERED, State.IN_GRACE),
     *lapsing(State.CANCELLED, State.REGISTERED, State.IN_GRACE),
     *restoring(State.REGISTERED, State.EXPIRED, State.CANCELLED),
     *corrections(State.REGISTERED, State.IN_GRACE, State.REFUSED, State.SURRENDERED, State.EXPIRED, State.CANCELLED),
@@ -98,12 +101,12 @@ TRADE_MARK: Final[Mapping[OppositionMode, LifeCycle]] = MappingProxyType(
         OppositionMode.PRE: LifeCycle(
             "trade mark, opposition before registration",
             opening=(Event.FILE, Event.PUBLISH),
-            rows=(*_FILED, *_OPPOSITION_BEFORE, *_PROTECTED),
+            rows=(*_FILED, *_OPPOSITION_BEFORE_REGISTRATION, *_PROTECTED),
         ),
         OppositionMode.POST: LifeCycle(
             "trade mark, opposition after registration",
             opening=(Event.FILE, Event.GRANT),
-            rows=(*_FILED, *_REGISTERED_AT_ONCE, *_OPPOSITION_AFTER, *_PROTECTED),
+            rows=(*_FILED, *_REGISTERED_AT_ONCE, *_OPPOSITION_AFTER_REGISTRATION, *_PROTECTED),
         ),
         OppositionMode.NONE: LifeCycle(
             "trade mark, no opposition",

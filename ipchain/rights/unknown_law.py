@@ -1,9 +1,9 @@
-"""An office without an office file: its register records every act, and derives nothing from the calendar.
+"""The stand-in law of an office that has no office file: its register records every act, and no time limit runs.
 
 Its profile has no term, opposition rule or other fact. A right stays `filed` until the office enters a decision, and
-only entries end it.
+only an entry can end it.
 
-Not here: the rules that pass over a period or a treaty at such an office. They ask `is_known`.
+Not here: the rules that skip a time limit or a treaty at such an office. They test `is_known`.
 """
 
 from collections.abc import Mapping
@@ -34,32 +34,45 @@ _Value = TypeVar("_Value")
 
 
 def unknown_profile(office: OfficeId, edition: str = NEWEST_EDITION) -> LegalProfile:
-    """The profile of such an office. Its values only keep the register from refusing; no report states them."""
-    yes, no, effect = _placeholder(value=True), _placeholder(value=False), _placeholder(Effect.NONE)
-    licence, transfer = LicenceRules(yes, effect, no), TransferRules(effect, partial_goods=yes)
+    """Build the profile of an office without a file. Its values only prevent refusals; no report states them."""
+    yes = _build_placeholder(value=True)
+    no = _build_placeholder(value=False)
+    no_effect = _build_placeholder(Effect.NONE)
+    licence = LicenceRules(yes, no_effect, no)
+    transfer = TransferRules(no_effect, partial_goods=yes)
     return LegalProfile(office, tuple(Kind), {}, {}, licence, transfer, is_known=False).under(edition)
 
 
-def _placeholder(value: _Value) -> Fact[_Value]:
+def _build_placeholder(value: _Value) -> Fact[_Value]:
     return Fact(value, "", date.min, Confidence.UNVERIFIED)
 
 
-def _by_entries_alone(name: str, tables: Mapping[OppositionMode, LifeCycle]) -> LifeCycle:
-    """The rows of both modes of opposition without those of the calendar. A filing takes what an application takes."""
-    before = tables[OppositionMode.PRE]
-    both = (*before.rows, *tables[OppositionMode.POST].rows)
-    rows = [row for row in dict.fromkeys(both) if row.by is not Role.CALENDAR and row.state is not State.FILED]
-    filed = [
-        replace(row, state=State.FILED, to=State.FILED if row.to is row.state else row.to)
-        for row in rows
-        if row.state is before.opened
-    ]
-    states = frozenset(state for row in both for state in (row.state, row.to)) - {State.NONE}
-    return LifeCycle(f"{name}, law unknown", (Event.FILE,), (*rows, *filed), imported=states)
+def _build_cycle_without_calendar(name: str, tables: Mapping[OppositionMode, LifeCycle]) -> LifeCycle:
+    """Merge the tables for opposition before and after registration, without the transitions that time alone causes.
+
+    The state `filed` gets the transitions of the state in which a new application normally starts.
+    """
+    pre_registration = tables[OppositionMode.PRE]
+    all_rows = (*pre_registration.rows, *tables[OppositionMode.POST].rows)
+    rows = [row for row in dict.fromkeys(all_rows) if row.by is not Role.CALENDAR and row.state is not State.FILED]
+
+    filed_rows = []
+    for row in rows:
+        if row.state is pre_registration.opened:
+            next_state = State.FILED if row.to is row.state else row.to
+            filed_rows.append(replace(row, state=State.FILED, to=next_state))
+
+    states = frozenset(state for row in all_rows for state in (row.state, row.to)) - {State.NONE}
+    return LifeCycle(f"{name}, law unknown", (Event.FILE,), (*rows, *filed_rows), imported=states)
 
 
 @cache
 def recording_table(kind: Kind) -> LifeCycle:
-    """The life-cycle table of a kind of right at such an office, for filed and imported rights."""
-    is_sign = kind in {Kind.TRADE_MARK, Kind.GEOGRAPHICAL_INDICATION, Kind.PLANT_VARIETY}
-    return _by_entries_alone(kind.value, TRADE_MARK if is_sign else DESIGN if kind is Kind.DESIGN else PATENT)
+    """Build the life-cycle table for filed and imported rights of this kind at an office without a file."""
+    if kind in {Kind.TRADE_MARK, Kind.GEOGRAPHICAL_INDICATION, Kind.PLANT_VARIETY}:
+        tables = TRADE_MARK
+    elif kind is Kind.DESIGN:
+        tables = DESIGN
+    else:
+        tables = PATENT
+    return _build_cycle_without_calendar(kind.value, tables)

@@ -1,9 +1,10 @@
-"""Works and trade secrets, which arise without a filing (Berne Convention Art. 5(2); GeschGehG s. 2).
+"""The life cycle of copyright works and trade secrets, which arise without a filing.
 
-An entry only notes such a right. Its term is open until an event starts it: the author's death, or the publication of
-the secret. The office's file says which event, how long the term is, and whether the right can be sold.
+Sources: Berne Convention Art. 5(2); GeschGehG s. 2. An entry only makes a note of such a right. Its term does not run
+until an event starts it: the author's death, or the publication of the secret. The office's file says which event
+that is, how long the term is, and whether the right can be assigned.
 
-Not here: dating them (`deposits`).
+Not here: proof of the date on which they existed (`deposits`).
 """
 
 from collections.abc import Mapping

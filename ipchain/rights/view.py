@@ -1,4 +1,4 @@
-"""A right as of one legal date, as plain values for queries, traces and reports."""
+"""Read-only snapshots of a right on one legal date, for queries, traces and reports."""
 
 from dataclasses import dataclass
 from datetime import date
@@ -32,9 +32,10 @@ class EntryAt(Struct, frozen=True, array_like=True, gc=False):
 @reads_old_pickles
 @dataclass(frozen=True, slots=True)
 class LicenceView:
-    """A licence on record. `effect` is what the law of the register it stands in makes of the entry.
+    """A recorded licence. `effect` is the legal effect of its recordal under the law of `office`.
 
-    `until` None: as long as the right. `conflicts` are the numbers of earlier licences it collides with.
+    If `until` is None, it lasts as long as the right. `conflicts` are the numbers of earlier licences that it
+    conflicts with.
     """
 
     number: int
@@ -52,10 +53,10 @@ class LicenceView:
 
 @dataclass(frozen=True, slots=True)
 class RankedDeal:
-    """A sale, licence or pledge that has a rival under the law of `office`. A claim was refused by the register.
+    """An assignment, licence or pledge that competes with another under the law of `office`.
 
-    `result` is `ranks-first`, `outranked`, `rank-unknown`, or `grantor-not-owner` if it derives from an outranked sale.
-    `rival` is the reference of the other deal.
+    `is_claim` is true if the register refused it. `rival` is the reference of the competing deal. `result` is
+    `ranks-first`, `outranked`, `rank-unknown`, or `grantor-not-owner` if it derives from an outranked assignment.
     """
 
     office: OfficeId
@@ -75,13 +76,17 @@ class RankedDeal:
 class RightView:
     """One right on one legal date.
 
-    `owners` are (party, numerator, denominator) in the order of their shares' numbers, adding up to one.
-    `licensees` have a licence in force, in order of recording, each named once. `statuses` are (office, state
-    word) in order of entry. `awaiting` are designated offices that have not answered yet. `frozen_at` are
-    registers where dealings are stopped. `newest_entry` is the newest effective entry; `history` all of them.
+    `owners`: (party, numerator, denominator), in the order of their shares' numbers. The shares add up to one.
+    `licensees`: the parties with a licence in force, in order of recordal, each named once.
+    `statuses`: (office, state), in order of entry.
+    `awaiting`: the designated offices that have not answered yet.
+    `frozen_at`: the registers in which dealings are frozen.
+    `history`: all entries that took effect, the last of which is `newest_entry`.
 
-    Since the edition 2027-01: `classes` are those that live in each register. `interests` are those that stand, by
-    register, each with its rank (None: unknown, or an insolvency). `owners_in_law` are by register, None if unknown.
+    Since the edition 2027-01:
+    `classes`: the live Nice classes in each register.
+    `interests`: the undischarged interests by register, each with its rank (None if unknown, or for an insolvency).
+    `owners_in_law`: the legal owners by register (None if unknown).
     """
 
     right: RightId

@@ -52,7 +52,7 @@ EARLIER = (
     own_edit("F16", "hub", "an insolvent owner surrenders without the administrator",
              interests.with_consent, "(disposal.parties[:1] or owners)", "disposal.parties[:1]"),
     own_edit("F17", "hub", "an ended royalty counts until the first office's end, not the last one's",
-             royalties.balance, "max(filter(None, ends))", "min(filter(None, ends))"),
+             royalties.balance, "max(filter(None, end_dates))", "min(filter(None, end_dates))"),
     own_edit("F18", "ledgers", "an item that came out of order can be entered again",
              Inbox.was_entered, " or number in self.entered", ""),
     own_edit("F19", "ledgers", "a signed head proves any item: the Merkle path is not checked",

@@ -1,0 +1,101 @@
+"""Transformation of a Madrid designation into a national application (Madrid Protocol Art. 9quinquies).
+
+When an international registration is cancelled because its basic mark has ceased, the holder may file the same mark
+directly at a designated office, and keeps the rank that the designation had there.
+"""
+
+from collections.abc import Container
+from datetime import date
+
+from ipchain.rights import clauses
+from ipchain.rights.actions import Register
+from ipchain.rights.calendar import day_before
+from ipchain.rights.grounds import Grounds
+from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
+from ipchain.rights.legal_profile import Kind, Term
+from ipchain.rights.lifecycle import State
+from ipchain.rights.priority import differ
+from ipchain.rights.right import Basis, Right
+from ipchain.rights.ruling import Refused, RuleContext
+
+
+def judge_transformation(
+    act: Register, kind: Kind, earlier_right: Right, time_limit: Term, case: RuleContext
+) -> tuple[Basis, Grounds] | Refused:
+    """Return the basis of a filing that transforms `earlier_right`, and the period in which it had to be filed.
+
+    `time_limit` runs from the earliest cancellation of a class that the filing claims.
+    """
+    part = earlier_right.part(case.office, case.today)
+    designation = earlier_right.designation(case.office)
+    has_live_part = part is not None and part.is_live
+    if designation is not None and designation.route == "madrid" and not has_live_part:
+        designated_on = designation.asked_on
+        priority_date = designation.ranks_from
+        cancellations = _find_cancellations(earlier_right, (), case.today)
+    elif part is not None and part.route == "madrid":
+        designated_on = part.filed_on
+        priority_date = part.ranks_from
+        # A part that has ended for a reason of its own is not affected by later cancellations.
+        is_affected = part.is_live or part.stays[-1] == earlier_right.fall(case.today)
+        lived_until = case.today if is_affected else day_before(part.stays[-1].since)
+        cancellations = _find_cancellations(earlier_right, dict(part.struck), lived_until)
+    else:
+        return Refused("nothing-to-transform")
+
+    # A class that the basic mark lost earlier was never designated.
+    cancellations = {nice_class: day for nice_class, day in cancellations.items() if day >= designated_on}
+    if not cancellations:
+        return Refused("nothing-to-transform")
+    if not earlier_right.title.share_of(act.owner):
+        return Refused("not-owner")
+    if differ(act.words, earlier_right.words):
+        return Refused("other-mark")
+    classes = tuple(sorted(act.nice_classes or cancellations.keys() - {0}))
+    if not cancellations.keys() >= set(classes):
+        return Refused("goods-outside-right")
+
+    first_cancelled_on = min(cancellations[nice_class] for nice_class in classes or cancellations)
+    period = case.law.period(clauses.TRANSFORMATION, kind, first_cancelled_on, time_limit)
+    if period.is_over(case.today):
+        return Refused("route-closed", period)
+
+    ranks_from = max(
+        earlier_right.inherited_rank(priority_date, nice_class) or designated_on for nice_class in classes or (None,)
+    )
+    return Basis("transformation", earlier_right.id, ranks_from, classes), period
+
+
+def _find_cancellations(right: Right, excluded_classes: Container[int], on: date) -> dict[int, date]:
+    """Map each Nice class that a designation has lost with its basic mark by this date to the day of the loss.
+
+    The class 0 stands for a mark without classes.
+    """
+    international = right.international
+    cessation = right.fall(on)
+    basic_part = right.part(international.basis, on) if international else None
+    if international is None or basic_part is None:
+        return {}
+
+    cancellations: dict[int, date] = {}
+    if cessation and cessation.state is State.CANCELLED:
+        cancellations = dict.fromkeys(right.scope or (0,), cessation.since)
+
+    decision_dates = {
+        nice_class: challenge.decided_on
+        for challenge in right.items.challenges
+        if challenge.office == basic_part.office
+        for nice_class in challenge.lost
+    }
+    for nice_class, proceedings_began_on in basic_part.struck:
+        if basic_part.office == INTERNATIONAL_BUREAU:
+            if nice_class in decision_dates:
+                cancellations[nice_class] = decision_dates[nice_class] or proceedings_began_on
+            else:
+                cancellations.pop(nice_class, None)  # the holder renounced it
+        elif proceedings_began_on < international.independent_from:
+            cancellations[nice_class] = decision_dates.get(nice_class) or proceedings_began_on
+
+    return {
+        nice_class: day for nice_class, day in cancellations.items() if nice_class not in excluded_classes and day <= on
+    }
