@@ -1,4 +1,4 @@
-"""Checks that each payment, and each check of what is owed, is in the currency of its duty."""
+"""Checks that each payment, and each expectation of an amount owed, is in the currency of its fee or royalty."""
 
 from collections.abc import Collection
 
@@ -11,37 +11,66 @@ from ipchain.scenario.yaml.money import Money
 
 
 def check_currencies(scenario: Scenario, top: ParsedMapping, report: ProblemReport) -> None:
-    """Report an amount in another currency, and a royalty that no licence asks for."""
-    of_office = {str(one.code): fact.value for one in scenario.offices if (fact := one.legal.fact(CURRENCY))}
-    royalties: dict[str, list[tuple[License, str]]] = {}
-    of_licensee: dict[str, list[str]] = {}
-    parties = {party.id for party in scenario.parties}
+    """Report an amount in the wrong currency, and the payment of a royalty that no licence requires."""
+    office_currencies = {}
+    for profile in scenario.offices:
+        if fact := profile.legal.fact(CURRENCY):
+            office_currencies[str(profile.code)] = fact.value
+
+    royalties_by_right: dict[str, list[tuple[str, str]]] = {}  # (licensee, currency)
+    currencies_by_licensee: dict[str, list[str]] = {}
     for step in scenario.steps:
-        if isinstance(act := step.act, License) and act.royalty is not None:
-            royalties.setdefault(act.right.partition("/")[0], []).append((act, act.royalty.amount.currency))
-            of_licensee.setdefault(act.licensee, []).append(act.royalty.amount.currency)
-    for details in filter(None, (step.block("pay") for step in top.blocks("steps"))):
-        office, right, by = (details.get(key, str) or "" for key in ("at_office", "right", "by"))
-        if details.get("for", str) != ROYALTY:
-            _compare(details.leaf("amount"), [of_office[office]] if office in of_office else [], office, report)
+        act = step.act
+        if isinstance(act, License) and act.royalty is not None:
+            currency = act.royalty.amount.currency
+            royalties_by_right.setdefault(act.right.partition("/")[0], []).append((act.licensee, currency))
+            currencies_by_licensee.setdefault(act.licensee, []).append(currency)
+
+    for step_block in top.blocks("steps"):
+        payment = step_block.block("pay")
+        if payment is None:
             continue
-        held = [one for one in royalties.get(right.partition("/")[0], ()) if by in {"", one[0].licensee}]
-        if held:
-            _compare(details.leaf("amount"), [currency for _, currency in held], "the licence", report)
-        else:
-            said = f"no licence of '{right}'{f' to {by}' if by else ''} has a royalty on this ledger"
-            note = "the licensee pays where the step 'license' says 'royalty: {amount: 1000 USD, every: 3 months}'"
-            report.add("E209", details.fields["for"].spot, said, note)
-    for details in filter(None, (check.block("owed") for check in top.blocks("expect"))):
-        to, by = details.get("to", str) or "", details.get("by", str) or ""
-        if to in of_office:
-            _compare(details.leaf("exactly"), [of_office[to]], to, report)
-        elif to in parties:
-            _compare(details.leaf("exactly"), of_licensee.get(by, ()), "the licence", report)
+        office = payment.get("at_office", str) or ""
+        if payment.get("for", str) == ROYALTY:
+            _check_royalty_payment(payment, royalties_by_right, report)
+        elif office in office_currencies:
+            _check_currency(payment.leaf("amount"), [office_currencies[office]], office, report)
+
+    parties = {party.id for party in scenario.parties}
+    for expectation in top.blocks("expect"):
+        owed = expectation.block("owed")
+        if owed is None:
+            continue
+        creditor = owed.get("to", str) or ""
+        debtor = owed.get("by", str) or ""
+        if creditor in office_currencies:
+            _check_currency(owed.leaf("exactly"), [office_currencies[creditor]], creditor, report)
+        elif creditor in parties:
+            _check_currency(owed.leaf("exactly"), currencies_by_licensee.get(debtor, ()), "the licence", report)
 
 
-def _compare(leaf: Leaf | None, currencies: Collection[str], who: str, report: ProblemReport) -> None:
-    if leaf is not None and isinstance(leaf.value, Money) and currencies and leaf.value.currency not in currencies:
-        asked = " or ".join(dict.fromkeys(currencies))
-        said = f"this amount is in {leaf.value.currency}, and {who} asks for {asked}"
-        report.add("E209", leaf.spot, said, f"write the amount in {asked}: the ledger converts no money")
+def _check_royalty_payment(
+    payment: ParsedMapping, royalties_by_right: dict[str, list[tuple[str, str]]], report: ProblemReport
+) -> None:
+    right = payment.get("right", str) or ""
+    payer = payment.get("by", str) or ""
+    royalties = royalties_by_right.get(right.partition("/")[0], ())
+    currencies = [currency for licensee, currency in royalties if not payer or payer == licensee]
+    if currencies:
+        _check_currency(payment.leaf("amount"), currencies, "the licence", report)
+        return
+
+    to_payer = f" to {payer}" if payer else ""
+    message = f"no licence of '{right}'{to_payer} has a royalty on this ledger"
+    note = "the licensee pays where the step 'license' says 'royalty: {amount: 1000 USD, every: 3 months}'"
+    report.add("E209", payment.fields["for"].spot, message, note)
+
+
+def _check_currency(amount: Leaf | None, currencies: Collection[str], creditor: str, report: ProblemReport) -> None:
+    """Report an amount that is in none of these currencies. If none are known, any currency passes."""
+    if amount is None or not isinstance(amount.value, Money):
+        return
+    if currencies and amount.value.currency not in currencies:
+        expected = " or ".join(dict.fromkeys(currencies))
+        message = f"this amount is in {amount.value.currency}, and {creditor} asks for {expected}"
+        report.add("E209", amount.spot, message, f"write the amount in {expected}: the ledger converts no money")

@@ -1,4 +1,4 @@
-"""Finds the keys of a scenario that the older editions of the law do not have."""
+"""Finds the keys and values in a scenario file that older editions of the simulated law do not support."""
 
 from collections.abc import Iterator
 
@@ -8,21 +8,28 @@ from ipchain.scenario.reading.parsed import Leaf, ParsedList, ParsedMapping, Val
 
 
 def new_keys(shape: Shape | None, value: Value | None) -> Iterator[tuple[str, Position, str]]:
-    """The keys and words that are written and came with a later edition, each with its place and that edition."""
+    """Yield (text, position, edition) for each key or keyword in `value` that a later edition introduced.
+
+    `shape` is the schema of `value`. A nested key is yielded only if it is newer than the keys that contain it.
+    """
     match shape, value:
-        case OneOf(since=words), Leaf(text=text, spot=spot) if text in words:
-            yield text, spot, words[text]
-        case ByForm(items=items, group=group), _:
-            yield from new_keys(items if isinstance(value, ParsedList) else group, value)
-        case ListOf(of=of), ParsedList(items=entries):
+        case OneOf(since=editions), Leaf(text=text, spot=position) if text in editions:
+            yield text, position, editions[text]
+        case ByForm(items=list_shape, group=group_shape), _:
+            yield from new_keys(list_shape if isinstance(value, ParsedList) else group_shape, value)
+        case ListOf(of=entry_shape), ParsedList(items=entries):
             for entry in entries:
-                yield from new_keys(of, entry)
-        case MappingOf(value=of), ParsedMapping(fields=fields):
+                yield from new_keys(entry_shape, entry)
+        case MappingOf(value=entry_shape), ParsedMapping(fields=fields):
             for entry in fields.values():
-                yield from new_keys(of, entry)
-        case (Group() | Choice()) as keys, ParsedMapping() as block:
-            for name, spot in block.key_positions.items():
-                if (key := keys.field(name)) is not None and key.since:
-                    yield name, spot, key.since
-                if key is not None:
-                    yield from (one for one in new_keys(key.shape, block.fields.get(name)) if one[2] > key.since)
+                yield from new_keys(entry_shape, entry)
+        case (Group() | Choice()) as block_shape, ParsedMapping() as block:
+            for name, position in block.key_positions.items():
+                key = block_shape.field(name)
+                if key is None:
+                    continue
+                if key.since:
+                    yield name, position, key.since
+                for nested_text, nested_position, edition in new_keys(key.shape, block.fields.get(name)):
+                    if edition > key.since:
+                        yield nested_text, nested_position, edition

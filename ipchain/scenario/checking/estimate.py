@@ -1,7 +1,7 @@
-"""A rough estimate of the time, memory and disk that a simulated run needs, and the warning if its budget is less.
+"""Estimates the time, memory and disk that a simulated run needs, and warns if its time budget is too small.
 
-It counts entries and messages from the scenario alone, and gives each a measured price. `tests/bench/bench_estimate.py`
-compares the result with real runs.
+The estimate counts entries and messages from the scenario alone, and multiplies each count by a measured unit cost.
+`tests/bench/bench_estimate.py` compares the result with real runs.
 
 Not here: faults that cause elections or backlogs, the work of plugins, and replays for a question's `but_for`.
 """
@@ -22,19 +22,23 @@ from ipchain.scenario.reading.parsed import ParsedMapping, ProblemReport
 
 
 class Estimate(NamedTuple):
-    """Processor time, the most memory, and the size of the folder with every event."""
+    """Processor time, peak memory, and the size of the output folder with a trace of every event."""
 
     time_us: int
     memory_bytes: int
     disk_bytes: int
 
     def __str__(self) -> str:
-        memory, disk = (_rounded(size, _SIZES) for size in (self.memory_bytes, self.disk_bytes))
+        memory, disk = (_format_rounded(size, _SIZE_UNITS) for size in (self.memory_bytes, self.disk_bytes))
         return f"{rough_time(self.time_us)}, {memory} of memory and {disk} of disk"
 
 
 class Work(NamedTuple):
-    """What a run does. `copies` are entries times offices; a message is sent once and has one or more deliveries."""
+    """The amounts of work in a run.
+
+    `copies` and `block_copies` count entries and blocks once per office. A message is sent once, and has one or more
+    `deliveries`. `imported` counts the rights that exist before the run.
+    """
 
     runs: float
     entries: float
@@ -54,70 +58,92 @@ PRICES: Final = {
     "deliveries": Estimate(4, 0, 15),
     "imported": Estimate(150, 10_000, 2_000),
 }
-"""What one of each field of `Work` costs, on the computer of docs/performance.md."""
+"""The cost of one unit of each field of `Work`, on the computer of docs/performance.md."""
 
 _HEARTBEATS_PER_BLOCK: Final = 4
-"""How many are played around a block when quiet time is skipped."""
+"""How many heartbeats are simulated around a block when idle time is skipped."""
 
-_TIMES: Final = ((DAY, "days"), (HOUR, "h"), (MINUTE, "min"), (SECOND, "s"))
-_SIZES: Final = ((10**12, "TB"), (10**9, "GB"), (10**6, "MB"))
+_TIME_UNITS: Final = ((DAY, "days"), (HOUR, "h"), (MINUTE, "min"), (SECOND, "s"))
+_SIZE_UNITS: Final = ((10**12, "TB"), (10**9, "GB"), (10**6, "MB"))
 
 
 def estimate(scenario: Scenario, until_us: Micros | None = None) -> Estimate:
-    """What one run costs with its report; with `until_us`, a run that ends then."""
+    """Estimate the cost of one run with its report. With `until_us`, the run ends at that simulated time."""
     work = work_of(scenario, scenario.duration_us if until_us is None else until_us)
-    costs = ([count * price for price in PRICES[name]] for name, count in work._asdict().items())
+    costs = []
+    for name, count in work._asdict().items():
+        costs.append([count * unit_cost for unit_cost in PRICES[name]])
     return Estimate(*(int(sum(column)) for column in zip(*costs, strict=True)))
 
 
 def in_turn(estimates: Iterable[Estimate]) -> Estimate:
-    """What runs cost one after the other."""
+    """Combine the costs of runs that follow one another: time and disk add up, and memory is reused."""
     time_us, memory_bytes, disk_bytes = zip(*estimates, strict=True)
     return Estimate(sum(time_us), max(memory_bytes), sum(disk_bytes))
 
 
 def share_done(scenario: Scenario, now: Micros) -> float:
-    """The share of a run's time that is spent when its clock shows `now`."""
-    start, so_far, whole = (estimate(scenario, until_us).time_us for until_us in (0, now, scenario.duration_us))
-    return (so_far - start) / (whole - start) if whole > start else now / max(1, scenario.duration_us)
+    """Estimate the fraction of a run's processor time that is spent when its simulated clock shows `now`."""
+    startup_us = estimate(scenario, 0).time_us
+    spent_us = estimate(scenario, now).time_us
+    total_us = estimate(scenario, scenario.duration_us).time_us
+    if total_us > startup_us:
+        return (spent_us - startup_us) / (total_us - startup_us)
+    return now / max(1, scenario.duration_us)
 
 
 def work_of(scenario: Scenario, until_us: Micros) -> Work:
-    """The work on all ledgers up to a moment."""
-    each = (_work_on(ledger, until_us) for ledger in ledgers_of(scenario))
-    return Work(*map(sum, zip(*each, strict=True)))._replace(runs=1)
+    """Estimate the work on all ledgers up to a simulated time."""
+    work_per_ledger = (_estimate_ledger_work(ledger, until_us) for ledger in ledgers_of(scenario))
+    return Work(*map(sum, zip(*work_per_ledger, strict=True)))._replace(runs=1)
 
 
-def _work_on(ledger: Scenario, until_us: Micros) -> Work:
-    consensus, offices, gone = ledger.consensus, len(ledger.offices), until_us / max(1, ledger.duration_us)
-    model, settings, validators = MODELS[consensus.model], consensus.settings, len(consensus.members)
-    entries = blocks = (len(ledger.steps) + (ledger.voting.requests if ledger.voting else 0)) * gone
+def _estimate_ledger_work(ledger: Scenario, until_us: Micros) -> Work:
+    model = MODELS[ledger.consensus.model]
+    settings = ledger.consensus.settings
+    office_count = len(ledger.offices)
+    validator_count = len(ledger.consensus.members)
+    elapsed_fraction = until_us / max(1, ledger.duration_us)
+
+    # Each step and each voting request is assumed to get a block of its own, whereas load is batched.
+    voting_requests = ledger.voting.requests if ledger.voting else 0
+    entries = blocks = (len(ledger.steps) + voting_requests) * elapsed_fraction
     for load in ledger.load:
         mix = dict(load.mix) or {"register": 1}
         # The designated office answers each extension with an entry of its own.
-        count = requests_until(load, until_us) * (1 + mix.get("extend", 0) / sum(mix.values()))
-        count *= gone if load.acts or load.renewals else 1
-        lasts_us = max(1, min(load.until_us, until_us) - load.from_us)
-        entries += count
-        blocks += count / (1 + count * settings.block_interval_us / lasts_us)
+        load_entries = requests_until(load, until_us) * (1 + mix.get("extend", 0) / sum(mix.values()))
+        if load.acts or load.renewals:
+            load_entries *= elapsed_fraction
+        load_duration_us = max(1, min(load.until_us, until_us) - load.from_us)
+        entries += load_entries
+        blocks += load_entries / (1 + load_entries * settings.block_interval_us / load_duration_us)
     blocks = max(blocks, entries / settings.block_size)
-    beat_us = model.heartbeat_us(settings) if model.heartbeat_us else SECOND
-    beats = until_us / beat_us
+
+    heartbeat_us = model.heartbeat_us(settings) if model.heartbeat_us else SECOND
+    heartbeats = until_us / heartbeat_us
     if ledger.skip_quiet:
-        disturbed_us = gone * sum(fault.for_us for fault in ledger.faults if fault.kind != "crash")
-        beats = min(beats, disturbed_us / beat_us + _HEARTBEATS_PER_BLOCK * (blocks + 1))
-    # Raft's leader hears from each office, and a hub is silent. Under the other models every office tells all.
-    messages, deliveries = {"raft": (2 * offices, 2 * offices), "hub": (0, 0)}.get(model.name, (offices, offices**2))
-    for_block = model.messages(validators) + offices - validators
-    # A chain needs further blocks to make one final.
-    chained = {"hotstuff": 4, "authority": model.quorum(validators)}.get(model.name, 1)
+        disturbed_us = elapsed_fraction * sum(fault.for_us for fault in ledger.faults if fault.kind != "crash")
+        heartbeats = min(heartbeats, disturbed_us / heartbeat_us + _HEARTBEATS_PER_BLOCK * (blocks + 1))
+
+    if model.name == "raft":  # each office answers the leader
+        messages_per_heartbeat = deliveries_per_heartbeat = 2 * office_count
+    elif model.name == "hub":
+        messages_per_heartbeat = deliveries_per_heartbeat = 0
+    else:  # each office broadcasts
+        messages_per_heartbeat = office_count
+        deliveries_per_heartbeat = office_count**2
+    deliveries_per_block = model.messages(validator_count) + office_count - validator_count
+
+    # A chained protocol needs further blocks to make one final.
+    blocks_until_final = {"hotstuff": 4, "authority": model.quorum(validator_count)}.get(model.name, 1)
+    copies_per_entry = min(office_count, 3 + office_count / 10) if has_short_trace(ledger) else office_count
     return Work(
         runs=0,
         entries=entries,
-        copies=entries * (min(offices, 3 + offices / 10) if has_short_trace(ledger) else offices),
-        block_copies=blocks * chained * offices,
-        messages=beats * messages,
-        deliveries=beats * deliveries + blocks * for_block,
+        copies=entries * copies_per_entry,
+        block_copies=blocks * blocks_until_final * office_count,
+        messages=heartbeats * messages_per_heartbeat,
+        deliveries=heartbeats * deliveries_per_heartbeat + blocks * deliveries_per_block,
         imported=sum(len(holdings.rights) for holdings in ledger.holdings),
     )
 
@@ -127,27 +153,34 @@ def advise_on_budget(top: ParsedMapping, scenario: Scenario, report: ProblemRepo
     budget_us = scenario.budget.wall_time_us
     if has_errors(report.problems) or budget_us is None:
         return
-    needs = estimate(scenario)
-    if needs.time_us - PRICES["runs"].time_us <= budget_us:
+    cost = estimate(scenario)
+    if cost.time_us - PRICES["runs"].time_us <= budget_us:
         return
-    enough = _rounded(2 * needs.time_us, _TIMES[1:])
+
+    suggested_budget = _format_rounded(2 * cost.time_us, _TIME_UNITS[1:])
     # Under `compare`, `wall_time` is the time of all runs, and each run has the default.
-    more_time = "" if scenario.cell else f"'budget: {{wall_time: {enough}}}', "
+    more_time = "" if scenario.cell else f"'budget: {{wall_time: {suggested_budget}}}', "
     remedies = [f"Write {more_time}a shorter 'duration' or less 'load'."]
-    skipping = estimate(replace(scenario, skip_quiet=True))
-    if 2 * skipping.time_us < needs.time_us and not scenario.consensus.plugin:
-        remedies.insert(0, f"It is mostly idle. With 'skip_quiet: yes' it needs roughly {skipping}.")
-    said = f"this run needs roughly {needs}, and its budget stops it within {format_duration(budget_us)}"
-    report.add("W660", top.position_of("budget" if "budget" in top.fields else "duration"), said, "", *remedies)
+    cost_without_idling = estimate(replace(scenario, skip_quiet=True))
+    if 2 * cost_without_idling.time_us < cost.time_us and not scenario.consensus.plugin:
+        remedies.insert(0, f"It is mostly idle. With 'skip_quiet: yes' it needs roughly {cost_without_idling}.")
+
+    message = f"this run needs roughly {cost}, and its budget stops it within {format_duration(budget_us)}"
+    position = top.position_of("budget" if "budget" in top.fields else "duration")
+    report.add("W660", position, message, "", *remedies)
 
 
 def rough_time(time_us: Micros) -> str:
-    """A length of time with two digits at most: `40 s`, `13 min`."""
-    return _rounded(time_us, _TIMES)
+    """Format a duration with at most two significant digits: `40 s`, `13 min`."""
+    return _format_rounded(time_us, _TIME_UNITS)
 
 
-def _rounded(amount: int, units: Iterable[tuple[int, str]]) -> str:
-    """Two digits at most, in the largest unit of which it has two; at least one of the smallest."""
-    *larger, smallest = units
-    size, unit = next((one for one in larger if amount >= 2 * one[0]), smallest)
-    return f"{max(1, round(float(f'{amount / size:.2g}')))} {unit}"
+def _format_rounded(amount: int, units: Iterable[tuple[int, str]]) -> str:
+    """Format an amount with two significant digits, in the largest unit of which it has at least two.
+
+    `units` are (size, name), largest first. The result is never less than one of the smallest unit.
+    """
+    *larger_units, smallest_unit = units
+    unit_size, unit_name = next(((size, name) for size, name in larger_units if amount >= 2 * size), smallest_unit)
+    rounded = round(float(f"{amount / unit_size:.2g}"))
+    return f"{max(1, rounded)} {unit_name}"

@@ -20,18 +20,20 @@ from ipchain.scenario.switches import row_ids
 
 def find_ignored(top: ParsedMapping, scenario: Scenario) -> Iterator[Problem]:
     """Find the overrides, changes and keys of `answers` that the loaded scenario does not apply."""
-    yield from _ignored_answers(top, scenario)
-    yield from _switched_off_changes(top, scenario)
+    yield from _find_ignored_answers(top, scenario)
+    yield from _find_switched_off_changes(top, scenario)
     for index, override in enumerate(scenario.overrides):
-        reason = _reason_in_switches(override, scenario)
+        reason = _explain_switched_off(override, scenario)
         if scenario.compare is not None:
-            reason = reason or _reason_in_comparison(override, scenario.compare, scenario.overrides[index + 1 :])
+            reason = reason or _explain_ignored_in_comparison(
+                override, scenario.compare, scenario.overrides[index + 1 :]
+            )
         if reason:
             yield ignored_override(override, reason)
 
 
 def ignored_override(override: str, reason: str) -> Problem:
-    """Build the advice on one `path=value`."""
+    """Build the warning that one `path=value` override has no effect."""
     position = Position(Source(OPTION, (override,)), 1, 1, max(1, len(override.partition("=")[0])))
     return Problem(IGNORED, position, f"'{truncate(override)}' has no effect: {reason}")
 
@@ -56,49 +58,53 @@ def switched_off_questions(top: ParsedMapping, scenario: Scenario) -> Iterator[P
     """Find the questions whose subject is switched off."""
     if scenario.written is None:
         return
-    lost = {replace(question, but_for=()) for question in scenario.written.ask}
-    lost -= {replace(question, but_for=()) for question in scenario.ask}
+    lost_questions = {replace(question, but_for=()) for question in scenario.written.ask}
+    lost_questions -= {replace(question, but_for=()) for question in scenario.ask}
     for block in written_questions(top):
-        if parse_question(block) in lost:
+        if parse_question(block) in lost_questions:
             yield Problem(IGNORED, block.spot, "this question is not asked: its step is switched off")
 
 
-def _switched_off_changes(top: ParsedMapping, scenario: Scenario) -> Iterator[Problem]:
+def _find_switched_off_changes(top: ParsedMapping, scenario: Scenario) -> Iterator[Problem]:
     if scenario.written is None:
         return
-    lost = {change for question in scenario.written.ask for change in question.but_for}
-    lost -= {change for question in scenario.ask for change in question.but_for}
+    lost_changes = {change for question in scenario.written.ask for change in question.but_for}
+    lost_changes -= {change for question in scenario.ask for change in question.but_for}
     for block in written_questions(top):
         for leaf in block.items("but_for"):
-            if isinstance(leaf, Leaf) and leaf.text in lost:
+            if isinstance(leaf, Leaf) and leaf.text in lost_changes:
                 message = f"the change '{truncate(leaf.text)}' is not run: what it needs is switched off"
                 yield Problem(IGNORED, leaf.spot, message)
 
 
-def _ignored_answers(top: ParsedMapping, scenario: Scenario) -> Iterator[Problem]:
+def _find_ignored_answers(top: ParsedMapping, scenario: Scenario) -> Iterator[Problem]:
     written = scenario.written or scenario
     check = named_check(top)
     # A resolved file repeats `answers` beside `ask`, and cells may have the expectation that the baseline lacks.
     may_be_unused = bool(written.ask or scenario.compare)
-    is_requested = check is not None and (check.spot.source.name == OPTION or not may_be_unused)
-    if check and is_requested and (reason := _reason_for_check(check.text, written)):
-        yield Problem(IGNORED, check.spot, f"'{truncate(check.text)}' does not give the question: {reason}")
+    if check is not None and (check.spot.source.name == OPTION or not may_be_unused):
+        reason = _explain_unused_check(check.text, written)
+        if reason:
+            yield Problem(IGNORED, check.spot, f"'{truncate(check.text)}' does not give the question: {reason}")
 
     block = top.block("answers")
     if block is None:
         return
     # Every resolved file states `if_holds`, so only an override of it is a request.
-    if (meaning := block.leaf("if_holds")) and meaning.spot.source.name == OPTION:
-        yield Problem(IGNORED, meaning.spot, "'if_holds' has no effect: the question decides what 'Yes' means")
-    if (central := block.leaf("central")) and scenario.compare is None:
+    if_holds = block.leaf("if_holds")
+    if if_holds and if_holds.spot.source.name == OPTION:
+        yield Problem(IGNORED, if_holds.spot, "'if_holds' has no effect: the question decides what 'Yes' means")
+
+    central = block.leaf("central")
+    if central and scenario.compare is None:
         change = f"central={central.value}"
         if change not in questions_of(scenario)[0].but_for:
             message = f"the story is not run with a central database at {central.value}: its question is left out"
             yield Problem(IGNORED, central.spot, message, "", (f"Write 'but_for: {change}' under 'ask'.",))
 
 
-def _reason_for_check(check_id: str, scenario: Scenario) -> str:
-    """Say why this expectation does not give the question; empty if it does."""
+def _explain_unused_check(check_id: str, scenario: Scenario) -> str:
+    """Explain why the run's question is not derived from this expectation. Return an empty string if it is."""
     if scenario.ask:
         return "'ask' takes precedence"
     expectation = next((expectation for expectation in scenario.expect if expectation.id == check_id), None)
@@ -109,7 +115,8 @@ def _reason_for_check(check_id: str, scenario: Scenario) -> str:
     return ""
 
 
-def _reason_in_switches(override: str, scenario: Scenario) -> str:
+def _explain_switched_off(override: str, scenario: Scenario) -> str:
+    """Explain why a switch leaves the override without effect. Return an empty string if none does."""
     if scenario.written is None:
         return ""
     keys = keys_of(override)
@@ -124,7 +131,8 @@ def _reason_in_switches(override: str, scenario: Scenario) -> str:
     return ""
 
 
-def _reason_in_comparison(override: str, plan: ComparisonPlan, later_overrides: Sequence[str]) -> str:
+def _explain_ignored_in_comparison(override: str, plan: ComparisonPlan, later_overrides: Sequence[str]) -> str:
+    """Explain why a comparison ignores the override. Return an empty string if it does not."""
     keys = keys_of(override)
     if keys == ["seed"]:
         return "a comparison takes its seeds from 'compare.seeds' or --seeds"
@@ -138,8 +146,8 @@ def _reason_in_comparison(override: str, plan: ComparisonPlan, later_overrides: 
         return f"no cell has the variant '{keys[2]}'"
 
     # A sweep makes its variants from what was set before it.
-    swept = {keys_of(later)[1] for later in later_overrides if later.startswith("variants.")}
+    swept_axes = {keys_of(later)[1] for later in later_overrides if later.startswith("variants.")}
     for axis in plan.axes:
-        if keys[0] in axis.sets and axis.key not in swept:
+        if keys[0] in axis.sets and axis.key not in swept_axes:
             return f"a variant of '{axis.key}' that sets '{keys[0]}' replaces it"
     return ""

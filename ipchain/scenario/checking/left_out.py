@@ -1,8 +1,8 @@
-"""What the model of the law leaves out, and whether a scenario touches it.
+"""The simplifications of the legal model, and the steps of a scenario whose outcome each of them could change.
 
-One table pairs each simplification with a condition on the steps. Its key names a sentence of the section `left-out`.
-`ipchain check` asks with all steps, and a run with those that were decided. Building a rule deletes its row.
-Where expectations name rights, only the steps on these rights and their relatives count.
+`OMISSIONS` pairs each simplification with a function that finds the affected steps. Its key names a sentence of the
+section `left-out`. `ipchain check` considers all steps, and a run only those that were decided. If expectations name
+rights, only the steps on those rights and related ones count. Delete a row when its rule is implemented.
 """
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
@@ -17,447 +17,523 @@ from ipchain.governance.motions import Upgrade
 from ipchain.governance.settings import settings_in
 from ipchain.rights import clauses
 from ipchain.rights.acts import kind_of
-from ipchain.rights.calendar import add_term
 from ipchain.rights.earlier_marks import normalise_mark
 from ipchain.rights.items import ANNUAL_FEE, DECLARATION
 from ipchain.rights.law import law_in
 from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
 from ipchain.rights.legal_profile import Kind
 from ipchain.rights.licences import goods_overlap
-from ipchain.scenario.checking.times import legal_days
+from ipchain.scenario.checking.story import Story
 from ipchain.scenario.data.law_editions import edition_of
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import law_of_2027, offices_abroad, publishes
-from ipchain.scenario.sections.expectations import AtEnd, Outcome
+from ipchain.scenario.sections.expectations import Outcome
 from ipchain.scenario.sections.law_expectations import LegalEffect, Owed
 from ipchain.scenario.sections.link_motions import drafted
-from ipchain.scenario.sections.steps import Assign, Challenge, Extend, Jump, License, Pledge, Propose, Register, Step
+from ipchain.scenario.sections.steps import Assign, Challenge, Extend, License, Pledge, Propose, Step
 from ipchain.sentences.clauses import answer_clause, join_with_and
 from ipchain.sentences.sentence import Section, Sentence
 
 _say: Final = Section("left-out")
 
-_YEAR: Final = 365
-_UNFILED: Final = frozenset({Kind.WORK, Kind.SECRET})
-_RARE_KINDS: Final = frozenset({*_UNFILED, Kind.PLANT_VARIETY, Kind.GEOGRAPHICAL_INDICATION})
+_DAYS_PER_YEAR: Final = 365
+_UNFILED_KINDS: Final = frozenset({Kind.WORK, Kind.SECRET})
+_RARE_KINDS: Final = frozenset({*_UNFILED_KINDS, Kind.PLANT_VARIETY, Kind.GEOGRAPHICAL_INDICATION})
 _INVENTIONS: Final = frozenset({Kind.PATENT, Kind.UTILITY_MODEL})
+_ENDED_STATUSES: Final = frozenset({"expired", "ceased", "cancelled", "refused", "surrendered"})
+_OLDER_LAW_BEFORE: Final = date(2020, 1, 1)
+
+_ACCEPTED: Final = frozenset({""})
+"""An accepted step has an empty reason code."""
+
 LATE: Final = frozenset({"priority-too-late", "window-closed", "route-closed", "challenge-too-late", "life-cycle"})
-"""The reasons that a step gets if it comes after its last day."""
-_LONGEST_CLOSING: Final = 14
-"""No public holidays are taken to last more days."""
-_EU: Final = frozenset((
+"""The reason codes that a step can get for missing its deadline."""
+
+_MAX_HOLIDAY_DAYS: Final = 14
+"""Public holidays are assumed never to close an office for longer."""
+
+_EU_OFFICES: Final = frozenset((
     "AT", "BG", "BX", "CY", "CZ", "DE", "DK", "EE", "ES", "FI", "FR", "GR", "HR",
     "HU", "IE", "IT", "LT", "LV", "MT", "PL", "PT", "RO", "SE", "SI", "SK",
 ))  # fmt: skip
-"""The offices that register national marks for the member states."""
-_EXTEND_OPPOSITION: Final = frozenset({"AU", "CA", "GB", "SG", "US"})
+"""The offices that register national marks for the member states of the EU. The EUIPO itself is `EM`."""
+
+_OFFICES_EXTENDING_OPPOSITION: Final = frozenset({"AU", "CA", "GB", "SG", "US"})
 """The offices that give an opponent more time on request."""
-_OLDER_LAW_BEFORE: Final = date(2020, 1, 1)
-_KEEP_THE_RECORD: Final = frozenset({"register", "extend", "move", "license", "record", "use", "certify", "query"})
 
-
-class _Story:
-    """The steps that count, in the order of the file. `reasons` are their reason codes; None before a run."""
-
-    def __init__(self, scenario: Scenario, reasons: Mapping[str, str] | None, late: Mapping[str, int]) -> None:
-        self.scenario, self._reasons, self._late = scenario, reasons, late
-        self.checks = [one.check for one in scenario.expect]
-        self.steps = [step for step in scenario.steps if reasons is None or step.id in reasons]
-        self.place = {step.id: place for place, step in enumerate(self.steps)}
-        self.on: dict[str, list[Step]] = {}
-        """The steps on each right."""
-        for step in self.steps:
-            self.on.setdefault(step.right, []).append(step)
-        self.filings = {step.id: step.act for step in self.steps if isinstance(step.act, Register)}
-        held = (right for holdings in scenario.holdings for right in holdings.rights if holdings.named)
-        self.kinds: dict[str, Kind] = {one.right: Kind(one.kind) for one in held}
-        self.kinds |= {one.right: one.kind for one in self.filings.values()}
-        self.dates = legal_days(scenario.steps, scenario.calendar)
-        self.day = {
-            step.id: (self.dates.get(step.id, scenario.calendar) - scenario.calendar).days for step in self.steps
-        }
-        """By step: about how many days have passed before it."""
-        jumps = ((step.id, step.act.by) for step in self.steps if isinstance(step.act, Jump) and step.id in self.dates)
-        ends = ((add_term(self.dates[name], by) - scenario.calendar).days for name, by in jumps)
-        self.days = max((0, *self.day.values(), *ends))
-
-    def asked(self) -> set[str]:
-        """The rights that expectations name, and those with a claim between them or the same words."""
-        by_id = {step.id: step.right for step in self.scenario.steps}
-        named = (getattr(one, "right", None) or by_id.get(getattr(one, "step", ""), "") for one in self.checks)
-        rights = {right.partition("/")[0] for right in named if right}
-        words = {normalise_mark(one.words) for one in self.filings.values() if one.right in rights and one.words}
-        for one in self.filings.values():
-            kin = {str(right) for right in (one.right, one.priority_of, one.transforms) if right}
-            rights |= kin if kin & rights or normalise_mark(one.words) in words else set()
-        return rights
-
-    def ends_asked(self, right: str) -> list[AtEnd]:
-        """The expectations on whether a right lives, or until when."""
-        return [
-            one for one in self.checks if isinstance(one, AtEnd) and one.right == right and (one.status or one.last_day)
-        ]
-
-    def failed(self, steps: Iterable[Step], reasons: Collection[str], late_by: int | None = None) -> Iterator[Step]:
-        """The steps that got one of these reasons, at most so many days late. Before a run, those expected to."""
-        expected = {one.step: one.because for one in self.checks if isinstance(one, Outcome)}
-        for step in steps:
-            reason = (expected if self._reasons is None else self._reasons).get(step.id)
-            is_of_state = reason == "life-cycle" and self._reasons is not None and step.id not in self._late
-            if reason in reasons and (late_by is None or (self._late.get(step.id, 0) <= late_by and not is_of_state)):
-                yield step
-
-    def of(self, *verbs: str, kinds: Collection[Kind] = ()) -> list[Step]:
-        """The steps with these verbs, about rights of these kinds if any are given."""
-        steps = (step for step in self.steps if step.verb in verbs)
-        return [step for step in steps if not kinds or self.kinds.get(step.right) in kinds]
-
-    def after(self, firsts: Iterable[Step], is_second: Callable[[Step], bool]) -> Iterator[Step]:
-        """The steps of the second sort that follow one of the first on the same right."""
-        ids, rights = {step.id for step in firsts}, set[str]()
-        for step in self.steps:
-            if step.right in rights and is_second(step):
-                yield step
-            if step.id in ids:
-                rights.add(step.right)
-
-    def days_after(self, step: Step) -> int:
-        """About how many days pass from this step to the end."""
-        return self.days - self.day[step.id]
-
-    def may_be(self, step: Step, reasons: Collection[str]) -> bool:
-        """True if the step ended with one of these reasons, or has not been played."""
-        return self._reasons is None or self._reasons[step.id] in reasons
+_HARMLESS_AFTER_CROSSING: Final = frozenset(
+    {"register", "extend", "move", "license", "record", "use", "certify", "query"}
+)
+"""The verbs that do not count as a change of which another ledger should be told."""
 
 
 class Omission(Struct, frozen=True):
-    """One simplification. `touched_by` gives the steps that it concerns. Only laws without `built_by` have it."""
+    """One simplification of the law.
+
+    `touched_by` finds the steps that it affects. `built_by` is the clause that implements the missing rule, if there is
+    one: the simplification then applies only to editions of the law without that clause.
+    """
 
     key: str
-    touched_by: Callable[[_Story], Iterable[Step]]
+    touched_by: Callable[[Story], Iterable[Step]]
     built_by: clauses.Clause | None = None
 
 
 def left_out(
-    scenario: Scenario, reasons: Mapping[str, str] | None = None, late: Mapping[str, int] | None = None
+    scenario: Scenario, reasons: Mapping[str, str] | None = None, days_late: Mapping[str, int] | None = None
 ) -> Iterator[Sentence]:
-    """A clause for each simplification that could change the answer.
+    """Describe each simplification that could change the scenario's answer, with the steps that it affects.
 
-    `reasons` has the code of each step that a run decided, and `late` its days after the last day, if it had one.
+    `reasons` has the reason code of each step that a run decided, and is None before a run. `days_late` says how many
+    days after its deadline a step came, if it had one.
     """
-    story = _Story(scenario, reasons, late or {})
-    asked = story.asked()
-    for row in OMISSIONS:
-        touched = () if row.built_by and row.built_by.is_in(scenario.law) else row.touched_by(story)
-        steps = dict.fromkeys(one.id for one in touched if not asked or one.right.partition("/")[0] in {"", *asked})
-        if steps:
-            what = _say(row.key)
-            if row.built_by:
-                what = _say("in-old-law", what=what, law=edition_of(scenario.law), new=row.built_by.since)
-            yield _say("touched", what=what, steps=join_with_and(answer_clause("quoted", name=step) for step in steps))
+    story = Story(scenario, reasons, days_late or {})
+    checked_rights = story.find_checked_rights()
+    for omission in OMISSIONS:
+        if omission.built_by and omission.built_by.is_in(scenario.law):
+            continue
+
+        step_ids = []
+        for step in omission.touched_by(story):
+            right = step.right.partition("/")[0]
+            if not checked_rights or not right or right in checked_rights:
+                step_ids.append(step.id)
+        if not step_ids:
+            continue
+
+        description = _say(omission.key)
+        if omission.built_by:
+            edition = edition_of(scenario.law)
+            description = _say("in-old-law", what=description, law=edition, new=omission.built_by.since)
+        quoted_ids = (answer_clause("quoted", name=step_id) for step_id in dict.fromkeys(step_ids))
+        yield _say("touched", what=description, steps=join_with_and(quoted_ids))
 
 
-def _duties(story: _Story) -> Iterator[Step]:
-    """The filings with duties that may have fallen due and are not played, if the answer is about their upkeep."""
+# ---- fees, terms and deadlines ------------------------------------------------------------------
+
+
+def _find_unsimulated_duties(story: Story) -> Iterator[Step]:
+    """Find the filings whose fees or declarations may have fallen due but are not simulated.
+
+    If there are expectations, a filing counts only if they could depend on its upkeep.
+    """
     laws = {office.code: office.legal for office in story.scenario.offices}
-    upkept = {step.right for step in story.of("restore")}
-    for step in story.of("register", kinds=set(Kind) - _UNFILED):
-        filing, ends = story.filings[step.id], story.ends_asked(step.right)
-        to = [code for one in story.on[step.right] if isinstance(one.act, Extend) for code in one.act.to]
-        is_owed = any(
-            isinstance(one, Owed) and one.to in laws and one.right in {None, step.right} for one in story.checks
+    restored_rights = {step.right for step in story.select("restore")}
+    for step in story.select("register", kinds=set(Kind) - _UNFILED_KINDS):
+        filing = story.filings[step.id]
+        acts = (other_step.act for other_step in story.steps_by_right[step.right])
+        designated_offices = [code for act in acts if isinstance(act, Extend) for code in act.to]
+        if filing.fees == "played" or (filing.duties and not designated_offices):
+            continue
+
+        are_fees_checked = any(
+            isinstance(check, Owed) and check.to in laws and check.right in {None, step.right} for check in story.checks
         )
-        is_over = all(one.status in {"expired", "ceased", "cancelled", "refused", "surrendered"} for one in ends)
-        if filing.fees == "played" or (filing.duties and not to):
+        is_survival_checked = any(check.status not in _ENDED_STATUSES for check in story.list_status_checks(step.right))
+        does_upkeep_matter = are_fees_checked or is_survival_checked or step.right in restored_rights
+        if story.checks and not does_upkeep_matter:
             continue
-        if story.checks and is_over and not is_owed and step.right not in upkept:
-            continue
-        duty, years = (DECLARATION, 3) if filing.kind is Kind.TRADE_MARK else (ANNUAL_FEE, 1)
-        facts = (
+
+        duty, years_until_due = (DECLARATION, 3) if filing.kind is Kind.TRADE_MARK else (ANNUAL_FEE, 1)
+        due_facts = (
             laws[code].fact(f"registers.KIND.duties.{duty}.due", filing.kind)
-            for code in (filing.at_office, *to)
+            for code in (filing.at_office, *designated_offices)
             if code in laws
         )
-        has_duty = any(fact.value if fact else filing.kind in _INVENTIONS for fact in facts)
-        if has_duty and story.days_after(step) >= years * _YEAR:
+        # Where an office's file is silent, only inventions are assumed to have the duty.
+        has_duty = any(fact.value if fact else filing.kind in _INVENTIONS for fact in due_facts)
+        if has_duty and story.count_days_after(step) >= years_until_due * _DAYS_PER_YEAR:
             yield step
 
 
-def _offices_of(step: Step) -> tuple[str, ...]:
-    """Where a filing or an extension asks for protection."""
+def _find_extendable_terms(story: Story) -> Iterator[Step]:
+    """Find the patents and plant varieties that are expected to have ended 20 to 31 years after their filing."""
+    for step in story.select("register", kinds={Kind.PATENT, Kind.PLANT_VARIETY}):
+        for check in story.list_status_checks(step.right):
+            if isinstance(check.last_day, date):
+                age_in_days = (check.last_day - story.scenario.calendar).days - story.day_by_step[step.id]
+            elif check.status in {"expired", "ceased"}:
+                age_in_days = story.count_days_after(step)
+            else:
+                continue
+            if 20 * _DAYS_PER_YEAR <= age_in_days <= 31 * _DAYS_PER_YEAR:
+                yield step
+
+
+def _find_steps_with_deadline(story: Story) -> Iterator[Step]:
+    """Find the steps that have a time limit, and come after the scenario's first day."""
+    for step in story.steps:
+        filing = story.filings.get(step.id)
+        claims_earlier_right = filing is not None and bool(filing.priority_of or filing.transforms)
+        is_national_phase = step.verb == "extend" and story.kind_by_right.get(step.right) in _INVENTIONS
+        if story.day_by_step[step.id] and (claims_earlier_right or is_national_phase or kind_of(step.verb).has_period):
+            yield step
+
+
+def _find_possible_holidays(story: Story) -> Iterator[Step]:
+    """Find the steps that were late by so little that an unlisted public holiday could have saved them."""
+    if not clauses.LAST_DAY_COUNTS.is_in(story.scenario.law):
+        return
+    offices_with_holidays = {office.code for office in story.scenario.offices if office.legal.closed}
+    for step in story.find_refused(_find_steps_with_deadline(story), LATE, _MAX_HOLIDAY_DAYS):
+        if _get_named_office(step) not in offices_with_holidays:
+            yield step
+
+
+def _find_late_national_phases(story: Story) -> Iterator[Step]:
+    return story.find_refused(story.select("extend"), {"route-closed"}, max_days_late=_DAYS_PER_YEAR)
+
+
+def _find_extendable_oppositions(story: Story) -> Iterator[Step]:
+    oppositions = (step for step in story.select("oppose") if step.office in _OFFICES_EXTENDING_OPPOSITION)
+    return story.find_refused(oppositions, {"window-closed"}, max_days_late=180)
+
+
+def _find_steps_under_older_law(story: Story) -> Iterator[Step]:
+    """Find the challenges, restorations and dealings of long ago whose result an expectation checks."""
+    checked_ids = {check.step for check in story.checks if isinstance(check, Outcome | LegalEffect)}
+    for step in story.select("oppose", "challenge", "restore", "assign", "license", "pledge"):
+        if step.id in checked_ids and story.date_by_step.get(step.id, date.max) < _OLDER_LAW_BEFORE:
+            yield step
+
+
+# ---- filings and extensions ---------------------------------------------------------------------
+
+
+def _get_named_office(step: Step) -> str:
+    """Return the act's `at_office`, or an empty string if it has none."""
+    return getattr(step.act, "at_office", "")
+
+
+def _list_target_offices(step: Step) -> tuple[str, ...]:
+    """List the offices at which a filing or an extension seeks protection."""
     return step.act.to if isinstance(step.act, Extend) else (step.office,)
 
 
-def _filed_again(story: _Story, kinds: Collection[Kind]) -> Iterator[tuple[Step, Step]]:
-    """The pairs of an earlier and a later filing or extension of one subject by one owner."""
-    subjects = {str(one.right): (one.owner, normalise_mark(one.words) or one.right) for one in story.filings.values()}
-    seen: dict[object, list[Step]] = {}
-    for step in story.of("register", "extend", kinds=kinds):
-        earlier = seen.setdefault(subjects.get(step.right, step.right), [])
-        yield from ((first, step) for first in earlier[-8:])
-        earlier.append(step)
+def _pair_repeated_filings(story: Story, kinds: Collection[Kind]) -> Iterator[tuple[Step, Step]]:
+    """Yield (earlier, later) for filings and extensions of the same subject by the same owner.
+
+    Each step is paired with at most its eight latest predecessors.
+    """
+    subject_by_right = {
+        str(filing.right): (filing.owner, normalise_mark(filing.words) or filing.right)
+        for filing in story.filings.values()
+    }
+    steps_by_subject: dict[object, list[Step]] = {}
+    for step in story.select("register", "extend", kinds=kinds):
+        subject = subject_by_right.get(step.right, step.right)
+        earlier_steps = steps_by_subject.setdefault(subject, [])
+        for earlier_step in earlier_steps[-8:]:
+            yield earlier_step, step
+        earlier_steps.append(step)
 
 
-def _conversions(story: _Story) -> Iterator[Step]:
-    """The filings in a member state after an act of the EUIPO that ends the same mark there."""
-    ending = [step for step in story.steps if step.office == "EM" and kind_of(step.verb).can_end]
-    lost = {step.right: story.place[step.id] for step in reversed(ending) if getattr(step.act, "upheld", True)}
-    for first, step in _filed_again(story, {Kind.TRADE_MARK}) if lost else ():
-        is_later = first.right in lost and lost[first.right] < story.place[step.id]
-        if is_later and _EU.intersection(_offices_of(step)) and not getattr(step.act, "transforms", None):
+def _find_conversions(story: Story) -> Iterator[Step]:
+    """Find the filings in a member state that follow an act at the EUIPO which ends the same mark there."""
+    end_index_by_right: dict[str, int] = {}
+    for step in story.steps:
+        if step.office == "EM" and kind_of(step.verb).can_end and getattr(step.act, "upheld", True):
+            end_index_by_right.setdefault(step.right, story.index_by_step[step.id])
+    if not end_index_by_right:
+        return
+
+    for earlier, step in _pair_repeated_filings(story, {Kind.TRADE_MARK}):
+        end_index = end_index_by_right.get(earlier.right)
+        if end_index is None or end_index >= story.index_by_step[step.id]:
+            continue
+        if _EU_OFFICES.intersection(_list_target_offices(step)) and not getattr(step.act, "transforms", None):
             yield step
 
 
-def _intent_to_use(story: _Story) -> Iterator[Step]:
-    """The sales of a mark filed in the US that has no use on record, and may not be registered yet."""
-    for filing in (step for step in story.of("register", kinds={Kind.TRADE_MARK}) if step.office == "US"):
-        later = story.on[filing.right]
-        awaits_grant = any(step.verb == "grant" and step.office == "US" for step in later)
-        for step in later:
+def _find_intent_to_use_assignments(story: Story) -> Iterator[Step]:
+    """Find the assignments of a mark filed in the US that has no recorded use, and may not be registered yet."""
+    for filing in story.select("register", kinds={Kind.TRADE_MARK}):
+        if filing.office != "US":
+            continue
+        steps_on_mark = story.steps_by_right[filing.right]
+        awaits_grant = any(step.verb == "grant" and step.office == "US" for step in steps_on_mark)
+        for step in steps_on_mark:
             if step.verb in {"use", "grant"} and step.office == "US":
                 break
-            is_pending = awaits_grant or story.day[step.id] - story.day[filing.id] <= _YEAR
-            if isinstance(step.act, Assign) and is_pending and not step.act.inherited:
+            days_since_filing = story.day_by_step[step.id] - story.day_by_step[filing.id]
+            may_be_pending = awaits_grant or days_since_filing <= _DAYS_PER_YEAR
+            if isinstance(step.act, Assign) and may_be_pending and not step.act.inherited:
                 yield step
 
 
-def _earlier_own_marks(story: _Story) -> Iterator[Step]:
-    """The designations and EU marks that could take the place, and the rank, of their owner's national mark."""
-    for first, step in _filed_again(story, {Kind.TRADE_MARK}):
-        replaces = step.verb == "extend" and first.office in _offices_of(step)
-        is_senior = first.office in _EU and "EM" in _offices_of(step)
-        is_claim = getattr(step.act, "priority_of", None) or story.day[first.id] == story.day[step.id]
-        if first.verb == "register" and first.right != step.right and (replaces or is_senior) and not is_claim:
+def _find_seniority_claims(story: Story) -> Iterator[Step]:
+    """Find the designations and EU marks that could replace their owner's national mark, or claim its seniority."""
+    for earlier, step in _pair_repeated_filings(story, {Kind.TRADE_MARK}):
+        if earlier.verb != "register" or earlier.right == step.right:
+            continue
+        is_same_day = story.day_by_step[earlier.id] == story.day_by_step[step.id]
+        if is_same_day or getattr(step.act, "priority_of", None):
+            continue
+
+        target_offices = _list_target_offices(step)
+        could_replace = step.verb == "extend" and earlier.office in target_offices
+        could_claim_seniority = earlier.office in _EU_OFFICES and "EM" in target_offices
+        if could_replace or could_claim_seniority:
             yield step
 
 
-def _divisions(story: _Story) -> Iterator[Step]:
-    """The later filings of one invention at one office that no priority gives the earlier day."""
-    for first, step in _filed_again(story, _INVENTIONS):
-        is_again = first.verb == step.verb == "register" and first.office == step.office
-        if is_again and story.day[first.id] < story.day[step.id]:
-            yield from story.failed((step,), LATE) if story.filings[step.id].priority_of else (step,)
+def _find_divisional_applications(story: Story) -> Iterator[Step]:
+    """Find the later filings of an invention at the same office that do not get the earlier date by priority."""
+    for earlier, step in _pair_repeated_filings(story, _INVENTIONS):
+        is_refiled = earlier.verb == step.verb == "register" and earlier.office == step.office
+        if not is_refiled or story.day_by_step[earlier.id] >= story.day_by_step[step.id]:
+            continue
+        if story.filings[step.id].priority_of:
+            yield from story.find_refused((step,), LATE)
+        else:
+            yield step
 
 
-def _longer_terms(story: _Story) -> Iterator[Step]:
-    """The patents and varieties whose longest term is asked for, or ended not long before."""
-    for step in story.of("register", kinds={Kind.PATENT, Kind.PLANT_VARIETY}):
-        for check in story.ends_asked(step.right):
-            named = check.last_day if isinstance(check.last_day, date) else None
-            days = (named - story.scenario.calendar).days - story.day[step.id] if named else story.days_after(step)
-            if 20 * _YEAR <= days <= 31 * _YEAR and (named or check.status in {"expired", "ceased"}):
-                yield step
+def _list_inventions_at(story: Story, office: str) -> list[Step]:
+    """List the steps that file an invention at this office, or extend one to it."""
+    steps = []
+    for step in story.select("register", "extend", kinds=_INVENTIONS):
+        offices = step.act.to if isinstance(step.act, Extend) else (story.filings[step.id].at_office,)
+        if office in offices:
+            steps.append(step)
+    return steps
 
 
-def _appeals(story: _Story) -> Iterator[Step]:
-    """The decisions that were refused because an earlier one is final."""
-    again = story.after(story.of("decide", "refuse"), lambda step: step.verb in {"decide", "grant", "restore"})
-    return story.failed(again, {"life-cycle", "nothing-to-decide", "challenge-unknown", "nothing-to-restore"})
+def _find_european_patent_acts(story: Story) -> Iterator[Step]:
+    """Find the validations and the acts at the EPO that follow a filing there, or entry into its regional phase."""
+    european_filings = _list_inventions_at(story, "EP")
+    return story.find_later(european_filings, lambda step: step.verb == "extend" or _get_named_office(step) == "EP")
 
 
-def _intervening(story: _Story) -> Iterator[Step]:
-    """The restorations of a right whose subject another party has filed."""
-    owners: dict[str, set[str]] = {}
-    for one in story.filings.values():
-        owners.setdefault(normalise_mark(one.words), set()).add(one.owner)
-    rivalled = {one.right for one in story.filings.values() if one.words and len(owners[normalise_mark(one.words)]) > 1}
-    return (step for step in story.of("restore") if step.right in rivalled and story.may_be(step, {""}))
+def _find_priority_claims(story: Story) -> Iterator[Step]:
+    return (step for step in story.select("register") if story.filings[step.id].priority_of)
 
 
-def _under_older_law(story: _Story) -> Iterator[Step]:
-    """The challenges, restorations and dealings of long ago on whose result the answer depends."""
-    checked = {one.step for one in story.checks if isinstance(one, Outcome | LegalEffect)}
-    steps = story.of("oppose", "challenge", "restore", "assign", "license", "pledge")
-    return (step for step in steps if step.id in checked and story.dates.get(step.id, date.max) < _OLDER_LAW_BEFORE)
+def _find_priority_from_unknown_law(story: Story) -> Iterator[Step]:
+    """Find the filings under a known law that claim priority from an office whose law is unknown."""
+    unknown_offices = {office.code for office in story.scenario.offices if not office.legal.is_known}
+    first_filings = {filing.right for filing in story.filings.values() if filing.at_office in unknown_offices}
+    for holdings in story.scenario.holdings:
+        if holdings.office in unknown_offices:
+            first_filings.update(imported.right for imported in holdings.rights)
+
+    for step in story.select("register"):
+        filing = story.filings[step.id]
+        if filing.priority_of in first_filings and filing.at_office not in unknown_offices:
+            yield step
 
 
-def _sales_by_creditors(story: _Story) -> Iterator[Step]:
+def _find_lasting_extensions(story: Story) -> Iterator[Step]:
+    return (step for step in story.select("extend") if story.count_days_after(step) >= _DAYS_PER_YEAR)
+
+
+def _find_ends_of_basic_marks(story: Story) -> Iterator[Step]:
+    """Find the acts that can end a mark at the office from which it was extended."""
+    extensions = story.select("extend", kinds={Kind.TRADE_MARK})
+    basic_marks = {(step.right, _get_named_office(step)) for step in extensions}
+    ending_steps = story.find_later(extensions, lambda step: kind_of(step.verb).can_end)
+    return (step for step in ending_steps if (step.right, _get_named_office(step)) in basic_marks)
+
+
+# ---- conflicts and decisions --------------------------------------------------------------------
+
+
+def _find_rival_marks(story: Story, do_words_conflict: Callable[[str, str], bool]) -> Iterator[Step]:
+    """Find the filings of conflicting marks with different owners and a common class.
+
+    Only marks that are neighbours in alphabetical order are compared.
+    """
+    steps = story.select("register", kinds={Kind.TRADE_MARK})
+    steps.sort(key=lambda step: normalise_mark(story.filings[step.id].words))
+    for step, next_step in pairwise(steps):
+        mark = story.filings[step.id]
+        next_mark = story.filings[next_step.id]
+        are_competing = mark.owner != next_mark.owner and goods_overlap(mark.nice_classes, next_mark.nice_classes)
+        if not are_competing or not mark.words:
+            continue
+        if do_words_conflict(normalise_mark(mark.words), normalise_mark(next_mark.words)):
+            yield step
+            yield next_step
+
+
+def _are_similar(words: str, other_words: str) -> bool:
+    return words != other_words and SequenceMatcher(None, words, other_words).ratio() >= 3 / 4
+
+
+def _find_partial_refusals(story: Story) -> Iterator[Step]:
+    """Find the filings in several classes that conflict with an identical mark."""
+    identical_marks = _find_rival_marks(story, str.__eq__)
+    return (step for step in identical_marks if len(story.filings[step.id].nice_classes) > 1)
+
+
+def _find_further_oppositions(story: Story) -> Iterator[Step]:
+    return story.find_later(story.select("oppose"), lambda step: step.verb == "oppose")
+
+
+def _find_appeals(story: Story) -> Iterator[Step]:
+    """Find the decisions that were refused because an earlier decision is final."""
+    decisions = story.select("decide", "refuse")
+    later_decisions = story.find_later(decisions, lambda step: step.verb in {"decide", "grant", "restore"})
+    reasons = {"life-cycle", "nothing-to-decide", "challenge-unknown", "nothing-to-restore"}
+    return story.find_refused(later_decisions, reasons)
+
+
+def _find_intervening_rights(story: Story) -> Iterator[Step]:
+    """Find the restorations of a right whose subject another party has also filed."""
+    owners_by_words: dict[str, set[str]] = {}
+    for filing in story.filings.values():
+        owners_by_words.setdefault(normalise_mark(filing.words), set()).add(filing.owner)
+
+    contested_rights = {
+        filing.right
+        for filing in story.filings.values()
+        if filing.words and len(owners_by_words[normalise_mark(filing.words)]) > 1
+    }
+    for step in story.select("restore"):
+        if step.right in contested_rights and story.may_have_reason(step, _ACCEPTED):
+            yield step
+
+
+def _find_title_claims_after_dealings(story: Story) -> Iterator[Step]:
+    """Find the claims to the title of a right that its owner of record has licensed or pledged."""
+    dealings = story.select("license", "pledge")
+    return story.find_later(dealings, lambda step: isinstance(step.act, Challenge) and step.act.ground == "title")
+
+
+# ---- dealings -----------------------------------------------------------------------------------
+
+
+def _find_pledge_enforcements(story: Story) -> Iterator[Step]:
+    """Find the assignments by a pledge's creditor that were refused because the creditor is not the owner."""
     creditors = {(step.right, step.act.creditor) for step in story.steps if isinstance(step.act, Pledge)}
-    return (step for step in story.of("assign") if (step.right, getattr(step.act, "assignor", "")) in creditors)
+    assignments = (
+        step for step in story.select("assign") if (step.right, getattr(step.act, "assignor", "")) in creditors
+    )
+    return story.find_refused(assignments, {"not-owner"})
 
 
-def _by_general_rule(story: _Story) -> Iterator[Step]:
-    """The dealings in rare kinds of right that take their effect from the office's rule for all kinds."""
+def _find_dealings_under_general_rule(story: Story) -> Iterator[Step]:
+    """Find the dealings in rare kinds of right whose effect comes from the office's rule for all kinds."""
     laws = {office.code: office.legal for office in story.scenario.whole.offices if office.legal.is_known}
-    for step in story.of("assign", "license", kinds=_RARE_KINDS):
-        if (law := laws.get(step.office)) is not None and story.may_be(step, {""}):
-            rules = law.licence if step.verb == "license" else law.transfer
-            if story.kinds[step.right] not in rules.effect_by_kind:
-                yield step
+    for step in story.select("assign", "license", kinds=_RARE_KINDS):
+        law = laws.get(step.office)
+        if law is None or not story.may_have_reason(step, _ACCEPTED):
+            continue
+        rules = law.licence if step.verb == "license" else law.transfer
+        if story.kind_by_right[step.right] not in rules.effect_by_kind:
+            yield step
 
 
-def _with_period(story: _Story) -> Iterator[Step]:
-    """The steps that must come in time, if time has passed before them."""
+def _find_dealings_at_wipo(story: Story) -> Iterator[Step]:
+    """Find the dealings at WIPO in a right that was extended, but neither filed at WIPO nor extended to it."""
+    extensions = story.select("extend")
+    rights_at_wipo: set[str] = {
+        filing.right for filing in story.filings.values() if filing.at_office == INTERNATIONAL_BUREAU
+    }
+    for step in extensions:
+        if isinstance(step.act, Extend) and INTERNATIONAL_BUREAU in step.act.to:
+            rights_at_wipo.add(step.right)
+
+    for step in story.find_later(extensions, lambda step: step.verb in {"assign", "record", "license", "surrender"}):
+        is_at_wipo = _get_named_office(step) == INTERNATIONAL_BUREAU
+        if is_at_wipo and step.right not in rights_at_wipo and story.may_have_reason(step, {"no-part-here"}):
+            yield step
+
+
+def _find_rival_deals(story: Story, *, only_partial: bool = False) -> Iterator[Step]:
+    """Find the assignments and licences by a party that has already assigned the right.
+
+    With `only_partial`, only an earlier assignment of some of the goods counts.
+    """
+    earlier_assignors: set[tuple[str, str]] = set()  # (right, party)
     for step in story.steps:
-        filing = story.filings.get(step.id)
-        is_national_phase = step.verb == "extend" and story.kinds.get(step.right) in _INVENTIONS
-        has_basis = filing is not None and bool(filing.priority_of or filing.transforms)
-        if story.day[step.id] and (has_basis or is_national_phase or kind_of(step.verb).has_period):
+        act = step.act
+        if not isinstance(act, Assign | License):
+            continue
+        grantor = (step.right, act.assignor if isinstance(act, Assign) else act.licensor)
+        if grantor in earlier_assignors and story.may_have_reason(step, {"not-owner", "goods-outside-right"}):
+            yield step
+        if isinstance(act, Assign) and (act.part_of or not only_partial):
+            earlier_assignors.add(grantor)
+
+
+def _find_acts_needing_consent(story: Story) -> Iterator[Step]:
+    """Find the acts that need the consent of co-owners, after a share of the right was assigned."""
+    share_assignments = (step for step in story.steps if isinstance(step.act, Assign) and step.act.share != 1)
+    return story.find_later(share_assignments, lambda step: kind_of(step.verb).needs_consent)
+
+
+def _find_checked_effects(story: Story) -> Iterator[Step]:
+    """Find the steps whose legal effect is checked, if they are forged, or their right may end, or a year passes."""
+    checked_ids = {check.step for check in story.checks if isinstance(check, LegalEffect)}
+    ending_rights = {step.right for step in story.steps if kind_of(step.verb).can_end}
+    for step in story.steps:
+        if step.id not in checked_ids:
+            continue
+        if step.by_thief or step.right in ending_rights or story.count_days_after(step) >= _DAYS_PER_YEAR:
             yield step
 
 
-def _holidays(story: _Story) -> Iterator[Step]:
-    if clauses.LAST_DAY_COUNTS.is_in(story.scenario.law):
-        listing = {office.code for office in story.scenario.offices if office.legal.closed}
-        late = story.failed(_with_period(story), LATE, _LONGEST_CLOSING)
-        yield from (step for step in late if getattr(step.act, "at_office", "") not in listing)
+# ---- the ledger ---------------------------------------------------------------------------------
 
 
-def _rival_marks(story: _Story, are_rivals: Callable[[str, str], bool]) -> Iterator[Step]:
-    """The marks that are next in the alphabet to one of another owner with a common class."""
-    marks = [(story.filings[step.id], step) for step in story.of("register", kinds={Kind.TRADE_MARK})]
-    for (one, first), (other, second) in pairwise(sorted(marks, key=lambda mark: normalise_mark(mark[0].words))):
-        is_shared = one.owner != other.owner and goods_overlap(one.nice_classes, other.nice_classes)
-        if is_shared and one.words and are_rivals(normalise_mark(one.words), normalise_mark(other.words)):
-            yield from (first, second)
+def _find_unshared_changes(story: Story) -> Iterator[Step]:
+    """Find the extensions to another ledger and the later changes to such rights, if links publish no records."""
+    if not story.scenario.ledgers or publishes(story.scenario):
+        return
+    crossings = [step for step in story.steps if offices_abroad(step, story.scenario)]
+    yield from (step for step in crossings if step.verb == "extend" and story.count_days_after(step))
+    yield from story.find_later(crossings, lambda step: bool(step.right) and step.verb not in _HARMLESS_AFTER_CROSSING)
 
 
-def _are_similar(words: str, others: str) -> bool:
-    return words != others and SequenceMatcher(None, words, others).ratio() >= 3 / 4
-
-
-def _partial_refusals(story: _Story) -> Iterator[Step]:
-    return (step for step in _rival_marks(story, str.__eq__) if len(story.filings[step.id].nice_classes) > 1)
-
-
-def _across_ledgers(story: _Story) -> Iterator[Step]:
-    is_silent = bool(story.scenario.ledgers) and not publishes(story.scenario)
-    crossing = [step for step in story.steps if is_silent and offices_abroad(step, story.scenario)]
-    yield from (step for step in crossing if step.verb == "extend" and story.days_after(step))
-    yield from story.after(crossing, lambda step: bool(step.right) and step.verb not in _KEEP_THE_RECORD)
-
-
-def _inventions_at(story: _Story, office: str) -> list[Step]:
-    """The steps that file an invention at this office, or take one there."""
-    steps = story.of("register", "extend", kinds=_INVENTIONS)
-    return [s for s in steps if office in (s.act.to if isinstance(s.act, Extend) else (story.filings[s.id].at_office,))]
-
-
-def _european_patents(story: _Story) -> Iterator[Step]:
-    """What follows the filing at the EPO, or the entry into its regional phase: acts there, and validations."""
-    european = _inventions_at(story, "EP")
-    return story.after(european, lambda step: step.verb == "extend" or getattr(step.act, "at_office", "") == "EP")
-
-
-def _priority_from_unknown_law(story: _Story) -> Iterator[Step]:
-    """The filings that claim the priority of one at an office without a file."""
-    unknown = {office.code for office in story.scenario.offices if not office.legal.is_known}
-    there = {one.right for one in story.filings.values() if one.at_office in unknown}
-    there |= {one.right for held in story.scenario.holdings if held.office in unknown for one in held.rights}
-    for step in story.of("register"):
-        if story.filings[step.id].priority_of in there and story.filings[step.id].at_office not in unknown:
-            yield step
-
-
-def _international_register(story: _Story) -> Iterator[Step]:
-    """The dealings at WIPO in a right that was extended, but neither filed at WIPO nor extended to it."""
-    extended = story.of("extend")
-    held: set[str] = {one.right for one in story.filings.values() if one.at_office == INTERNATIONAL_BUREAU}
-    held |= {step.right for step in extended if isinstance(step.act, Extend) and INTERNATIONAL_BUREAU in step.act.to}
-    for step in story.after(extended, lambda step: step.verb in {"assign", "record", "license", "surrender"}):
-        is_at_wipo = getattr(step.act, "at_office", "") == INTERNATIONAL_BUREAU
-        if is_at_wipo and step.right not in held and story.may_be(step, {"no-part-here"}):
-            yield step
-
-
-def _dealings_under_attack(story: _Story) -> Iterator[Step]:
-    """The claims to a title whose owner of record has licensed or pledged the right."""
-    granted = story.of("license", "pledge")
-    return story.after(granted, lambda step: isinstance(step.act, Challenge) and step.act.ground == "title")
-
-
-def _upgrades(story: _Story) -> Iterator[Step]:
+def _find_ineffective_upgrades(story: Story) -> Iterator[Step]:
+    """Find the proposed upgrades that are only recorded."""
     for step in story.steps:
         content = step.act.content if isinstance(step.act, Propose) else None
-        if isinstance(content, Upgrade) and not law_in(content.version) and not any(drafted(content)):
-            is_played = settings_in(content.version) and law_of_2027(story.scenario)
-            yield from () if is_played else (step,)
-
-
-def _rival_deals(story: _Story, *, of_some_goods: bool = False) -> Iterator[Step]:
-    """The deals of a party that has sold before."""
-    sold: set[tuple[str, str]] = set()
-    for step in story.steps:
-        if isinstance(act := step.act, Assign | License):
-            grantor = (step.right, act.assignor if isinstance(act, Assign) else act.licensor)
-            if grantor in sold and story.may_be(step, {"not-owner", "goods-outside-right"}):
-                yield step
-            if isinstance(act, Assign) and (act.part_of or not of_some_goods):
-                sold.add(grantor)
-
-
-def _dependency(story: _Story) -> Iterator[Step]:
-    extended = story.of("extend", kinds={Kind.TRADE_MARK})
-    origins = {(step.right, getattr(step.act, "at_office", "")) for step in extended}
-    ending = story.after(extended, lambda step: kind_of(step.verb).can_end)
-    return (step for step in ending if (step.right, getattr(step.act, "at_office", "")) in origins)
-
-
-def _consent(story: _Story) -> Iterator[Step]:
-    shares = (step for step in story.steps if isinstance(step.act, Assign) and step.act.share != 1)
-    return story.after(shares, lambda step: kind_of(step.verb).needs_consent)
-
-
-def _checked_effects(story: _Story) -> Iterator[Step]:
-    checked = {one.check.step for one in story.scenario.expect if isinstance(one.check, LegalEffect)}
-    ended = {step.right for step in story.steps if kind_of(step.verb).can_end}
-    for step in story.steps:
-        if step.id in checked and (step.by_thief or step.right in ended or story.days_after(step) >= _YEAR):
+        if not isinstance(content, Upgrade) or law_in(content.version) or any(drafted(content)):
+            continue
+        changes_settings = settings_in(content.version) and law_of_2027(story.scenario)
+        if not changes_settings:
             yield step
+
+
+def _find_lasting_confidential_texts(story: Story) -> Iterator[Step]:
+    return (step for step in story.steps if step.confidential and story.count_days_after(step))
 
 
 OMISSIONS: Final = (
-    Omission("duties", _duties),
-    Omission("general-effect", _by_general_rule),
-    Omission("holidays", _holidays),
-    Omission("similar-marks", lambda story: _rival_marks(story, _are_similar)),
-    Omission("rival-goods", lambda story: _rival_deals(story, of_some_goods=True)),
-    Omission("international-phase", lambda story: _inventions_at(story, INTERNATIONAL_BUREAU)),
-    Omission("international-register", _international_register),
-    Omission("european-patents", _european_patents),
-    Omission("paris-membership", _priority_from_unknown_law),
-    Omission("conversion", _conversions),
-    Omission("intent-to-use", _intent_to_use),
-    Omission("seniority", _earlier_own_marks),
-    Omission("divisions", _divisions),
-    Omission("longer-terms", _longer_terms),
-    Omission("appeals", _appeals),
-    Omission("intervening-rights", _intervening),
-    Omission("older-law", _under_older_law),
-    Omission("enforcement", lambda story: story.failed(_sales_by_creditors(story), {"not-owner"})),
-    Omission("establishment", lambda story: story.failed(story.steps, {"not-entitled"})),
-    Omission("further-processing", lambda story: story.failed(story.of("extend"), {"route-closed"}, _YEAR)),
-    Omission(
-        "longer-opposition",
-        lambda story: story.failed(
-            (s for s in story.of("oppose") if s.office in _EXTEND_OPPOSITION), {"window-closed"}, 180
-        ),
-    ),
-    Omission("lost-title", _dealings_under_attack, clauses.FORGED_SALE),
-    Omission(
-        "release",
-        lambda story: (s for s in story.steps if s.confidential and story.days_after(s)),
-        built_by=clauses.DEPOSITS,
-    ),
-    Omission("settings", _upgrades),
-    Omission("ledgers", _across_ledgers),
-    Omission("periods", _with_period, built_by=clauses.LAST_DAY_COUNTS),
-    Omission(
-        "priority",
-        lambda story: (s for s in story.of("register") if story.filings[s.id].priority_of),
-        built_by=clauses.ROUTES,
-    ),
-    Omission("dependency", _dependency, built_by=clauses.DEPENDENCY),
-    Omission(
-        "routes", lambda story: (s for s in story.of("extend") if story.days_after(s) >= _YEAR), built_by=clauses.ROUTES
-    ),
-    Omission("partial-refusal", _partial_refusals, built_by=clauses.PARTIAL_REFUSAL),
-    Omission(
-        "opponents",
-        lambda story: story.after(story.of("oppose"), lambda s: s.verb == "oppose"),
-        built_by=clauses.CHALLENGES,
-    ),
-    Omission("consent", _consent, built_by=clauses.CONSENT),
-    Omission("rank", _rival_deals, built_by=clauses.RANK),
-    Omission("checked-effects", _checked_effects, built_by=clauses.RANK),
+    Omission("duties", _find_unsimulated_duties),
+    Omission("general-effect", _find_dealings_under_general_rule),
+    Omission("holidays", _find_possible_holidays),
+    Omission("similar-marks", lambda story: _find_rival_marks(story, _are_similar)),
+    Omission("rival-goods", lambda story: _find_rival_deals(story, only_partial=True)),
+    Omission("international-phase", lambda story: _list_inventions_at(story, INTERNATIONAL_BUREAU)),
+    Omission("international-register", _find_dealings_at_wipo),
+    Omission("european-patents", _find_european_patent_acts),
+    Omission("paris-membership", _find_priority_from_unknown_law),
+    Omission("conversion", _find_conversions),
+    Omission("intent-to-use", _find_intent_to_use_assignments),
+    Omission("seniority", _find_seniority_claims),
+    Omission("divisions", _find_divisional_applications),
+    Omission("longer-terms", _find_extendable_terms),
+    Omission("appeals", _find_appeals),
+    Omission("intervening-rights", _find_intervening_rights),
+    Omission("older-law", _find_steps_under_older_law),
+    Omission("enforcement", _find_pledge_enforcements),
+    Omission("establishment", lambda story: story.find_refused(story.steps, {"not-entitled"})),
+    Omission("further-processing", _find_late_national_phases),
+    Omission("longer-opposition", _find_extendable_oppositions),
+    Omission("lost-title", _find_title_claims_after_dealings, built_by=clauses.FORGED_SALE),
+    Omission("release", _find_lasting_confidential_texts, built_by=clauses.DEPOSITS),
+    Omission("settings", _find_ineffective_upgrades),
+    Omission("ledgers", _find_unshared_changes),
+    Omission("periods", _find_steps_with_deadline, built_by=clauses.LAST_DAY_COUNTS),
+    Omission("priority", _find_priority_claims, built_by=clauses.ROUTES),
+    Omission("dependency", _find_ends_of_basic_marks, built_by=clauses.DEPENDENCY),
+    Omission("routes", _find_lasting_extensions, built_by=clauses.ROUTES),
+    Omission("partial-refusal", _find_partial_refusals, built_by=clauses.PARTIAL_REFUSAL),
+    Omission("opponents", _find_further_oppositions, built_by=clauses.CHALLENGES),
+    Omission("consent", _find_acts_needing_consent, built_by=clauses.CONSENT),
+    Omission("rank", _find_rival_deals, built_by=clauses.RANK),
+    Omission("checked-effects", _find_checked_effects, built_by=clauses.RANK),
 )

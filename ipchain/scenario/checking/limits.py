@@ -25,39 +25,42 @@ from ipchain.scenario.sections.steps import Load
 
 
 def entry_takes_us(consensus: Consensus, delay_us: Micros) -> Fraction:
-    """Microseconds per entry when all blocks are full and a message takes `delay_us`."""
+    """Compute the microseconds per entry when all blocks are full and a message takes `delay_us`."""
     settings = consensus.settings
-    apart_us = max(settings.block_interval_us, MODELS[consensus.model].busy_delays * delay_us)
-    return Fraction(apart_us, settings.block_size)
+    block_gap_us = max(settings.block_interval_us, MODELS[consensus.model].busy_delays * delay_us)
+    return Fraction(block_gap_us, settings.block_size)
 
 
 def at_most_a_second(scenario: Scenario) -> Fraction | None:
-    """An upper bound on entries per second, using the fastest link; None if there is no bound."""
-    taken_us = entry_takes_us(scenario.consensus, min(_delays(scenario), default=0))
-    return SECOND / taken_us if taken_us else None
+    """Compute an upper bound on entries per second from the fastest link. Return None if there is no bound."""
+    entry_us = entry_takes_us(scenario.consensus, min(_delays(scenario), default=0))
+    return SECOND / entry_us if entry_us else None
 
 
 def backlog_entry_us(scenario: Scenario) -> Fraction:
-    """Microseconds per queued entry when every message takes the slowest link and a disk write."""
-    jitter, disk_us = scenario.network.jitter, scenario.network.disk_us
-    slowest = max(_delays(scenario), default=0)
-    return entry_takes_us(
-        scenario.consensus, slowest + int(slowest * jitter.share) + (jitter.absolute_us or 0) + disk_us
-    )
+    """Compute the microseconds per queued entry when every message takes the slowest link and a disk write."""
+    network = scenario.network
+    delay_us = max(_delays(scenario), default=0)
+    jitter_us = int(delay_us * network.jitter.share) + (network.jitter.absolute_us or 0)
+    return entry_takes_us(scenario.consensus, delay_us + jitter_us + network.disk_us)
 
 
 def most_a_second(loads: Iterable[Load]) -> tuple[Fraction, Load | None]:
-    """The highest rate of all loads together, and the load with which it begins."""
-    every = tuple(loads)
-    changes: defaultdict[Micros, Fraction] = defaultdict(Fraction)
-    for load in every:
+    """Find the highest combined rate of the loads, per second, and the load with whose start it is reached."""
+    all_loads = tuple(loads)
+    rate_changes: defaultdict[Micros, Fraction] = defaultdict(Fraction)
+    for load in all_loads:
         rate = load.peak_rate * (1 if load.shared else len(load.at_offices))
-        changes[load.from_us] += rate
-        changes[load.until_us] -= rate
-    moments = sorted(changes)
-    total = dict(zip(moments, accumulate(changes[moment] for moment in moments), strict=True))
-    peak = max(every, key=lambda load: total[load.from_us], default=None)
-    return Fraction(0) if peak is None else total[peak.from_us], peak
+        rate_changes[load.from_us] += rate
+        rate_changes[load.until_us] -= rate
+
+    times_us = sorted(rate_changes)
+    total_rates = accumulate(rate_changes[time_us] for time_us in times_us)
+    rate_by_time = dict(zip(times_us, total_rates, strict=True))
+    peak_load = max(all_loads, key=lambda load: rate_by_time[load.from_us], default=None)
+    if peak_load is None:
+        return Fraction(0), None
+    return rate_by_time[peak_load.from_us], peak_load
 
 
 def _delays(scenario: Scenario) -> Iterable[Micros]:
@@ -73,38 +76,45 @@ LONGEST_RUN_US: Final[Micros] = 30 * DAY
 
 def check_caps(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
     """Report a scenario that needs `--allow-large` (E604)."""
-    counted = (
+    fault_count = len(scenario.faults) + sum(chaos.count for chaos in scenario.chaos)
+    voting_requests = scenario.voting.requests if scenario.voting else 0
+    sizes = (
         ("offices", len(scenario.offices), MOST_OFFICES, "offices"),
         ("steps", len(scenario.steps), MOST_STEPS, "steps"),
-        ("faults", len(scenario.faults) + sum(one.count for one in scenario.chaos), MOST_FAULTS, "faults"),
+        ("faults", fault_count, MOST_FAULTS, "faults"),
         ("load", requests_of(scenario), MOST_REQUESTS, "requests of background load"),
-        ("motions", scenario.voting.requests if scenario.voting else 0, MOST_REQUESTS, "motions and ballots"),
+        ("motions", voting_requests, MOST_REQUESTS, "motions and ballots"),
     )
-    for key, count, most, noun in counted:
-        if count > most:
-            _too_much(top, key, f"{count:,} {noun} are more than {most:,}", report)
+    for key, count, limit, noun in sizes:
+        if count > limit:
+            _report_too_large(top, key, f"{count:,} {noun} are more than {limit:,}", report)
+
     if scenario.duration_us > LONGEST_RUN_US:
-        said = f"{scenario.duration_us // DAY:,} days of simulated time are more than {LONGEST_RUN_US // DAY}"
-        _too_much(top, "duration", said, report)
+        message = f"{scenario.duration_us // DAY:,} days of simulated time are more than {LONGEST_RUN_US // DAY}"
+        _report_too_large(top, "duration", message, report)
 
 
 def requests_of(scenario: Scenario) -> int:
-    """How many requests the background load makes in all, on average."""
+    """Count the requests that all background load makes in a run, on average."""
     return sum(requests_until(load, scenario.duration_us) for load in scenario.load)
 
 
 def requests_until(load: Load, until_us: Micros) -> int:
-    """How many requests one load makes up to a moment, on average. Listed acts and renewals count at any moment."""
-    if load.acts or load.renewals:
-        return 2 * load.renewals.count if load.renewals else len(load.acts)
-    offices = 1 if load.shared else len(load.at_offices)
-    return sum(
-        int((first + last) / 2 * offices * max(0, min(end_us, until_us) - start_us) / SECOND)
-        for start_us, end_us, first, last in load.phases()
-    )
+    """Count the requests that a load makes up to a time, on average. Listed acts and renewals always count in full."""
+    if load.renewals:
+        return 2 * load.renewals.count
+    if load.acts:
+        return len(load.acts)
+
+    office_count = 1 if load.shared else len(load.at_offices)
+    requests = 0
+    for start_us, end_us, start_rate, end_rate in load.phases():
+        duration_us = max(0, min(end_us, until_us) - start_us)
+        requests += int((start_rate + end_rate) / 2 * office_count * duration_us / SECOND)
+    return requests
 
 
-def _too_much(top: ParsedMapping, key: str, said: str, report: ProblemReport) -> None:
-    found = top.fields.get(key)
-    spot = found.spot if key == "duration" and found is not None else top.position_of(key)
-    report.add("E604", spot, said, "write less, or run it with '--allow-large'")
+def _report_too_large(top: ParsedMapping, key: str, message: str, report: ProblemReport) -> None:
+    value = top.fields.get(key)
+    position = value.spot if key == "duration" and value is not None else top.position_of(key)
+    report.add("E604", position, message, "write less, or run it with '--allow-large'")

@@ -1,4 +1,4 @@
-"""Warnings about motions that leave a link too few signers, or release a title too early."""
+"""Warnings about motions that leave a link between ledgers with too few signers, or release a title too early."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -20,75 +20,105 @@ from ipchain.scenario.sections.link_motions import change_of, drafted
 from ipchain.scenario.sections.steps import Jump, Move, Propose, Step
 from ipchain.sentences.amounts import format_count
 
-Adopted = tuple[Micros, Step, Content]
-Warned = tuple[Step, str, str, str]
-"""The step, the code, what is wrong, and the advice."""
+_AdoptedMotion = tuple[Micros, Step, Content]
+"""The time of the decision, the step that proposed the motion, and its content."""
+
+_LinkWarning = tuple[Step, str, str, str]
+"""The step, the warning's code, its message, and the advice."""
 
 
 def advise_on_links(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
-    """Warn by the ballots of the file, as if nothing were late."""
+    """Warn about the motions that the file's ballots adopt, assuming that no ballot is delayed."""
     if has_errors(report.problems) or not any(isinstance(step.act, Propose) for step in scenario.steps):
         return
-    adopted = sorted(_adopted(scenario), key=lambda one: one[0])
-    found = list(_early_releases(scenario, adopted))
+
+    motions = sorted(_forecast_adopted_motions(scenario), key=lambda motion: motion[0])
+    warnings = list(_find_early_releases(scenario, motions))
+    drops_notaries = clauses.SHARED_RECORDS.is_in(scenario.law)
     for link in scenario.links:
-        for sender in (one for one in scenario.ledgers if one.name in link.between):
-            found += _too_few(link, sender, adopted, drops_notaries=clauses.SHARED_RECORDS.is_in(scenario.law))
-    blocks = dict(zip((step.id for step in scenario.steps), top.blocks("steps"), strict=True))
-    for step, code, said, note in found:
-        report.add(code, blocks[step.id].key_positions["propose"], said, "", note)
+        for ledger in scenario.ledgers:
+            if ledger.name in link.between:
+                warnings += _find_signer_shortages(link, ledger, motions, drops_notaries=drops_notaries)
+
+    blocks_by_id = dict(zip((step.id for step in scenario.steps), top.blocks("steps"), strict=True))
+    for step, code, message, advice in warnings:
+        report.add(code, blocks_by_id[step.id].key_positions["propose"], message, "", advice)
 
 
-def _adopted(scenario: Scenario) -> Iterator[Adopted]:
-    """A ledger's forecast has the steps of the others as idle ones, because its own may wait for them."""
-    steps = {step.id: step for step in scenario.steps}
-    for part in ledgers_of(scenario):
-        seen = (one if one.ledger == part.ledger else structs.replace(one, act=Jump(Term())) for one in scenario.steps)
-        for poll in forecast_votes(replace(part, steps=tuple(seen))).polls:
+def _forecast_adopted_motions(scenario: Scenario) -> Iterator[_AdoptedMotion]:
+    steps_by_id = {step.id: step for step in scenario.steps}
+    for ledger_scenario in ledgers_of(scenario):
+        # The steps of other ledgers stay as empty jumps, because this ledger's steps may wait for them.
+        steps = tuple(
+            step if step.ledger == ledger_scenario.ledger else structs.replace(step, act=Jump(Term()))
+            for step in scenario.steps
+        )
+        for poll in forecast_votes(replace(ledger_scenario, steps=steps)).polls:
             if poll.status == "adopted" and poll.decided_at is not None:
-                yield poll.decided_at, steps[poll.motion.name], poll.motion.content
+                yield poll.decided_at, steps_by_id[poll.motion.name], poll.motion.content
 
 
-def _too_few(link: LedgerLink, sender: Ledger, adopted: list[Adopted], *, drops_notaries: bool) -> Iterator[Warned]:
-    members, notaries = set(sender.consensus.members), link.signers_of(sender)
+def _find_signer_shortages(
+    link: LedgerLink, sender: Ledger, motions: list[_AdoptedMotion], *, drops_notaries: bool
+) -> Iterator[_LinkWarning]:
+    """Find the motions after which the sending ledger has fewer signers than the link requires.
+
+    `drops_notaries` is true if an expelled office ceases to be a notary. Otherwise that is warned about too.
+    """
+    receiver = link.peer_of(sender.name)
+    members = set(sender.consensus.members)
     non_validators = sender.governance.constitution.non_validators
+    notaries = link.signers_of(sender)
     expelled: set[OfficeId] = set()
-    asked, had_enough, receiver = 0, True, link.peer_of(sender.name)
-    for _, step, content in adopted:
-        change, is_own = change_of(content), step.ledger == sender.name
-        if is_own and isinstance(content, ExpelOffice):
+    requested_signatures = 0  # until a motion of the receiver sets a number
+    had_enough_signers = True
+
+    for _, step, content in motions:
+        change = change_of(content)
+        is_by_sender = step.ledger == sender.name
+        if is_by_sender and isinstance(content, ExpelOffice):
             members.discard(content.office)
             expelled.add(content.office)
             if link.notaries and content.office in notaries and not drops_notaries:
-                said = f"under this edition of the law, {content.office} stays a notary of '{link.id}'"
-                yield step, "W619", said, "Write 'law: 2027-01'."
-        elif is_own and isinstance(content, AdmitOffice):
+                message = f"under this edition of the law, {content.office} stays a notary of '{link.id}'"
+                yield step, "W619", message, "Write 'law: 2027-01'."
+        elif is_by_sender and isinstance(content, AdmitOffice):
             members.add(content.office)
             expelled.discard(content.office)
         elif change and change.link == link.id:
-            notaries = (is_own and change.notaries) or notaries
-            asked = (not is_own and change.signatures) or asked
-        count = len(set(notaries) - expelled if link.notaries else members.difference(non_validators))
-        needed = asked or link.needed(sender.consensus.model, max(1, count))
-        if had_enough and count < needed:
-            said = f"after '{step.id}', '{link.id}' needs {format_count(needed, 'signature')} of '{sender.name}', "
-            remedy = f"'{receiver}' ask for fewer 'signatures'" if count else f"'{sender.name}' name other 'notaries'"
-            note = f"Nothing will cross. Before it, let {remedy} by an 'upgrade' with 'link: {link.id}'."
-            yield step, "W619", f"{said}which has {format_count(count, 'signer')}", note
-        had_enough = count >= needed
+            if is_by_sender:
+                notaries = change.notaries or notaries
+            else:
+                requested_signatures = change.signatures or requested_signatures
+
+        signers = set(notaries) - expelled if link.notaries else members.difference(non_validators)
+        threshold = requested_signatures or link.needed(sender.consensus.model, max(1, len(signers)))
+        if had_enough_signers and len(signers) < threshold:
+            message = (
+                f"after '{step.id}', '{link.id}' needs {format_count(threshold, 'signature')} of '{sender.name}', "
+                f"which has {format_count(len(signers), 'signer')}"
+            )
+            remedy = f"'{receiver}' ask for fewer 'signatures'" if signers else f"'{sender.name}' name other 'notaries'"
+            advice = f"Nothing will cross. Before it, let {remedy} by an 'upgrade' with 'link: {link.id}'."
+            yield step, "W619", message, advice
+        had_enough_signers = len(signers) >= threshold
 
 
-def _early_releases(scenario: Scenario, adopted: list[Adopted]) -> Iterator[Warned]:
-    steps = {step.id: step for step in scenario.steps}
-    seats = {ledger.name: ledger.offices for ledger in scenario.ledgers}
-    for at, step, content in adopted:
-        key, name = drafted(content)
-        move = steps.get(name) if key == "releases" else None
+def _find_early_releases(scenario: Scenario, motions: list[_AdoptedMotion]) -> Iterator[_LinkWarning]:
+    """Find the motions that release a title while the packet that moves it to another ledger is still valid."""
+    steps_by_id = {step.id: step for step in scenario.steps}
+    offices_by_ledger = {ledger.name: ledger.offices for ledger in scenario.ledgers}
+    for decided_at_us, step, content in motions:
+        key, move_id = drafted(content)
+        move = steps_by_id.get(move_id) if key == "releases" else None
         if move is None or not isinstance(move.act, Move):
             continue
-        links = (one for one in scenario.links if move.ledger in one.between)
-        link = next(one for one in links if move.act.to_office in seats[one.peer_of(move.ledger)])
-        if at < (expiry := (move.at_us or 0) + link.expires_us):
+
+        own_links = (link for link in scenario.links if move.ledger in link.between)
+        link = next(link for link in own_links if move.act.to_office in offices_by_ledger[link.peer_of(move.ledger)])
+        expiry_us = (move.at_us or 0) + link.expires_us
+        if decided_at_us < expiry_us:
             result = "it will be refused" if clauses.SHARED_RECORDS.is_in(scenario.law) else "there may be two titles"
-            said = f"'{step.id}' releases a title whose packet can still arrive, so {result}"
-            yield step, "W620", said, f"The packet of '{name}' is valid at least until {format_duration(expiry)}."
+            message = f"'{step.id}' releases a title whose packet can still arrive, so {result}"
+            advice = f"The packet of '{move_id}' is valid at least until {format_duration(expiry_us)}."
+            yield step, "W620", message, advice

@@ -1,7 +1,8 @@
-"""Decides which ledger each step, load, fault and check of a file belongs to.
+"""Assigns each step, load, fault and expectation of a scenario with several ledgers to one of them.
 
-The offices and steps that an entry names decide; where they do not, the entry needs the key `ledger`. The result is
-the file as each ledger would have written it alone, so the rules for one ledger apply to it unchanged.
+These four are called entries here. The offices and steps that an entry names determine its ledger; if they do not, it
+needs the key `ledger`. The result is one parsed file per ledger, as if that ledger were alone, so the checks for a
+single ledger apply to it unchanged. What crosses a link between ledgers is checked here.
 """
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -29,59 +30,68 @@ SECTIONS: Final = ("steps", "load", "faults", "expect")
 ALL_LEDGERS: Final = ""
 """The ledger of an entry that belongs to no single one: a relay fault, or a check over all ledgers."""
 
-_RECOGNISABLE: Final = verbs_where(lambda act: act.is_recognisable)
-_ON_THE_WAY: Final = ("sent", "taken")
-_NOUNS: Final = {"steps": "step", "load": "load", "faults": "fault", "expect": "expectation"}
+_RECOGNISABLE_VERBS: Final = verbs_where(lambda act: act.is_recognisable)
+_PACKET_STAGES: Final = ("sent", "taken")
+_NOUN_BY_SECTION: Final = {"steps": "step", "load": "load", "faults": "fault", "expect": "expectation"}
 _OFFICE_KINDS: Final = frozenset({"office", "office-or-all", "office-or-any", "selection"})
-_MAY_BE_ELSEWHERE: Final = frozenset(
+_CROSS_LEDGER_KEYS: Final = frozenset(
     {
         ("extend", "to"), ("move", "to_office"), ("license", "territory"), ("recognise", "entry_of"),
         ("recognise", "decision_of"), ("assign", "knew_of"), ("license", "knew_of"), ("pledge", "knew_of"),
         ("prove", "at_office"),
     }
 )  # fmt: skip
-"""The keys of a step that may name an office or step of another ledger."""
+"""The (verb, key) pairs that may name an office or step of another ledger."""
 
 
 def check_one_ledger(top: ParsedMapping, report: ProblemReport) -> None:
-    """Report the words that need several ledgers in a file that has one (E412)."""
-    found = [("links", top.key_positions["links"])] if top.items("links") else []
+    """Report the keywords that need several ledgers in a file that has only one (E412)."""
+    keywords = [("links", top.key_positions["links"])] if top.items("links") else []
     for section in SECTIONS:
         for block in top.blocks(section):
             if "ledger" in block.key_positions:
-                found.append(("ledger", block.key_positions["ledger"]))
-            if word := _word_about_links(block) or _step_about_links(block):
-                found.append((word, block.spot))
-    for word, spot in found:
+                keywords.append(("ledger", block.key_positions["ledger"]))
+            if keyword := _find_link_keyword(block) or _find_crossing_keyword(block):
+                keywords.append((keyword, block.spot))
+
+    for keyword, position in keywords:
         note = "write 'ledgers: {west: {offices: [...]}, east: {offices: [...]}}', or take it away"
-        report.add("E412", spot, f"'{word}' needs several ledgers, and this scenario has one", note)
+        report.add("E412", position, f"'{keyword}' needs several ledgers, and this scenario has one", note)
 
 
-def _word_about_links(block: ParsedMapping) -> str:
+def _find_link_keyword(block: ParsedMapping) -> str:
+    """Find the verb, guarantee or metric that makes an entry one about links. Return an empty string if none does."""
     limit = block.block("limit")
-    words = (block.word, block.get("always", str), block.get("violates", str), limit and limit.get("metric", str))
-    about_links = {"recognise", "relay", "fits", *LINK_GUARANTEES, *LINK_METRICS}
-    return next((word for word in words if isinstance(word, str) and word in about_links), "")
+    metric = limit.get("metric", str) if limit else None
+    words = (block.word, block.get("always", str), block.get("violates", str), metric)
+    link_keywords = {"recognise", "relay", "fits", *LINK_GUARANTEES, *LINK_METRICS}
+    return next((word for word in words if isinstance(word, str) and word in link_keywords), "")
 
 
-def _is_on_the_worst_office(block: ParsedMapping) -> bool:
-    """True for a limit on what the dearest office pays. It holds if it holds on every ledger."""
+def _find_crossing_keyword(block: ParsedMapping) -> str:
+    """Find the keyword by which an entry of one ledger presupposes another. Return an empty string if there is none."""
+    words = [block.word, block.get("reaches", str)]
+    for group in (block.block("propose"), block.block("mix")):
+        if group:
+            words.extend(group.key_positions)
+    crossing_keywords = {"move", "link", *_PACKET_STAGES, *ABOUT_A_LINK}
+    return next((word for word in words if word in crossing_keywords), None) or ""
+
+
+def _limits_highest_cost(block: ParsedMapping) -> bool:
+    """Return whether the entry caps the highest cost of any office. Such a limit holds if it holds on every ledger."""
     limit = block.block("limit")
     if limit is None or limit.get("metric", str) not in PAID or "at_office" in limit.fields:
         return False
-    return limit.get("stat", str) in {None, "max"} and not {"below", "at_most"}.isdisjoint(limit.fields)
-
-
-def _step_about_links(block: ParsedMapping) -> str:
-    """The word of an entry that belongs to one ledger, and has no meaning without another."""
-    motion = block.block("propose")
-    keys = (key for group in (motion, block.block("mix")) if group for key in group.key_positions)
-    words = (block.word, block.get("reaches", str), *keys)
-    return next((word for word in words if word in {"move", "link", *_ON_THE_WAY, *ABOUT_A_LINK}), None) or ""
+    is_upper_bound = "below" in limit.fields or "at_most" in limit.fields
+    return is_upper_bound and limit.get("stat", str) in {None, "max"}
 
 
 class Placement:
-    """The entries of a file without other errors, each with its `id` and its `ledger` written out."""
+    """Assigns the entries of a file to ledgers, and reports those that do not fit. The file must have no other errors.
+
+    `seats` maps each ledger to its offices. `entries` has each section's entries, with `id` and `ledger` filled in.
+    """
 
     def __init__(
         self,
@@ -91,380 +101,505 @@ class Placement:
         report: ProblemReport,
     ) -> None:
         self._top = top
-        self._seats = seats
+        self._offices_by_ledger = seats
         self._links = links
         self._report = report
         self._registry = next(iter(registries_in(top)), "")
-        self._offices = {office for seated in seats.values() for office in seated}
-        self._ledger_of: dict[str, str] = {}
-        """The ledger of each step and fault that is placed, by id."""
-        self._crossing: set[str] = set()
-        """The steps that send a packet. No single ledger sees them from beginning to end."""
+        """The ledger that serves as identity registry; empty if there is none."""
+        self._all_offices = {office for offices in seats.values() for office in offices}
+        self._ledger_by_id: dict[str, str] = {}
+        """The ledger of each step and fault that is placed so far."""
+        self._crossing_ids: set[str] = set()
+        """The steps that send a packet over a link. No single ledger sees them from beginning to end."""
+
         self.entries: dict[str, list[ParsedMapping]] = {}
         for section in SECTIONS:
-            blocks = [part for block in _with_ids(top, section) for part in self._parts_of(block)]
-            self.entries[section] = self._placed(section, blocks)
-        self._check_constitutions()
-        steps = {_id(step): step for step in self.entries["steps"]}
+            blocks = [part for block in _fill_in_ids(top, section) for part in self._split_partition(block)]
+            self.entries[section] = self._place_entries(section, blocks)
+
+        self._check_ledger_settings()
+        steps = {_get_id(step): step for step in self.entries["steps"]}
         for step in steps.values():
             self._check_crossing(step, steps)
         for entry in (*steps.values(), *self.entries["faults"]):
-            self._check_moment(entry)
+            self._check_awaited_stage(entry)
             self._check_link_motion(entry, steps)
         for load in self.entries["load"]:
             self._check_load(load)
-        for check in self.entries["expect"]:
-            self._check_window(check)
+        for expectation in self.entries["expect"]:
+            self._check_expectation(expectation)
         for fault in self.entries["faults"]:
-            self._check_relay(fault)
+            self._check_relay_fault(fault)
 
     def in_file_order(self, section: str, entries: Iterable[Entry]) -> tuple[Entry, ...]:
-        """The values that the ledgers have read from a section, in the order of the file."""
-        places = {_id(block): number for number, block in enumerate(self.entries[section])}
-        return tuple(sorted(entries, key=lambda entry: places[entry.id]))
+        """Sort the values that the ledgers have read from a section into the order of the file."""
+        index_by_id = {_get_id(block): index for index, block in enumerate(self.entries[section])}
+        return tuple(sorted(entries, key=lambda entry: index_by_id[entry.id]))
 
     def file_of(self, ledger: str) -> ParsedMapping:
-        """The file with only what belongs to this ledger, or to `ALL_LEDGERS`."""
+        """Return the file with only what belongs to this ledger, which may be `ALL_LEDGERS`."""
         top = self._top
         fields = {
             key: value
             for key, value in top.fields.items()
             if key not in {"ledgers", "links", "network", "costs", "witness", "motions", "voters"}
         }
-        positions = {key: spot for key, spot in top.key_positions.items() if key in fields}
+        positions = {key: position for key, position in top.key_positions.items() if key in fields}
         for section, blocks in self.entries.items():
-            own = tuple(block for block in blocks if (block.get("ledger", str) or ALL_LEDGERS) == ledger)
-            fields[section] = ParsedList(top.position_of(section), own)
+            own_blocks = tuple(block for block in blocks if (block.get("ledger", str) or ALL_LEDGERS) == ledger)
+            fields[section] = ParsedList(top.position_of(section), own_blocks)
+
         if ledger == ALL_LEDGERS:
             fields = {key: value for key, value in fields.items() if key not in {"consensus", "governance"}}
         else:
-            fields["offices"] = _only(top.fields["offices"], self._seats[ledger])
-            block = self._block_of(ledger)
-            for key in {"consensus", "governance"} & set(block.fields):
-                fields[key], positions[key] = block.fields[key], block.key_positions[key]
+            fields["offices"] = _filter_offices(top.fields["offices"], self._offices_by_ledger[ledger])
+            ledger_block = self._get_ledger_block(ledger)
+            for key in {"consensus", "governance"} & set(ledger_block.fields):
+                fields[key] = ledger_block.fields[key]
+                positions[key] = ledger_block.key_positions[key]
         return ParsedMapping(top.spot, positions, fields)
 
-    def _block_of(self, ledger: str) -> ParsedMapping:
+    # ---- assigning entries to ledgers -----------------------------------------------------------
+
+    def _split_partition(self, block: ParsedMapping) -> list[ParsedMapping]:
+        """Split a network partition that spans several ledgers. Any other entry is returned as it is.
+
+        Each ledger that the partition divides gets a partition of its own, and each link between ledgers on different
+        sides gets silent relayers.
+        """
+        details = block.block("partition")
+        written_groups = (details or block).items("groups") or block.items("partition")
+        groups = [group for group in written_groups if isinstance(group, ParsedList)]
+        side_by_office = {leaf.text: side for side, group in enumerate(groups) for leaf in leaves(group)}
+        if "ledger" in block.fields or self._are_on_one_ledger(side_by_office):
+            return [block]
+        if details and "every" in details.fields:
+            return [block]
+
+        parts = []
+        sides_by_ledger = {}
+        for ledger, offices in self._offices_by_ledger.items():
+            sides_by_ledger[ledger] = {side_by_office.get(office, -1) for office in offices}
+            filtered_groups = (_filter_offices(group, offices) for group in groups)
+            own_groups = tuple(group for group in filtered_groups if any(leaves(group)))
+            if len(own_groups) > 1:
+                partition = _replace_verb(block, "partition", ParsedList(block.spot, own_groups))
+                parts.append(_set_default(partition, "ledger", ledger))
+
+        for link in self._links:
+            if sides_by_ledger[link.between[0]].isdisjoint(sides_by_ledger[link.between[1]]):
+                relay_fault = _set_default(ParsedMapping(block.spot), "link", link.id)
+                relay_fault = _set_default(relay_fault, "what", "silent")
+                parts.append(_replace_verb(block, "relay", relay_fault))
+
+        # The first part keeps the partition's id.
+        for number, part in enumerate(parts[1:], 2):
+            part_id = f"{_get_id(block)}-part-{number}"
+            parts[number - 1] = replace(part, fields={**part.fields, "id": Leaf(block.spot, part_id, "name", part_id)})
+        return parts or [block]
+
+    def _place_entries(self, section: str, blocks: list[ParsedMapping]) -> list[ParsedMapping]:
+        """Fill in the key `ledger` of each entry that belongs to a single ledger."""
+        placed_blocks = list(blocks)
+        # Entries that name a step come last, since they need the ledger of that step.
+        indexes = sorted(range(len(blocks)), key=lambda index: any(_find_named_steps(blocks[index])))
+        for index in indexes:
+            block = blocks[index]
+            ledger = self._choose_ledger(block, _NOUN_BY_SECTION[section])
+            if ledger:
+                placed_blocks[index] = _set_default(block, "ledger", ledger)
+            if ledger is not None and section in {"steps", "faults"}:
+                self._ledger_by_id[_get_id(block)] = ledger
+        return placed_blocks
+
+    def _choose_ledger(self, block: ParsedMapping, noun: str) -> str | None:
+        """Choose the ledger of one entry, which messages call `noun`. Return None after an error."""
+        report = self._report
+        written_ledger = block.leaf("ledger")
+        if written_ledger is not None and not check_name(written_ledger, "ledger", self._offices_by_ledger, report):
+            return None
+        keyword = _find_link_keyword(block)
+        if keyword and keyword != "recognise":
+            if written_ledger is not None:
+                message = f"'{keyword}' is not about one ledger"
+                report.add("E209", block.key_positions["ledger"], message, "take it away")
+            return ALL_LEDGERS
+
+        candidates = [written_ledger.text] if written_ledger else list(self._offices_by_ledger)
+        if self._belongs_to_registry(block):
+            if self._registry not in candidates:
+                message = f"the registry '{self._registry}' keeps this for all ledgers"
+                report.add("E413", block.key_positions["ledger"], message, "take 'ledger' away")
+                return None
+            candidates = [self._registry]
+        if noun == "load" and not written_ledger and self._spans_ledgers(block):
+            return ALL_LEDGERS
+
+        # Each named office or step narrows the candidates. The readers of a text come last, and may be on any ledger.
+        reader_positions = [leaf.spot for leaf in readers_in(block)]
+        references = list(self._find_references(block))
+        first_name = ""
+        for name, position, ledgers in sorted(references, key=lambda reference: reference[1] in reader_positions):
+            common_ledgers = [ledger for ledger in candidates if ledger in ledgers]
+            if common_ledgers:
+                candidates = common_ledgers
+                first_name = first_name or name
+            elif position not in reader_positions:
+                message = f"{name} is on {_quote_names(ledgers)}, and this {noun} is about {_quote_names(candidates)}"
+                is_step = any(leaf.spot == position for leaf in _find_named_steps(block))
+                note = f"name an office of {_quote_names(ledgers)}" if is_step else f"write one {noun} for each ledger"
+                report.add("E413", position, message, note)
+                return None
+
+        candidates = without_registry(block, candidates, self._registry)
+        royalty_ledgers = set(self._find_royalty_ledgers(block))
+        candidates = [ledger for ledger in candidates if ledger in royalty_ledgers] or candidates
+        if len(candidates) == 1 or block.word == "jump":  # all ledgers have one calendar
+            return candidates[0]
+        if block.word in {"always", "never"} or _limits_highest_cost(block):
+            return ALL_LEDGERS
+        names_unplaced_step = any(leaf.text not in self._ledger_by_id for leaf in _find_named_steps(block))
+        if names_unplaced_step and has_errors(report.problems):
+            return None  # the error of that step is already reported
+
+        position = next((position for _, position, _ in references), block.spot)
+        message = f"this {noun} does not say which ledger is meant"
+        if first_name:
+            message = f"{first_name} sits on {_quote_names(candidates)}, and {message}"
+        choices = " or ".join(f"'ledger: {ledger}'" for ledger in candidates[:3])
+        report.add("E413", position, message, f"add {choices}")
+        return None
+
+    def _find_royalty_ledgers(self, expectation: ParsedMapping) -> Iterator[str | None]:
+        """For an expectation `owed`, yield the ledger of each licence under which its debtor owes a royalty."""
+        owed = expectation.block("owed")
+        if owed is None:
+            return
+        for step in self.entries.get("steps", ()):
+            licence = step.block("license")
+            if licence and "royalty" in licence.fields and licence.get("to", str) == owed.get("by", str):
+                yield step.get("ledger", str)
+
+    def _spans_ledgers(self, load: ParsedMapping) -> bool:
+        """Return whether a load runs at offices of several ledgers. A replay moves the calendar, so it stays on one."""
+        offices = self._collect_own_offices(load) or self._all_offices
+        return "replay" not in load.fields and not self._are_on_one_ledger(offices)
+
+    def _belongs_to_registry(self, block: ParsedMapping) -> bool:
+        """Return whether the entry is about a holder, or about the event key of an office of the registry."""
+        if not self._registry or not is_for_the_registry(block):
+            return False
+        if block.word in HOLDER_VERBS:
+            return True
+        return self._collect_own_offices(block) <= set(self._offices_by_ledger[self._registry])
+
+    def _find_references(self, block: ParsedMapping) -> Iterator[tuple[str, Position, Sequence[str]]]:
+        """Yield (name, position, ledgers) for each office and step that ties an entry to a ledger."""
+        for code, position in self._find_offices(_find_own_values(block)):
+            yield code, position, self._list_ledgers_of(code)
+        for leaf in _find_named_steps(block):
+            if leaf.text in self._ledger_by_id:
+                yield f"the step '{leaf.text}'", leaf.spot, [self._ledger_by_id[leaf.text]]
+
+    # ---- offices and their ledgers --------------------------------------------------------------
+
+    def _find_offices(self, values: Iterable[Value]) -> Iterator[tuple[str, Position]]:
+        """Yield the code and position of each office that these values name, at any depth."""
+        for value in values:
+            if isinstance(value, Leaf):
+                if value.kind in _OFFICE_KINDS and value.text in self._all_offices:
+                    yield value.text, value.spot
+            elif isinstance(value, ParsedList):
+                yield from self._find_offices(value.items)
+            else:
+                yield from (
+                    (key, position) for key, position in value.key_positions.items() if key in self._all_offices
+                )
+                yield from self._find_offices(value.fields.values())
+
+    def _collect_own_offices(self, block: ParsedMapping) -> set[str]:
+        """Collect the offices that an entry names and that must be on its own ledger."""
+        return {code for code, _ in self._find_offices(_find_own_values(block))}
+
+    def _list_ledgers_of(self, office: str) -> list[str]:
+        return [ledger for ledger, offices in self._offices_by_ledger.items() if office in offices]
+
+    def _are_on_one_ledger(self, offices: Iterable[str]) -> bool:
+        codes = set(offices)
+        return any(codes.issubset(members) for members in self._offices_by_ledger.values())
+
+    def _get_ledger_block(self, ledger: str) -> ParsedMapping:
         ledgers = self._top.block("ledgers")
         block = ledgers.block(ledger) if ledgers else None
         assert block is not None, ledger
         return block
 
-    def _parts_of(self, block: ParsedMapping) -> list[ParsedMapping]:
-        """A partition over several ledgers divides each of them, and silences the relayers between those it parts."""
-        written = (block.block("partition") or block).items("groups") or block.items("partition")
-        groups = [one for one in written if isinstance(one, ParsedList)]
-        side_of = {leaf.text: side for side, group in enumerate(groups) for leaf in leaves(group)}
-        if "ledger" in block.fields or any(side_of.keys() <= set(seated) for seated in self._seats.values()):
-            return [block]
-        if (details := block.block("partition")) and "every" in details.fields:
-            return [block]
-        sides = {name: {side_of.get(office, -1) for office in seated} for name, seated in self._seats.items()}
-        parts = []
-        for name, seated in self._seats.items():
-            own = tuple(group for group in (_only(one, seated) for one in groups) if any(leaves(group)))
-            if len(own) > 1:
-                parts.append(_with(_as(block, "partition", ParsedList(block.spot, own)), "ledger", name))
-        for link in self._links:
-            if sides[link.between[0]].isdisjoint(sides[link.between[1]]):
-                silent = _with(_with(ParsedMapping(block.spot), "link", link.id), "what", "silent")
-                parts.append(_as(block, "relay", silent))
-        for number, part in enumerate(parts[1:], 2):
-            name = f"{_id(block)}-part-{number}"
-            parts[number - 1] = replace(part, fields={**part.fields, "id": Leaf(block.spot, name, "name", name)})
-        return parts or [block]
+    # ---- checks ---------------------------------------------------------------------------------
 
-    def _placed(self, section: str, blocks: list[ParsedMapping]) -> list[ParsedMapping]:
-        placed: dict[int, ParsedMapping] = {}
-        # An entry that names a step can follow it only once that step is placed.
-        for number, block in sorted(enumerate(blocks), key=lambda one: any(_steps_named(one[1]))):
-            ledger = self._ledger(block, _NOUNS[section])
-            placed[number] = _with(block, "ledger", ledger) if ledger else block
-            if ledger is not None and section in {"steps", "faults"}:
-                self._ledger_of[_id(block)] = ledger
-        return [placed[number] for number in sorted(placed)]
-
-    def _ledger(self, block: ParsedMapping, noun: str) -> str | None:
-        """The ledger of one entry; None after an error."""
-        report, written = self._report, block.leaf("ledger")
-        if written is not None and not check_name(written, "ledger", self._seats, report):
-            return None
-        if (word := _word_about_links(block)) and word != "recognise":
-            if written is not None:
-                report.add("E209", block.key_positions["ledger"], f"'{word}' is not about one ledger", "take it away")
-            return ALL_LEDGERS
-        possible = [written.text] if written else list(self._seats)
-        if self._is_at_registry(block):
-            if self._registry not in possible:
-                said = f"the registry '{self._registry}' keeps this for all ledgers"
-                report.add("E413", block.key_positions["ledger"], said, "take 'ledger' away")
-                return None
-            possible = [self._registry]
-        if noun == "load" and not written and self._is_everywhere(block):
-            return ALL_LEDGERS
-        shared, readers = "", [leaf.spot for leaf in readers_in(block)]
-        for name, spot, ledgers in sorted(self._named(block), key=lambda one: one[1] in readers):
-            if not (left := [ledger for ledger in possible if ledger in ledgers]):
-                if spot in readers:
+    def _check_ledger_settings(self) -> None:
+        """Check that a ledger's consensus and governance name only its own offices, and that the defaults are used."""
+        for key in ("consensus", "governance"):
+            for ledger, offices in self._offices_by_ledger.items():
+                settings = self._get_ledger_block(ledger).fields.get(key) or self._top.fields.get(key)
+                if settings is None:
                     continue
-                said = f"{name} is on {_quoted(ledgers)}, and this {noun} is about {_quoted(possible)}"
-                note = f"write one {noun} for each ledger"
-                if any(leaf.spot == spot for leaf in _steps_named(block)):
-                    note = f"name an office of {_quoted(ledgers)}"
-                report.add("E413", spot, said, note)
-                return None
-            possible, shared = left, shared or name
-        possible = without_registry(block, possible, self._registry)
-        possible = [ledger for ledger in possible if ledger in self._with_royalty(block)] or possible
-        if len(possible) == 1 or block.word == "jump":  # all ledgers have one calendar
-            return possible[0]
-        if block.word in {"always", "never"} or _is_on_the_worst_office(block):
-            return ALL_LEDGERS
-        if has_errors(report.problems) and any(leaf.text not in self._ledger_of for leaf in _steps_named(block)):
-            return None  # it depends on a step whose error is reported
-        spot = next((spot for _, spot, _ in self._named(block)), block.spot)
-        said = f"this {noun} does not say which ledger is meant"
-        note = " or ".join(f"'ledger: {ledger}'" for ledger in possible[:3])
-        report.add("E413", spot, f"{shared} sits on {_quoted(possible)}, and {said}" if shared else said, f"add {note}")
-        return None
+                for code, position in self._find_offices([settings]):
+                    if code not in offices:
+                        note = f"give '{ledger}' a '{key}' that names only {format_short_list(offices)}"
+                        self._report.add("E413", position, f"{code} does not sit on '{ledger}'", note)
 
-    def _with_royalty(self, check: ParsedMapping) -> Iterator[str | None]:
-        """For the check `owed`, the ledger of each licence that asks its debtor for a royalty."""
-        owed = check.block("owed")
-        for step in self.entries.get("steps", ()) if owed else ():
-            licence = step.block("license")
-            if owed and licence and "royalty" in licence.fields and licence.get("to", str) == owed.get("by", str):
-                yield step.get("ledger", str)
-
-    def _is_everywhere(self, load: ParsedMapping) -> bool:
-        """True for a load at offices of several ledgers. A replay moves the calendar, so it stays on one."""
-        offices = {code for code, _ in self._offices_in(_own_values(load))} or self._offices
-        return "replay" not in load.fields and not any(offices <= set(seated) for seated in self._seats.values())
+            ledger_blocks = map(self._get_ledger_block, self._offices_by_ledger)
+            if key in self._top.fields and all(key in block.fields for block in ledger_blocks):
+                message = f"every ledger has its own '{key}', so this would change nothing"
+                note = f"change 'ledgers.{next(iter(self._offices_by_ledger))}.{key}'"
+                self._report.add("E209", self._top.key_positions[key], message, note)
 
     def _check_load(self, load: ParsedMapping) -> None:
-        """A link leads to each office of `to` from a ledger of the load, and one with proofs if titles move."""
-        mix, here = load.block("mix"), load.get("ledger", str)
-        own = {code for code, _ in self._offices_in(_own_values(load))} or self._offices
-        senders = [here] if here else [name for name, seated in self._seats.items() if own & set(seated)]
-        for code, spot in self._offices_in(load.items("to")):
-            theirs = [name for name, seated in self._seats.items() if code in seated]
-            links = [link for one in senders for other in theirs if (link := link_between(self._links, one, other))]
+        """Check that a link leads from the load's ledgers to each office under `to`, with proofs if titles move."""
+        if ledger := load.get("ledger", str):
+            senders = [ledger]
+        else:
+            offices = self._collect_own_offices(load) or self._all_offices
+            senders = [name for name, members in self._offices_by_ledger.items() if not offices.isdisjoint(members)]
+
+        mix = load.block("mix")
+        for code, position in self._find_offices(load.items("to")):
+            receivers = self._list_ledgers_of(code)
+            possible_links = (
+                link_between(self._links, sender, receiver) for sender in senders for receiver in receivers
+            )
+            links = [link for link in possible_links if link]
             if mix and "move" in mix.fields and all(link.proof == "hash-lock" for link in links):
-                said = f"no link with proofs leads to {code}, and a load moves no title by a hash lock"
-                self._report.add("E412", spot, said, "name an office of a linked ledger, or take 'move' away")
-            elif not links and set(senders).isdisjoint(theirs):
-                self._no_link(Leaf(spot, code, "office", code), senders[0], theirs[0])
-
-    def _is_at_registry(self, block: ParsedMapping) -> bool:
-        """True for an entry about a holder, or about the event key of an office of the registry."""
-        if not self._registry or not is_for_the_registry(block):
-            return False
-        offices = [code for code, _ in self._offices_in(_own_values(block))]
-        return block.word in HOLDER_VERBS or set(offices) <= set(self._seats[self._registry])
-
-    def _named(self, block: ParsedMapping) -> Iterator[tuple[str, Position, Sequence[str]]]:
-        """The offices and steps that tie an entry to a ledger, each with its place and its ledgers."""
-        for code, spot in self._offices_in(_own_values(block)):
-            yield code, spot, [name for name, seated in self._seats.items() if code in seated]
-        for leaf in _steps_named(block):
-            if leaf.text in self._ledger_of:
-                yield f"the step '{leaf.text}'", leaf.spot, [self._ledger_of[leaf.text]]
-
-    def _offices_in(self, values: Iterable[Value]) -> Iterator[tuple[str, Position]]:
-        for value in values:
-            if isinstance(value, Leaf):
-                if value.kind in _OFFICE_KINDS and value.text in self._offices:
-                    yield value.text, value.spot
-            elif isinstance(value, ParsedList):
-                yield from self._offices_in(value.items)
-            else:
-                yield from ((code, spot) for code, spot in value.key_positions.items() if code in self._offices)
-                yield from self._offices_in(value.fields.values())
-
-    def _check_constitutions(self) -> None:
-        """The consensus and governance of a ledger name only its own offices, and those of the file are used."""
-        for key in ("consensus", "governance"):
-            for ledger, seated in self._seats.items():
-                value = self._block_of(ledger).fields.get(key) or self._top.fields.get(key)
-                for code, spot in self._offices_in([value] if value else []):
-                    if code not in seated:
-                        note = f"give '{ledger}' a '{key}' that names only {format_short_list(seated)}"
-                        self._report.add("E413", spot, f"{code} does not sit on '{ledger}'", note)
-            if key in self._top.fields and all(key in self._block_of(ledger).fields for ledger in self._seats):
-                said = f"every ledger has its own '{key}', so this would change nothing"
-                note = f"change 'ledgers.{next(iter(self._seats))}.{key}'"
-                self._report.add("E209", self._top.key_positions[key], said, note)
+                message = f"no link with proofs leads to {code}, and a load moves no title by a hash lock"
+                self._report.add("E412", position, message, "name an office of a linked ledger, or take 'move' away")
+            elif not links and set(senders).isdisjoint(receivers):
+                self._report_missing_link(position, senders[0], receivers[0])
 
     def _check_crossing(self, step: ParsedMapping, steps: Mapping[str, ParsedMapping]) -> None:
-        """What a step sends to another ledger has exactly one link to take."""
-        here, details, report = step.get("ledger", str), step.block(step.word), self._report
-        if here is None or details is None:
+        """Note whether a step crosses to another ledger, and check that exactly one link leads there."""
+        ledger = step.get("ledger", str)
+        details = step.block(step.word)
+        if ledger is None or details is None:
             return
-        if step.word in {"recognise", "move"} or (
-            step.word == "extend" and not set(details.values("to", str)) <= set(self._seats[here])
-        ):
-            self._crossing.add(_id(step))
-            for key in ("confidential", "signed_by") if step.word != "recognise" else ():
-                if key in step.key_positions and step.get(key, str) != "office":
-                    said = f"'{key}' has no meaning in a step that crosses a link"
-                    report.add("E209", step.key_positions[key], said, "take it away")
-        named = details.leaf("entry_of") or details.leaf("decision_of")
-        if step.word == "recognise" and named is not None and named.text in self._ledger_of:
-            verb, there = steps[named.text].word, self._ledger_of[named.text]
-            if (verb == "propose") != ("decision_of" in details.fields):
-                said = f"'{named.text}' is a step with '{verb}'"
-                note = "write 'decision_of' for a step with 'propose', and 'entry_of' for one with 'license'"
-                report.add("E404", named.spot, said, note)
-            elif verb not in {*_RECOGNISABLE, "propose"}:
-                said = f"'{named.text}' is a step with '{verb}', which another ledger cannot recognise"
-                report.add("E404", named.spot, said, f"name a step with {format_short_list(_RECOGNISABLE)}")
-            elif there == here:
-                said = f"'{named.text}' is on '{here}' already"
-                report.add("E413", named.spot, said, "name an office of another ledger under 'at_office'")
-            elif link_between(self._links, here, there) is None:
-                self._no_link(named, here, there)
-        receiver = details.leaf("to_office") if step.word == "move" else None
-        if receiver is not None and receiver.text in self._seats[here]:
-            said = f"{receiver.text} sits on '{here}', which has the title already"
-            report.add("E413", receiver.spot, said, "name an office that sits only on other ledgers")
-        for leaf in details.items("to") if step.word == "extend" else filter(None, (receiver,)):
-            if not isinstance(leaf, Leaf) or leaf.text in self._seats[here]:
-                continue
-            theirs = [name for name, seated in self._seats.items() if leaf.text in seated]
-            theirs = [name for name in theirs if name != self._registry] or theirs
-            linked = [name for name in theirs if link_between(self._links, here, name)]
-            if not linked:
-                self._no_link(leaf, here, theirs[0])
-            elif len(linked) > 1:
-                said = f"{leaf.text} sits on {_quoted(linked)}, and a link leads from '{here}' to each"
-                report.add("E413", leaf.spot, said, f"take one of the links away, or seat {leaf.text} on '{here}'")
+        if step.word == "recognise":
+            self._crossing_ids.add(_get_id(step))
+            self._check_recognition(details, ledger, steps)
+            return
 
-    def _check_moment(self, entry: ParsedMapping) -> None:
-        """Only a step that crosses a link is sent and taken."""
-        moment, after = entry.leaf("reaches"), entry.get("after", str)
-        if moment is not None and moment.text in _ON_THE_WAY and after is not None and after not in self._crossing:
-            said = f"'{after}' crosses no link, so it is never {moment.text}"
-            self._report.add("E404", moment.spot, said, "wait for a step with 'move', or write 'reaches: final'")
+        own_offices = self._offices_by_ledger[ledger]
+        extends_abroad = step.word == "extend" and not set(details.values("to", str)) <= set(own_offices)
+        if step.word == "move" or extends_abroad:
+            self._crossing_ids.add(_get_id(step))
+            for key in ("confidential", "signed_by"):
+                if key in step.key_positions and step.get(key, str) != "office":
+                    message = f"'{key}' has no meaning in a step that crosses a link"
+                    self._report.add("E209", step.key_positions[key], message, "take it away")
+
+        if step.word == "extend":
+            for target in details.items("to"):
+                if isinstance(target, Leaf) and target.text not in own_offices:
+                    self._check_route(target, ledger)
+        elif step.word == "move":
+            receiver = details.leaf("to_office")
+            if receiver is None:
+                return
+            if receiver.text in own_offices:
+                message = f"{receiver.text} sits on '{ledger}', which has the title already"
+                self._report.add("E413", receiver.spot, message, "name an office that sits only on other ledgers")
+            else:
+                self._check_route(receiver, ledger)
+
+    def _check_recognition(self, details: ParsedMapping, ledger: str, steps: Mapping[str, ParsedMapping]) -> None:
+        """Check that a step `recognise` names a recognisable step of another, linked ledger."""
+        reference = details.leaf("entry_of") or details.leaf("decision_of")
+        if reference is None or reference.text not in self._ledger_by_id:
+            return
+
+        verb = steps[reference.text].word
+        source_ledger = self._ledger_by_id[reference.text]
+        if (verb == "propose") != ("decision_of" in details.fields):
+            message = f"'{reference.text}' is a step with '{verb}'"
+            note = "write 'decision_of' for a step with 'propose', and 'entry_of' for one with 'license'"
+            self._report.add("E404", reference.spot, message, note)
+        elif verb not in {*_RECOGNISABLE_VERBS, "propose"}:
+            message = f"'{reference.text}' is a step with '{verb}', which another ledger cannot recognise"
+            note = f"name a step with {format_short_list(_RECOGNISABLE_VERBS)}"
+            self._report.add("E404", reference.spot, message, note)
+        elif source_ledger == ledger:
+            message = f"'{reference.text}' is on '{ledger}' already"
+            self._report.add("E413", reference.spot, message, "name an office of another ledger under 'at_office'")
+        elif link_between(self._links, ledger, source_ledger) is None:
+            self._report_missing_link(reference.spot, ledger, source_ledger)
+
+    def _check_route(self, office: Leaf, ledger: str) -> None:
+        """Check that exactly one link leads from this ledger to an office of another."""
+        receivers = self._list_ledgers_of(office.text)
+        receivers = [name for name in receivers if name != self._registry] or receivers
+        linked_receivers = [name for name in receivers if link_between(self._links, ledger, name)]
+        if not linked_receivers:
+            self._report_missing_link(office.spot, ledger, receivers[0])
+        elif len(linked_receivers) > 1:
+            message = (
+                f"{office.text} sits on {_quote_names(linked_receivers)}, and a link leads from '{ledger}' to each"
+            )
+            note = f"take one of the links away, or seat {office.text} on '{ledger}'"
+            self._report.add("E413", office.spot, message, note)
+
+    def _report_missing_link(self, position: Position, ledger: str, peer: str) -> None:
+        note = f"add '- {{between: [{ledger}, {peer}]}}' under 'links'"
+        self._report.add("E412", position, f"no link joins '{ledger}' and '{peer}'", note)
+
+    def _check_awaited_stage(self, entry: ParsedMapping) -> None:
+        """Check that an entry waits for the stage `sent` or `taken` only of a step that crosses a link."""
+        stage = entry.leaf("reaches")
+        awaited_id = entry.get("after", str)
+        if stage is None or awaited_id is None:
+            return
+        if stage.text in _PACKET_STAGES and awaited_id not in self._crossing_ids:
+            message = f"'{awaited_id}' crosses no link, so it is never {stage.text}"
+            self._report.add("E404", stage.spot, message, "wait for a step with 'move', or write 'reaches: final'")
 
     def _check_link_motion(self, step: ParsedMapping, steps: Mapping[str, ParsedMapping]) -> None:
-        """A ledger reopens or changes a link of its own, and releases a title that it sent with a proof."""
-        motion, here, report = step.block("propose"), step.get("ledger", str), self._report
-        if motion is None or here is None:
+        """Check that a motion reopens or changes only a link of its own ledger, and check any release of a title."""
+        motion = step.block("propose")
+        ledger = step.get("ledger", str)
+        if motion is None or ledger is None:
             return
-        links, named = {link.id: link for link in self._links}, motion.leaf("reopens") or motion.leaf("link")
-        if named and check_name(named, "link", links, report) and here not in links[named.text].between:
-            said = f"'{named.text}' does not lead to '{here}'"
-            report.add("E413", named.spot, said, f"propose it on {_quoted(links[named.text].between)}")
-        elif named and named.text in links and "notaries" in motion.fields and not links[named.text].notaries:
-            said = f"'{named.text}' has no notaries"
-            report.add("E209", motion.key_positions["notaries"], said, "give the link 'proof: notaries'")
-        if (named := motion.leaf("releases")) is None or named.text not in steps:
-            return
-        if (move := steps[named.text].block("move")) is None:
-            report.add("E404", named.spot, f"'{named.text}' moves no title", "name a step with 'move'")
-        elif any(
-            link.proof == "hash-lock" and move.get("to_office", str) in self._seats[link.peer_of(here)]
-            for link in self._links
-            if here in link.between
-        ):
-            said = "a title under a hash lock comes back by the clock, and no motion releases it"
-            report.add("E209", named.spot, said, "take the step away")
 
-    def _no_link(self, leaf: Leaf, here: str, there: str) -> None:
-        note = f"add '- {{between: [{here}, {there}]}}' under 'links'"
-        self._report.add("E412", leaf.spot, f"no link joins '{here}' and '{there}'", note)
+        links = {link.id: link for link in self._links}
+        link_name = motion.leaf("reopens") or motion.leaf("link")
+        if link_name and check_name(link_name, "link", links, self._report):
+            link = links[link_name.text]
+            if ledger not in link.between:
+                message = f"'{link_name.text}' does not lead to '{ledger}'"
+                self._report.add("E413", link_name.spot, message, f"propose it on {_quote_names(link.between)}")
+            elif "notaries" in motion.fields and not link.notaries:
+                message = f"'{link_name.text}' has no notaries"
+                self._report.add("E209", motion.key_positions["notaries"], message, "give the link 'proof: notaries'")
 
-    def _check_relay(self, fault: ParsedMapping) -> None:
-        """A relay fault names a link, and no more relayers than it has."""
-        details, links = fault.block("relay"), {link.id: link for link in self._links}
-        named = details.leaf("link") if details else None
-        if details is None or named is None or not check_name(named, "link", links, self._report):
+        release = motion.leaf("releases")
+        if release is not None and release.text in steps:
+            self._check_release(release, steps[release.text], ledger)
+
+    def _check_release(self, release: Leaf, released_step: ParsedMapping, ledger: str) -> None:
+        """Check that a motion releases a title that was sent with a proof, and not under a hash lock."""
+        move = released_step.block("move")
+        if move is None:
+            self._report.add("E404", release.spot, f"'{release.text}' moves no title", "name a step with 'move'")
             return
-        link = links[named.text]
-        for leaf in details.items("signers"):
-            if isinstance(leaf, Leaf) and not any(leaf.text in self._seats[name] for name in link.between):
-                said = f"{leaf.text} sits on neither ledger of '{link.id}'"
-                self._report.add("E413", leaf.spot, said, f"name an office of {_quoted(link.between)}")
-        keys = [key for one in self.entries["faults"] if (key := one.block("key"))]
-        has_keys = "signers" in details.key_positions or any(key.get("event", str) == "stolen" for key in keys)
-        if details.get("what", str) == "lying" and not has_keys:
+
+        receiver = move.get("to_office", str)
+        hash_lock_links = (link for link in self._links if ledger in link.between and link.proof == "hash-lock")
+        if any(receiver in self._offices_by_ledger[link.peer_of(ledger)] for link in hash_lock_links):
+            message = "a title under a hash lock comes back by the clock, and no motion releases it"
+            self._report.add("E209", release.spot, message, "take the step away")
+
+    def _check_relay_fault(self, fault: ParsedMapping) -> None:
+        """Check that a relay fault names a link, signers of that link's ledgers, and no more relayers than it has."""
+        details = fault.block("relay")
+        link_name = details.leaf("link") if details else None
+        links = {link.id: link for link in self._links}
+        if details is None or link_name is None or not check_name(link_name, "link", links, self._report):
+            return
+        link = links[link_name.text]
+
+        for signer in details.items("signers"):
+            if isinstance(signer, Leaf) and set(link.between).isdisjoint(self._list_ledgers_of(signer.text)):
+                message = f"{signer.text} sits on neither ledger of '{link.id}'"
+                self._report.add("E413", signer.spot, message, f"name an office of {_quote_names(link.between)}")
+
+        key_faults = (other_fault.block("key") for other_fault in self.entries["faults"])
+        is_key_stolen = any(key_fault and key_fault.get("event", str) == "stolen" for key_fault in key_faults)
+        can_sign = "signers" in details.key_positions or is_key_stolen
+        if details.get("what", str) == "lying" and not can_sign:
             note = "add 'signers: [...]', or a fault 'key' with 'event: stolen', or write 'what: forging'"
             self._report.add("E203", details.fields["what"].spot, "nobody signs the false list", note)
-        there = link.relayers
-        if (count := details.get("relayers", int) or 0) > there:
-            said = f"{count} relayers cannot fail: '{named.text}' has {there}"
-            self._report.add("E302", details.fields["relayers"].spot, said, f"write at most {there}")
 
-    def _check_window(self, check: ParsedMapping) -> None:
-        """A check that one ledger judges from its own trace cannot see the steps and faults of another."""
-        if check.word == "outcome" or _word_about_links(check):
+        faulty_relayers = details.get("relayers", int) or 0
+        if faulty_relayers > link.relayers:
+            message = f"{faulty_relayers} relayers cannot fail: '{link_name.text}' has {link.relayers}"
+            self._report.add("E302", details.fields["relayers"].spot, message, f"write at most {link.relayers}")
+
+    def _check_expectation(self, expectation: ParsedMapping) -> None:
+        """Check that an expectation judged from one ledger's trace names only that ledger's steps and faults."""
+        if expectation.word == "outcome" or _find_link_keyword(expectation):
             return
-        here = check.get("ledger", str) or ALL_LEDGERS
-        for leaf in filter(None, (check.leaf("during"), check.leaf("after"), *_steps_named(check))):
-            name = leaf.value.name if isinstance(leaf.value, Moment) else leaf.text
-            there = ALL_LEDGERS if name in self._crossing else self._ledger_of.get(name)
-            if there is None or (here and there == here):
+
+        ledger = expectation.get("ledger", str) or ALL_LEDGERS
+        references = (expectation.leaf("during"), expectation.leaf("after"), *_find_named_steps(expectation))
+        for reference in filter(None, references):
+            name = reference.value.name if isinstance(reference.value, Moment) else reference.text
+            event_ledger = ALL_LEDGERS if name in self._crossing_ids else self._ledger_by_id.get(name)
+            if event_ledger is None or (ledger and event_ledger == ledger):
                 continue
-            said = f"'{name}' happens {f'on {there!r}' if there else 'between the ledgers'}, and this expectation is "
-            said += f"about {here!r}" if here else "about every ledger"
-            note = f"add 'ledger: {there}'" if there and not here else "name a step or fault of the same ledger"
-            self._report.add("E413", leaf.spot, said, note)
+
+            location = f"on {event_ledger!r}" if event_ledger else "between the ledgers"
+            subject = repr(ledger) if ledger else "every ledger"
+            message = f"'{name}' happens {location}, and this expectation is about {subject}"
+            if event_ledger and not ledger:
+                note = f"add 'ledger: {event_ledger}'"
+            else:
+                note = "name a step or fault of the same ledger"
+            self._report.add("E413", reference.spot, message, note)
 
 
-def _with_ids(top: ParsedMapping, section: str) -> list[ParsedMapping]:
-    """The entries with the ids, and for steps the `after`, that they have in the whole file."""
+def _fill_in_ids(top: ParsedMapping, section: str) -> list[ParsedMapping]:
+    """List a section's entries with the default `id`, and for steps the default `after`, that the whole file gives."""
     blocks = top.blocks(section)
     prefixes = {"steps": "step", "load": "load", "faults": "fault", "expect": "check"}
-    named = [
-        *with_ids([block for block in blocks if block.word != "chaos"], prefixes[section]),
-        *with_ids([block for block in blocks if block.word == "chaos"], "chaos"),
-    ]
-    entries = [_with(block, "id", name) for name, block in named]
-    for number in range(1, len(entries)) if section == "steps" else ():
-        if "at" not in entries[number].fields:
-            entries[number] = _with(entries[number], "after", _id(entries[number - 1]))
+    ordinary_blocks = [block for block in blocks if block.word != "chaos"]
+    chaos_blocks = [block for block in blocks if block.word == "chaos"]
+    named_blocks = [*with_ids(ordinary_blocks, prefixes[section]), *with_ids(chaos_blocks, "chaos")]
+    entries = [_set_default(block, "id", name) for name, block in named_blocks]
+
+    if section == "steps":
+        for index in range(1, len(entries)):
+            if "at" not in entries[index].fields:
+                entries[index] = _set_default(entries[index], "after", _get_id(entries[index - 1]))
     return entries
 
 
-def _with(block: ParsedMapping, key: str, text: str) -> ParsedMapping:
-    """The entry with this key, unless it is written."""
+def _set_default(block: ParsedMapping, key: str, text: str) -> ParsedMapping:
+    """Return the entry with this value for a key, unless it already has the key."""
     if key in block.fields:
         return block
     fields = {**block.fields, key: Leaf(block.spot, text, "name", text)}
     return replace(block, key_positions={**block.key_positions, key: block.spot}, fields=fields)
 
 
-def _as(block: ParsedMapping, word: str, value: Value) -> ParsedMapping:
-    """The entry with another word in place of its own."""
-    positions = {key: spot for key, spot in block.key_positions.items() if key != block.word}
-    fields = {key: one for key, one in block.fields.items() if key != block.word}
-    return ParsedMapping(block.spot, {**positions, word: block.spot}, {**fields, word: value}, word)
+def _replace_verb(block: ParsedMapping, verb: str, details: Value) -> ParsedMapping:
+    """Return the entry with another verb, and that verb's details, in place of its own."""
+    positions = {key: position for key, position in block.key_positions.items() if key != block.word}
+    fields = {key: value for key, value in block.fields.items() if key != block.word}
+    return ParsedMapping(block.spot, {**positions, verb: block.spot}, {**fields, verb: details}, verb)
 
 
-def _id(block: ParsedMapping) -> str:
+def _get_id(block: ParsedMapping) -> str:
     return block.get("id", str) or ""
 
 
-def _own_values(block: ParsedMapping) -> Iterator[Value]:
-    """The values of an entry that must lie on its own ledger; `at_office` comes first."""
+def _find_own_values(block: ParsedMapping) -> Iterator[Value]:
+    """Yield the values of an entry that may refer only to its own ledger, `at_office` first."""
     details = block.block(block.word)
+    skipped_keys = {"after", "during", "where", "to"}
     if details is not None:
         keys = sorted(details.fields, key=lambda key: key != "at_office")
-        yield from (details.fields[key] for key in keys if (block.word, key) not in _MAY_BE_ELSEWHERE)
-    skipped = {"after", "during", "where", "to", block.word if details is not None else ""}
-    yield from (value for key, value in block.fields.items() if key not in skipped)
+        yield from (details.fields[key] for key in keys if (block.word, key) not in _CROSS_LEDGER_KEYS)
+        skipped_keys.add(block.word)
+    yield from (value for key, value in block.fields.items() if key not in skipped_keys)
 
 
-def _steps_named(block: ParsedMapping) -> Iterator[Leaf]:
-    return (leaf for value in _own_values(block) for leaf in leaves(value) if leaf.kind == "step")
+def _find_named_steps(block: ParsedMapping) -> Iterator[Leaf]:
+    return (leaf for value in _find_own_values(block) for leaf in leaves(value) if leaf.kind == "step")
 
 
-def _only(offices: Value, codes: Sequence[str]) -> Value:
+def _filter_offices(offices: Value, codes: Sequence[str]) -> Value:
+    """Reduce a list or mapping of offices to those with these codes."""
     if isinstance(offices, ParsedMapping):
-        positions = {code: spot for code, spot in offices.key_positions.items() if code in codes}
+        positions = {code: position for code, position in offices.key_positions.items() if code in codes}
         return replace(offices, key_positions=positions, fields={code: offices.fields[code] for code in positions})
     return ParsedList(offices.spot, tuple(leaf for leaf in leaves(offices) if leaf.text in codes))
 
 
-def _quoted(ledgers: Sequence[str]) -> str:
+def _quote_names(ledgers: Sequence[str]) -> str:
     return " and ".join(f"'{name}'" for name in ledgers)

@@ -1,0 +1,244 @@
+"""Warnings about consensus settings that do not suit the scenario's network, load or faults.
+
+Each function takes the parsed file (`top`), which gives the positions for messages, and the scenario built from it.
+"""
+
+from typing import Final
+
+from ipchain.adversary.catalogue import DECEITS
+from ipchain.consensus.authority.rotation import in_a_row
+from ipchain.consensus.authority.settings import AuthoritySettings
+from ipchain.consensus.catalogue import MODELS, Settings
+from ipchain.consensus.hotstuff.settings import HotStuffSettings
+from ipchain.consensus.hub.settings import HubSettings
+from ipchain.consensus.pbft.settings import PbftSettings
+from ipchain.consensus.raft.settings import RaftSettings
+from ipchain.consensus.tendermint.settings import TendermintSettings
+from ipchain.names import Micros, OfficeId
+from ipchain.problems import Position, has_errors
+from ipchain.scenario.checking.limits import at_most_a_second, most_a_second
+from ipchain.scenario.model import Scenario
+from ipchain.scenario.reading.figures import decimal_text, format_duration
+from ipchain.scenario.reading.parsed import ParsedMapping, ProblemReport
+from ipchain.scenario.sections.consensus import Consensus
+from ipchain.scenario.sections.faults import Byzantine, Fault
+from ipchain.scenario.sections.network import delays_between
+
+ConsensusVariants = tuple[tuple[str, Consensus], ...]
+"""Consensus settings, each with the name of its variant in a comparison. The name is empty outside one."""
+
+_MAX_TESTED_VALIDATORS: Final = 30
+"""Source: Besu's wiki, "Maximum Validator count for an IBFT2 Network"."""
+
+
+# ---- Byzantine faults ---------------------------------------------------------------------------
+
+
+def warn_of_untolerated_faults(top: ParsedMapping, variants: ConsensusVariants, report: ProblemReport) -> None:
+    """Warn about each Byzantine fault under a protocol that tolerates only crashes."""
+    crash_tolerant = [(name, consensus.model) for name, consensus in variants if _tolerates_only_crashes(consensus)]
+    if not crash_tolerant:
+        return
+    variant, model = crash_tolerant[0]
+    opening = f"In the cells with {variant} the" if variant else "The"
+    advice = f"{opening} built-in guarantees are reported, not judged; 'expect' is."
+
+    for fault in top.blocks("faults"):
+        byzantine = fault.block("byzantine")
+        office = byzantine.get("office", str) if byzantine else None
+        if office is not None:
+            fault_name = fault.get("id", str) or "this fault"
+            message = f"{model} tolerates 0 dishonest offices, and '{fault_name}' makes {office} dishonest"
+            report.add("W601", fault.spot, message, "", advice)
+
+
+def _tolerates_only_crashes(consensus: Consensus) -> bool:
+    return MODELS[consensus.model].trust == "may stop, never lie"
+
+
+def warn_of_unused_leader_faults(
+    top: ParsedMapping, scenario: Scenario, variants: ConsensusVariants, report: ProblemReport
+) -> None:
+    """Warn about a Byzantine behaviour that needs the leader role, at an office that never becomes leader.
+
+    There is no warning if the scenario has any other kind of fault, since that could change the leader.
+    """
+    if has_errors(report.problems) or not all(map(_needs_leader_role, scenario.faults)):
+        return
+
+    blocks_by_line = {block.spot.line: block for block in top.blocks("faults")}
+    for fault in scenario.faults:
+        assert isinstance(fault.what, Byzantine), fault.what
+        office = fault.what.office
+        if any(_never_becomes_leader(office, consensus) for _, consensus in variants):
+            message = f"only an office that leads can lie like this, and nothing makes {office} lead"
+            advice = f"Write 'first_leader: {office}' under consensus."
+            report.add("W616", blocks_by_line[fault.line].spot, message, "", advice)
+
+
+def _needs_leader_role(fault: Fault) -> bool:
+    if not isinstance(fault.what, Byzantine):
+        return False
+    return all(behaviour in DECEITS and DECEITS[behaviour].needs_lead for behaviour in fault.what.behaviours)
+
+
+def _never_becomes_leader(office: OfficeId, consensus: Consensus) -> bool:
+    """Return whether the protocol has a stable leader, and this office is not the first one."""
+    settings = consensus.settings
+    match settings:
+        case RaftSettings():
+            return settings.first_leader != office
+        case PbftSettings(rotate_after=None) | HubSettings():
+            return (settings.first_leader or min(consensus.members)) != office
+        case _:
+            return False
+
+
+# ---- timeouts -----------------------------------------------------------------------------------
+
+
+def warn_of_short_timeouts(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
+    """Warn about timeouts that are shorter than the network delay."""
+    # After an error, delays may be missing.
+    if len(scenario.offices) < 2 or has_errors(report.problems):
+        return
+
+    settings = scenario.consensus.settings
+    round_trip_us, pair = _find_slowest_round_trip(scenario)
+    if isinstance(settings, RaftSettings):
+        _warn_of_election_timeout(top, settings, round_trip_us, pair, report)
+        return
+
+    key, timeout_us = _get_leader_timeout(settings)
+    delay_us = round_trip_us // 2
+    if timeout_us is not None and timeout_us < delay_us:
+        message = (
+            f"a silent office is waited for {format_duration(timeout_us)}, "
+            f"and a message takes {format_duration(delay_us)} between {pair[0]} and {pair[1]}"
+        )
+        advice = "Offices that are up will be passed over until failures have made the wait long enough."
+        report.add("W603", _locate_setting(top, key), message, "", advice)
+
+
+def _warn_of_election_timeout(
+    top: ParsedMapping,
+    settings: RaftSettings,
+    round_trip_us: Micros,
+    pair: tuple[OfficeId, OfficeId],
+    report: ProblemReport,
+) -> None:
+    """Warn if the range of Raft's election timeout starts too low, or is too narrow, for the slowest link."""
+    min_timeout_us, max_timeout_us = settings.election_timeout_us
+    spread_us = max_timeout_us - min_timeout_us
+    delay_us = round_trip_us // 2
+    position = _locate_setting(top, "election_timeout")
+
+    if round_trip_us > min_timeout_us:
+        message = (
+            f"the election timeout of {format_duration(min_timeout_us)} is below the slowest round trip, "
+            f"{pair[0]} and {pair[1]}: {format_duration(round_trip_us)}"
+        )
+        advice = "Offices will stand for election while a healthy leader is on its way to them."
+        report.add("W603", position, message, "", advice)
+    elif spread_us < delay_us:
+        # Raft paper, section 9.3: too little randomness in the timeouts causes repeated split votes.
+        message = (
+            f"all offices stand for election within {format_duration(spread_us)}, "
+            f"and {pair[0]} hears of {pair[1]} after {format_duration(delay_us)}"
+        )
+        advice = "Votes will be split, perhaps for ever. Write two values that lie further apart."
+        report.add("W610", position, message, "", advice)
+
+
+def _get_leader_timeout(settings: Settings) -> tuple[str, Micros | None]:
+    """Return the key and value of the timeout for a leader's first message. The value is None if there is none."""
+    match settings:
+        case TendermintSettings():
+            return "propose_timeout", settings.propose_timeout_us
+        case PbftSettings():
+            return "view_change_timeout", settings.view_change_timeout_us
+        case HotStuffSettings():
+            return "pacemaker_timeout", settings.pacemaker_timeout_us
+        case AuthoritySettings():
+            return "turn_timeout", settings.turn_timeout_us
+        case _:
+            return "", None
+
+
+def _find_slowest_round_trip(scenario: Scenario) -> tuple[Micros, tuple[OfficeId, OfficeId]]:
+    """Find the longest round trip without jitter, and its pair of offices. There must be at least two offices."""
+    delays = delays_between(scenario.offices, scenario.network)
+    round_trips = {(first, second): delay + delays[second, first] for (first, second), delay in delays.items()}
+    slowest_pair = max(sorted(round_trips), key=lambda pair: round_trips[pair])
+    return round_trips[slowest_pair], slowest_pair
+
+
+def _locate_setting(top: ParsedMapping, key: str) -> Position:
+    """Return the position of a consensus setting, or that of `consensus` if the setting is not written."""
+    block = top.block("consensus")
+    setting = block.fields.get(key) if block else None
+    return setting.spot if setting is not None else top.position_of("consensus")
+
+
+# ---- capacity and quorums -----------------------------------------------------------------------
+
+
+def warn_of_overload(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
+    """Warn about load above the capacity of the blocks: the backlog would grow without bound."""
+    if has_errors(report.problems):
+        return
+    capacity = at_most_a_second(scenario)
+    peak_rate, peak_load = most_a_second(scenario.load)
+    if capacity is None or peak_load is None or peak_rate <= capacity:
+        return
+
+    load_block = next(block for block in top.blocks("load") if block.position_of("register").line == peak_load.line)
+    message = f"{decimal_text(peak_rate)} entries a second come in, and blocks have room for {decimal_text(capacity)}"
+    advice = "They will wait longer and longer. Write a larger 'block_size' or a shorter 'block_interval'."
+    report.add("W614", load_block.fields["rate"].spot, message, "", advice)
+
+
+def warn_of_wide_spacing(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
+    """Warn about a spacing under which authority rotation tolerates fewer failures than the protocol promises."""
+    consensus = scenario.consensus
+    block = top.block("consensus")
+    if not isinstance(consensus.settings, AuthoritySettings) or block is None or "spacing" not in block.fields:
+        return
+
+    member_count = len(consensus.members)
+    required_count = in_a_row(member_count, consensus.settings.spacing)
+    quorum = MODELS[consensus.model].quorum(member_count)
+    if required_count > quorum:
+        message = f"with this spacing the ledger stands still unless {required_count} of {member_count} offices are up"
+        report.add("W609", block.fields["spacing"].spot, message, "", f"At 50 % or less, {quorum} are enough.")
+
+
+def warn_of_indispensable_office(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
+    """Warn about an office with so much voting power that every quorum needs it."""
+    consensus = scenario.consensus
+    block = top.block("consensus")
+    if block is None or "voting_power" not in block.fields or has_errors(report.problems):
+        return
+
+    members = [office for office in scenario.offices if office.code in consensus.members]
+    total_power = sum(map(consensus.power_of, members))
+    quorum = MODELS[consensus.model].quorum(total_power)
+    strongest = max(members, key=consensus.power_of)
+    max_power = consensus.power_of(strongest)
+    if total_power - max_power < quorum:
+        message = f"the ledger stands still without {strongest.code}, which has {max_power} of {total_power} votes"
+        report.add("W613", block.fields["voting_power"].spot, message, "", f"A block needs {quorum} of them.")
+
+
+def warn_of_many_validators(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
+    """Warn that a real BFT network has halted with about as many validators, which no simulated run shows."""
+    count = len(scenario.consensus.members)
+    if count > _MAX_TESTED_VALIDATORS and MODELS[scenario.consensus.model].trust == "may lie":
+        message = f"{count} offices order the ledger, and a real network of so many validators may halt"
+        note = (
+            "name fewer with 'consensus: {members: [...]}', and let all file and vote with 'governance: {members: all}'"
+        )
+        evidence = (
+            f"Besu's own test ran with {_MAX_TESTED_VALIDATORS} and halted with 38. ipchain does not reproduce that."
+        )
+        report.add("W651", top.position_of("consensus"), message, note, evidence)

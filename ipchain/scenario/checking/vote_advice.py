@@ -1,0 +1,175 @@
+"""Warnings about a scenario's voting rules, and about motions and ballots that will not work as written."""
+
+from contextlib import suppress
+
+from ipchain.governance.amendment import amended
+from ipchain.governance.constitution import KINDS, electorates_over_turns
+from ipchain.governance.electorate import Electorate
+from ipchain.governance.errors import GovernanceError
+from ipchain.governance.game import game_of, rival_groups
+from ipchain.governance.motions import KIND_OF, AdmitOffice, ChangeRules, Content, Upgrade
+from ipchain.governance.settings import settings_in
+from ipchain.problems import Position
+from ipchain.rights.law import law_in
+from ipchain.scenario.checking.references import explain_candidate
+from ipchain.scenario.completing.guarantees import first_schemas
+from ipchain.scenario.describing.vote_forecast import Forecast, Refusal, forecast_votes
+from ipchain.scenario.model import Scenario
+from ipchain.scenario.parts import law_of_2027
+from ipchain.scenario.reading.figures import format_duration, joined
+from ipchain.scenario.reading.parsed import Leaf, ParsedMapping, ProblemReport
+from ipchain.scenario.sections.expectations import Decision, Outcome
+from ipchain.scenario.sections.link_motions import change_of, drafted
+from ipchain.scenario.sections.steps import Propose, Vote
+from ipchain.sentences.reasons import OF_VOTES
+
+_MAX_NAMED_OFFICES = 6
+"""A message gives only the size of a larger group."""
+
+
+def advise_on_votes(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
+    """Warn about motions that have no effect, stay open or will be refused. The file must be valid."""
+    if not any(isinstance(step.act, Propose | Vote) for step in scenario.steps):
+        return
+    _warn_of_ineffective_motions(top, scenario, report)
+    forecast = forecast_votes(scenario)
+    _warn_of_open_votes(top, scenario, forecast, report)
+    _warn_of_refusals(top, scenario, forecast, report)
+
+
+def _warn_of_ineffective_motions(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
+    blocks_by_line = {block.spot.line: block for block in top.blocks("steps")}
+    offices = [office.code for office in scenario.offices]
+    for step in scenario.steps:
+        if not isinstance(step.act, Propose) or not _is_only_recorded(step.act.content, scenario):
+            continue
+        kind = KIND_OF[type(step.act.content)]
+        motion = blocks_by_line[step.line].block("propose")
+        position = motion.fields["decision"].spot if motion else blocks_by_line[step.line].spot
+        message = f"a decision of the kind '{kind}' is recorded, and nothing else happens"
+        note = _suggest_schema_syntax(step.act.content, scenario)
+
+        advice = ["The vote itself is played in full."]
+        candidate = motion.get("office", str) if motion else None
+        if kind == "admit-office" and candidate and candidate not in offices:
+            advice.append(explain_candidate(candidate, offices))
+        report.add("W611", position, message, note, *advice)
+
+
+def _is_only_recorded(content: Content, scenario: Scenario) -> bool:
+    """Return whether a motion is an upgrade that changes no law or setting, or admits an office that does not run."""
+    if any(drafted(content)) or change_of(content):
+        return False
+    if isinstance(content, Upgrade) and settings_in(content.version) and law_of_2027(scenario):
+        return False
+    if isinstance(content, AdmitOffice):
+        return content.office not in {office.code for office in scenario.offices}
+    return isinstance(content, Upgrade) and not law_in(content.version)
+
+
+def _suggest_schema_syntax(content: Content, scenario: Scenario) -> str:
+    """Explain how to name a schema if an upgrade's version seems meant as one. Otherwise return an empty string."""
+    if not isinstance(content, Upgrade) or not law_of_2027(scenario):
+        return ""
+    if "schema" in content.version.lower() or first_schemas(scenario):
+        return "a schema is the word and a whole number: write 'version: schema 2'"
+    return ""
+
+
+def _warn_of_open_votes(top: ParsedMapping, scenario: Scenario, forecast: Forecast, report: ProblemReport) -> None:
+    """Warn about an expected decision whose vote is still open when the run ends."""
+    closing_times = {poll.motion.name: poll.closes_at for poll in forecast.polls if poll.status == "open"}
+    blocks_by_line = {block.spot.line: block for block in top.blocks("expect")}
+    for expectation in scenario.expect:
+        check = expectation.check
+        if isinstance(check, Decision) and check.proposal in closing_times:
+            vote_end = format_duration(closing_times[check.proposal])
+            run_end = format_duration(scenario.duration_us)
+            message = f"'{expectation.id}' will not be tested: by the given ballots, the vote is open until {vote_end}"
+            advice = f"The run ends at {run_end}. Make 'duration' longer, or 'open_for' shorter."
+            report.add("W604", blocks_by_line[expectation.line].spot, message, "", advice)
+
+
+def _warn_of_refusals(top: ParsedMapping, scenario: Scenario, forecast: Forecast, report: ProblemReport) -> None:
+    """Warn about a motion or ballot that will be refused, unless an expectation checks the outcome of its step."""
+    blocks_by_line = {block.spot.line: block for block in top.blocks("steps")}
+    offices = [office.code for office in scenario.offices]
+    checked_ids = {expectation.check.step for expectation in scenario.expect if isinstance(expectation.check, Outcome)}
+    for refusal in forecast.refusals:
+        if refusal.step.id in checked_ids:
+            continue
+        block = blocks_by_line[refusal.step.line]
+        message = f"what {refusal.office} hands in with '{refusal.step.id}' will be refused: {refusal.reason}"
+
+        advice = [OF_VOTES[refusal.reason].text()]
+        motion = block.block("propose")
+        candidate = motion.get("office", str) if motion else None
+        if refusal.reason == "office-is-member" and candidate:
+            advice.append(explain_candidate(candidate, offices))
+        report.add("W612", _locate_refusal(block, refusal), message, "", *advice)
+
+
+def _locate_refusal(step_block: ParsedMapping, refusal: Refusal) -> Position:
+    """Return the position of the refused ballot, or else that of the whole step."""
+    vote = step_block.block("vote")
+    ballots = vote.block("ballots") if vote else None
+    return ballots.position_of(refusal.office) if ballots else step_block.spot
+
+
+def warn_of_rival_majorities(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
+    """Warn about an initial or proposed voting rule under which two disjoint groups of offices can both win."""
+    initial_constitution = scenario.governance.constitution
+    governance = top.block("governance")
+    initial_position = governance.position_of("quota") if governance else top.position_of("governance")
+    blocks_by_line = {block.spot.line: block for block in top.blocks("steps")}
+
+    constitutions = [(initial_constitution, initial_position)]
+    for step in scenario.steps:
+        if isinstance(step.act, Propose) and isinstance(step.act.content, ChangeRules):
+            with suppress(GovernanceError):
+                constitutions.append((amended(initial_constitution, step.act.content), blocks_by_line[step.line].spot))
+
+    seen_electorates: set[Electorate] = set()
+    for constitution, position in constitutions:
+        electorates = (electorate for kind in KINDS for electorate in electorates_over_turns(constitution, kind))
+        new_electorates = [electorate for electorate in electorates if electorate not in seen_electorates]
+        seen_electorates.update(new_electorates)
+
+        for electorate in dict.fromkeys(new_electorates):
+            groups = rival_groups(game_of(electorate))
+            if not groups:
+                continue
+            first, second = (
+                joined(group) if len(group) <= _MAX_NAMED_OFFICES else f"{len(group)} offices" for group in groups
+            )
+            message = f"two groups without a common member can both win: {first} against {second}"
+            report.add("W650", position, message, "", "Ask for more than half: 'quota: 1/2' with 'more_than: yes'.")
+            break
+
+
+def warn_of_abstentions(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
+    """Warn once if an office abstains and the file leaves `quota_of` at its default, where that counts as no."""
+    variants = top.block("variants")
+    if variants is not None and "governance" in variants.key_positions:
+        return
+
+    governance = top.block("governance")
+    decisions = governance.block("decisions") if governance else None
+    kinds = {step.id: KIND_OF[type(step.act.content)] for step in scenario.steps if isinstance(step.act, Propose)}
+    for step_block in top.blocks("steps"):
+        vote = step_block.block("vote")
+        ballots = vote.block("ballots") if vote else None
+        if vote is None or ballots is None:
+            continue
+
+        kind = kinds.get(vote.get("proposal", str) or "")
+        rule_for_kind = decisions.block(kind) if decisions and kind else None
+        if any(rule is not None and "quota_of" in rule.key_positions for rule in (governance, rule_for_kind)):
+            continue
+
+        for ballot in ballots.fields.values():
+            if isinstance(ballot, Leaf) and ballot.text == "abstain":
+                message = "the quota is of all entitled votes, so an abstention counts as no"
+                advice = "Write 'quota_of: all' or 'quota_of: cast' under governance."
+                report.add("W602", ballot.spot, message, "", advice)
+                return
