@@ -1,4 +1,7 @@
-"""Reads from the entries of one ledger what other ledgers published to it, and notes that in a right's record."""
+"""Reads what linked ledgers have published to this ledger, and applies it to the checkers' record of the right.
+
+Another ledger publishes the items of a right's record in packets and replies, which an office here submits as entries.
+"""
 
 from msgspec import Struct
 
@@ -17,7 +20,7 @@ from ipchain.trace import EntryExecuted
 
 
 class Arrival(Struct, frozen=True):
-    """Items of a right. `again`: they came after a link was reopened, and may have lower versions than before."""
+    """The published items of a right. `again`: they were resent after a link reopened, and may have lower versions."""
 
     right: str = ""
     items: tuple[RecordItem, ...] = ()
@@ -25,62 +28,82 @@ class Arrival(Struct, frozen=True):
 
 
 class Arrivals:
-    """Call `follow` once for each entry, in ledger order."""
+    """Reassembles items that arrive in several pieces. Call `follow` once for each entry, in ledger order."""
 
     __slots__ = ("_pieces",)
 
     def __init__(self) -> None:
         self._pieces: dict[tuple[str, str], dict[int, bytes]] = {}
+        """For each link and right, the pieces received so far by their index."""
 
     def follow(self, event: EntryExecuted) -> Arrival | None:
-        """What this entry brings, if it is a packet or reply with the last piece of some items."""
-        found = _handed_in(event.body) if event.verb in {"take", "settle"} and event.outcome == "final" else None
-        if found is None or (news := news_in(found[1])) is None:
+        """Return the items if this entry is a packet or reply with their last piece, else None."""
+        if event.verb not in {"take", "settle"} or event.outcome != "final":
             return None
-        pieces = self._pieces.setdefault((found[0], news.right), {})
+        submission = _decode_submission(event.body)
+        if submission is None:
+            return None
+        link, item = submission
+        news = news_in(item)
+        if news is None:
+            return None
+
+        pieces = self._pieces.setdefault((link, news.right), {})
         pieces[news.piece] = news.items
         if news.piece + 1 < news.pieces:
             return None
-        del self._pieces[found[0], news.right]
+
+        del self._pieces[link, news.right]
+        encoded_items = b"".join(pieces[index] for index in sorted(pieces))
         try:
-            return Arrival(news.right, decode_items(b"".join(pieces[one] for one in sorted(pieces))), news.again)
+            return Arrival(news.right, decode_items(encoded_items), news.again)
         except EncodingError:
             return None
 
 
 def note(case: EntryContext, arrival: Arrival) -> None:
-    """Note what a packet or reply brings."""
-    record, event, packet = case.record, case.event, packet_in(case.event.body)
+    """Apply a packet or reply to the right's record, and list the titles that it names in `case.titles`."""
+    record = case.record
+    event = case.event
+    packet = packet_in(event.body)
     if packet and packet.dossier and (packet.kind == "title" or not isinstance(packet, SharingPacket)):
-        case.titles.append(_owners(packet.dossier.tokens))
+        case.titles.append(_list_owners(packet.dossier.tokens))
     for item in arrival.items:
-        _note_item(case, item, arrival)
+        _apply_item(case, item, arrival)
     if record.abroad and any(item.sort == "part" for item in arrival.items):
         record.abroad.unheard |= case.family.designated
     if packet is None:
         return
+
     if event.status_before != event.status_after:
         case.opens_part = packet.kind in {"extension", "title"} and case.book.has(clauses.SHARED_RECORDS)
         if case.opens_part and packet.kind == "title" and event.kind in {"trade-mark", "design"}:
             case.family.designated |= {case.office}
-        record.parts.pop(case.office, None)  # the periods of this part ran on another ledger
-    elif (
-        record.has_parts and event.outcome == "final" and not event.reason and packet.dossier and packet.dossier.licence
-    ):
-        licences.recognised(record.licences, packet.dossier.licence, packet.to_office, case.day)
+        record.parts.pop(case.office, None)  # its periods began on another ledger, so they are unknown here
+    elif record.has_parts and event.outcome == "final" and not event.reason:
+        licence = packet.dossier.licence if packet.dossier else None
+        if licence:
+            licences.recognised(record.licences, licence, packet.to_office, case.day)
 
 
-def _note_item(case: EntryContext, item: RecordItem, arrival: Arrival) -> None:
-    record, family, content = case.book.record(arrival.right), case.family, item.content
+def _apply_item(case: EntryContext, item: RecordItem, arrival: Arrival) -> None:
+    """Apply one published item. An item without content has been withdrawn."""
+    record = case.book.record(arrival.right)
+    family = case.family
+    content = item.content
     abroad = record.abroad = record.abroad or Abroad()
     family.has_duties |= item.sort == "duties"
     family.is_renewed |= item.sort == "international" and item.version > 1
+
+    if content is None:
+        if designated_office := abroad.asked.get(item.key):
+            abroad.withdrawn.add(designated_office)
+        return
+
     match item.sort:
-        case _ if content is None:
-            abroad.withdrawn.update(filter(None, (abroad.asked.get(item.key),)))
         case "title" if arrival.again or item.version > abroad.title_version:
             abroad.title_version = item.version
-            case.titles.append(_owners(content.tokens))
+            case.titles.append(_list_owners(content.tokens))
         case "designation":
             abroad.asked[item.key] = content.designation.office
             family.has_stated_days |= bool(content.designation.awaits)
@@ -98,21 +121,24 @@ def _note_item(case: EntryContext, item: RecordItem, arrival: Arrival) -> None:
             pass
 
 
-def _owners(tokens: Tokens) -> Owners:
-    return tuple((owner, share, whole) for _, _, owner, share, whole in tokens)
+def _list_owners(tokens: Tokens) -> Owners:
+    return tuple((owner, numerator, denominator) for _, _, owner, numerator, denominator in tokens)
 
 
 def packet_in(body: bytes) -> Packet | None:
-    """The packet that a `take` or an `open` hands in; None when its bytes have none."""
-    found = _handed_in(body)
-    return found[1] if found is not None and isinstance(found[1], Packet) else None
+    """Return the packet that a `take` or `open` entry submits, or None if its body contains none."""
+    submission = _decode_submission(body)
+    if submission is None:
+        return None
+    _link, item = submission
+    return item if isinstance(item, Packet) else None
 
 
-def _handed_in(body: bytes) -> tuple[str, Item] | None:
-    """The link, and the item of its list."""
+def _decode_submission(body: bytes) -> tuple[str, Item] | None:
+    """Decode the link that an entry names, and the packet or reply that it submits. None for any other body."""
     try:
-        content = transaction_of(body)
-        act = decode_border_act(content.kind, content.payload)
+        transaction = transaction_of(body)
+        act = decode_border_act(transaction.kind, transaction.payload)
         if isinstance(act, Take | Settle):
             return act.link, decode(act.proof, Proof).item
     except EncodingError:

@@ -1,6 +1,7 @@
-"""What the entries say of each deposit, and what follows: which are refused, who may hold contents, what a check finds.
+"""Checks deposits: confidential documents that an office holds for a party, and whose fingerprint is on the ledger.
 
-Each method yields what it finds wrong: the key of a sentence, and its facts. Days are ordinals.
+From the entries alone, it predicts which entries on a deposit must be refused, which offices may hold the contents,
+and what a later check of the contents must find. Days are date ordinals.
 """
 
 from collections.abc import Iterable, Iterator
@@ -21,15 +22,20 @@ from ipchain.scenario.sections.steps import Disclose, Prove, Step
 from ipchain.trace import ContentsTried, DepositShown, EntryExecuted, StepDecided
 
 Wrong = Iterator[tuple[str, dict[str, str]]]
+"""Violations, each as the key of a sentence and the values of its placeholders."""
 
 JUDGED: Final = frozenset(
     ("unknown-deposit", "erased", "not-a-reader", "not-depositor", "not-due-for-release", "deferment-too-long")
 )
-"""The reasons for which every cause is stated here."""
+"""The reasons for which this module knows every cause, so that a refusal without such a cause is a violation."""
 
 
 class Kept(Struct):
-    """One deposit. `height` is that of its newest entry. One whose entry was refused has no holders."""
+    """One deposit, made by the party `by` on `day`. A deposit whose entry was refused has no holders.
+
+    `height` is that of its newest entry. `readers` are the offices that it names, and `holders` those that have been
+    given its contents. `release` is the day from which it is due for publication.
+    """
 
     height: Height
     right: str = ""
@@ -38,138 +44,171 @@ class Kept(Struct):
     readers: frozenset[OfficeId] = frozenset()
     holders: set[OfficeId] = set()
     has_code: bool = False
+    """True if the contents are protected by an access code."""
     release: int = NEVER
     published: int = NEVER
     erased: int = NEVER
 
 
 class DepositRules:
-    """Follows every deposit that one ledger makes, and who holds those of others."""
+    """Tracks every deposit on one ledger, and which of its offices hold the contents of other ledgers' deposits."""
 
     def __init__(self, book: Book, steps: Iterable[Step]) -> None:
         self._book = book
         self._steps = {step.id: step for step in steps}
-        self._kept: dict[tuple[OfficeId, str], Kept] = {}
-        self._read_abroad: set[tuple[OfficeId, OfficeId, str]] = set()
-        """Who holds the contents of another ledger's deposit, with its key."""
+        self._deposits: dict[tuple[OfficeId, str], Kept] = {}
+        """By the depositing office and the reference of its entry."""
+        self._foreign_reads: set[tuple[OfficeId, OfficeId, str]] = set()
+        """(reading office, depositing office, reference) for each deposit of another ledger that was read here."""
 
     def executed(self, act: acts.Action, event: EntryExecuted) -> Wrong:
-        """Judge and apply an entry."""
-        is_taken = event.outcome in TAKES_EFFECT
+        """Apply an entry that concerns a deposit, and yield a violation if it was wrongly accepted or refused."""
+        is_accepted = event.outcome in TAKES_EFFECT
         if isinstance(act, acts.HandOut | acts.Publish | acts.Erase):
-            against = [reason for reason, is_due in self._against(act, event) if is_due]
-            if is_taken and not against:
-                self._change(act, event)
+            reasons = [reason for reason, applies in self._check_change(act, event) if applies]
+            if is_accepted and not reasons:
+                self._apply_change(act, event)
         elif fingerprint := fingerprint_in(event.body):
-            against = [reason for reason, is_due in self._against_new(act, fingerprint, event) if is_due]
-            made = self._made(act, fingerprint, event) if is_taken else Kept(event.height)
-            self._kept.setdefault((event.signer, event.reference), made)
+            reasons = [reason for reason, applies in self._check_new_deposit(act, fingerprint, event) if applies]
+            deposit = self._build_deposit(act, fingerprint, event) if is_accepted else Kept(event.height)
+            self._deposits.setdefault((event.signer, event.reference), deposit)
         else:
             return
-        if is_taken and against:
-            yield "deposit-taken", {"step": event.reference, "reason": against[0]}
-        elif event.reason in JUDGED and event.reason not in against:
+
+        if is_accepted and reasons:
+            yield "deposit-taken", {"step": event.reference, "reason": reasons[0]}
+        elif event.reason in JUDGED and event.reason not in reasons:
             yield "deposit-refused", {"step": event.reference, "reason": event.reason}
 
-    def _against_new(self, act: acts.Action, one: Fingerprint, event: EntryExecuted) -> Iterator[tuple[str, bool]]:
-        today, law = self._book.today, self._book.profiles[event.signer]
-        longest = get_fact_value(law.fact("registers.design.deferment"))
-        if isinstance(act, acts.Register) and act.kind == "design" and one.terms.release and longest:
-            yield "deferment-too-long", add_term(today, Term(*one.terms.release)) > add_term(today, longest)
+    def _check_new_deposit(
+        self, act: acts.Action, fingerprint: Fingerprint, event: EntryExecuted
+    ) -> Iterator[tuple[str, bool]]:
+        """Yield each reason to refuse an entry with confidential contents, and whether it applies."""
+        today = self._book.today
+        deferment = fingerprint.terms.release
+        max_deferment = get_fact_value(self._book.profiles[event.signer].fact("registers.design.deferment"))
+        if isinstance(act, acts.Register) and act.kind == "design" and deferment and max_deferment:
+            yield "deferment-too-long", add_term(today, Term(*deferment)) > add_term(today, max_deferment)
+
         if isinstance(act, acts.Deposit) and act.right:
             record = self._book.known(act.right)
             yield "no-part-here", not event.status_before
             yield "not-owner", event.kind == "secret" and all(party != act.by for party, _, _ in event.owners)
-            is_elsewhere = record is not None and record.origin != event.signer
-            yield "not-office-of-origin", act.kind == "priority-document" and is_elsewhere
+            was_filed_elsewhere = record is not None and record.origin != event.signer
+            yield "not-office-of-origin", act.kind == "priority-document" and was_filed_elsewhere
 
-    def _against(
+    def _check_change(
         self, act: acts.HandOut | acts.Publish | acts.Erase, event: EntryExecuted
     ) -> Iterator[tuple[str, bool]]:
-        kept, signer, book = self._kept.get((act.office, act.reference)), event.signer, self._book
-        if kept is None or not kept.holders or kept.right != act.right:
+        """Yield each reason to refuse the hand-out, publication or erasure of a deposit, and whether it applies."""
+        book = self._book
+        deposit = self._deposits.get((act.office, act.reference))
+        if deposit is None or not deposit.holders or deposit.right != act.right:
             yield "unknown-deposit", True
             return
-        is_secret, is_other = kept.published == NEVER, signer != act.office
-        yield "erased", kept.erased <= book.ledger_day
-        if isinstance(act, acts.Erase):
-            yield "not-depositor", is_other and book.courts.get(signer) != act.office
-        elif isinstance(act, acts.HandOut):
-            is_locked = is_secret and kept.has_code
-            yield "not-a-reader", is_secret and signer not in kept.holders
-            yield "not-a-reader", is_locked and len(kept.readers) > 1 and not kept.readers.issuperset(act.to)
-            yield "not-depositor", is_locked and is_other
-        else:
-            yield "not-depositor", is_other
-            yield "not-owner", act.by not in {"", kept.by, *(party for party, _, _ in event.owners)}
-            yield "not-due-for-release", is_secret and not act.by and book.today < kept.release
-            yield "life-cycle", is_secret and not act.by and event.status_before not in {"", *LIVE}
 
-    def _made(self, act: acts.Action, one: Fingerprint, event: EntryExecuted) -> Kept:
-        today, terms, readers = self._book.today, one.terms, frozenset((event.signer, *one.readers))
+        is_secret = deposit.published == NEVER
+        is_other_office = event.signer != act.office
+        yield "erased", deposit.erased <= book.ledger_day
+        if isinstance(act, acts.Erase):
+            yield "not-depositor", is_other_office and book.courts.get(event.signer) != act.office
+        elif isinstance(act, acts.HandOut):
+            is_locked = is_secret and deposit.has_code
+            yield "not-a-reader", is_secret and event.signer not in deposit.holders
+            yield "not-a-reader", is_locked and len(deposit.readers) > 1 and not deposit.readers.issuperset(act.to)
+            yield "not-depositor", is_locked and is_other_office
+        else:
+            is_release_by_office = is_secret and not act.by
+            yield "not-depositor", is_other_office
+            yield "not-owner", act.by not in {"", deposit.by, *(party for party, _, _ in event.owners)}
+            yield "not-due-for-release", is_release_by_office and book.today < deposit.release
+            yield "life-cycle", is_release_by_office and event.status_before not in {"", *LIVE}
+
+    def _build_deposit(self, act: acts.Action, fingerprint: Fingerprint, event: EntryExecuted) -> Kept:
+        today = self._book.today
+        terms = fingerprint.terms
+        readers = frozenset((event.signer, *fingerprint.readers))
         holders = {event.signer} if terms.has_code else set(readers)
-        by = getattr(act, "by", "") if event.verb == "deposit" else ""
-        kept = Kept(event.height, act.right, by, today, readers, holders, terms.has_code)
+        depositor = getattr(act, "by", "") if event.verb == "deposit" else ""
+        deposit = Kept(event.height, act.right, depositor, today, readers, holders, terms.has_code)
+
         if terms.release:
             register = event.changed[0] if event.changed else event.signer
-            kept.release = after_period(today, Term(*terms.release), closing_of(self._book.profiles[register]))
+            deposit.release = after_period(today, Term(*terms.release), closing_of(self._book.profiles[register]))
         if terms.erase_after:
-            kept.erased = min(NEVER, add_term(today, Term(*terms.erase_after)) + 1)
-        return kept
+            deposit.erased = min(NEVER, add_term(today, Term(*terms.erase_after)) + 1)
+        return deposit
 
-    def _change(self, act: acts.HandOut | acts.Publish | acts.Erase, event: EntryExecuted) -> None:
-        kept, today = self._kept[act.office, act.reference], self._book.today
-        kept.height = event.height
-        if isinstance(act, acts.HandOut):
-            kept.holders.update(act.to if kept.published == NEVER else ())
-        elif isinstance(act, acts.Erase):
-            kept.erased = today
-        elif kept.published == NEVER:
-            kept.published = today
+    def _apply_change(self, act: acts.HandOut | acts.Publish | acts.Erase, event: EntryExecuted) -> None:
+        deposit = self._deposits[act.office, act.reference]
+        deposit.height = event.height
+        is_secret = deposit.published == NEVER
+        if isinstance(act, acts.Erase):
+            deposit.erased = self._book.today
+        elif is_secret and isinstance(act, acts.HandOut):
+            deposit.holders.update(act.to)
+        elif is_secret:
+            deposit.published = self._book.today
 
     def tried(self, event: ContentsTried, height: Height, day: int) -> Wrong:
-        """An office whose copy has this height holds, on this day, nothing that is erased or not its own."""
-        kept = self._kept.get((event.entered_by, event.act))
-        if kept is None and event.came_of_it == "read":
-            self._read_abroad.add((event.office, event.entered_by, event.act))
-        if kept is None or event.came_of_it != "read" or height < kept.height:
+        """Check that an office whose ledger has this height cannot read erased contents, or any not meant for it."""
+        if event.came_of_it != "read":
             return
-        if kept.erased <= day:
+        deposit = self._deposits.get((event.entered_by, event.act))
+        if deposit is None:
+            self._foreign_reads.add((event.office, event.entered_by, event.act))
+            return
+        if height < deposit.height:
+            return
+
+        if deposit.erased <= day:
             yield "deposit-not-erased", {"office": event.office, "step": event.act}
-        elif event.office not in kept.holders and kept.published == NEVER:
+        elif event.office not in deposit.holders and deposit.published == NEVER:
             yield "deposit-leaked", {"office": event.office, "step": event.act}
 
     def shown(self, event: DepositShown, height: Height, day: int) -> Wrong:
-        """An office that has all entries on a deposit shows its holders and days.
+        """Check the holders and dates that an office reports for a deposit, if it has all entries on that deposit.
 
-        Of another ledger's deposit it holds only what its copy allows. `same-record` judges that copy.
+        An office may hold the contents of another ledger's deposit only as far as its own copy of the deposit allows.
+        The guarantee `same-record` checks that copy.
         """
-        kept = self._kept.get((event.entered_by, event.act))
-        if (event.office, event.entered_by, event.act) in self._read_abroad:
+        if (event.office, event.entered_by, event.act) in self._foreign_reads:
             if event.erased_on and event.erased_on <= iso(day):
                 yield "deposit-not-erased", {"office": event.office, "step": event.act}
             elif event.office not in event.holders and not event.published_on:
                 yield "deposit-leaked", {"office": event.office, "step": event.act}
-        if kept is None or height < kept.height:
+
+        deposit = self._deposits.get((event.entered_by, event.act))
+        if deposit is None or height < deposit.height:
             return
-        days = (iso(one) if one < NEVER else "" for one in (kept.day, kept.release, kept.published, kept.erased))
-        due = ", ".join(one or "-" for one in (*sorted(kept.holders), *days))
-        said = (*sorted(event.holders), event.day, event.release_on, event.published_on, event.erased_on)
-        if (text := ", ".join(one or "-" for one in said)) != due:
-            yield "deposit-shown", {"office": event.office, "step": event.act, "said": text, "due": due}
+        ordinals = (deposit.day, deposit.release, deposit.published, deposit.erased)
+        expected_dates = (iso(ordinal) if ordinal < NEVER else "" for ordinal in ordinals)
+        reported_dates = (event.day, event.release_on, event.published_on, event.erased_on)
+        expected = ", ".join(field or "-" for field in (*sorted(deposit.holders), *expected_dates))
+        reported = ", ".join(field or "-" for field in (*sorted(event.holders), *reported_dates))
+        if reported != expected:
+            yield "deposit-shown", {"office": event.office, "step": event.act, "said": reported, "due": expected}
 
     def decided(self, event: StepDecided) -> Wrong:
-        """A check finds exactly the replaced texts, and only the right access code gets contents out."""
-        act = step.act if (step := self._steps.get(event.step)) else None
-        if not isinstance(act, Disclose | Prove) or (source := self._steps.get(act.contents_of)) is None:
+        """Check a step that discloses or proves contents: it must detect exactly altered texts and wrong codes."""
+        step = self._steps.get(event.step)
+        act = step.act if step else None
+        if not isinstance(act, Disclose | Prove):
             return
-        kept, text = self._kept.get((source.office, source.id)), source.confidential
-        if kept is None or text is None:
+        depositing_step = self._steps.get(act.contents_of)
+        if depositing_step is None:
             return
-        is_wrong_code = isinstance(act, Disclose) and bool(text.code) and act.code != text.code
+        deposit = self._deposits.get((depositing_step.office, depositing_step.id))
+        contents = depositing_step.confidential
+        if deposit is None or contents is None:
+            return
+
+        has_wrong_code = isinstance(act, Disclose) and bool(contents.code) and act.code != contents.code
         if event.outcome == "valid":
-            is_wrong = act.altered or (is_wrong_code and kept.published == NEVER)
+            is_violation = act.altered or (has_wrong_code and deposit.published == NEVER)
+        elif event.reason == "another-text":
+            is_violation = not act.altered
         else:
-            is_wrong = {"another-text": not act.altered, "wrong-code": not is_wrong_code}.get(event.reason, False)
-        if is_wrong:
+            is_violation = event.reason == "wrong-code" and not has_wrong_code
+        if is_violation:
             yield "deposit-checked", {"step": event.step, "outcome": event.reason or event.outcome}

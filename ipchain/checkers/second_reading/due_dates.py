@@ -1,8 +1,10 @@
-"""Checks every period of the law on its exact day: opposition, term, grace, renewal, fee, priority and licence.
+"""The guarantee `due-dates`: every legal period is applied to the exact day.
 
-An entry is wrong if it takes effect outside its period, or is refused for a period that was kept.
+It covers opposition periods, terms, grace periods, renewals, fees, priority and licences. An entry is a violation if it
+takes effect outside its period, or is refused for missing a period that it met.
 
-Not here: the periods themselves (`dates`, `periods`), and which states may follow each other (`lifecycle`).
+The dates are computed independently of the registers, in `dates` and `periods`. A *part* is a right as it stands in one
+register. `lifecycle` checks which states may follow each other.
 """
 
 from collections.abc import Iterator, Mapping
@@ -25,9 +27,10 @@ from ipchain.trace import BlockCommitted, DecisionEnacted
 
 
 class Rule(NamedTuple):
-    """A period that applies to an entry: the refusal for missing it, and whether it was kept.
+    """A period that applies to an entry: the `reason` for refusal if it is missed, and whether it was met (`is_kept`).
 
-    `may_refuse` allows the refusal although it was kept, for a cause that is not judged here.
+    `may_refuse` allows that refusal even though the period was met, for a cause that is not checked here. With
+    `is_claim`, missing the period costs a filing only its claim of priority.
     """
 
     reason: str
@@ -37,9 +40,10 @@ class Rule(NamedTuple):
 
 
 class DueDates(Reader):
-    """`start` is the legal date that bounds the dates of entries (`scenario.times.latest_start`), if any.
+    """Checks each entry, and the states before and after it, against the legal periods of its right.
 
-    `abroad` has the law of the offices that a link leads to. Their parts are judged on their own ledger.
+    `start`, if given, is the legal date that bounds the dates of entries (`scenario.times.latest_start`). `abroad` has
+    the law of the offices on linked ledgers, whose parts are checked on their own ledger.
     """
 
     name: Final = "due-dates"
@@ -55,175 +59,215 @@ class DueDates(Reader):
         super().__init__(Tracker(profiles, start, abroad, courts), BlockCommitted, DecisionEnacted)
 
     def before(self, now: Micros, case: EntryContext) -> None:
-        """Judge the state that an entry finds, and whether it is in time."""
-        event, record, act = case.event, case.record, case.act
-        if act is None or not case.is_read or not (record.owners or isinstance(act, acts.Register)):
+        """Check the state that an entry finds, and whether the entry is in time."""
+        event = case.event
+        record = case.record
+        act = case.act
+        if act is None or not case.is_read:
             return
+        if not record.owners and not isinstance(act, acts.Register):
+            return  # there is no such right
         if self.tracker.has_other_law(event.height):
             self.miss(record.name, "law-changed")
             return
+
         if not (has_rule(act) or event.verb in acts.DEPOSIT_VERBS):
             self.miss(record.name, UNKNOWN_ACT)
         elif record.owners and (record.periods_gap or (case.state in LIVE and case.dates is None)):
             self.miss(record.name, "periods-unknown" if record.periods_gap in {"", UNSEEN} else record.periods_gap)
         if record.periods_gap and not isinstance(act, acts.Register):
             return
+
         self.tally.checks += 1
-        self._check_stage(now, case, case.state)
-        for rule in _rules(as_renewal(act), case):
-            # Since 2027-01 a filing stands although its claim fails, and its receipt says why.
-            if case.is_taken and not rule.is_kept and not (event.reason and rule.is_claim):
-                self._violation(now, case, "due-dates.taken", reason=rule.reason)
-            elif event.reason == rule.reason and rule.is_kept and not rule.may_refuse:
-                self._violation(now, case, "due-dates.refused", reason=rule.reason)
+        self._check_state(now, case, case.state)
+        for period in _list_periods(as_renewal(act), case):
+            # Since the edition 2027-01, a filing is entered even if its claim fails, and its receipt gives the reason.
+            is_excused = event.reason and period.is_claim
+            if case.is_taken and not period.is_kept and not is_excused:
+                self._report_violation(now, case, "due-dates.taken", reason=period.reason)
+            elif event.reason == period.reason and period.is_kept and not period.may_refuse:
+                self._report_violation(now, case, "due-dates.refused", reason=period.reason)
 
     def after(self, now: Micros, case: EntryContext) -> None:
-        """Judge the state that an accepted entry leaves."""
+        """Check the state that an accepted entry leaves."""
         if case.is_read and case.is_taken:
-            self._check_stage(now, case, case.event.status_after)
+            self._check_state(now, case, case.event.status_after)
 
-    def _check_stage(self, now: Micros, case: EntryContext, state: str) -> None:
+    def _check_state(self, now: Micros, case: EntryContext, state: str) -> None:
         if not _fits_periods(state, case):
-            self._violation(now, case, "due-dates.state", state=state)
+            self._report_violation(now, case, "due-dates.state", state=state)
 
-    def _violation(self, now: Micros, case: EntryContext, key: str, **facts: str) -> None:
+    def _report_violation(self, now: Micros, case: EntryContext, key: str, **facts: str) -> None:
         event = case.event
         facts |= {"day": date.fromordinal(case.day).isoformat(), "register": case.office, "right": event.right}
         self.tally.break_(now, key, (event.office,), ((now, event),), verb=event.verb, **facts)
 
 
 def _fits_periods(state: str, case: EntryContext) -> bool:
-    if (dates := case.dates) is None:
+    """Return whether the part can be in this state on the entry's day. Any state fits if its periods are unknown."""
+    dates = case.dates
+    if dates is None:
         return True
     if state and dates.lapses <= case.day:
         return state in OVER
     if dates.held and state not in {dates.held, "", *OVER}:
         return False
+
     if not dates.stage:
-        # Nothing but a missed duty ends a part that waits for a decision.
-        owes = any(office == case.office for office, _ in case.record.fees)
-        return not (owes and state in OVER and case.part.state not in OVER and dates.follows is None)
+        # Only a missed duty ends a part that awaits a decision, and this part has not missed one.
+        has_duties = any(office == case.office for office, _ in case.record.fees)
+        has_ended_by_itself = state in OVER and case.part.state not in OVER
+        return not (has_duties and has_ended_by_itself and dates.follows is None)
     if not state and dates.follows and case.day < case.book.ledger_day:
-        return True  # an entry may count from before a tacit acceptance
-    return dates.stage_on(case.day) == ("fallen" if dates.follows and state in ENDED else STAGES.get(state))
+        return True  # the entry may be backdated to before a tacit acceptance
+
+    shown_stage = "fallen" if dates.follows and state in ENDED else STAGES.get(state)
+    return dates.stage_on(case.day) == shown_stage
 
 
-def _rules(act: acts.Action, case: EntryContext) -> Iterator[Rule]:
-    """The periods that apply to an entry."""
+def _list_periods(act: acts.Action, case: EntryContext) -> Iterator[Rule]:
+    """Yield the periods that apply to an entry, each with whether the entry met it."""
     if case.is_receipt_recent is not None:
         yield Rule("receipt-too-old", case.is_receipt_recent)
     if not case.law.is_known and isinstance(act, acts.Register | acts.Oppose | acts.Challenge | acts.Renew | acts.Pay):
-        yield from (Rule(reason, is_kept=True) for reason in ("priority-too-late", "window-closed"))
+        # An office whose law is unknown has no such periods, so it must not refuse an entry for them.
+        yield Rule("priority-too-late", is_kept=True)
+        yield Rule("window-closed", is_kept=True)
         return
     if isinstance(act, acts.Assign | acts.License | acts.Pledge):
         yield Rule("contract-later", act.signed_on <= case.day)
+
     match act:
         case acts.Register():
-            yield from _filing(act, case)
+            yield from _check_filing(act, case)
         case acts.Extend():
-            yield from _extension(act, case)
+            yield from _check_extension(act, case)
         case acts.Answer():
-            yield from _answer(act, case)
+            yield from _check_answer(act, case)
         case acts.Renew():
-            yield from _renewal(case)
+            yield from _check_renewal(case)
         case acts.Oppose() | acts.Challenge(ground="opposition"):
-            yield from _opposition(case)
+            yield from _check_opposition(case)
         case acts.Pay():
-            yield from _payment(act, case)
+            yield from _check_payment(act, case)
         case acts.License() if case.dates is not None and case.event.reason != "term-impossible":
-            yield from _licence(act, case)
+            yield from _check_licence(act, case)
         case _:
             pass
 
 
-def _filing(act: acts.Register, case: EntryContext) -> Iterator[Rule]:
-    """Paris Convention Art. 4C; Madrid Protocol Art. 9quinquies."""
-    closing = case.book.laws[case.office].closing
-    if first := case.book.dated(act.priority_of):
-        is_kept = case.day < priority_over(first.filed, act.kind, closing)
-        yield Rule("priority-too-late", is_kept, is_claim=case.law.has(clauses.ROUTES))
-    if (earlier := case.book.dated(act.transforms)) and (fallen := earlier.international):
-        is_open = case.day < after_period(fallen.fell(case.day), Term(months=3), closing)
-        yield Rule("route-closed", is_open, may_refuse=fallen.basis.may_lack_classes)
+def _check_filing(act: acts.Register, case: EntryContext) -> Iterator[Rule]:
+    """Check the time for priority (Paris Convention Art. 4C) and transformation (Madrid Protocol Art. 9quinquies)."""
+    closing_days = case.book.laws[case.office].closing
+    if first_filing := case.book.dated(act.priority_of):
+        is_in_time = case.day < priority_over(first_filing.filed, act.kind, closing_days)
+        yield Rule("priority-too-late", is_in_time, is_claim=case.law.has(clauses.ROUTES))
+
+    transformed_right = case.book.dated(act.transforms)
+    international = transformed_right.international if transformed_right else None
+    if international:
+        is_in_time = case.day < after_period(international.fell(case.day), Term(months=3), closing_days)
+        yield Rule("route-closed", is_in_time, may_refuse=international.basis.may_lack_classes)
 
 
-def _extension(act: acts.Extend, case: EntryContext) -> Iterator[Rule]:
-    """A national phase must be open somewhere, and an international registration must live."""
+def _check_extension(act: acts.Extend, case: EntryContext) -> Iterator[Rule]:
+    """Check that a PCT national phase is still open at some office, and an international registration is in force."""
     if case.law.has(clauses.NATIONAL_PHASE) and route_of(act, case) == "pct":
         offices = (office for office in act.to if office in case.book.laws)
-        yield Rule("route-closed", any(case.day < _national_phase_over(case, office) for office in offices))
-    if (international := case.record.international) and case.state in {*ENDED, "expired"}:
-        over = min(international.fell(case.day), international.term.grace_ends)
-        yield Rule("life-cycle", case.day < over, may_refuse=True)
+        yield Rule("route-closed", any(case.day < _find_national_phase_end(case, office) for office in offices))
+
+    international = case.record.international
+    if international and case.state in {*ENDED, "expired"}:
+        ends_on = min(international.fell(case.day), international.term.grace_ends)
+        yield Rule("life-cycle", case.day < ends_on, may_refuse=True)
 
 
-def _answer(act: acts.Answer, case: EntryContext) -> Iterator[Rule]:
-    """Madrid Protocol Art. 5(2); PCT Art. 22."""
-    asked = case.record.asked.get(case.office)
-    if asked is not None and not case.record.is_protected_by_silence(case.office):
+def _check_answer(act: acts.Answer, case: EntryContext) -> Iterator[Rule]:
+    """Check the refusal period (Madrid Protocol Art. 5(2)) and the entry into a national phase (PCT Art. 22)."""
+    designation = case.record.asked.get(case.office)
+    if designation is not None and not case.record.is_protected_by_silence(case.office):
         yield Rule("refusal-too-late", is_kept=True)
-        if asked.route == "pct" and act.accept:
-            yield Rule("route-closed", asked.day < _national_phase_over(case, case.office))
+        if designation.route == "pct" and act.accept:
+            yield Rule("route-closed", designation.day < _find_national_phase_end(case, case.office))
 
 
-def _national_phase_over(case: EntryContext, office: OfficeId) -> int:
+def _find_national_phase_end(case: EntryContext, office: OfficeId) -> int:
+    """Return the first day that is too late to enter this office's national phase; `NEVER` if its law is unknown."""
     law = case.book.laws[office]
     period = (law.value("pct.national_phase") or Term(months=30)) if law.profile.is_known else None
     return after_period(case.record.priority_day, period, law.closing)
 
 
-def _renewal(case: EntryContext) -> Iterator[Rule]:
-    dates, international = case.dates, case.record.international
+def _check_renewal(case: EntryContext) -> Iterator[Rule]:
+    """Check that a renewal is due. The office that keeps an international registration may renew that or its part."""
+    dates = case.dates
+    international = case.record.international
     if international is not None and international.keeper == case.office:
-        is_own_due = dates is not None and not dates.shares_term and dates.is_due(case.day)
-        yield Rule("too-early", is_own_due or international.term.is_due(case.day), may_refuse=not is_own_due)
+        is_part_due = dates is not None and not dates.shares_term and dates.is_due(case.day)
+        yield Rule("too-early", is_part_due or international.term.is_due(case.day), may_refuse=not is_part_due)
     elif dates is not None:
         yield Rule("renewed-centrally", not dates.shares_term)
         yield Rule("too-early", dates.is_due(case.day))
         yield Rule("longest-term-reached", dates.expires < dates.longest)
 
 
-def _opposition(case: EntryContext) -> Iterator[Rule]:
-    if (dates := case.dates) is not None and dates.held not in {"filed", "examination"}:
-        stands = dates.stage_on(case.day) == "protected" or (case.law.has(clauses.CHALLENGES) and case.state in OPPOSED)
-        is_open = stands if dates.law.mode is OppositionMode.POST else case.state in PENDING
-        yield Rule("window-closed", is_open and case.day < dates.window_ends)
-
-
-def _payment(act: acts.Pay, case: EntryContext) -> Iterator[Rule]:
-    if case.dates is not None and (fee := case.book.fee(case.record, case.office, act.duty)).is_known:
-        due = fee.payable(case.part.life, case.day)
-        yield Rule("nothing-owed", due is not None)
-        yield Rule("too-early", due is None or due.opens <= case.day)
-
-
-def _licence(act: acts.License, case: EntryContext) -> Iterator[Rule]:
-    record, by_owner = case.record, act.licensor in case.record.parties
-    granted = licences.granted(record.licences, act, case.office, case.day, by_owner=by_owner)
-    if not by_owner:
-        yield Rule("not-owner", any(held.act.licensee == act.licensor for held in case.licences))
-        yield Rule("beyond-parent-licence", granted is not None)
-    if granted is None:
+def _check_opposition(case: EntryContext) -> Iterator[Rule]:
+    """Check the opposition period, which runs before or after registration depending on the office."""
+    dates = case.dates
+    if dates is None or dates.held in {"filed", "examination"}:
         return
-    parts = [record.dates(office) for office in act.territory]
-    ends = min((part.longest for part in parts if part is not None), default=NEVER)
-    yield Rule("term-beyond-right", granted.until <= ends or granted.until == NEVER, may_refuse=None in parts)
+
+    if dates.law.mode is OppositionMode.POST:
+        is_protected = dates.stage_on(case.day) == "protected"
+        can_be_opposed = is_protected or (case.law.has(clauses.CHALLENGES) and case.state in OPPOSED)
+    else:
+        can_be_opposed = case.state in PENDING
+    yield Rule("window-closed", can_be_opposed and case.day < dates.window_ends)
+
+
+def _check_payment(act: acts.Pay, case: EntryContext) -> Iterator[Rule]:
+    """Check that an instalment of the fee is outstanding and already payable."""
+    if case.dates is None:
+        return
+    fee = case.book.fee(case.record, case.office, act.duty)
+    if fee.is_known:
+        instalment = fee.payable(case.part.life, case.day)
+        yield Rule("nothing-owed", instalment is not None)
+        yield Rule("too-early", instalment is None or instalment.opens <= case.day)
+
+
+def _check_licence(act: acts.License, case: EntryContext) -> Iterator[Rule]:
+    """Check a licence's term against its parent licence, the right's maximum duration, and exclusive licences."""
+    record = case.record
+    is_by_owner = act.licensor in record.parties
+    new_licence = licences.granted(record.licences, act, case.office, case.day, by_owner=is_by_owner)
+    if not is_by_owner:
+        yield Rule("not-owner", any(licence.act.licensee == act.licensor for licence in case.licences))
+        yield Rule("beyond-parent-licence", new_licence is not None)
+    if new_licence is None:
+        return
+
+    territory_dates = [record.dates(office) for office in act.territory]
+    right_ends = min((dates.longest for dates in territory_dates if dates is not None), default=NEVER)
+    is_within_right = new_licence.until <= right_ends or new_licence.until == NEVER
+    yield Rule("term-beyond-right", is_within_right, may_refuse=None in territory_dates)
+
     if get_fact_value(case.law.fact("licence.exclusivity_blocks", record.kind)):
-        # An entry that was received earlier may meet a licence that begins after its own day.
+        # A backdated entry may conflict with a licence that begins after its own day, so whole terms are compared.
         rivals = [
-            held
-            for held in record.licences
-            if held.office == case.office and (held.act.exclusive or act.exclusive)
-            if max(held.begins, granted.begins) < min(held.until, granted.until)
+            licence
+            for licence in record.licences
+            if licence.office == case.office and (licence.act.exclusive or act.exclusive)
+            if max(licence.begins, new_licence.begins) < min(licence.until, new_licence.until)
         ]
-        collides = granted.parent is None and any(_collide(held.act, act) for held in rivals)
-        yield Rule("exclusive-conflict", not collides, may_refuse=bool(rivals))
+        has_conflict = new_licence.parent is None and any(_are_in_conflict(rival.act, act) for rival in rivals)
+        yield Rule("exclusive-conflict", not has_conflict, may_refuse=bool(rivals))
 
 
-def _collide(one: acts.License, other: acts.License) -> bool:
-    """True if licences of different parties share territory and goods."""
+def _are_in_conflict(first: acts.License, second: acts.License) -> bool:
+    """Return whether two licences between different parties overlap in territory and classes."""
     return (
-        (one.licensor, one.licensee) != (other.licensor, other.licensee)
-        and not set(one.territory).isdisjoint(other.territory)
-        and licences.overlap(one.part_of, other.part_of)
+        (first.licensor, first.licensee) != (second.licensor, second.licensee)
+        and not set(first.territory).isdisjoint(second.territory)
+        and licences.overlap(first.part_of, second.part_of)
     )

@@ -1,7 +1,9 @@
-"""What an accepted entry changes in the contents of a right.
+"""Predicts what an accepted entry changes in the contents of a right: its classes, interests, owners and divisions.
 
-Most effects are checked later, by the entries that they must stop or allow and by what offices show at the end. Those
-that the entry's own event shows are checked at once: whether the part ended, and whether the right was divided.
+Most effects are checked later, through the entries that they must block or allow and through what offices report at
+the end of the run. Two are checked at once, because the entry's own event shows them: whether the *part* (the right in
+one register) ended, and whether the right was divided. Functions that return a string return the sentence key of such
+a violation, or an empty string.
 """
 
 from collections.abc import Collection
@@ -10,7 +12,15 @@ from itertools import chain, repeat
 
 from msgspec.structs import replace
 
-from ipchain.checkers.second_reading import licences, payments, periods, priority, refusals
+from ipchain.checkers.second_reading import (
+    challenge_refusals,
+    dealing_refusals,
+    filing_refusals,
+    licences,
+    payments,
+    periods,
+    priority,
+)
 from ipchain.checkers.second_reading.legal_days import NEVER, add_term
 from ipchain.checkers.second_reading.record import (
     LIVE,
@@ -33,80 +43,111 @@ from ipchain.rights.legal_profile import Kind
 
 
 def filed(act: acts.Register, case: EntryContext) -> RightState:
-    """The right that a filing asks for."""
-    book, day, office, scope = case.book, case.day, case.event.signer, frozenset(act.nice_classes)
+    """Build the record of the right that a filing applies for, with its claim of priority or transformation."""
+    book = case.book
+    day = case.day
+    office = case.event.signer
+    scope = frozenset(act.nice_classes)
     record = RightState(act.right, ((act.owner, 1, 1),), kind=Kind(act.kind), origin=office, filed=day, scope=scope)
-    record.words, record.shown = act.words, case.record.shown
+    record.words = act.words
+    record.shown = case.record.shown
     record.parts[office] = Part("", day, awaits=awaited_at(office, act.awaits))
-    basis = act.transforms or act.priority_of
-    earlier = (book.known(basis) or book.dated(basis)) if book.profiles[office].is_known else None
-    if earlier is not None and not act.transforms:
-        record.claim = priority.claim_of(act, earlier, case)
-    elif earlier is not None:
-        asked, part = earlier.asked.get(office), earlier.parts.get(office)
-        record.words = act.words or earlier.words
-        record.scope = scope or frozenset(book.fallen(earlier, office) or ()) - {0}
-        came = asked or (part.asked if part else Asked(day))
-        ranks = (earlier.rank_by(came, number) for number in record.scope or (None,))
-        record.claim = Claim(max(ranks), record.scope, is_transformation=True)
+    if not book.profiles[office].is_known:
+        return record
+
+    earlier_name = act.transforms or act.priority_of
+    earlier_right = book.known(earlier_name) or book.dated(earlier_name)
+    if earlier_right is None:
+        return record
+    if not act.transforms:
+        record.claim = priority.claim_of(act, earlier_right, case)
+        return record
+
+    # A transformation keeps the rank of the fallen designation, and by default its words and classes.
+    record.words = act.words or earlier_right.words
+    if not scope:
+        record.scope = frozenset(book.fallen(earlier_right, office) or ()) - {0}
+    designation = earlier_right.asked.get(office)
+    if designation is None:
+        part = earlier_right.parts.get(office)
+        designation = part.asked if part else Asked(day)
+    rank_days = (earlier_right.rank_by(designation, nice_class) for nice_class in record.scope or (None,))
+    record.claim = Claim(max(rank_days), record.scope, is_transformation=True)
     return record
 
 
-def imported(holding: acts.Holding, more: acts.Particulars, case: EntryContext) -> None:
-    """Follow an existing right. A further office of its territory adds only its part."""
-    book, event, office, since = case.book, case.event, case.event.signer, holding.filed_on or case.day
-    record, scope = book.record(holding.right), frozenset(holding.nice_classes)
-    if record.contents_gap:
-        record.contents_gap, record.kind, record.words = "", Kind(holding.kind), holding.words
-        record.origin, record.filed, record.scope = office, since, scope
-        record.asked = dict.fromkeys(holding.territory, Asked(since))
-        record.claim = Claim(more.ranks_from, scope) if more.ranks_from else None
-        for number, pledge in enumerate(more.pledges, 1):
-            reference, debtor = f"{event.reference}/{holding.right}/{number}", holding.owners[0]
+def imported(holding: acts.Holding, particulars: acts.Particulars, case: EntryContext) -> None:
+    """Start tracking an imported right. If another office has already imported it, only add this office's part."""
+    book = case.book
+    event = case.event
+    office = event.signer
+    filed_on = holding.filed_on or case.day
+    record = book.record(holding.right)
+
+    is_first_import = bool(record.contents_gap)
+    if is_first_import:
+        record.contents_gap = ""
+        record.kind = Kind(holding.kind)
+        record.words = holding.words
+        record.origin = office
+        record.filed = filed_on
+        record.scope = frozenset(holding.nice_classes)
+        record.asked = dict.fromkeys(holding.territory, Asked(filed_on))
+        record.claim = Claim(particulars.ranks_from, record.scope) if particulars.ranks_from else None
+
+        for number, pledge in enumerate(particulars.pledges, 1):
+            reference = f"{event.reference}/{holding.right}/{number}"
+            debtor = holding.owners[0]
             record.interests.append(Interest(office, reference, "pledge", pledge.pledgee, debtor, pledge.goods))
-        for held, goods in zip(holding.licences, chain(more.licence_goods, repeat(())), strict=False):
-            territory = held.territory or (office, *holding.territory)
+
+        licence_goods = chain(particulars.licence_goods, repeat(()))
+        for licence, goods in zip(holding.licences, licence_goods, strict=False):
+            territory = licence.territory or (office, *holding.territory)
             act = acts.License(
-                holding.right, holding.owners[0], held.licensee, territory, held.exclusive, 0, 0, 0, False, goods
+                holding.right, holding.owners[0], licence.licensee, territory, licence.exclusive, 0, 0, 0, False, goods
             )
-            record.licences.append(licences.Granted(office, act, held.begins_on or since, held.until or NEVER))
+            record.licences.append(licences.Granted(office, act, licence.begins_on or filed_on, licence.until or NEVER))
         book.add(record)
+
     record.asked.pop(office, None)
-    record.parts[office] = Part(holding.state, since, lives_until=holding.expires_on)
+    record.parts[office] = Part(holding.state, filed_on, lives_until=holding.expires_on)
     record.entries.append((event.entry, office))
 
 
 def follow(act: acts.Action, case: EntryContext) -> str:
-    """Apply an accepted entry. Returns the key of a violation if its event shows another effect."""
-    record, wrong = case.record, ""
+    """Apply an accepted entry to the right's contents. Return a violation if its event shows a different effect."""
+    record = case.record
     match act:
         case acts.Register():
             if act.number:
                 case.book.numbers.add((case.office, act.kind, act.number))
             priority.take(case)
             is_scope_known = record.scope or not act.transforms
-            wrong = _examined(case, refusals.clashes(case) if is_scope_known else None)
+            conflicting_classes = filing_refusals.clashes(case) if is_scope_known else None
+            return _apply_examination(case, conflicting_classes)
         case acts.Assign():
             note_deal(act, case)
-            wrong = _sold(act, case)
-        case acts.Surrender() if refusals.staying(act, case):
-            wrong = _lose(case, None, case.day)
+            return _apply_assignment(act, case)
+        case acts.Surrender() if dealing_refusals.staying(act, case):
+            return _remove_classes(case, None, case.day)
         case acts.Surrender() | acts.Refuse():
-            wrong = _lose(case, frozenset(act.part_of) or case.classes, case.day)
+            return _remove_classes(case, frozenset(act.part_of) or case.classes, case.day)
         case acts.Decide():
-            wrong = _decided(act, case)
+            return _apply_decision(act, case)
         case acts.Correct() if act.field == "words":
             record.words = act.value
             case.book.add(record)
+            return ""
         case _:
-            _note(act, case)
-    return wrong
+            _apply_recordal(act, case)
+            return ""
 
 
-def _note(act: acts.Action, case: EntryContext) -> None:
-    """Apply an entry that changes no part's life and no owner."""
-    record, office, reference = case.record, case.office, case.event.reference
-    goods = tuple(sorted(set(getattr(act, "part_of", ()))))
+def _apply_recordal(act: acts.Action, case: EntryContext) -> None:
+    """Apply an entry that neither ends a part nor changes an owner."""
+    record = case.record
+    office = case.office
+    reference = case.event.reference
     match act:
         case acts.Record():
             record.unrecorded.pop(office, None)
@@ -115,13 +156,16 @@ def _note(act: acts.Action, case: EntryContext) -> None:
             payments.note_payment(act, case)
         case acts.Pledge():
             note_deal(act, case)
+            goods = tuple(sorted(set(act.part_of)))
             record.interests.append(Interest(office, reference, "pledge", act.to, act.by, goods))
         case acts.Seize():
             record.interests.append(Interest(office, reference, "seizure", act.by, "", ()))
         case acts.Insolvency():
             record.interests.append(Interest(office, reference, "insolvency", act.administrator, act.of, ()))
         case acts.Discharge():
-            record.interests = [one for one in record.interests if (one.office, one.holder) != (office, act.by)]
+            record.interests = [
+                interest for interest in record.interests if (interest.office, interest.holder) != (office, act.by)
+            ]
         case acts.Freeze():
             case.part.frozen_by = case.event.signer if case.by_court else act.by or office
         case acts.Unfreeze():
@@ -136,106 +180,144 @@ def _note(act: acts.Action, case: EntryContext) -> None:
 # ---- examination --------------------------------------------------------------------------------
 
 
-def answered(act: acts.Answer, case: EntryContext, asked: Asked, clashing: frozenset[int] | None) -> str:
-    """Follow the answer that has opened a part. `clashing` are the classes of earlier marks before it."""
+def answered(
+    act: acts.Answer, case: EntryContext, designation: Asked, conflicting_classes: frozenset[int] | None
+) -> str:
+    """Apply the answer that has opened a part. `conflicting_classes` are those of earlier marks, or None if unknown."""
     if not act.accept:
         return "register-rules.goes-on" if case.event.status_after in LIVE else ""
-    return "" if asked.inherits else _examined(case, clashing)
+    if designation.inherits:
+        return ""
+    return _apply_examination(case, conflicting_classes)
 
 
-def _examined(case: EntryContext, clashing: frozenset[int] | None) -> str:
-    """A new part is without the classes of earlier marks."""
-    if clashing is None:
+def _apply_examination(case: EntryContext, conflicting_classes: frozenset[int] | None) -> str:
+    """Remove the classes of earlier marks from a new part. It must be refused exactly if that leaves none."""
+    if conflicting_classes is None:
         case.record.leave("like-mark", periods=False)
         return ""
-    if clashing and clashing == case.record.scope:
+    if conflicting_classes and conflicting_classes == case.record.scope:
         case.record.parts[case.office] = Part("", case.day)
         return "register-rules.goes-on" if case.event.status_after in LIVE else ""
-    case.part.lost = dict.fromkeys(clashing, (case.day, case.day))
+
+    case.part.lost = dict.fromkeys(conflicting_classes, (case.day, case.day))
     return "register-rules.ended" if case.event.status_after in {"refused", "rejected", "discontinued"} else ""
 
 
-# ---- losses -------------------------------------------------------------------------------------
+# ---- loss of classes ----------------------------------------------------------------------------
 
 
-def _lose(case: EntryContext, goods: frozenset[int] | None, began: int) -> str:
-    """The part loses these classes, and ends if that leaves none. None: the decision is in its favour."""
-    after = case.event.status_after
-    if goods == case.classes:
-        return "register-rules.goes-on" if after in LIVE else ""
-    case.part.lost |= dict.fromkeys(goods or (), (began, case.day))
-    # Its term may have run out while the decision was pending.
-    return "" if after in LIVE or after in {"expired", "ceased"} else "register-rules.ended"
+def _remove_classes(case: EntryContext, classes: frozenset[int] | None, proceedings_began: int) -> str:
+    """Remove these classes from the part, which must end exactly if none remain. None means that it loses nothing."""
+    state_after = case.event.status_after
+    if classes == case.classes:
+        return "register-rules.goes-on" if state_after in LIVE else ""
+
+    case.part.lost |= dict.fromkeys(classes or (), (proceedings_began, case.day))
+    # The term may have run out while the decision was pending.
+    return "" if state_after in LIVE or state_after in {"expired", "ceased"} else "register-rules.ended"
 
 
-def _decided(act: acts.Decide, case: EntryContext) -> str:
+def _apply_decision(act: acts.Decide, case: EntryContext) -> str:
+    """Apply a decision on challenges, or without a challenge the refusal or grant of the application."""
     if case.decided is None:
-        return _lose(case, (frozenset(act.part_of) or case.classes) if act.upheld else None, case.day)
-    attacks = case.decided.attacks
-    first, record = attacks[0], case.record
-    uses = refusals.used(first, case)
-    goods = frozenset(act.part_of) or refusals.attacked(attacks, case)
-    lost = frozenset(one for one in goods if act.upheld and not any(licences.overlap(use, (one,)) for use in uses))
-    for one in attacks:
-        own = refusals.attacked((one,), case)
-        one.lost = tuple(sorted(own & lost))
-        if not act.upheld or (record.scope and not one.lost):
-            one.result = "lapsed" if record.scope and not own else "dismissed"
+        refused_classes = (frozenset(act.part_of) or case.classes) if act.upheld else None
+        return _remove_classes(case, refused_classes, case.day)
+
+    record = case.record
+    challenges = case.decided.attacks
+    lead_challenge = challenges[0]
+    lost_classes = frozenset[int]()
+    if act.upheld:
+        lost_classes = frozenset(act.part_of) or challenge_refusals.attacked(challenges, case)
+        for used_classes in challenge_refusals.used(lead_challenge, case):
+            lost_classes -= frozenset(used_classes) or lost_classes  # a use without classes covers them all
+
+    for challenge in challenges:
+        challenged_classes = challenge_refusals.attacked((challenge,), case)
+        challenge.lost = tuple(sorted(challenged_classes & lost_classes))
+        if not act.upheld or (record.scope and not challenge.lost):
+            challenge.result = "lapsed" if record.scope and not challenged_classes else "dismissed"
         else:
-            one.result, one.counts_from = "upheld" if own <= lost else "partly-upheld", _counts_from(one, case)
-    if first.ground == "title" and act.upheld and (lost or not case.classes):
-        settled = [deal for deal in record.deals if not deal.is_sale]
-        return _retitled(case, frozenset() if lost == case.classes else lost, ((first.by, 1, 1),), settled)
-    case.part.is_revoked |= act.upheld and lost == case.classes
+            challenge.result = "upheld" if challenged_classes <= lost_classes else "partly-upheld"
+            challenge.counts_from = _find_effective_day(challenge, case)
+
+    is_title_claim = lead_challenge.ground == "title"
+    if is_title_claim and act.upheld and (lost_classes or not case.classes):
+        transferred_classes = frozenset[int]() if lost_classes == case.classes else lost_classes
+        pledges = [deal for deal in record.deals if not deal.is_sale]
+        return _change_owners(case, transferred_classes, ((lead_challenge.by, 1, 1),), pledges)
+
+    case.part.is_revoked |= act.upheld and lost_classes == case.classes
     if case.state not in LIVE:
         return ""
-    if case.part.is_revoked or first.surrendered is None or any(one.surrendered is not None for one in case.pending):
-        return _lose(case, lost if act.upheld and first.ground != "title" else None, first.day)
-    case.part.lost |= dict.fromkeys(lost, (first.day, case.day))
-    return _lose(case, first.surrendered & case.classes, case.day)
+
+    # A stayed surrender takes effect once no other pending challenge stays one, unless the part is revoked.
+    surrendered_classes = None if case.part.is_revoked else lead_challenge.surrendered
+    if surrendered_classes is None or any(challenge.surrendered is not None for challenge in case.pending):
+        removed_classes = lost_classes if act.upheld and not is_title_claim else None
+        return _remove_classes(case, removed_classes, lead_challenge.day)
+    case.part.lost |= dict.fromkeys(lost_classes, (lead_challenge.day, case.day))
+    return _remove_classes(case, surrendered_classes & case.classes, case.day)
 
 
-def _counts_from(attack: Attack, case: EntryContext) -> int | None:
-    word = case.fact(f"challenges.{attack.ground}.counts_from")
-    if attack.ground == "opposition" and case.state in PENDING:
+def _find_effective_day(challenge: Attack, case: EntryContext) -> int | None:
+    """Find the day from which an upheld challenge takes effect: 0 if the law does not say, None if it is unknown."""
+    if challenge.ground == "opposition" and case.state in PENDING:
         return case.part.filed
-    if word != "period-end":
-        return {"start": case.part.filed, "request": attack.day, "decision": case.day}.get(word, 0)
-    after = case.fact("challenges.non-use.after")
-    if after is None or case.dates is None:
+    rule = case.fact(f"challenges.{challenge.ground}.counts_from")
+    if rule != "period-end":
+        return {"start": case.part.filed, "request": challenge.day, "decision": case.day}.get(rule, 0)
+
+    non_use_period = case.fact("challenges.non-use.after")
+    if non_use_period is None or case.dates is None:
         return None
-    uses = (
-        day
-        for office, _, goods, day in case.record.uses
-        if office == case.office and licences.overlap(goods, attack.lost)
-    )
-    return add_term(max((refusals.use_due_from(case), *(day for day in uses if day < attack.day))), after) + 1
+    unused_since = challenge_refusals.use_due_from(case)
+    for office, _, goods, used_on in case.record.uses:
+        if office == case.office and used_on < challenge.day and licences.overlap(goods, challenge.lost):
+            unused_since = max(unused_since, used_on)
+    return add_term(unused_since, non_use_period) + 1
 
 
-# ---- new owners ---------------------------------------------------------------------------------
+# ---- changes of owner ---------------------------------------------------------------------------
 
 
 def note_deal(act: acts.Assign | acts.Pledge, case: EntryContext) -> None:
-    """Keep a sale or a pledge for its rank."""
+    """Keep an assignment or pledge, so that it can be ranked against rival deals."""
     if isinstance(act, acts.Assign):
-        parties = (act.assignor, act.assignee)
+        grantor, grantee = act.assignor, act.assignee
         is_whole = act.share_numerator == act.share_denominator and not act.part_of and not act.territory
     else:
-        parties, is_whole = (act.by, act.to), False
-    event, days = case.event, (act.signed_on or case.day, case.day)
-    is_entered, is_sale = event.outcome != "refused", isinstance(act, acts.Assign)
-    case.record.deals.append(
-        Deal(event.reference, case.office, *parties, *days, act.knew_of, is_entered, is_sale, is_whole)
+        grantor, grantee = act.by, act.to
+        is_whole = False
+
+    deal = Deal(
+        reference=case.event.reference,
+        office=case.office,
+        grantor=grantor,
+        grantee=grantee,
+        signed=act.signed_on or case.day,
+        day=case.day,
+        knew_of=act.knew_of,
+        is_entered=case.event.outcome != "refused",
+        is_sale=isinstance(act, acts.Assign),
+        is_whole=is_whole,
     )
+    case.record.deals.append(deal)
 
 
-def _sold(act: acts.Assign, case: EntryContext) -> str:
-    record, owners = case.record, after_sale(case.record.owners, act) or ()
-    if not refusals.is_sold_by_offices(act, case):
-        return _retitled(case, frozenset(act.part_of), owners, record.deals)
-    is_whole = all(record.classes(office).issubset(act.part_of or record.scope) for office in act.territory)
-    child = _split_off(case, record.scope if is_whole else frozenset(act.part_of), owners, {*act.territory, WIPO})
-    child.asked, child.batches = {}, {}
+def _apply_assignment(act: acts.Assign, case: EntryContext) -> str:
+    """Apply an assignment. One that is limited to a territory splits the parts there off as a new right."""
+    record = case.record
+    new_owners = after_sale(record.owners, act) or ()
+    if not dealing_refusals.is_sold_by_offices(act, case):
+        return _change_owners(case, frozenset(act.part_of), new_owners, record.deals)
+
+    covers_all_classes = all(record.classes(office).issubset(act.part_of or record.scope) for office in act.territory)
+    goods = record.scope if covers_all_classes else frozenset(act.part_of)
+    child = _split_off(case, goods, new_owners, {*act.territory, WIPO})
+    child.asked = {}
+    child.batches = {}
     child.unrecorded = {office: True for office in act.territory if office != case.office}
     for office in set(act.territory):
         if record.classes(office) <= child.scope:
@@ -243,38 +325,54 @@ def _sold(act: acts.Assign, case: EntryContext) -> str:
             record.unrecorded.pop(office, None)
         else:
             record.parts[office].lost |= dict.fromkeys(child.scope, (NEVER, NEVER))
-    for one, offices in ((child, act.territory), (record, record.parts)):
-        one.interests = [held for held in one.interests if held.office in offices]
-        one.attacks = [attack for attack in one.attacks if attack.office in offices]
-    for one, other in ((child, record), (record, child)):
-        if one.basis is not None and one.basis not in one.parts:
-            one.sold_basis = one.sold_basis or other.parts.get(one.basis)
-            if one.sold_basis is None and one.basis in other.asked and other.asked[one.basis].inherits:
-                one.leave("basis")  # its office has not yet divided the basic mark
-        periods.rest_on_own_parts(one)
+
+    for right, offices in ((child, act.territory), (record, record.parts)):
+        right.interests = [interest for interest in right.interests if interest.office in offices]
+        right.attacks = [challenge for challenge in right.attacks if challenge.office in offices]
+
+    # The right that no longer has the basic part still depends on it.
+    for right, sibling in ((child, record), (record, child)):
+        if right.basis is not None and right.basis not in right.parts:
+            right.sold_basis = right.sold_basis or sibling.parts.get(right.basis)
+            if right.sold_basis is None and right.basis in sibling.asked and sibling.asked[right.basis].inherits:
+                right.leave("basis")  # the office of origin has not divided the basic mark yet
+        periods.rest_on_own_parts(right)
     return "" if same_owners(case.event.owners, record.owners) else "register-rules.not-divided"
 
 
-def _retitled(case: EntryContext, goods: frozenset[int], owners: Owners, deals: list[Deal]) -> str:
-    """The right, or these goods of it, has new owners and keeps these deals. Every other register must record that."""
-    record, others = case.record, case.live - {case.office}
-    record.unrecorded |= dict.fromkeys(others, True)
-    if not goods or goods >= refusals.goods_at(case, case.live):
-        if not same_owners(owners, record.owners):
+def _change_owners(case: EntryContext, goods: frozenset[int], new_owners: Owners, deals: list[Deal]) -> str:
+    """Give the right to new owners, or split these classes off for them. Empty `goods` means the whole right.
+
+    `deals` are the deals that stay with what is transferred. Every other register has yet to record the change.
+    """
+    record = case.record
+    other_offices = case.live - {case.office}
+    record.unrecorded |= dict.fromkeys(other_offices, True)
+
+    if not goods or goods >= dealing_refusals.goods_at(case, case.live):
+        if not same_owners(new_owners, record.owners):
             record.retitled = len(record.entries)
-        record.owners, record.is_owner_at_wipo, record.deals = owners, case.office == WIPO, deals
-        return "" if same_owners(case.event.owners, owners) else "register-rules.divided"
-    child = _split_off(case, goods, owners, (case.office,))
-    child.origin, child.unrecorded, child.deals = case.office, {}, list(deals)
-    child.asked = dict.fromkeys(others, Asked(case.day, inherits=True)) | record.asked
-    record.scope, record.retitled = record.scope - goods, len(record.entries)
+        record.owners = new_owners
+        record.is_owner_at_wipo = case.office == WIPO
+        record.deals = deals
+        return "" if same_owners(case.event.owners, new_owners) else "register-rules.divided"
+
+    child = _split_off(case, goods, new_owners, (case.office,))
+    child.origin = case.office
+    child.unrecorded = {}
+    child.deals = list(deals)
+    child.asked = dict.fromkeys(other_offices, Asked(case.day, inherits=True)) | record.asked
+    record.scope -= goods
+    record.retitled = len(record.entries)
     return "" if same_owners(case.event.owners, record.owners) else "register-rules.not-divided"
 
 
 def _split_off(case: EntryContext, goods: frozenset[int], owners: Owners, offices: Collection[OfficeId]) -> RightState:
-    """A right of its own, with all that stands on these parts."""
-    record, name = case.record, case.book.free_name(case.record.name)
+    """Create a separate right for these classes and owners, as a copy of the record with only these offices' parts."""
+    record = case.record
+    name = case.book.free_name(record.name)
     record.is_divided = True
+
     child = replace(deepcopy(record), name=name, parent=record.name, scope=goods, owners=owners, retitled=0, shown={})
     child.sold_basis = record.sold_basis
     child.parts = {office: part for office, part in child.parts.items() if office in offices}

@@ -1,7 +1,7 @@
-"""Calendar arithmetic for the checkers, written apart from that of the registers. Days are ordinals.
+"""Calendar arithmetic for the checkers, written independently of the registers' own. Days are date ordinals.
 
-Each function returns the first day on which a period or term is over. Since the edition 2027-01 both include their last
-day, and a period for an act runs on while the office is closed.
+The end of a period or term is given as the first day on which it is over. Since the edition 2027-01 of the law, both
+include their last day, and a deadline is extended while the office is closed.
 """
 
 from calendar import monthrange
@@ -13,56 +13,72 @@ from ipchain.rights.calendar import ClosingDays
 from ipchain.rights.legal_profile import Term
 
 NEVER: Final = date.max.toordinal() + 1
-"""The end of a period that has none."""
+"""The end of a period that never ends."""
+
+_PRIORITY_MONTHS: Final = {"trade-mark": 6, "design": 6, "patent": 12, "utility-model": 12, "variety": 12}
 
 
 def add_term(day: int, term: Term | None) -> int:
-    """The day a term later; a day that the month lacks becomes its last."""
+    """Add a term to a day, or return `NEVER` without a term. A day that the month lacks becomes the month's last."""
     if term is None or day >= NEVER:
         return NEVER
     start = date.fromordinal(day)
-    year, month = divmod((start.year + term.years) * 12 + start.month + term.months - 1, 12)
+    year, month_index = divmod((start.year + term.years) * 12 + start.month + term.months - 1, 12)
     if year > date.max.year:
         return NEVER - 1
-    moved = date(year, month + 1, min(start.day, monthrange(year, month + 1)[1]))
-    return min(moved.toordinal() + term.days, NEVER - 1)
+
+    month = month_index + 1
+    days_in_month = monthrange(year, month)[1]
+    end = date(year, month, min(start.day, days_in_month))
+    return min(end.toordinal() + term.days, NEVER - 1)
 
 
 def after_period(day: int, length: Term | None, closing: ClosingDays | None) -> int:
-    """The end of a period for an act. `closing` is None under the older editions."""
-    last = add_term(day, length)
-    if closing is None or last >= NEVER - 1:
-        return last
-    while last < NEVER - 2 and ((last - 1) % 7 in closing.weekend or date.fromordinal(last) in closing.days):
-        last += 1
-    return last + 1
+    """Return the first day that is too late for an act with a time limit. `closing` is None under older editions."""
+    last_day = add_term(day, length)
+    if closing is None or last_day >= NEVER - 1:
+        return last_day
+
+    while last_day < NEVER - 2:
+        weekday = (last_day - 1) % 7
+        is_closed = weekday in closing.weekend or date.fromordinal(last_day) in closing.days
+        if not is_closed:
+            break
+        last_day += 1
+    return last_day + 1
 
 
 def priority_period(kind: str) -> Term:
-    """Paris Convention Art. 4C(1); UPOV Convention of 1991 Art. 11(1)."""
-    return Term(months={"trade-mark": 6, "design": 6, "patent": 12, "utility-model": 12, "variety": 12}.get(kind, 0))
+    """Return the length of the priority period (Paris Convention Art. 4C(1); UPOV Convention of 1991 Art. 11(1))."""
+    return Term(months=_PRIORITY_MONTHS.get(kind, 0))
 
 
 def priority_over(first_filed: int, kind: str, closing: ClosingDays | None) -> int:
-    """The end of the priority period. It includes its last day under every edition."""
+    """Return the first day after the priority period, which includes its last day under every edition."""
     return after_period(first_filed, priority_period(kind), closing or ClosingDays())
 
 
 def after_term(day: int, length: Term | None, *, ends: str = "anniversary") -> int:
-    """The end of a term of protection, since the edition 2027-01."""
-    last = add_term(day, length)
-    if length is None or last >= NEVER - 1:
-        return last
+    """Return the first day after a term of protection, as counted since the edition 2027-01.
+
+    `ends` names the term's last day: the `anniversary`, the `day-before` it, or its `month-end` or `year-end`.
+    """
+    anniversary = add_term(day, length)
+    if length is None or anniversary >= NEVER - 1:
+        return anniversary
     if ends == "year-end":
-        return date(date.fromordinal(last).year, 12, 31).toordinal() + 1
+        return date(date.fromordinal(anniversary).year, 12, 31).toordinal() + 1
     if ends == "month-end":
-        final = date.fromordinal(last)
-        return last + monthrange(final.year, final.month)[1] - final.day + 1
-    has_that_day = bool(length.days) or date.fromordinal(last).day == date.fromordinal(day).day
-    return last if ends == "day-before" and has_that_day else last + 1
+        anniversary_date = date.fromordinal(anniversary)
+        days_in_month = monthrange(anniversary_date.year, anniversary_date.month)[1]
+        return anniversary + days_in_month - anniversary_date.day + 1
+
+    # A term that was already shortened to the last day of a shorter month does not lose another day.
+    is_exact_anniversary = bool(length.days) or date.fromordinal(anniversary).day == date.fromordinal(day).day
+    return anniversary if ends == "day-before" and is_exact_anniversary else anniversary + 1
 
 
 def stated_receipt(payload: bytes) -> int | None:
-    """The earlier day of receipt that a readable action states, if it states one."""
+    """Return the earlier day of receipt that a decodable action states, or None if it states none."""
     envelope = decode_envelope(payload) if payload.startswith(RECEIVED_PREFIX) else None
     return envelope.day if isinstance(envelope, Received) else None

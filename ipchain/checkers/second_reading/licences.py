@@ -1,4 +1,4 @@
-"""Follows the licences on one right, from the entries alone. Days are ordinals."""
+"""Tracks the licences and sub-licences of one right from the ledger's entries alone. Days are date ordinals."""
 
 from collections.abc import Sequence
 from datetime import date
@@ -15,86 +15,103 @@ from ipchain.rights.licences import Licence
 
 
 class Granted(NamedTuple):
-    """A licence on record."""
+    """A recorded licence. It is in force from the day `begins`, and no longer on the day `until`."""
 
     office: OfficeId
     act: License
     begins: int
     until: int
     parent: int | None = None
-    """For a sub-licence, the place of the one above it among the right's licences."""
+    """For a sub-licence, the index of its parent among the right's licences."""
 
 
 def running(licences: Sequence[Granted], day: int) -> list[Granted]:
-    """The licences that hold on this day."""
-    return [held for held in licences if held.begins <= day < held.until]
+    """List the licences in force on this day."""
+    return [licence for licence in licences if licence.begins <= day < licence.until]
 
 
 def granted(licences: Sequence[Granted], act: License, office: OfficeId, day: int, *, by_owner: bool) -> Granted | None:
-    """The licence as it would stand on record; None for a sub-licence that no running licence covers."""
+    """Build the licence as it would be recorded. Return None for a sub-licence that no licence in force covers."""
     term = Term(act.term_years, act.term_months, act.term_days)
-    is_valid = min(act.term_years, act.term_months, act.term_days) >= 0 and term != Term()
-    asked = Granted(office, act, day, add_term(day, term) if is_valid else NEVER)
+    has_term = min(act.term_years, act.term_months, act.term_days) >= 0 and term != Term()
+    requested_until = add_term(day, term) if has_term else NEVER
     if by_owner:
-        return asked
-    for place, parent in enumerate(licences):
-        until = parent.until if asked.until == NEVER else asked.until
+        return Granted(office, act, day, requested_until)
+
+    for index, parent in enumerate(licences):
+        until = parent.until if requested_until == NEVER else requested_until
         if parent.begins <= day < parent.until and until <= parent.until and _covers(parent.act, act):
-            return Granted(office, replace(act, part_of=act.part_of or parent.act.part_of), day, until, place)
+            goods = act.part_of or parent.act.part_of
+            return Granted(office, replace(act, part_of=goods), day, until, index)
     return None
 
 
 def end(licences: list[Granted], licensee: str, office: OfficeId, day: int) -> None:
-    """End the party's licences in this register, and each sub-licence that was taken from one of them."""
-    ended: set[int] = set()
-    for place, held in enumerate(licences):
-        is_named = (held.office, held.act.licensee) == (office, licensee) and held.begins <= day < held.until
-        if is_named or held.parent in ended:
-            ended.add(place)
-            licences[place] = held._replace(until=min(held.until, day))
+    """End the licensee's licences in this register, and every sub-licence that derives from them."""
+    ended_indices: set[int] = set()
+    for index, licence in enumerate(licences):
+        is_named = licence.office == office and licence.act.licensee == licensee
+        is_in_force = licence.begins <= day < licence.until
+        if (is_named and is_in_force) or licence.parent in ended_indices:
+            ended_indices.add(index)
+            licences[index] = licence._replace(until=min(licence.until, day))
 
 
-def published(licences: list[Granted], one: Licence, parent: object) -> None:
-    """Follow a licence of another ledger: a new one, or an earlier end of one and of those below it."""
-    act, until = _as_act(one, one.territory), (one.until or date.max).toordinal()
-    ended: set[int] = set()
-    for place, held in enumerate(licences):
-        if held.act == act or held.parent in ended:
-            ended.add(place)
-            licences[place] = held._replace(until=min(held.until, until))
-    if not ended:
-        begins = one.begins.toordinal()
-        licences.append(Granted(one.office, act, begins, until, _above(licences, act, begins) if parent else None))
+def published(licences: list[Granted], foreign_licence: Licence, parent: object) -> None:
+    """Note a licence that another ledger published: add it if it is new, else shorten it and its sub-licences."""
+    act = _build_act(foreign_licence, foreign_licence.territory)
+    until = (foreign_licence.until or date.max).toordinal()
+
+    updated_indices: set[int] = set()
+    for index, licence in enumerate(licences):
+        if licence.act == act or licence.parent in updated_indices:
+            updated_indices.add(index)
+            licences[index] = licence._replace(until=min(licence.until, until))
+    if updated_indices:
+        return
+
+    begins = foreign_licence.begins.toordinal()
+    parent_index = _find_parent(licences, act, begins) if parent else None
+    licences.append(Granted(foreign_licence.office, act, begins, until, parent_index))
 
 
 def recognised(licences: list[Granted], terms: LicenceTerms, office: OfficeId, day: int) -> None:
-    """Follow a licence that an office here took over for its territory."""
-    act = _as_act(terms, (office,))
-    parent = _above(licences, act, day) if terms.is_sublicence else None
-    licences.append(Granted(office, act, day, terms.until or NEVER, parent))
+    """Add a licence from another ledger that an office of this ledger has recognised for its territory."""
+    act = _build_act(terms, (office,))
+    parent_index = _find_parent(licences, act, day) if terms.is_sublicence else None
+    licences.append(Granted(office, act, day, terms.until or NEVER, parent_index))
 
 
-def _as_act(one: Licence | LicenceTerms, territory: tuple[OfficeId, ...]) -> License:
-    """Its entry stands in the place of the right, so that two licences with the same terms differ."""
-    name = RightId(one.entry.hex())
-    return License(name, one.licensor, one.licensee, territory, one.exclusive, 0, 0, 0, one.may_sublicense, one.goods)
+def _build_act(terms: Licence | LicenceTerms, territory: tuple[OfficeId, ...]) -> License:
+    """Express a licence from another ledger as a `License` action without a term.
+
+    The entry's hash takes the place of the right's name, so that two licences with the same terms stay distinct.
+    """
+    name = RightId(terms.entry.hex())
+    return License(
+        name, terms.licensor, terms.licensee, territory, terms.exclusive, 0, 0, 0, terms.may_sublicense, terms.goods
+    )
 
 
-def _above(licences: Sequence[Granted], act: License, day: int) -> int | None:
-    return next((place for place, held in enumerate(licences) if day < held.until and _covers(held.act, act)), None)
+def _find_parent(licences: Sequence[Granted], act: License, day: int) -> int | None:
+    """Find the index of the first licence that covers this sub-licence and has not ended."""
+    for index, licence in enumerate(licences):
+        if day < licence.until and _covers(licence.act, act):
+            return index
+    return None
 
 
-def overlap(goods: Sequence[int], others: Sequence[int]) -> bool:
-    """True if two lists of classes share one. An empty list means all."""
-    return not (goods and others and set(goods).isdisjoint(others))
+def overlap(goods: Sequence[int], other_goods: Sequence[int]) -> bool:
+    """Return whether two lists of Nice classes have a class in common. An empty list means all classes."""
+    return not goods or not other_goods or not set(goods).isdisjoint(other_goods)
 
 
 def _covers(parent: License, act: License) -> bool:
-    """True if the holder of `parent` may grant this licence, apart from its term."""
-    return (
-        parent.licensee == act.licensor
-        and parent.sublicence
-        and set(act.territory) <= set(parent.territory)
-        and (not parent.part_of or set(act.part_of) <= set(parent.part_of))
-        and (parent.exclusive or not act.exclusive)
-    )
+    """Return whether the licensee of `parent` may grant this sub-licence, disregarding its term."""
+    if parent.licensee != act.licensor or not parent.sublicence:
+        return False
+    if act.exclusive and not parent.exclusive:
+        return False
+    if not set(act.territory) <= set(parent.territory):
+        return False
+    return not parent.part_of or set(act.part_of) <= set(parent.part_of)

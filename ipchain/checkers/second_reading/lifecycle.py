@@ -1,14 +1,15 @@
-"""Checks that every right follows its life cycle in every register.
+"""The guarantee `life-cycle`: every right moves through its states as the law allows, in every register.
 
-- An entry finds the state that the previous entry left, or one that the calendar alone led to.
+- An entry finds the state that the previous entry left, or one that the passage of time led to.
 - A refused or repeated entry changes no state.
 - All offices show the same state at the same ledger position.
 - Every transition has a row in the life-cycle table of the office's law (`rights.lifecycle`).
 
-Since the edition 2027-01, an entry that was received before an earlier one finds the state of its own day, and a
-designation also moves without an entry of its office: by silence, with a renewal elsewhere, or with its basis.
+Since the edition 2027-01 of the law there are two exceptions. A backdated entry finds the state as of its day of
+receipt. And a designation can change state without an entry of its office: by tacit acceptance, by a renewal
+elsewhere, or together with its basis (the basic application or registration).
 
-Due dates and entitlement are not checked here.
+A *part* is a right as it stands in one register. Due dates and entitlement are checked by other guarantees.
 """
 
 from collections.abc import Mapping
@@ -68,136 +69,176 @@ TRANSITIONS: Final[Mapping[str, tuple[Transition, ...]]] = {
     "advertise": (Transition.DECIDE_FOR,),
     **dict.fromkeys(sorted(DEPOSIT_VERBS), ()),
 }
-"""The transitions that each verb may cause. Those that open a part are in `_moves`."""
+"""The transitions that each verb may cause. `_list_allowed_moves` adds those that open a part."""
 
-_RENEWED: Final = frozenset(("registered", "in-force", "in-grace", "expired", "ceased"))
+_POST_GRANT_STATES: Final = frozenset(("registered", "in-force", "in-grace", "expired", "ceased"))
+"""The states between which time and renewals move a part once it is protected."""
 
 _STATES: Final = {state.value: state for state in State}
 _KINDS: Final = tuple(Kind)
 
-_TABLE_WHERE_NOT_KEPT: Final = OppositionMode.NONE
-"""An office that keeps no such right can only decline it; every table has that row."""
+_MODE_FOR_UNSUPPORTED_KIND: Final = OppositionMode.NONE
+"""An office that does not register a kind of right can only decline it, and every table has that row."""
 
 
 class LifeCycles:
-    """Finds the table for an entry: that of the law in force when the right entered its register."""
+    """Finds the life-cycle table for an entry: that of the law in force when the right entered the register."""
 
     def __init__(self, profiles: Mapping[OfficeId, LegalProfile]) -> None:
         self._offices = tuple(profiles)
-        self._by_height = {0: _cycles(profiles)}
-        self._opened: dict[tuple[str, OfficeId], LifeCycle] = {}
-        """The tables of the parts that were opened after a change of law, or imported."""
+        self._tables_by_height = {0: _collect_tables(profiles)}
+        """The tables for each office and kind of right, by the height from which they apply."""
+        self._tables_by_part: dict[tuple[str, OfficeId], LifeCycle] = {}
+        """The tables of the parts that were imported, or opened after a change of law."""
 
     def enact(self, event: DecisionEnacted) -> None:
-        """Follow a decision that changes the law."""
-        if event.kind == "upgrade" and (profiles := adopted_profiles(event.concerns, self._offices)):
-            self._by_height[event.height] = _cycles(profiles)
+        """Add the tables of a new law, if this decision adopts one."""
+        if event.kind != "upgrade":
+            return
+        if profiles := adopted_profiles(event.concerns, self._offices):
+            self._tables_by_height[event.height] = _collect_tables(profiles)
 
     def import_right(self, event: EntryExecuted, holding: Holding) -> LifeCycle | None:
-        """Return the table of an existing right that this entry brings, and keep it for the right."""
-        since = max(height for height in self._by_height if height <= event.height)
-        filed = self._by_height[since].get((event.register, holding.kind))
-        if filed is not None:
-            self._opened[holding.right, event.register] = table_for_imports(filed)
-        return self._opened.get((holding.right, event.register))
+        """Return the table for a right that this entry imports, and remember it for the right's later entries."""
+        law_height = max(height for height in self._tables_by_height if height <= event.height)
+        filing_table = self._tables_by_height[law_height].get((event.register, holding.kind))
+        if filing_table is not None:
+            self._tables_by_part[holding.right, event.register] = table_for_imports(filing_table)
+        return self._tables_by_part.get((holding.right, event.register))
 
     def of(self, event: EntryExecuted) -> LifeCycle | None:
-        """Return the table. Call it for the entries of a right in ledger order."""
-        first = self._by_height[0].get((event.register, event.kind))
-        if (len(self._by_height) == 1 and not self._opened) or first is None:
-            return first
+        """Return the entry's table, or None for an unknown register or kind. Call it in ledger order."""
+        initial_table = self._tables_by_height[0].get((event.register, event.kind))
+        has_only_initial_tables = len(self._tables_by_height) == 1 and not self._tables_by_part
+        if has_only_initial_tables or initial_table is None:
+            return initial_table
+
         # `X/2` is split off `X` and inherits its parts.
-        part = (event.right.partition("/")[0], event.register)
-        if event.status_after and not event.status_before and part[0] == event.right:
-            since = max(height for height in self._by_height if height <= event.height)
-            self._opened[part] = self._by_height[since][event.register, event.kind]
-        return self._opened.get(part, first)
+        original_right = event.right.partition("/")[0]
+        part_key = (original_right, event.register)
+        opens_part = event.status_after and not event.status_before
+        if opens_part and original_right == event.right:
+            law_height = max(height for height in self._tables_by_height if height <= event.height)
+            self._tables_by_part[part_key] = self._tables_by_height[law_height][event.register, event.kind]
+        return self._tables_by_part.get(part_key, initial_table)
 
 
 class LifeCycleRespected(Reader):
-    """States follow the tables. Built from the offices' legal profiles."""
+    """Checks the states before and after each entry against the life-cycle tables of the offices' laws."""
 
     name: Final = "life-cycle"
     compares_offices = True
 
     def __init__(self, profiles: Mapping[OfficeId, LegalProfile]) -> None:
         super().__init__(Tracker(profiles), DecisionEnacted)
-        self._cycles = LifeCycles(profiles)
+        self._tables = LifeCycles(profiles)
 
     def enacted(self, event: DecisionEnacted) -> None:
-        """Follow a change of law."""
-        self._cycles.enact(event)
+        """Take note of a change of law."""
+        self._tables.enact(event)
 
     def before(self, now: Micros, case: EntryContext) -> None:
-        """Judge the states that an entry shows."""
+        """Check the states that an entry's event shows before and after it."""
         self.tally.checks += 1
         event = case.event
         if event.verb in NON_RIGHT_VERBS:
             # Motions and keys have no life cycle, and a motion may share its name with a right.
-            broken = "life-cycle.no-table" if case.state or event.status_after else ""
+            violation = "life-cycle.no-table" if case.state or event.status_after else ""
         elif event.verb == IMPORT:
-            broken = self._imported(case)
+            violation = self._find_import_violation(case)
         else:
-            broken = _why_broken(case, self._cycles.of(event))
-        if broken:
-            self._violation(now, event, broken, _left(case))
+            violation = _find_violation(case, self._tables.of(event))
+        if violation:
+            self._report_violation(now, event, violation, _get_previous_state(case))
 
     def compare(self, now: Micros, event: EntryExecuted, first: tuple[Micros, EntryExecuted]) -> None:
-        """Every office shows the same states."""
+        """Check that this office shows the same states and outcome as the first office to execute the entry."""
         self.tally.checks += 1
-        earlier = first[1]
-        is_same = earlier.status_after == event.status_after and earlier.outcome == event.outcome
-        if not is_same or earlier.status_before != event.status_before:
-            self._violation(now, event, "life-cycle.differ", earlier.status_after, first)
+        first_event = first[1]
+        has_same_result = first_event.status_after == event.status_after and first_event.outcome == event.outcome
+        if not has_same_result or first_event.status_before != event.status_before:
+            self._report_violation(now, event, "life-cycle.differ", first_event.status_after, first)
 
-    def _imported(self, case: EntryContext) -> str:
-        """An existing right enters a register once, in a state of its table."""
-        broken = ""
-        for holding in case.act.holdings if isinstance(case.act, Import) and case.is_taken else ():
-            cycle = self._cycles.import_right(case.event, holding)
+    def _find_import_violation(self, case: EntryContext) -> str:
+        """Check that each imported right is new to the register, and is in a state that its table allows on import."""
+        if not isinstance(case.act, Import) or not case.is_taken:
+            return ""
+
+        violation = ""
+        for holding in case.act.holdings:
+            table = self._tables.import_right(case.event, holding)
             if case.book.record(holding.right).shown.get(case.office):
-                broken = "life-cycle.gap"
-            elif cycle is None or _STATES.get(holding.state) not in cycle.imported:
-                broken = "life-cycle.no-row"
-        return broken
+                violation = "life-cycle.gap"
+            elif table is None or _STATES.get(holding.state) not in table.imported:
+                violation = "life-cycle.no-row"
+        return violation
 
-    def _violation(
-        self, now: Micros, event: EntryExecuted, key: str, left: str, *earlier: tuple[Micros, EntryExecuted]
+    def _report_violation(
+        self, now: Micros, event: EntryExecuted, key: str, expected_state: str, *evidence: tuple[Micros, EntryExecuted]
     ) -> None:
-        facts = {"office": event.office, "register": event.register, "right": event.right, "verb": event.verb}
-        facts |= {"outcome": event.outcome, "left": left, "before": event.status_before, "after": event.status_after}
-        self.tally.break_(now, key, (event.office,), (*earlier, (now, event)), at=now, **facts)
+        facts = {
+            "office": event.office,
+            "register": event.register,
+            "right": event.right,
+            "verb": event.verb,
+            "outcome": event.outcome,
+            "left": expected_state,
+            "before": event.status_before,
+            "after": event.status_after,
+        }
+        self.tally.break_(now, key, (event.office,), (*evidence, (now, event)), at=now, **facts)
 
 
-def _why_broken(case: EntryContext, cycle: LifeCycle | None) -> str:
-    """The key of the violation; empty if the table allows the entry."""
-    event, before, after = case.event, case.state, case.event.status_after
-    verb = "answer" if case.opens_part else "renew" if isinstance(as_renewal(case.act), Renew) else event.verb
-    waits = case.family.has_stated_days or bool(getattr(case.act, "awaits", ()))
-    cycle = table_for_imports(cycle) if cycle and waits else cycle
-    if not (_follows(case, cycle) or (cycle and (_is_from_before(case, cycle) or _follows_basis(case)))):
+def _find_violation(case: EntryContext, table: LifeCycle | None) -> str:
+    """Return the sentence key of the violation, or an empty string if the table allows the entry."""
+    before = case.state
+    after = case.event.status_after
+    if case.opens_part:
+        verb = "answer"
+    elif isinstance(as_renewal(case.act), Renew):
+        verb = "renew"
+    else:
+        verb = case.event.verb
+
+    # A right that waits for an explicit publication or grant follows the same table as an imported right.
+    awaits_office = case.family.has_stated_days or bool(getattr(case.act, "awaits", ()))
+    if table and awaits_office:
+        table = table_for_imports(table)
+
+    is_state_explained = _continues_previous_state(case, table)
+    if not is_state_explained and table:
+        is_state_explained = _is_explained_by_backdating(case, table) or _is_explained_by_designation(case)
+    if not is_state_explained:
         return "life-cycle.gap"
+
     if not case.is_taken:
-        is_still = before == after or (cycle is not None and after in by_the_calendar(cycle, before))
-        return "" if is_still else "life-cycle.moved-without-effect"
-    if _needs_no_row(case, verb) or (waits and verb in {"register", "answer"} and after == "filed"):
+        is_unmoved = before == after or (table is not None and after in by_the_calendar(table, before))
+        return "" if is_unmoved else "life-cycle.moved-without-effect"
+    if _needs_no_row(case, verb):
         return ""
-    if cycle is None:
+    if awaits_office and verb in {"register", "answer"} and after == "filed":
+        return ""
+    if table is None:
         return "life-cycle.no-table"
-    happenings = TRANSITIONS.get(verb, ())
+
+    transitions = TRANSITIONS.get(verb, ())
     if verb != "register" and case.book.has(clauses.CHALLENGES):
-        happenings = _happenings(case, happenings)
+        transitions = _refine_transitions(case, transitions)
         if verb == "answer" and before in OVER:
-            before = ""  # An office whose part has ended was designated again.
-    # Where a right was divided, the answer of another office opens its part in the state of the old one.
-    inherits = verb == "answer" and not before and after and case.record.parent
-    return "" if inherits or (before, after) in _moves(cycle, verb, happenings) else "life-cycle.no-row"
+            before = ""  # an office whose part has ended was designated again
+
+    # After a division, another office's answer opens the new right's part in the state of the parent's part.
+    inherits_state = verb == "answer" and not before and after and case.record.parent
+    if inherits_state or (before, after) in _list_allowed_moves(table, verb, transitions):
+        return ""
+    return "life-cycle.no-row"
 
 
-# ---- the state that an entry finds --------------------------------------------------------------
+# ---- the state before an entry ------------------------------------------------------------------
 
 
-def _left(case: EntryContext) -> str:
+def _get_previous_state(case: EntryContext) -> str:
+    """Return the state that the previous entry left in this register, or an empty string if there was none."""
     return case.record.shown.get(case.office, "")
 
 
@@ -205,141 +246,198 @@ def _is_designated(case: EntryContext) -> bool:
     return case.office in case.family.designated
 
 
-def _fallen(case: EntryContext) -> frozenset[str]:
-    """How a designation ends with its basis. With a filing at WIPO that waits for its grant, it is also refused."""
+def _get_states_after_fall(case: EntryContext) -> frozenset[str]:
+    """Return the states in which a designation can end together with its basis.
+
+    If the basis is a filing at WIPO that awaits its grant, these include a refusal.
+    """
     return ENDED if case.family.has_stated_days and WIPO in case.record.shown else FALLEN
 
 
-def _reached(case: EntryContext, cycle: LifeCycle, state: str) -> tuple[str, ...]:
-    """This state, and those that dates alone can lead this right to."""
-    return by_the_calendar(cycle, state, may_lapse=case.family.has_duties)
+def _list_reachable_states(case: EntryContext, table: LifeCycle, state: str) -> tuple[str, ...]:
+    """List this state and those that time alone leads to, including a lapse if the right has fees or other duties."""
+    return by_the_calendar(table, state, may_lapse=case.family.has_duties)
 
 
-def _follows(case: EntryContext, cycle: LifeCycle | None) -> bool:
-    """True if the entry found the previous state, or one that the calendar led to."""
-    record, left = case.record, _left(case)
-    if left == case.state or (not left and record.parent) or (not case.state and case.office in record.sold_at):
+def _continues_previous_state(case: EntryContext, table: LifeCycle | None) -> bool:
+    """Return whether the entry finds the previous state, or one that time led to."""
+    record = case.record
+    previous_state = _get_previous_state(case)
+    if previous_state == case.state:
         return True
-    return cycle is not None and case.state in _reached(case, cycle, left)
+    if not previous_state and record.parent:
+        return True  # the part was inherited in a division
+    if not case.state and case.office in record.sold_at:
+        return True  # the part was assigned away
+    return table is not None and case.state in _list_reachable_states(case, table, previous_state)
 
 
-def _is_from_before(case: EntryContext, cycle: LifeCycle) -> bool:
-    """True if the entry counts from an earlier day, and dates alone lead from its state to the last one."""
+def _is_explained_by_backdating(case: EntryContext, table: LifeCycle) -> bool:
+    """Return whether the entry is backdated, and finds a state from which time leads to the previous entry's."""
     if not (case.is_backdated and case.book.has(clauses.RECEIPT)):
         return False
-    if _is_designated(case) and (_left(case) in _fallen(case) or not case.state or case.office in case.record.asked):
-        return True
-    return _left(case) in _reached(case, cycle, case.state)
+
+    previous_state = _get_previous_state(case)
+    if _is_designated(case):
+        has_fallen_since = previous_state in _get_states_after_fall(case)
+        if has_fallen_since or not case.state or case.office in case.record.asked:
+            return True
+    return previous_state in _list_reachable_states(case, table, case.state)
 
 
-def _follows_basis(case: EntryContext) -> bool:
-    """True if silence, a renewal or the end of its basis can have brought a designation into this state."""
-    record, left, before = case.record, _left(case), case.state
+def _is_explained_by_designation(case: EntryContext) -> bool:
+    """Return whether tacit acceptance, a central renewal or the fate of its basis explains a designation's state."""
     if not _is_designated(case):
         return False
-    if not left or case.office in record.asked:
-        return before in _RENEWED or before in _fallen(case)
-    is_dated_back = before in FALLEN if left == "expired" else left == "cancelled" and bool(before)
-    if is_dated_back and record.abroad and case.office in record.abroad.unheard - record.fell_by_entry:
-        return True  # the basis had ended, or was renewed, on a day that this ledger has passed
-    if case.family.is_restored and left in {"expired", *FALLEN} and case.office not in record.fell_by_entry:
-        return True  # it stands again with its basis
-    if before in _fallen(case):  # a grant that comes after the term dates the end of the basis back
-        return left not in OVER or (left == "expired" and case.family.has_stated_days)
-    return case.family.is_renewed and {left, before} <= _RENEWED
+
+    record = case.record
+    state = case.state
+    previous_state = _get_previous_state(case)
+    if not previous_state or case.office in record.asked:
+        return state in _POST_GRANT_STATES or state in _get_states_after_fall(case)
+
+    # Another ledger may report late that the basis had ended, or was renewed, on a day that this ledger has passed.
+    has_fallen_before_expiry = previous_state == "expired" and state in FALLEN
+    is_retroactive = has_fallen_before_expiry or (previous_state == "cancelled" and bool(state))
+    if is_retroactive and record.abroad and case.office in record.abroad.unheard - record.fell_by_entry:
+        return True
+
+    if case.family.is_restored and previous_state in {"expired", *FALLEN} and case.office not in record.fell_by_entry:
+        return True  # it was revived together with its basis
+    if state in _get_states_after_fall(case):
+        # A grant that comes after the end of the term backdates the end of the basis.
+        return previous_state not in OVER or (previous_state == "expired" and case.family.has_stated_days)
+    return case.family.is_renewed and {previous_state, state} <= _POST_GRANT_STATES
 
 
-# ---- the state that it leaves -------------------------------------------------------------------
+# ---- the state after an entry -------------------------------------------------------------------
 
 
 def _needs_no_row(case: EntryContext, verb: str) -> bool:
-    """True for an accepted entry that does not concern the life of its register's part."""
-    act, before, after = case.act, case.state, case.event.status_after
+    """Return whether this accepted entry is outside the life cycle of the part in its register."""
+    act = case.act
+    before = case.state
+    after = case.event.status_after
     if verb == "answer":
-        return _is_designated(case) and (before == after if before else after in _fallen(case))
+        if not _is_designated(case):
+            return False
+        return before == after if before else after in _get_states_after_fall(case)
     if isinstance(act, Assign):
-        return case.office in act.territory and bool(before) and not after  # the part has left with the sale
-    if isinstance(act, Extend):  # `due-dates` checks that the international registration lives
+        return case.office in act.territory and bool(before) and not after  # the part was assigned away
+    if isinstance(act, Extend):  # `due-dates` checks that the international registration is in force
         is_subsequent = case.family.designated and act.route != "direct" and case.event.kind == "trade-mark"
         return bool(is_subsequent) and before == after
     if verb == "renew":
         return bool(case.family.designated) and before == after
     if verb in {"restore", "advertise"}:
-        return before == after and before in LIVE  # a priority is restored, or a registration published
+        return before == after and before in LIVE  # a priority is restored, or a registration is published
     if verb == "pay":
-        return not before and not after  # a royalty stays with its register when that part is sold
+        return not before and not after  # a royalty stays with its register when the part there is assigned away
     return (verb in BORDER_VERBS or verb in DEPOSIT_VERBS) and before == after
 
 
-def _happenings(case: EntryContext, usual: tuple[Transition, ...]) -> tuple[Transition, ...]:
-    """The transitions that this entry may cause since the edition 2027-01, where its ground and scope matter."""
-    act, decided = case.act, case.decided
-    ground = act.ground if isinstance(act, Challenge) else decided.first.ground if decided else ""
+def _refine_transitions(case: EntryContext, verb_transitions: tuple[Transition, ...]) -> tuple[Transition, ...]:
+    """Return the transitions that this entry may cause since the edition 2027-01, where ground and scope matter."""
+    act = case.act
+    subject = case.decided
+    ground = ""
+    if isinstance(act, Challenge):
+        ground = act.ground
+    elif subject:
+        ground = subject.first.ground
+
     if case.state in RUN_OUT and ground in {"invalidity", "non-use"}:
-        return (Transition.CORRECT,)  # the day of the end may still be put back
+        return (Transition.CORRECT,)  # the state stays, although the end may be backdated
     if isinstance(act, Surrender) and case.event.outcome == "pending":
-        return (Transition.LIMIT,) if any(one.ground == "non-use" for one in case.pending) else ()
+        is_stayed = any(challenge.ground == "non-use" for challenge in case.pending)
+        return (Transition.LIMIT,) if is_stayed else ()
     if isinstance(act, Oppose) or (isinstance(act, Challenge) and ground == "opposition"):
         return (Transition.CHALLENGE,) if case.state in OPPOSED else (Transition.OPPOSE,)
-    if decided is None or not isinstance(act, Decide):
+
+    if subject is None or not isinstance(act, Decide):
+        transitions = verb_transitions
         if isinstance(act, Refuse) and _is_designated(case):
-            usual = (*usual, Transition.CANCEL)  # an office that registers at once may still refuse
-        is_partial = isinstance(act, Surrender | Refuse | Decide) and act.part_of
-        return (*usual, Transition.LIMIT) if is_partial else usual
-    if ground != "opposition":
-        ends, goes_on = Transition.LIMIT if ground == "title" else Transition.CANCEL, [Transition.LIMIT]
+            transitions += (Transition.CANCEL,)  # an office that registers at once may still refuse a designation
+        if isinstance(act, Surrender | Refuse | Decide) and act.part_of:
+            transitions += (Transition.LIMIT,)
+        return transitions
+
+    # The entry decides a challenge.
+    if_right_survives: tuple[Transition, ...] = (Transition.LIMIT,)
+    if ground == "opposition":
+        if_upheld = Transition.DECIDE_AGAINST
+        if not subject.is_still_opposed:
+            if_right_survives = (Transition.DECIDE_FOR, Transition.DISMISS)
     else:
-        ends = Transition.DECIDE_AGAINST
-        goes_on = [Transition.LIMIT] if decided.is_still_opposed else [Transition.DECIDE_FOR, Transition.DISMISS]
-    return (
-        *(() if decided.first.surrendered is None else (Transition.SURRENDER,)),
-        *((ends,) if act.upheld else ()),
-        *(goes_on if decided.may_be_partial or not act.upheld else ()),
-    )
+        if_upheld = Transition.LIMIT if ground == "title" else Transition.CANCEL
+
+    transitions = ()
+    if subject.first.surrendered is not None:  # a stayed surrender may now take effect
+        transitions += (Transition.SURRENDER,)
+    if act.upheld:
+        transitions += (if_upheld,)
+    if subject.may_be_partial or not act.upheld:
+        transitions += if_right_survives
+    return transitions
+
+
+# ---- reading the tables -------------------------------------------------------------------------
 
 
 @lru_cache(maxsize=256)
-def by_the_calendar(cycle: LifeCycle, word: str, *, may_lapse: bool = False) -> tuple[str, ...]:
-    """This state and those that dates alone lead to. An unknown state leads nowhere."""
+def by_the_calendar(table: LifeCycle, state_name: str, *, may_lapse: bool = False) -> tuple[str, ...]:
+    """List this state and those that the passage of time alone leads to. An unknown state leads nowhere.
+
+    With `may_lapse`, a missed fee or other duty counts as the passage of time.
+    """
     try:
-        reached = [State(word)]
+        states = [State(state_name)]
     except ValueError:
-        return (word,)
-    for state in reached:
-        for happening in (*BY_DATE, Transition.DUTY_MISSED) if may_lapse else BY_DATE:
-            row = cycle.row(state, happening)
-            if row is not None and row.to not in reached:
-                reached.append(row.to)
-    return tuple(state.value for state in reached)
+        return (state_name,)
+
+    transitions = (*BY_DATE, Transition.DUTY_MISSED) if may_lapse else BY_DATE
+    for state in states:  # a breadth-first search: the list grows during the loop
+        for transition in transitions:
+            row = table.row(state, transition)
+            if row is not None and row.to not in states:
+                states.append(row.to)
+    return tuple(state.value for state in states)
 
 
-def _cycles(profiles: Mapping[OfficeId, LegalProfile]) -> dict[tuple[OfficeId, str], LifeCycle]:
-    return {(office, kind.value): _cycle(law, kind) for office, law in laws_of(profiles).items() for kind in _KINDS}
+def _collect_tables(profiles: Mapping[OfficeId, LegalProfile]) -> dict[tuple[OfficeId, str], LifeCycle]:
+    """Return the table for each office and each kind of right."""
+    return {(office, kind.value): _get_table(law, kind) for office, law in laws_of(profiles).items() for kind in _KINDS}
 
 
-def _cycle(office: OfficeLaw, kind: Kind) -> LifeCycle:
-    law = office.kinds.get(kind)
-    return law.cycle if law is not None else TABLES[kind][_TABLE_WHERE_NOT_KEPT]
+def _get_table(office_law: OfficeLaw, kind: Kind) -> LifeCycle:
+    kind_law = office_law.kinds.get(kind)
+    return kind_law.cycle if kind_law is not None else TABLES[kind][_MODE_FOR_UNSUPPORTED_KIND]
 
 
 @lru_cache(maxsize=256)
-def _moves(cycle: LifeCycle, verb: str, happenings: tuple[Transition, ...]) -> frozenset[tuple[str, str]]:
-    """Every (before, after) that an act under this verb may show, dates between the two included."""
+def _list_allowed_moves(table: LifeCycle, verb: str, transitions: tuple[Transition, ...]) -> frozenset[tuple[str, str]]:
+    """Return every pair of states (before, after) that an entry with this verb may show, allowing for time to pass."""
     if verb in {"register", "answer", "take", "open"}:
-        # The term of an extension runs from the request, so a late answer may find it over.
-        opened = set(by_the_calendar(cycle, cycle.opened.value)) if verb != "register" else {cycle.opened.value}
-        declined = cycle.row(State.NONE, Transition.DECLINE)
-        if verb == "answer" and declined is not None:
-            opened.add(declined.to.value)
-        return frozenset((State.NONE.value, after) for after in opened)
+        initial_states = {table.opened.value}
+        if verb != "register":
+            # The term of an extension runs from the request, so it may be over by the time of a late answer.
+            initial_states.update(by_the_calendar(table, table.opened.value))
+        decline_row = table.row(State.NONE, Transition.DECLINE)
+        if verb == "answer" and decline_row is not None:
+            initial_states.add(decline_row.to.value)
+        return frozenset((State.NONE.value, after) for after in initial_states)
+
+    # The term keeps running during an examination or a challenge, and may be over when that ends.
+    may_find_term_over = verb in {"decide", "grant", "death", "restore", "advertise"}
     moves: set[tuple[str, str]] = set()
-    for state in cycle.states():
-        for reached in by_the_calendar(cycle, state.value):
-            for happening in happenings:
-                row = cycle.row(State(reached), happening)
-                if row is not None and verb in {"decide", "grant", "death", "restore", "advertise"}:
-                    # The term goes on during an examination or a challenge, and may be over when that ends.
-                    moves.update((state.value, after) for after in by_the_calendar(cycle, row.to.value))
-                elif row is not None:
-                    moves.add((state.value, row.to.value))
+    for before in table.states():
+        for state_at_entry in by_the_calendar(table, before.value):
+            for transition in transitions:
+                row = table.row(State(state_at_entry), transition)
+                if row is None:
+                    continue
+                if may_find_term_over:
+                    moves.update((before.value, after) for after in by_the_calendar(table, row.to.value))
+                else:
+                    moves.add((before.value, row.to.value))
     return frozenset(moves)

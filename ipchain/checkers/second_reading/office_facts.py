@@ -1,4 +1,7 @@
-"""Reads an office's periods for the checkers, apart from the registers, so that a misreading there is not shared."""
+"""Reads the periods of an office's law from its legal profile, for the checkers.
+
+The registers read the same profile with their own code, so a misreading there is not shared with the checkers.
+"""
 
 from collections.abc import Mapping
 from types import MappingProxyType
@@ -13,9 +16,15 @@ from ipchain.rights.legal_profile import Fact, Kind, LegalProfile, OppositionMod
 
 
 class Periods(Struct, frozen=True):
-    """One office's periods for one kind of right. `closing` is None before the edition 2027-01.
+    """One office's rules on periods for one kind of right.
 
-    `term_from` is None where the law is unknown: no term begins.
+    - `mode`, `window`: when oppositions are heard, and the length of the opposition period.
+    - `term_from`: the event that starts the term. None where the law is unknown, so that no term begins.
+    - `ends`: the last day of a term, such as `anniversary` or `month-end`.
+    - `renewal_opens`: how long before expiry a renewal is accepted.
+    - `most`: the maximum duration of protection.
+    - `at_least`: the minimum duration of protection after registration.
+    - `closing`: the days on which the office is closed. None before the edition 2027-01 of the law.
     """
 
     mode: OppositionMode
@@ -33,54 +42,67 @@ class Periods(Struct, frozen=True):
 
     @property
     def counts_last_day(self) -> bool:
-        """True if periods include their last day."""
+        """Whether periods include their last day."""
         return self.closing is not None
 
-    def __deepcopy__(self, _: object) -> "Periods":
+    def __deepcopy__(self, _memo: object) -> "Periods":
         return self
 
 
 class OfficeFacts(NamedTuple):
-    """One office's law, with the periods of each kind of right that it keeps."""
+    """One office's law, with the period rules for each kind of right that it registers."""
 
     profile: LegalProfile
     kinds: Mapping[Kind, Periods]
     closing: ClosingDays | None
     older: Mapping[str, Any] = MappingProxyType({})
-    """The values of transitional law that take the place of today's, by their path."""
+    """The values of transitional law that override the current ones, by their path in the profile."""
 
     def for_right(self, kind: Kind, filed: int, registered: int) -> "OfficeFacts":
-        """The law for a right of these days. Of two transitional rules on one fact, the older holds."""
-        days, older = {TermStart.FILING: filed, TermStart.REGISTRATION: registered}, dict[str, Any]()
-        for one in sorted(self.profile.transitions_of(kind), key=lambda one: one.before, reverse=True):
-            if days[one.event] < one.before.toordinal():
-                older |= {path: fact.value for path, fact in one.facts.items()}
-        if not older:
+        """Return the law for a right filed and registered on these days.
+
+        If two transitional rules set the same fact, the older rule applies.
+        """
+        event_days = {TermStart.FILING: filed, TermStart.REGISTRATION: registered}
+        newest_first = sorted(self.profile.transitions_of(kind), key=lambda rule: rule.before, reverse=True)
+        overrides: dict[str, Any] = {}
+        for rule in newest_first:
+            if event_days[rule.event] < rule.before.toordinal():
+                overrides |= {path: fact.value for path, fact in rule.facts.items()}
+        if not overrides:
             return self
-        terms = {path.partition(".")[2]: value for path, value in older.items() if path.startswith("protection.")}
-        terms["renewal_opens"] = self.kinds[kind].renewal_opens or self.kinds[kind].term
-        paths = {f"registers.{kind.value}.{path}": value for path, value in older.items()}
-        return self._replace(kinds={kind: replace(self.kinds[kind], **terms)}, older=paths)
+
+        periods = self.kinds[kind]
+        changes = {path.partition(".")[2]: value for path, value in overrides.items() if path.startswith("protection.")}
+        changes["renewal_opens"] = periods.renewal_opens or periods.term
+        values_by_path = {f"registers.{kind.value}.{path}": value for path, value in overrides.items()}
+        return self._replace(kinds={kind: replace(periods, **changes)}, older=values_by_path)
 
     def value(self, path: str) -> Any:
-        """The value of a fact; None if it is unknown."""
+        """Return the value of a legal fact, or None if it is unknown."""
         return self.older[path] if path in self.older else get_fact_value(self.profile.fact(path))
 
-    def __deepcopy__(self, _: object) -> "OfficeFacts":
+    def __deepcopy__(self, _memo: object) -> "OfficeFacts":
         return self
 
 
 def facts_of(profile: LegalProfile) -> OfficeFacts:
-    """Read a profile."""
+    """Read the period rules for each kind of right from an office's legal profile."""
     closing = closing_of(profile) if profile.has(clauses.LAST_DAY_COUNTS) else None
     if not profile.is_known:
-        none = Periods(
+        unknown_periods = Periods(
             OppositionMode.POST, None, Term(), None, "", renewable=True,
             renewal_opens=None, grace=None, most=None, closing=closing, is_examined=True,
         )  # fmt: skip
-        return OfficeFacts(profile, dict.fromkeys(profile.kinds, none), closing)
-    kinds = {
-        kind: Periods(
+        return OfficeFacts(profile, dict.fromkeys(profile.kinds, unknown_periods), closing)
+
+    kinds = {}
+    for kind in profile.kinds:
+        opposition = profile.opposition.get(kind)
+        protection = profile.protection.get(kind)
+        if not opposition or not protection:
+            continue
+        kinds[kind] = Periods(
             mode=opposition.mode.value,
             window=get_fact_value(opposition.window),
             term=protection.term.value,
@@ -94,17 +116,14 @@ def facts_of(profile: LegalProfile) -> OfficeFacts:
             is_examined=kind in {Kind.PATENT, Kind.UTILITY_MODEL},
             at_least=get_fact_value(profile.fact("registers.KIND.protection.at_least", kind)),
         )
-        for kind in profile.kinds
-        if (opposition := profile.opposition.get(kind)) and (protection := profile.protection.get(kind))
-    }
     return OfficeFacts(profile, kinds, closing)
 
 
 def closing_of(profile: LegalProfile) -> ClosingDays:
-    """The days on which an office is closed."""
+    """Return the weekend and the other days on which an office is closed."""
     return ClosingDays(get_fact_value(profile.fact("calendar.weekend")) or frozenset(), profile.closed)
 
 
 def get_fact_value(fact: Fact[Any] | None) -> Any:
-    """The value of a fact; None if it is unknown."""
+    """Return the value of a legal fact, or None if it is unknown."""
     return None if fact is None else fact.value

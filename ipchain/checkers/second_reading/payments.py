@@ -1,6 +1,7 @@
-"""When a payment is refused, and what an office must show as owed. Days are ordinals.
+"""Predicts when a payment of a fee or royalty is refused, and what an office must report as owed.
 
-Not judged: the royalties of a right that was divided or has lost classes, and fees of a part whose periods are unknown.
+Not checked: the royalties of a right that was divided or has lost classes, and the fees of a *part* (the right in one
+register) whose periods are unknown. Days are date ordinals.
 """
 
 from collections.abc import Iterator
@@ -9,146 +10,234 @@ from msgspec.structs import replace
 
 from ipchain.checkers.second_reading.duties import Due, Fee
 from ipchain.checkers.second_reading.legal_days import NEVER, add_term
-from ipchain.checkers.second_reading.record import LIVE, WIPO, Book, EntryContext, RightState, Royalty
+from ipchain.checkers.second_reading.record import LIVE, WIPO, Book, EntryContext, Reasons, RightState, Royalty
 from ipchain.checkers.second_reading.shares import by_party
 from ipchain.names import OfficeId
 from ipchain.rights.actions import License, Pay
 from ipchain.rights.legal_profile import Kind, Term
 from ipchain.trace import DutyShown
 
-Reasons = Iterator[tuple[str, bool | None]]
-
 
 def reasons_against(act: Pay, case: EntryContext) -> Reasons:
-    """The reasons besides those of the part's state, and of a renewal."""
+    """Yield the reasons to refuse a payment: with True if it must be refused, None if it may be, and False if not.
+
+    `refusals` adds the reasons that follow from the part's state, and those against a renewal.
+    """
     yield "amount-impossible", not 0 <= act.amount <= 10**12 or (act.amount == 0) != (act.currency == "")
     if act.duty == "royalty":
-        yield from _against_royalty(act, case)
+        yield from _check_royalty_payment(act, case)
         return
+
     fee = case.book.fee(case.record, case.office, act.duty)
-    kind, rule = case.record.kind, case.law.protection.get(case.record.kind)
-    fitting = {
-        "annual-fee": rule is not None and not rule.renewable.value,
-        "declaration-of-use": kind is Kind.TRADE_MARK,
-        "extension-fee": kind is Kind.DESIGN,
-    }
-    exists = fitting.get(act.duty, False) if fee.fact("due") is None else fee.fact("due") != ()
-    yield "no-such-duty", act.duty != "renewal-fee" and not exists and case.law.is_known
-    if act.duty == "extension-fee" and fee.is_known and fee.since == NEVER:  # its publication was not deferred
+    is_renewal = act.duty == "renewal-fee"
+    due_terms = fee.fact("due")
+    if due_terms is None:  # the profile is silent, so the duty exists if it suits this kind of right
+        kind = case.record.kind
+        protection = case.law.protection.get(kind)
+        suits_kind = {
+            "annual-fee": protection is not None and not protection.renewable.value,
+            "declaration-of-use": kind is Kind.TRADE_MARK,
+            "extension-fee": kind is Kind.DESIGN,
+        }
+        duty_exists = suits_kind.get(act.duty, False)
+    else:
+        duty_exists = due_terms != ()
+    yield "no-such-duty", not is_renewal and not duty_exists and case.law.is_known
+    if act.duty == "extension-fee" and fee.is_known and fee.since == NEVER:  # the design's publication was not deferred
         yield "no-such-duty", None if case.dates is None else True
+
     yield "other-currency", bool(act.currency) and fee.law.value("fees.currency") not in {None, act.currency}
     yield "not-owner", act.duty == "declaration-of-use" and act.by not in {"", *case.record.parties}
-    yield "nothing-owed", None
+    yield "nothing-owed", None  # `due_dates` checks this reason
+
     dates = case.dates
-    if dates is None or (act.duty == "renewal-fee" and case.record.treaty):
+    if dates is None or (is_renewal and case.record.treaty):
         yield "amount-short", None if act.amount else False
-    elif due := dates.renewal(fee) if act.duty == "renewal-fee" else fee.payable(case.part.life, case.day):
-        yield "amount-short", 0 < act.amount < fee.price(due, len(case.classes), case.day)[0]
-
-
-def _against_royalty(act: Pay, case: EntryContext) -> Reasons:
-    held = _royalties(replace(act, currency=""), case)
-    owed = [_owed(one, case.record, case.day) for one in _royalties(act, case)]
-    if case.record.is_divided:
-        yield from ((reason, None) for reason in ("no-such-duty", "other-currency", "nothing-owed"))
         return
-    yield "no-such-duty", not held
-    yield "other-currency", bool(held) and not owed
-    is_settled = all(one and one[0] <= 0 and (one[1] or not act.amount) for one in owed)
-    yield "nothing-owed", None if None in owed else is_settled
+    instalment = dates.renewal(fee) if is_renewal else fee.payable(case.part.life, case.day)
+    if instalment:
+        yield "amount-short", 0 < act.amount < fee.price(instalment, len(case.classes), case.day)[0]
 
 
-def _royalties(act: Pay, case: EntryContext) -> list[Royalty]:
-    return [
-        one
-        for one in case.record.royalties
-        if (licence := case.record.licences[one.place]).office == case.office
-        and act.currency in {"", one.terms.currency}
-        if act.by in {"", licence.act.licensee} and act.to in {"", licence.act.licensor}
-    ]
+def _check_royalty_payment(act: Pay, case: EntryContext) -> Reasons:
+    if case.record.is_divided:
+        for reason in ("no-such-duty", "other-currency", "nothing-owed"):
+            yield reason, None
+        return
+
+    royalties_in_any_currency = _find_royalties(replace(act, currency=""), case)
+    balances = [_compute_balance(royalty, case.record, case.day) for royalty in _find_royalties(act, case)]
+    yield "no-such-duty", not royalties_in_any_currency
+    yield "other-currency", bool(royalties_in_any_currency) and not balances
+    if None in balances:
+        yield "nothing-owed", None
+        return
+
+    # A stated amount can be paid in advance for as long as the royalty runs.
+    is_settled = all(owed <= 0 and (has_stopped or not act.amount) for owed, has_stopped in filter(None, balances))
+    yield "nothing-owed", is_settled
+
+
+def _find_royalties(act: Pay, case: EntryContext) -> list[Royalty]:
+    """List the royalties in this register that match the payment. An empty currency, payer or payee matches any."""
+    royalties = []
+    for royalty in case.record.royalties:
+        licence = case.record.licences[royalty.place]
+        if licence.office != case.office or act.currency not in {"", royalty.terms.currency}:
+            continue
+        if act.by in {"", licence.act.licensee} and act.to in {"", licence.act.licensor}:
+            royalties.append(royalty)
+    return royalties
 
 
 def note_licence(act: License, case: EntryContext) -> None:
-    """Follow the royalty of the newest licence."""
-    if (terms := act.royalty) is None:
+    """Start tracking the royalty of the licence that was just recorded, if it has one."""
+    terms = act.royalty
+    if terms is None:
         return
+
+    record = case.record
     offices = set(act.territory) - {WIPO} or {case.office}
-    is_shared, goes_on = (all(case.fact(f"royalties.{key}", one) for one in offices) for key in ("shared", "after_end"))
-    is_shared = act.licensor in case.record.parties and (is_shared if terms.shared is None else terms.shared)
-    owners = case.record.owners if is_shared else ((act.licensor, 1, 1),)
-    terms = terms if goes_on else replace(terms, beyond=(0, 0, 0))
-    case.record.royalties.append(Royalty(case.event.reference, len(case.record.licences) - 1, terms, owners))
+    is_shared_by_law = all(case.fact("royalties.shared", office) for office in offices)
+    is_shared = is_shared_by_law if terms.shared is None else terms.shared
+    creditors = record.owners if is_shared and act.licensor in record.parties else ((act.licensor, 1, 1),)
+
+    may_outlast_right = all(case.fact("royalties.after_end", office) for office in offices)
+    if not may_outlast_right:
+        terms = replace(terms, beyond=(0, 0, 0))
+    record.royalties.append(Royalty(case.event.reference, len(record.licences) - 1, terms, creditors))
 
 
 def note_payment(act: Pay, case: EntryContext) -> None:
-    """Follow an accepted payment. From the first fee on, a right may end before its term."""
+    """Apply an accepted payment of a fee or royalty."""
     if act.duty != "royalty":
+        # From its first fee on, the part may lapse before the end of its term.
         if case.office in case.record.parts:
             case.part.lives_until = case.day
         return
-    found = [(one, _owed(one, case.record, case.day)) for one in _royalties(act, case)]
-    known = [(one, owed) for one, owed in found if owed is not None]
-    if len(known) < len(found) or not known:
-        for one, _ in found:
-            one.paid = None
+
+    royalties = _find_royalties(act, case)
+    candidates = []
+    for royalty in royalties:
+        balance = _compute_balance(royalty, case.record, case.day)
+        if balance is not None:
+            candidates.append((royalty, balance))
+    if not candidates or len(candidates) < len(royalties):
+        for royalty in royalties:
+            royalty.paid = None  # it is unknown which of them was paid
         return
-    paid, (owed, _) = min(known, key=lambda pair: (pair[1][0] <= 0, pair[1][1]))
-    paid.paid = (paid.paid or 0) + (act.amount or owed)
+
+    royalty, (owed, _) = min(candidates, key=_rank_for_payment)
+    royalty.paid = (royalty.paid or 0) + (act.amount or owed)
 
 
-def compared(shown: DutyShown, record: RightState, book: Book, day: int) -> Iterator[tuple[object, object]]:
-    """What an office shows of a duty on the last day, and what the entries give."""
-    if shown.duty == "royalty":
-        one = next((one for one in record.royalties if one.reference == shown.reference), None)
-        if one is not None and (found := _owed(one, record, day)) is not None:
-            owed, said = max(found[0], 0), dict(shown.owed)
-            yield (shown.state, sum(filter(None, said.values()))), ("stopped" if found[1] else "running", owed)
-            for party, share in by_party(one.creditors).items():
-                if party != record.licences[one.place].act.licensor:
-                    yield said.get(party), owed * share.numerator // share.denominator
-            yield sorted(said), sorted(by_party(one.creditors))
+def _rank_for_payment(candidate: tuple[Royalty, tuple[int, bool]]) -> tuple[bool, bool]:
+    """Sort royalties in arrears first, and then those that are still running."""
+    _royalty, (owed, has_stopped) = candidate
+    return owed <= 0, has_stopped
+
+
+def compared(report: DutyShown, record: RightState, book: Book, day: int) -> Iterator[tuple[object, object]]:
+    """Yield pairs of what an office reports about a duty on the run's last day, and what the entries imply."""
+    if report.duty == "royalty":
+        yield from _compare_royalty(report, record, day)
         return
-    dates, part = record.dates(shown.office), record.parts.get(shown.office)
-    if dates is None or part is None or part.state not in LIVE or shown.office in record.asked or not dates.lives(day):
+
+    dates = record.dates(report.office)
+    part = record.parts.get(report.office)
+    if dates is None or part is None or report.office in record.asked:
         return
-    fee = book.fee(record, shown.office, shown.duty)
-    if shown.duty == "renewal-fee" or fee.is_known:
-        due = dates.renewal(fee) if shown.duty == "renewal-fee" else fee.next(part.life)
-        due = due if due and due.day >= dates.opened else None
-        yield (shown.state, shown.owed[0][1]), _of_fee(fee, due, len(record.classes(shown.office)), day)
+    if part.state not in LIVE or not dates.lives(day):
+        return
+
+    fee = book.fee(record, report.office, report.duty)
+    if report.duty == "renewal-fee":
+        instalment = dates.renewal(fee)
+    elif fee.is_known:
+        instalment = fee.next(part.life)
+    else:
+        return
+    if instalment and instalment.day < dates.opened:
+        instalment = None
+
+    _creditor, reported_amount = report.owed[0]
+    class_count = len(record.classes(report.office))
+    yield (report.state, reported_amount), _find_fee_status(fee, instalment, class_count, day)
 
 
-def _of_fee(fee: Fee, due: Due | None, classes: int, day: int) -> tuple[str, int | None]:
-    if due is None or day < due.day:
-        return "none" if due is None else "upcoming", 0
-    if day >= due.over:
+def _compare_royalty(report: DutyShown, record: RightState, day: int) -> Iterator[tuple[object, object]]:
+    """Compare a royalty's state and total arrears, the shares of the licensor's co-owners, and the creditors."""
+    royalty = next((royalty for royalty in record.royalties if royalty.reference == report.reference), None)
+    if royalty is None:
+        return
+    balance = _compute_balance(royalty, record, day)
+    if balance is None:
+        return
+
+    owed, has_stopped = balance
+    arrears = max(owed, 0)
+    reported_amounts = dict(report.owed)
+    reported_total = sum(filter(None, reported_amounts.values()))
+    yield (report.state, reported_total), ("stopped" if has_stopped else "running", arrears)
+
+    shares = by_party(royalty.creditors)
+    licensor = record.licences[royalty.place].act.licensor
+    for party, share in shares.items():
+        if party != licensor:
+            yield reported_amounts.get(party), arrears * share.numerator // share.denominator
+    yield sorted(reported_amounts), sorted(shares)
+
+
+def _find_fee_status(fee: Fee, instalment: Due | None, class_count: int, day: int) -> tuple[str, int | None]:
+    """Return the state of a fee on this day, and the amount owed or None if that is unknown."""
+    if instalment is None:
+        return "none", 0
+    if day < instalment.day:
+        return "upcoming", 0
+    if day >= instalment.over:
         return "unknown", None
-    price, is_exact = fee.price(due, classes, day)
-    return "due" if day < due.late[0] else "overdue", price if is_exact else None
+
+    state = "due" if day < instalment.late[0] else "overdue"
+    price, is_exact = fee.price(instalment, class_count, day)
+    return state, price if is_exact else None
 
 
-def _owed(one: Royalty, record: RightState, day: int) -> tuple[int, bool] | None:
-    """What is due less what is paid, and whether the royalty has stopped. None if that is not known."""
-    licence, terms = record.licences[one.place], one.terms
-    ends = [_end(record, office, day) for office in licence.act.territory]
-    if one.paid is None or record.is_divided or None in ends:
+def _compute_balance(royalty: Royalty, record: RightState, day: int) -> tuple[int, bool] | None:
+    """Return the amount accrued less the amount paid, and whether the royalty has stopped. None if that is unknown.
+
+    A royalty accrues at the end of each period, and pro rata for a last period that is cut short.
+    """
+    licence = record.licences[royalty.place]
+    terms = royalty.terms
+    protection_ends = [_find_end_of_protection(record, office, day) for office in licence.act.territory]
+    if royalty.paid is None or record.is_divided or None in protection_ends:
         return None
-    stops = min(add_term(max(filter(None, ends)), Term(*terms.beyond)), licence.until)
-    begins, due, periods = licence.begins, 0, 0
-    while begins < min(stops, day):
-        periods += 1
-        over = add_term(licence.begins, Term(*(periods * length for length in terms.every)))
-        if min(over, stops) <= day:
-            due += terms.amount * (min(over, stops) - begins) // (over - begins)
-        begins = over
-    return due - one.paid, stops <= day
+    right_ends = max(filter(None, protection_ends))
+    stops_on = min(add_term(right_ends, Term(*terms.beyond)), licence.until)
+
+    accrued = 0
+    period_count = 0
+    period_start = licence.begins
+    while period_start < min(stops_on, day):
+        period_count += 1
+        period_end = add_term(licence.begins, Term(*(period_count * length for length in terms.every)))
+        accrues_on = min(period_end, stops_on)
+        if accrues_on <= day:
+            accrued += terms.amount * (accrues_on - period_start) // (period_end - period_start)
+        period_start = period_end
+    return accrued - royalty.paid, stops_on <= day
 
 
-def _end(record: RightState, office: OfficeId, day: int) -> int | None:
-    """The first day without the right at an office, as it is known on this day; `NEVER` while it lives."""
-    part, dates = record.parts.get(office), record.dates(office)
-    if part is None or dates is None or office in record.asked or record.classes(office) != record.scope:
+def _find_end_of_protection(record: RightState, office: OfficeId, day: int) -> int | None:
+    """Find the first day without the right at an office, as known on `day`: `NEVER` if it is live, None if unknown."""
+    part = record.parts.get(office)
+    dates = record.dates(office)
+    if part is None or dates is None:
         return None
+    if office in record.asked or record.classes(office) != record.scope:
+        return None
+
     if part.state not in LIVE:
-        return dates.changed if part.ended_by and dates.changed < dates.expires and not part.route else None
+        was_ended_within_term = part.ended_by and dates.changed < dates.expires
+        return dates.changed if was_ended_within_term and not part.route else None
     return NEVER if dates.lives(day) else dates.ran_out()

@@ -1,14 +1,22 @@
-"""When a claim of priority holds, and for which classes (Paris Convention Art. 4).
+"""Predicts whether a claim of priority holds, and for which classes (Paris Convention Art. 4).
 
-Not here: whether a filing is in time (`due_dates`), and a late one that is excused (`restoration`).
+`due_dates` checks whether the later filing is in time, and `restoration` whether a late one is excused.
 """
 
-from collections.abc import Iterator
 from typing import Final
 
 from ipchain.checkers.second_reading.legal_days import priority_over
 from ipchain.checkers.second_reading.licences import overlap
-from ipchain.checkers.second_reading.record import PENDING, WIPO, Asked, Claim, EntryContext, RightState, comparable
+from ipchain.checkers.second_reading.record import (
+    PENDING,
+    WIPO,
+    Asked,
+    Claim,
+    EntryContext,
+    Reasons,
+    RightState,
+    comparable,
+)
 from ipchain.rights import actions as acts
 from ipchain.rights import clauses
 from ipchain.rights.legal_profile import Kind
@@ -18,95 +26,133 @@ INVENTIONS: Final = (Kind.PATENT, Kind.UTILITY_MODEL)
 _NEVER_PROTECTED: Final = frozenset(("refused", "rejected", "withdrawn", "discontinued"))
 
 
-def reasons_against(act: acts.Register, first: RightState, case: EntryContext) -> Iterator[tuple[str, bool | None]]:
-    """Art. 4A, 4C(2) and 4E."""
+def reasons_against(act: acts.Register, first_filing: RightState, case: EntryContext) -> Reasons:
+    """Yield the reasons why a claim fails: with True if it must, None if it may, and False if not.
+
+    Source: Art. 4A, 4C(2) and 4E.
+    """
     kind = Kind(act.kind)
-    pair = (first.kind, kind)
-    is_offered = set(pair) == set(INVENTIONS) or pair == (Kind.UTILITY_MODEL, Kind.DESIGN) or first.kind is kind
-    yield "priority-not-offered", not is_offered or kind in {Kind.GEOGRAPHICAL_INDICATION, Kind.WORK, Kind.SECRET}
-    yield "priority-other-applicant", act.owner not in first.parties
-    is_other_mark = kind is Kind.TRADE_MARK and differ(act.words, first)
-    yield "priority-other-subject", is_other_mark or not overlap(act.nice_classes, tuple(first.scope))
-    yield "priority-not-first", _has_claimed(first)
-    claimed = _common(frozenset(act.nice_classes), first)
-    older = filed_before(first, claimed, case)
-    yield "priority-not-first", None if older is None else older >= (claimed or {0})
-
-
-def differ(words: str, earlier: RightState) -> bool:
-    """True if both have words, and not the same."""
-    return bool(words and earlier.words) and comparable(words) != comparable(earlier.words)
-
-
-def claim_of(act: acts.Register, first: RightState, case: EntryContext) -> Claim:
-    """The claim of a filing. Its event says whether that failed."""
-    classes, against = (
-        _common(frozenset(act.nice_classes), first),
-        {one for _, one in reasons_against(act, first, case)},
+    kinds = (first_filing.kind, kind)
+    is_compatible = (
+        first_filing.kind is kind or set(kinds) == set(INVENTIONS) or kinds == (Kind.UTILITY_MODEL, Kind.DESIGN)
     )
-    is_sound = False if True in against else None if None in against else True
-    if is_sound:
-        classes -= filed_before(first, classes, case) or set()
-    return Claim(first.filed, classes, case.event.reason, is_sound=is_sound, first=first.name)
+    yield "priority-not-offered", not is_compatible or kind in {Kind.GEOGRAPHICAL_INDICATION, Kind.WORK, Kind.SECRET}
+    yield "priority-other-applicant", act.owner not in first_filing.parties
+    is_other_mark = kind is Kind.TRADE_MARK and differ(act.words, first_filing)
+    yield "priority-other-subject", is_other_mark or not overlap(act.nice_classes, tuple(first_filing.scope))
+
+    yield "priority-not-first", _has_claimed_priority(first_filing)
+    claimed_classes = _restrict_to_scope(frozenset(act.nice_classes), first_filing)
+    previously_filed = filed_before(first_filing, claimed_classes, case)
+    yield "priority-not-first", None if previously_filed is None else previously_filed >= (claimed_classes or {0})
+
+
+def differ(words: str, earlier_right: RightState) -> bool:
+    """Return whether a filing and an earlier right both have words, and these differ."""
+    return bool(words and earlier_right.words) and comparable(words) != comparable(earlier_right.words)
+
+
+def claim_of(act: acts.Register, first_filing: RightState, case: EntryContext) -> Claim:
+    """Build a filing's claim of priority. Whether it failed is taken from the entry's event."""
+    classes = _restrict_to_scope(frozenset(act.nice_classes), first_filing)
+    objections = {applies for _, applies in reasons_against(act, first_filing, case)}
+    if True in objections:
+        is_sound = False
+    elif None in objections:
+        is_sound = None
+    else:
+        is_sound = True
+        classes -= filed_before(first_filing, classes, case) or set()
+    return Claim(first_filing.filed, classes, case.event.reason, is_sound=is_sound, first=first_filing.name)
 
 
 def take(case: EntryContext) -> None:
-    """Follow a claim of priority, if it holds."""
+    """Mark the first filing as having given priority, if the right's claim holds."""
     claim = case.record.claim
-    if claim is not None and not claim.lost and (first := case.book.known(claim.first)):
-        first.gave_priority = True
-        if claim.is_sound is None and case.record.scope:
+    if claim is None or claim.lost:
+        return
+    if first_filing := case.book.known(claim.first):
+        first_filing.gave_priority = True
+        if claim.is_sound is None and case.record.scope:  # it is unknown which classes have the priority
             case.record.leave("like-mark", periods=False)
 
 
-def of_designation(act: acts.Extend, asked: Asked, case: EntryContext) -> Asked:
-    """A national phase has the priority date; a designation only if it claims it in time from a first filing."""
-    record, claim, first = case.record, case.record.claim, case.record.priority_day
-    if asked.route == "pct":
-        return asked._replace(priority=first)
-    if not asked.route or not act.claims_priority or case.day >= priority_over(first, record.kind.value, case.closing):
-        return asked
+def of_designation(act: acts.Extend, designation: Asked, case: EntryContext) -> Asked:
+    """Return the designation with its priority date, if it has one.
+
+    A PCT national phase always does. Any other designation must claim it, in time and from a first filing.
+    """
+    record = case.record
+    priority_day = record.priority_day
+    if designation.route == "pct":
+        return designation._replace(priority=priority_day)
+    if not designation.route or not act.claims_priority:
+        return designation
+    if case.day >= priority_over(priority_day, record.kind.value, case.closing):
+        return designation
+
+    claim = record.claim
     if claim is not None and not claim.lost:
-        return asked if claim.is_transformation else asked._replace(priority=first)
-    if record.origin == WIPO or _has_claimed(record):
-        return asked
-    if (older := filed_before(record, record.scope, case)) is None:
+        return designation if claim.is_transformation else designation._replace(priority=priority_day)
+    if record.origin == WIPO or _has_claimed_priority(record):
+        return designation
+
+    previously_filed = filed_before(record, record.scope, case)
+    if previously_filed is None:
         record.leave("like-mark", periods=False)
-        return asked
-    return asked if older >= (record.scope or {0}) else asked._replace(priority=first, unclaimed=older)
+        return designation
+    if previously_filed >= (record.scope or {0}):
+        return designation
+    return designation._replace(priority=priority_day, unclaimed=previously_filed)
 
 
-def _has_claimed(record: RightState) -> bool:
-    """A filing that names an earlier one of the same subject is no first filing."""
+def _has_claimed_priority(record: RightState) -> bool:
+    """Return whether the filing named an earlier one for the same subject, and so is not a first filing."""
     return record.claim is not None and record.claim.lost in {"", "priority-too-late", "priority-not-first"}
 
 
-def _common(classes: frozenset[int], first: RightState) -> frozenset[int]:
-    return classes & (first.scope or classes)
+def _restrict_to_scope(classes: frozenset[int], record: RightState) -> frozenset[int]:
+    """Return those of these classes that the right covers. A right without classes covers all."""
+    return classes & (record.scope or classes)
 
 
-def filed_before(first: RightState, classes: frozenset[int], case: EntryContext) -> frozenset[int] | None:
-    """Art. 4C(2): those of these classes that an owner had filed earlier. 0 stands for a right without classes."""
-    found = set[int]()
-    for other in case.book.namesakes(first) if case.law.has(clauses.FIRST_APPLICATION) else ():
-        if other is None:
+def filed_before(filing: RightState, classes: frozenset[int], case: EntryContext) -> frozenset[int] | None:
+    """Return those of these classes for which an owner had applied before this filing (Art. 4C(2)). None if unknown.
+
+    Class 0 stands for a right without classes.
+    """
+    if not case.law.has(clauses.FIRST_APPLICATION):
+        return frozenset()
+
+    previously_filed: set[int] = set()
+    for namesake in case.book.namesakes(filing):
+        if namesake is None:
             return None
-        is_same_kind = other.kind is first.kind or {other.kind, first.kind} == set(INVENTIONS)
-        if is_same_kind and other.filed < first.filed and other.parties & first.parties:
-            if (is_replaced := _is_replaced(other, first)) is None:
-                return None
-            if not is_replaced:
-                found |= _common(classes, other) if classes else {0}
-    return frozenset(found)
+        is_same_kind = namesake.kind is filing.kind or {namesake.kind, filing.kind} == set(INVENTIONS)
+        is_owners_older_filing = is_same_kind and namesake.filed < filing.filed and namesake.parties & filing.parties
+        if not is_owners_older_filing:
+            continue
+
+        is_superseded = _is_superseded(namesake, filing)
+        if is_superseded is None:
+            return None
+        if not is_superseded:
+            previously_filed |= _restrict_to_scope(classes, namesake) if classes else {0}
+    return frozenset(previously_filed)
 
 
-def _is_replaced(older: RightState, first: RightState) -> bool | None:
-    """Art. 4C(4): an application at the same office that had ended, and has left nothing behind."""
-    if older.parts.keys() != {first.origin} or older.asked or older.gave_priority:
+def _is_superseded(older_filing: RightState, filing: RightState) -> bool | None:
+    """Return whether `filing` counts as the first despite an older one (Art. 4C(4)). None if that is unknown.
+
+    It does if the older application was at the same office, had already ended, and left no rights outstanding.
+    """
+    office = filing.origin
+    if older_filing.parts.keys() != {office} or older_filing.asked or older_filing.gave_priority:
         return False
-    part, dates = older.parts[first.origin], older.dates(first.origin)
+    part = older_filing.parts[office]
+    dates = older_filing.dates(office)
     if dates is None:
         return None
     if part.state in _NEVER_PROTECTED:
-        return dates.ended <= first.filed
-    return part.state in PENDING and dates.lapses <= min(first.filed, part.life.granted)
+        return dates.ended <= filing.filed
+    return part.state in PENDING and dates.lapses <= min(filing.filed, part.life.granted)

@@ -1,13 +1,19 @@
-"""The one record of each right, from which all guarantees judge, and the case of one entry. Days are ordinals.
+"""The record that the legal guarantees keep of each right, and the context in which they judge one ledger entry.
 
-Every right has its owners, states, designations and challenges. Its `periods`, and its `contents` (classes, orders,
-interests and the like), are known from its filing on, if a guarantee asks for them and until the right is left.
+The record is built from the trace, independently of the registers that it checks. Owners, states, designations and
+challenges are tracked for every right. Two further levels of detail are tracked from the filing on, if a guarantee
+needs them and until `RightState.leave` gives them up:
+
+- the *periods*: terms, grace periods, opposition windows and fees;
+- the *contents*: Nice classes, freezing orders, interests and the like.
+
+A *part* is a right as it stands in one office's register. A *basis* is the basic application or registration on which
+an international registration depends. Days are date ordinals.
 """
 
 from collections.abc import Iterable, Iterator, Mapping
 from fractions import Fraction
 from functools import cached_property
-from itertools import count
 from typing import Any, Final, NamedTuple
 from unicodedata import normalize
 
@@ -29,53 +35,64 @@ from ipchain.trace import EntryExecuted
 
 WIPO: Final = OfficeId("IB")
 OPPOSED: Final = frozenset(("opposed", "pre-grant-challenge", "challenged", "post-grant-challenge"))
+"""The states in which an opposition or another challenge is pending."""
 PENDING: Final = frozenset(("filed", "examination", "published", "opposed", "pre-grant-challenge"))
 LIVE: Final = PENDING | OPPOSED | {"registered", "in-force", "in-grace"}
+"""The states in which a right is pending or protected."""
 RUN_OUT: Final = frozenset(("surrendered", "expired", "ceased"))
+"""The ends after which a right can still be challenged for invalidity or non-use."""
 FALLEN: Final = frozenset(("cancelled", "invalidated", "surrendered"))
+"""The states in which a designation can end together with its basis."""
 ENDED: Final = FALLEN | {"refused", "rejected", "withdrawn"}
-"""The ends that an entry brings."""
+"""The ends that an entry brings about, as opposed to the passage of time."""
 OVER: Final = ENDED | {"expired", "ceased", "discontinued"}
 STAGES: Final = {
     "published": "published", "registered": "protected", "in-force": "protected", "in-grace": "grace",
     "expired": "over", "ceased": "over",
 }  # fmt: skip
-"""The states that dates lead from or to."""
-_STATE_OF: Final = {"published": "published", "protected": "registered", "grace": "in-grace"}
+"""The stage of `Dates` for each state that the passage of time leads from or to."""
+_STATE_BY_STAGE: Final = {"published": "published", "protected": "registered", "grace": "in-grace"}
 
 UNSEEN: Final = "unseen"
-"""The gap of a right whose filing was not followed. The other gaps are the keys `left.*` of the language files."""
+"""The gap (reason for not tracking) of a right whose filing was not tracked. Other gaps are sentence keys, `left.*`."""
+
+Reasons = Iterator[tuple[str, bool | None]]
+"""Reasons for refusal: each with True if the entry must be refused for it, None if it may be, and False if not."""
 
 
 class Part(Struct):
-    """A right in one register. `lost` has, for each lost class, the days on which its proceedings began and ended."""
+    """A right as it stands in one register.
+
+    `lost` maps each lost Nice class to the days on which the proceedings against it began and ended.
+    `protected_by_silence` is the day of a tacit acceptance, or 0.
+    """
 
     state: str
     filed: int
     priority: int = 0
     route: str = ""
     lives_until: int = 0
-    """The last day on which it lives for certain, where the calendar does not know it."""
+    """The last day on which the part is certainly live. Used where its periods are unknown."""
     protected_by_silence: int = 0
     lost: dict[int, tuple[int, int]] = {}
     frozen_by: str = ""
     is_revoked: bool = False
     ended_by: int = 0
-    """The number of the entry by which its own office ended it."""
+    """The number, counted from 1, of the entry by which its own office ended the part."""
     dates: Dates | None = None
     awaits: frozenset[str] = frozenset()
-    """The entries of its office that it still waits for: `advertise`, `grant`."""
+    """The verbs of the entries that the part still awaits from its office: `advertise`, `grant`."""
     unclaimed: frozenset[int] = frozenset()
-    """The classes that have not got its priority."""
+    """The classes that its priority does not cover."""
 
     @property
     def asked(self) -> "Asked":
-        """The designation from which it ranks."""
+        """The designation from which the part takes its rank."""
         return Asked(self.filed, self.route, priority=self.priority, unclaimed=self.unclaimed)
 
     @property
     def life(self) -> Life:
-        """The days that its fees depend on."""
+        """The days on which the part's fees depend."""
         dates = self.dates
         assert dates is not None
         is_waiting = self.state in PENDING and (dates.stage != "published" or dates.window_ends >= NEVER)
@@ -83,7 +100,11 @@ class Part(Struct):
 
 
 class Asked(NamedTuple):
-    """A designation without an answer. `inherits`: the office is to divide the part that it has of another right."""
+    """A designation that the designated office has not answered yet.
+
+    `refusal_over` is the first day on which the office can no longer refuse it. With `inherits`, the right was split
+    off another, and the office is to divide its part of that parent.
+    """
 
     day: int
     route: str = ""
@@ -94,12 +115,12 @@ class Asked(NamedTuple):
     unclaimed: frozenset[int] = frozenset()
 
     def part(self, state: str = "") -> Part:
-        """The part that it opens."""
+        """Build the part that this designation opens."""
         return Part(state, self.day, self.priority, self.route, awaits=self.awaits, unclaimed=self.unclaimed)
 
 
 class Interest(NamedTuple):
-    """A pledge, a seizure or an insolvency that was not discharged."""
+    """An undischarged pledge, seizure or insolvency. `sort` says which; empty `goods` means all classes."""
 
     office: OfficeId
     reference: str
@@ -110,7 +131,11 @@ class Interest(NamedTuple):
 
 
 class Attack(Struct):
-    """A challenge. `counts_from` is 0 unless it was upheld and the law says from when."""
+    """An opposition or other challenge, filed by the party `by` on `day`.
+
+    `lost` has the classes that its decision removed. `counts_from` is the day from which that decision takes effect; it
+    is 0 unless the challenge was upheld and the law gives that day.
+    """
 
     office: OfficeId
     reference: str
@@ -122,13 +147,17 @@ class Attack(Struct):
     decided: int = 0
     lost: tuple[int, ...] = ()
     counts_from: int | None = 0
-    """None where this reading cannot tell."""
+    """None if the day cannot be determined."""
     surrendered: frozenset[int] | None = None
-    """The classes of a surrender that waits for its decision."""
+    """The classes of a surrender that is stayed until this challenge is decided."""
 
 
 class DecisionSubject(NamedTuple):
-    """What a decision is about. `may_be_partial`: it may leave the right some classes although it is upheld."""
+    """The challenges that a decision disposes of.
+
+    `may_be_partial`: the right may keep some classes even if they are upheld. `is_still_opposed`: another opposition
+    remains pending.
+    """
 
     attacks: list[Attack]
     may_be_partial: bool
@@ -136,12 +165,16 @@ class DecisionSubject(NamedTuple):
 
     @property
     def first(self) -> Attack:
-        """The challenge that gives the ground."""
+        """The challenge whose ground the decision rests on."""
         return self.attacks[0]
 
 
 class Deal(NamedTuple):
-    """A sale or a pledge that was entered, or a sale that was refused as `not-owner`. `day` is that of its entry."""
+    """An assignment or pledge that was entered, or an assignment that was refused as `not-owner`.
+
+    `signed` is the day of the contract and `day` that of the entry. `knew_of` is the reference of a rival deal that the
+    grantee knew of.
+    """
 
     reference: str
     office: OfficeId
@@ -156,50 +189,59 @@ class Deal(NamedTuple):
 
 
 class Claim(NamedTuple):
-    """A claim of priority or a transformation: the day from which these classes rank, or why it failed."""
+    """A claim of priority or a transformation, by which `classes` rank from `day`.
+
+    `lost` is the reason why the claim failed, and is empty if it holds. `first` names the first filing.
+    """
 
     day: int
     classes: frozenset[int]
     lost: str = ""
     is_transformation: bool = False
     is_sound: bool | None = True
-    """True if nothing but lateness can be against it; None if that is not known."""
+    """True if lateness is the only possible objection to the claim. None if that is unknown."""
     first: str = ""
 
 
 class Royalty(Struct):
-    """The royalty of a licence, with the terms that the law allows. `paid` is None once it is not known."""
+    """The royalty of a licence, with its terms cut to what the law allows. `paid` is None once it is unknown."""
 
     reference: str
     place: int
-    """That of its licence among the right's licences."""
+    """The index of its licence in `RightState.licences`."""
     terms: RoyaltyTerms
     creditors: Owners
     paid: int | None = 0
 
 
 class Abroad(Struct):
-    """What other ledgers have published of a right."""
+    """What other ledgers have published about a right."""
 
     title_version: int = 0
     asked: dict[object, OfficeId] = {}
     """The designated offices, by the key of their item."""
     withdrawn: set[OfficeId] = set()
-    """Designations that came too late. The protection that their office's silence gave ends with them."""
+    """Designations that came too late. Any protection by tacit acceptance ends with them."""
     unheard: set[OfficeId] = set()
-    """The designations that have had no entry since their basic mark was published."""
+    """The designated offices that have had no entry since the basic mark was published to this ledger."""
 
 
 class RightState(Struct):
-    """One right. `entries` are the accepted ones with their signers; `retitled` of them came before its owners did.
+    """Everything that is tracked about one right.
 
-    A gap says why its periods or contents are not known; it is empty if they are.
+    - `periods_gap`, `contents_gap`: why the periods or the contents are not tracked; empty if they are.
+    - `scope`: its Nice classes.
+    - `asked`: its unanswered designations.
+    - `unrecorded`: the offices that have yet to record a change of owner; None where that is unknown.
+    - `uses`: each recorded use, as (office, reference, classes, day).
+    - `entries`: the accepted entries, each with its signer.
+    - `retitled`: the length of `entries` at the last change of owner.
     """
 
     name: str
     owners: Owners = ()
     shown: dict[OfficeId, str] = {}
-    """The state that the last entry in each register showed, whether or not it took effect."""
+    """The state after the last entry in each register, whether or not that entry took effect."""
     periods_gap: str = UNSEEN
     contents_gap: str = UNSEEN
     kind: Kind = Kind.TRADE_MARK
@@ -212,7 +254,7 @@ class RightState(Struct):
     parts: dict[OfficeId, Part] = {}
     asked: dict[OfficeId, Asked] = {}
     treaty: str = ""
-    """The route of its international registration, which rests on the part at `basis` until `independent`."""
+    """The route of its international registration, which depends on the part at `basis` until the day `independent`."""
     basis: OfficeId | None = None
     sold_basis: Part | None = None
     independent: int = NEVER
@@ -228,20 +270,20 @@ class RightState(Struct):
     uses: list[tuple[OfficeId, str, tuple[int, ...], int]] = []
     deals: list[Deal] = []
     batches: dict[str, tuple[str, str]] = {}
-    """The holder of each batch of goods, and the entry that says so."""
+    """The holder of each batch of goods, and the entry that handed it over."""
     hand_overs: set[str] = set()
     entries: list[tuple[str, OfficeId]] = []
     retitled: int = 0
     international: Registration | None = None
     fees: dict[tuple[OfficeId, str], Fee] = {}
     beside_secret: frozenset[tuple[OfficeId, str]] = frozenset()
-    """The entries on a secret whose text is not the secret."""
+    """The entries on a trade secret whose confidential text is not the secret itself."""
     sold_at: frozenset[OfficeId] = frozenset()
-    """The offices that a sale named."""
+    """The offices that the territory of an assignment has named."""
     fell_by_entry: frozenset[OfficeId] = frozenset()
     abroad: Abroad | None = None
     designated: frozenset[OfficeId] = frozenset()
-    """The offices that a treaty's route led to. This and the next four count for all rights split off this one."""
+    """The offices designated under a treaty. This field and the next four also cover the rights split off this one."""
     is_renewed: bool = False
     is_restored: bool = False
     has_duties: bool = False
@@ -249,73 +291,82 @@ class RightState(Struct):
 
     @property
     def has_parts(self) -> bool:
-        """True if its periods or its contents are known."""
+        """Whether its periods or its contents are tracked."""
         return not (self.periods_gap and self.contents_gap)
 
-    def leave(self, why: str, *, periods: bool = True, contents: bool = True) -> None:
-        """Know no more of its periods, its contents, or both."""
+    def leave(self, gap: str, *, periods: bool = True, contents: bool = True) -> None:
+        """Stop tracking the right's periods, its contents, or both. The first reason given is kept."""
         if periods and self.periods_gap in {"", UNSEEN}:
-            self.periods_gap = why
+            self.periods_gap = gap
         if contents and self.contents_gap in {"", UNSEEN}:
-            self.contents_gap = why
+            self.contents_gap = gap
 
     def dates(self, office: OfficeId) -> Dates | None:
-        """Its periods in one register, if they are known."""
+        """Return the right's periods in one register, or None if they are unknown."""
         part = self.parts.get(office)
         return part.dates if part and not self.periods_gap else None
 
     def is_protected_by_silence(self, office: OfficeId) -> bool:
-        """True if this office has let its time to refuse pass, and has not answered since."""
-        asked, part = self.asked.get(office), self.parts.get(office)
-        return asked is not None and part is not None and part.protected_by_silence == asked.refusal_over
+        """Return whether this office has let its refusal period pass, and has not answered since."""
+        designation = self.asked.get(office)
+        part = self.parts.get(office)
+        if designation is None or part is None:
+            return False
+        return part.protected_by_silence == designation.refusal_over
 
     def share(self, party: str) -> Fraction:
-        """What the party owns."""
+        """Return the party's share of the title."""
         return by_party(self.owners).get(party, Fraction(0))
 
     @property
     def parties(self) -> set[str]:
-        """The owners."""
+        """The owners, without their shares."""
         return {party for party, _, _ in self.owners}
 
     @property
     def priority_day(self) -> int:
-        """The day of its first filing, if its claim holds; else of its own."""
+        """The day of the first filing if the claim of priority holds, else the right's own filing day."""
         return self.claim.day if self.claim and not self.claim.lost else self.filed
 
     @property
     def basic_part(self) -> Part | None:
-        """The part on which its international registration rests."""
+        """The part on which the international registration depends."""
         return self.parts.get(self.basis, self.sold_basis) if self.basis else None
 
     def lost_with_basis(self) -> dict[int, int]:
-        """The classes that designations have lost with their basis, each with the day (Madrid Protocol Art. 6(3))."""
-        lost = self.basic_part.lost.items() if self.basic_part else ()
-        return {number: ended for number, (began, ended) in lost if began < self.independent}
+        """Map each class that the designations lost with their basis to the day of loss (Madrid Protocol Art. 6(3))."""
+        losses = self.basic_part.lost.items() if self.basic_part else ()
+        return {nice_class: ended for nice_class, (began, ended) in losses if began < self.independent}
 
     def classes(self, office: OfficeId) -> frozenset[int]:
-        """The classes that the part at this office has kept."""
+        """Return the classes that remain in the part at this office."""
         part = self.parts[office]
-        return self.scope.difference(part.lost, self.lost_with_basis() if part.route == self.treaty else ())
+        lost_with_basis = self.lost_with_basis() if part.route == self.treaty else ()
+        return self.scope.difference(part.lost, lost_with_basis)
 
-    def rank(self, office: OfficeId, number: int | None = None) -> int:
-        """The day from which the part at this office ranks, for one class or for its earliest."""
+    def rank(self, office: OfficeId, nice_class: int | None = None) -> int:
+        """Return the day from which the part at this office ranks: for one class, or else for its earliest."""
         claim = self.claim
-        if claim and not claim.lost and office == self.origin and (number is None or number in claim.classes):
-            return claim.day
-        part = self.parts[office]
-        return self.rank_by(part.asked, number)
+        if claim and not claim.lost and office == self.origin:
+            is_claimed = nice_class is None or nice_class in claim.classes
+            if is_claimed:
+                return claim.day
+        return self.rank_by(self.parts[office].asked, nice_class)
 
-    def rank_by(self, asked: Asked, number: int | None) -> int:
-        """The day from which a designation ranks. The priority of its basis covers only the classes of that claim."""
-        is_beyond_claim = self.claim is not None and number is not None and number not in self.claim.classes
-        if not asked.priority or number in asked.unclaimed:
-            return asked.day
-        return self.filed if is_beyond_claim else asked.priority
+    def rank_by(self, designation: Asked, nice_class: int | None) -> int:
+        """Return the day from which a designation ranks. The basis's priority covers only the classes of its claim."""
+        if not designation.priority or nice_class in designation.unclaimed:
+            return designation.day
+        is_beyond_claim = self.claim is not None and nice_class is not None and nice_class not in self.claim.classes
+        return self.filed if is_beyond_claim else designation.priority
 
 
 class Book:
-    """The rights, the calendar, and the law of the offices. `abroad` has that of the offices that a link leads to."""
+    """The records of all rights on one ledger, with the ledger's date and the law of each office.
+
+    `courts` maps each court to the office over whose register it has jurisdiction. `abroad` has the law of the offices
+    on linked ledgers.
+    """
 
     def __init__(
         self,
@@ -323,79 +374,90 @@ class Book:
         courts: Mapping[OfficeId, OfficeId],
         abroad: Mapping[OfficeId, LegalProfile],
     ) -> None:
-        self.profiles, self.courts, self.abroad = profiles, courts, abroad
+        self.profiles = profiles
+        self.courts = courts
+        self.abroad = abroad
         self.adopted = ""
-        """The newest law that the ledger has voted in."""
+        """The newest edition of the law that the members have voted in."""
         self.ledger_day = 1
         self.today = 1
-        """The day from which the present entry counts."""
+        """The day from which the current entry takes effect. It may be earlier than `ledger_day`."""
         self.records: dict[str, RightState] = {}
-        self._plain: dict[str, tuple[Owners, OfficeId, str]] = {}
-        """The rights with nothing but owners and a state at one office. A load has millions of them."""
+        self._compact_records: dict[str, tuple[Owners, OfficeId, str]] = {}
+        """The rights that have only owners and a state at one office. A load test creates millions of them."""
         self.marks: dict[str, dict[str, None]] = {}
-        """The names of the rights with these words, also of those whose contents are not known."""
+        """For the normalised words of a mark, the names of the rights that have had them, tracked or not."""
         self.numbers: set[tuple[OfficeId, str, str]] = set()
         self.has_links = False
-        """True once another ledger may have brought rights that are not known here."""
+        """True once another ledger may have brought rights that are unknown here."""
 
     @cached_property
     def laws(self) -> dict[OfficeId, OfficeFacts]:
-        """The facts of each office, under the ledger's first law."""
+        """The legal facts of each office, under the edition of the law with which the ledger began."""
         return {office: facts_of(profile) for office, profile in {**self.abroad, **self.profiles}.items()}
 
     def has(self, clause: Clause) -> bool:
-        """True if the ledger's law has this clause, or has had it."""
-        first = next(iter(self.profiles.values()), None)
-        return (first is not None and first.has(clause)) or clause.is_in(self.adopted)
+        """Return whether the ledger's law has this clause, or once had it."""
+        initial_law = next(iter(self.profiles.values()), None)
+        return (initial_law is not None and initial_law.has(clause)) or clause.is_in(self.adopted)
 
     def record(self, name: str) -> RightState:
-        """The record of a right. Without owners, there is no such right."""
-        if (record := self.records.get(name)) is None:
-            plain = self._plain.pop(name, None)
-            record = self.records[name] = (
-                RightState(name, plain[0], {plain[1]: plain[2]}) if plain else RightState(name)
-            )
+        """Return the record of a right, creating it if necessary. A record without owners means no such right."""
+        record = self.records.get(name)
+        if record is not None:
+            return record
+
+        if compact_record := self._compact_records.pop(name, None):
+            owners, office, state = compact_record
+            record = RightState(name, owners, {office: state})
+        else:
+            record = RightState(name)
+        self.records[name] = record
         return record
 
     def put_away(self, record: RightState, office: OfficeId) -> None:
-        """Keep a record in little memory, if it has nothing but owners and its state at this office."""
+        """Store a record compactly if it has only owners and its state at this office."""
         state = record.shown.get(office, "")
         if not record.has_parts and record == RightState(record.name, record.owners, {office: state}):
-            self._plain[record.name] = (self.records.pop(record.name).owners, office, state)
+            self._compact_records[record.name] = (self.records.pop(record.name).owners, office, state)
 
     def known(self, name: str) -> RightState | None:
-        """The record of a right whose contents are known."""
+        """Return the record of a right if its contents are tracked, else None."""
         record = self.records.get(name)
         return None if record is None or record.contents_gap else record
 
     def dated(self, name: str) -> RightState | None:
-        """The record of a right whose periods are known."""
+        """Return the record of a right if its periods are tracked, else None."""
         record = self.records.get(name)
         return None if record is None or record.periods_gap else record
 
     def free_name(self, parent: str) -> str:
-        """The first of `X/2`, `X/3`, ... that no right bears."""
-        return next(name for number in count(2) if not self.record(name := f"{parent}/{number}").owners)
+        """Find the name for a right that is split off `X`: the first of `X/2`, `X/3`, ... that is unused."""
+        suffix = 2
+        while self.record(f"{parent}/{suffix}").owners:
+            suffix += 1
+        return f"{parent}/{suffix}"
 
     def fee(self, record: RightState, office: OfficeId, name: str) -> Fee:
-        """A duty of a right in one register, followed or not."""
-        dates, path = record.dates(office), f"registers.{record.kind.value}.duties.{name}"
+        """Return a duty of the right in one register, creating an untracked one if necessary."""
+        dates = record.dates(office)
+        path = f"registers.{record.kind.value}.duties.{name}"
         fee = record.fees.setdefault((office, name), Fee(self.laws[office], path))
         fee.law = (dates and dates.facts) or self.laws[office]
         return fee
 
     def add(self, record: RightState) -> None:
-        """Keep a new record, or note its new words."""
+        """Store a record and index it by its words. Call it again when the words change."""
         self.records[record.name] = record
         self.note_mark(record.name, record.words)
 
     def note_mark(self, name: str, words: str) -> None:
-        """Note that a right has had these words."""
+        """Index a right by words that it has had."""
         if key := comparable(words):
             self.marks.setdefault(key, {})[name] = None
 
     def lives(self, record: RightState, office: OfficeId, day: int) -> bool | None:
-        """True if the right is pending or protected at this office on this day. None if that is not known."""
+        """Return whether the right is pending or protected at this office on this day, or None if that is unknown."""
         part = record.parts.get(office)
         if part is None:
             return False
@@ -408,69 +470,95 @@ class Book:
         return True if day <= part.lives_until and not part.route else None
 
     def state_on(self, record: RightState, office: OfficeId, day: int) -> str | None:
-        """The state of a part on this day, where no entry shows it. None if that is not known."""
-        part, dates, lives = record.parts.get(office), record.dates(office), self.lives(record, office, day)
-        if part is None or lives is None:
-            return None if part else ""
+        """Infer the state of a part on a day when no entry shows it. Empty without a part, None if it is unknown."""
+        part = record.parts.get(office)
+        if part is None:
+            return ""
+        is_live = self.lives(record, office, day)
+        if is_live is None:
+            return None
+        dates = record.dates(office)
         if dates is None or part.state not in LIVE:
             return part.state
-        stage, follows = dates.stage_on(day), dates.follows
-        if lives:
-            return part.state if stage in {"", STAGES.get(part.state)} else _STATE_OF[stage]
-        if follows is not None and follows.fell(day) <= day and stage != "over":
-            basis = record.basic_part if follows.is_at_wipo else None
-            return "surrendered" if follows.renounced < NEVER else basis.state if basis else "cancelled"
+
+        stage = dates.stage_on(day)
+        if is_live:
+            return part.state if stage in {"", STAGES.get(part.state)} else _STATE_BY_STAGE[stage]
+
+        international = dates.follows
+        if international is not None and international.fell(day) <= day and stage != "over":
+            if international.renounced < NEVER:
+                return "surrendered"
+            basis = record.basic_part if international.is_at_wipo else None
+            return basis.state if basis else "cancelled"
         return "expired" if dates.protected < dates.lapses else "discontinued"
 
     def fallen(self, record: RightState, office: OfficeId) -> dict[int, int] | None:
-        """The classes that a designation has lost with its basic mark, each with the day. None if that is not known.
+        """Map each class that a Madrid designation lost with its basic mark to the day of loss. None if unknown.
 
-        The class 0 stands for a mark without classes.
+        Class 0 stands for a mark without classes.
         """
-        came, dates = record.asked.get(office) or record.parts.get(office), record.dates(office)
-        if came is None or came.route != "madrid":
+        designation = record.asked.get(office) or record.parts.get(office)
+        if designation is None or designation.route != "madrid":
             return {}
-        if dates is None or dates.follows is None or record.basis == WIPO or office in record.asked:
+        dates = record.dates(office)
+        if dates is None or dates.follows is None:
             return None
-        fell = dates.fell(self.today) if dates.follows.renounced == NEVER else NEVER
-        days = dict.fromkeys(record.scope or {0}, fell) | record.lost_with_basis()
-        kept = days.keys() - record.parts[office].lost.keys()
-        last = min(self.today, dates.ended - 1)
-        lost = {number: days[number] for number in kept if record.parts[office].filed <= days[number] <= last}
-        return {number: day for number, day in lost.items() if dates.lives(day - 1) and dates.stage_on(day) != "over"}
+        if record.basis == WIPO or office in record.asked:
+            return None
+
+        part = record.parts[office]
+        fell_on = dates.fell(self.today) if dates.follows.renounced == NEVER else NEVER
+        loss_days = dict.fromkeys(record.scope or {0}, fell_on) | record.lost_with_basis()
+        last_day = min(self.today, dates.ended - 1)
+
+        fallen_classes = {}
+        for nice_class in loss_days.keys() - part.lost.keys():
+            day = loss_days[nice_class]
+            if part.filed <= day <= last_day and dates.lives(day - 1) and dates.stage_on(day) != "over":
+                fallen_classes[nice_class] = day
+        return fallen_classes
 
     def namesakes(self, record: RightState) -> Iterator[RightState | None]:
-        """The other rights with the same words. None stands for one whose contents are not known."""
+        """Yield the other rights with the same words. None stands for a right whose contents are unknown."""
         words = comparable(record.words)
         if words and self.has_links:
             yield None
         for name in self.marks.get(words, ()):
-            other = self.known(name)
-            if name != record.name and (other is None or comparable(other.words) == words):
-                yield other
+            namesake = self.known(name)
+            if name != record.name and (namesake is None or comparable(namesake.words) == words):
+                yield namesake
 
     def like_marks(
         self, record: RightState, office: OfficeId
     ) -> Iterator[tuple[RightState, frozenset[int], bool] | None]:
-        """The other marks with these words that stand or are designated at an office, with their classes there.
+        """Yield the other trade marks with the same words that are live or designated at an office.
 
-        The last value is True for one that is only designated. None stands for a mark of which too little is known.
+        Each comes as (record, its classes there, whether it is only designated). None stands for a mark about which
+        too little is known.
         """
-        for other in self.namesakes(record) if record.kind is Kind.TRADE_MARK else ():
-            if other is None:
+        if record.kind is not Kind.TRADE_MARK:
+            return
+        for namesake in self.namesakes(record):
+            if namesake is None:
                 yield None
-            elif other.kind is Kind.TRADE_MARK:
-                lives = {self.lives(other, office, day) for day in (self.today, self.ledger_day)}
-                if lives == {True} and office not in other.asked:
-                    yield other, other.classes(office), False
-                elif lives == {False} and office in other.asked and not other.treaty:
-                    yield other, other.scope, True
-                elif lives != {False} or office in other.asked:
+            elif namesake.kind is Kind.TRADE_MARK:
+                liveness = {self.lives(namesake, office, day) for day in (self.today, self.ledger_day)}
+                is_designated = office in namesake.asked
+                if liveness == {True} and not is_designated:
+                    yield namesake, namesake.classes(office), False
+                elif liveness == {False} and is_designated and not namesake.treaty:
+                    yield namesake, namesake.scope, True
+                elif liveness != {False} or is_designated:
                     yield None
 
 
 class EntryContext(Struct):
-    """One entry on a right. `state` is that of its part before it, and `live` are the offices where the right lives."""
+    """One ledger entry on a right, with everything needed to judge it. Functions call it `case`.
+
+    `office` is the register concerned, `state` is the part's state before the entry, and `day` is the day from which
+    the entry takes effect. `live` has the offices at which the right is pending or protected.
+    """
 
     book: Book
     event: EntryExecuted
@@ -481,29 +569,29 @@ class EntryContext(Struct):
     live: frozenset[OfficeId] = frozenset()
     act: Action | None = None
     is_read: bool = False
-    """True if the register came to judge its action."""
+    """True if the entry passed the formal checks, so that the register went on to judge its action."""
     is_backdated: bool = False
-    """True if it was received before the ledger's day."""
+    """True if the entry was received before the ledger's day."""
     is_receipt_recent: bool | None = None
-    """None where no limit applies to its day of receipt."""
+    """Whether its day of receipt is within the limit on backdating. None where no limit applies."""
     decided: DecisionSubject | None = None
     titles: list[Owners] = []
-    """The owners that a packet or reply names: in a later version of the title, or as the title that moves."""
+    """The owners that a packet or reply names, in a later version of the title or as the title that it moves."""
     opens_part: bool = False
-    """True for a packet that does what an office's answer does."""
+    """True for a packet that has the effect of an office's answer to a designation."""
     variants: "list[EntryContext]" = []
-    """Where its contents are known: one case for each set of offices at which the right may live, the largest first."""
+    """With tracked contents: a context for each set of offices at which the right may be live, largest first."""
     wrong_effect: str = ""
-    """The key of a violation, if the event shows another effect than its contents give."""
+    """The key of a violation, if the event shows a different effect from the one that the tracked contents imply."""
 
     @property
     def is_taken(self) -> bool:
-        """True if the entry took effect."""
+        """Whether the entry took effect."""
         return self.event.outcome in TAKES_EFFECT
 
     @property
     def family(self) -> RightState:
-        """The right that was filed, where this one is split off it."""
+        """The record of the right as originally filed: `X` for both `X` and the split-off `X/2`."""
         name, is_split, _ = self.record.name.partition("/")
         return self.book.record(name) if is_split else self.record
 
@@ -514,17 +602,17 @@ class EntryContext(Struct):
 
     @property
     def part(self) -> Part:
-        """The right in the entry's register."""
+        """The right's part in the entry's register."""
         return self.record.parts[self.office]
 
     @property
     def classes(self) -> frozenset[int]:
-        """The classes that it has there."""
+        """The classes that remain in that part."""
         return self.record.classes(self.office)
 
     @property
     def dates(self) -> Dates | None:
-        """Its periods there, if the calendar knows them."""
+        """The periods of that part, or None if they are unknown."""
         return self.record.dates(self.office)
 
     @property
@@ -534,54 +622,62 @@ class EntryContext(Struct):
 
     @property
     def by_court(self) -> bool:
-        """True if the court of this register signed the entry."""
+        """Whether the court with jurisdiction over this register signed the entry."""
         return self.book.courts.get(self.event.signer) == self.office
 
     @property
     def licences(self) -> list[Granted]:
-        """The licences that hold today."""
+        """The licences in force on the entry's day."""
         return running(self.record.licences, self.day)
 
     @property
     def pending(self) -> list[Attack]:
-        """The challenges that wait for a decision in the entry's register."""
-        here = (one for one in self.record.attacks if one.office == self.office and one.result == "pending")
-        return [one for one in here if is_open_to(one.ground, self.state, self.record.parts.get(self.office))]
+        """The challenges that await a decision in the entry's register."""
+        part = self.record.parts.get(self.office)
+        return [
+            challenge
+            for challenge in self.record.attacks
+            if challenge.office == self.office
+            and challenge.result == "pending"
+            and is_open_to(challenge.ground, self.state, part)
+        ]
 
     @property
     def interests(self) -> list[Interest]:
-        """The interests that stand today."""
+        """The pledges, seizures and insolvencies that still stand."""
         return standing(self.record, self.live)
 
     def fact(self, path: str, office: OfficeId | None = None) -> Any:
-        """A fact below the right's kind in an office's file; None if it is unknown."""
-        return get_fact_value(
-            self.book.profiles[office or self.office].fact(f"registers.{self.record.kind.value}.{path}")
-        )
+        """Return a legal fact for this kind of right at an office, by default the entry's. None if it is unknown."""
+        profile = self.book.profiles[office or self.office]
+        return get_fact_value(profile.fact(f"registers.{self.record.kind.value}.{path}"))
 
 
 def is_open_to(ground: str, state: str, part: Part | None) -> bool:
-    """A right that was given up or ran out can still be found invalid or unused, because that counts from earlier."""
+    """Return whether a part in this state can be challenged on this ground.
+
+    A surrendered or expired right can still be declared invalid or revoked for non-use, because that is retroactive.
+    """
     has_run_out = state in RUN_OUT and not (part and part.is_revoked)
     return state in LIVE or (has_run_out and ground in {"invalidity", "non-use"})
 
 
 def awaited_at(office: OfficeId, awaits: Iterable[tuple[OfficeId, str]]) -> frozenset[str]:
-    """The entries that a filing or an extension lets this office's part wait for."""
-    return frozenset(verb for at, verb in awaits if at == office)
+    """Return the verbs of the entries that a filing or extension makes this office's part wait for."""
+    return frozenset(verb for awaited_office, verb in awaits if awaited_office == office)
 
 
-def standing(record: RightState, live: frozenset[OfficeId]) -> list[Interest]:
-    """The interests in parts and classes that live. An insolvency concerns a right while the debtor owns some of it."""
+def standing(record: RightState, live_offices: frozenset[OfficeId]) -> list[Interest]:
+    """List the interests in live parts and classes. An insolvency counts only while the debtor is an owner."""
     return [
-        one
-        for one in record.interests
-        if one.office in live
-        and overlap(one.goods, tuple(record.classes(one.office)))
-        and (one.sort != "insolvency" or one.debtor in record.parties)
+        interest
+        for interest in record.interests
+        if interest.office in live_offices
+        and overlap(interest.goods, tuple(record.classes(interest.office)))
+        and (interest.sort != "insolvency" or interest.debtor in record.parties)
     ]
 
 
 def comparable(words: str) -> str:
-    """Case, spacing and Unicode form do not make another mark."""
+    """Normalise the words of a mark. Case, spacing and Unicode form do not distinguish marks."""
     return " ".join(normalize("NFKC", words).casefold().split())

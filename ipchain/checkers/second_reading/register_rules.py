@@ -1,8 +1,13 @@
-"""The guarantee `register-rules`: the registers enter what the law allows, refuse the rest, and show what was entered.
+"""The guarantee `register-rules`: registers enter what the law allows, refuse the rest, and report what was entered.
 
-An entry with several variants is wrong only if it is wrong in each.
+It compares the registers with an independent implementation of the law:
 
-Not here: when a reason applies (`refusals`), what an entry changes (`effects`), and what offices must show (`shown`).
+- `refusals` predicts which entries must be refused, and why;
+- `effects` predicts what an accepted entry changes;
+- `shown` predicts what the offices must report at the end of the run.
+
+If it is unknown where a right is still live, an entry has a variant for each possibility. The entry is a violation
+only if it is one in every variant.
 """
 
 from datetime import date
@@ -46,225 +51,309 @@ _DAY_US: Final = 86_400 * SECOND
 
 
 class RegisterRules(Reader):
-    """Judges the rights that the scenario's steps name, and what is split off them. `judged` counts their entries."""
+    """Checks the rights that the scenario's steps name, and the rights split off them.
+
+    `judged` counts the entries that were checked for refusal.
+    """
 
     name: Final = "register-rules"
 
     def __init__(self, scenario: Scenario) -> None:
-        profiles, steps = {office.code: office.legal for office in scenario.offices}, scenario.steps
-        abroad, named = neighbours_of(scenario).linked_profiles, (step.right for step in steps if step.right)
-        super().__init__(Tracker(profiles, latest_start(scenario), abroad, scenario.courts, named))
+        steps = scenario.steps
+        profiles = {office.code: office.legal for office in scenario.offices}
+        linked_profiles = neighbours_of(scenario).linked_profiles
+        named_rights = (step.right for step in steps if step.right)
+        super().__init__(Tracker(profiles, latest_start(scenario), linked_profiles, scenario.courts, named_rights))
+
         self.judged = 0
         self._book = self.tracker.book
         has_deposits = any(step.is_deposit for step in scenario.whole.steps)
         self._deposits = DepositRules(self._book, steps) if has_deposits else None
-        self._certificates = {step.id: step.act.certificate_of for step in steps if isinstance(step.act, Verify)}
-        self._calendar = scenario.calendar.toordinal()
-        self._heights: dict[OfficeId, Height] = {}
-        self._blocks: dict[Height, str] = {}
-        self._is_split = False
-        self._newest: dict[str, Height] = {}
+        self._calendar_day = scenario.calendar.toordinal()
+        self._office_heights: dict[OfficeId, Height] = {}
+        self._block_hashes: dict[Height, str] = {}
+        self._has_forked = False
+        self._last_entry_heights: dict[str, Height] = {}
         """The height of each right's newest entry."""
-        self._issued: dict[str, CertificateIssued] = {}
-        self._asked: dict[str, int] = {}
-        """For each `verify` at an office that had all entries on the right: how many were accepted."""
-        self._register: RegisterShown | None = None
+        self._issuing_steps = {step.id: step.act.certificate_of for step in steps if isinstance(step.act, Verify)}
+        """For each `verify` step, the step whose certificate it verifies."""
+        self._certificates_by_step: dict[str, CertificateIssued] = {}
+        self._entry_counts_at_request: dict[str, int] = {}
+        """For each `verify` step at an up-to-date office, the number of accepted entries on the right at that time."""
+        self._last_register: RegisterShown | None = None
+
         self.handlers: Handlers = {
             EntryExecuted: self.tracker.observe,
-            BlockCommitted: self._committed,
+            BlockCommitted: self._note_block,
             DecisionEnacted: self.tracker.observe,
-            OfficeStarted: self._stands_at,
-            LedgerShown: self._stands_at,
-            CalendarJumped: self._jumped,
-            Requested: self._requested,
-            CertificateIssued: lambda _, event: self._issued.update({event.step: event}),
-            CertificateChecked: self._checked,
-            RegisterShown: self._register_shown,
-            ItemsShown: self._items_shown,
-            RankShown: self._rank_shown,
-            DutyShown: self._duty_shown,
-            LastDayShown: self._last_day_shown,
+            OfficeStarted: self._note_height,
+            LedgerShown: self._note_height,
+            CalendarJumped: self._note_calendar_jump,
+            Requested: self._note_request,
+            CertificateIssued: self._note_certificate,
+            CertificateChecked: self._check_certificate,
+            RegisterShown: self._note_register,
+            ItemsShown: self._check_items,
+            RankShown: self._check_rank,
+            DutyShown: self._check_duty,
+            LastDayShown: self._check_last_day,
         }
         if self._deposits is not None:
-            self.handlers = {
-                **self.handlers,
-                **dict.fromkeys((ContentsTried, DepositShown, StepDecided), self._of_deposit),
-            }
+            deposit_handlers = dict.fromkeys((ContentsTried, DepositShown, StepDecided), self._check_deposit)
+            self.handlers = {**self.handlers, **deposit_handlers}
         if not all(profile.has(clauses.CHALLENGES) for profile in profiles.values()):
-            self.handlers, self.tally.untested = {}, observation_sentence("register-rules.older-law")
+            self.handlers = {}
+            self.tally.untested = observation_sentence("register-rules.older-law")
         self.watches = tuple(self.handlers)
 
     def observe(self, now: Micros, event: Event) -> None:
-        """Handle one event."""
+        """Pass an event to the handler for its type."""
         if handler := self.handlers.get(type(event)):
             handler(now, event)
 
     def close(self, end: Micros) -> None:
-        """Name the rights that it could not follow to the end."""
-        gap = "split-ledger" if self._is_split else "" if self.tracker.law_changes is None else "law-changed"
+        """Report the rights that could not be tracked to the end of the run."""
+        if self._has_forked:
+            ledger_gap = "split-ledger"
+        elif self.tracker.law_changes is not None:
+            ledger_gap = "law-changed"
+        else:
+            ledger_gap = ""
+
         for record in self._book.records.values():
-            if record.owners and record.contents_gap != UNSEEN and (record.contents_gap or gap):
-                self.miss(record.name, record.contents_gap or gap)
+            gap = record.contents_gap or ledger_gap
+            if record.owners and gap and gap != UNSEEN:
+                self.miss(record.name, gap)
 
     # ---- entries ---------------------------------------------------------------------------------
 
     def before(self, now: Micros, case: EntryContext) -> None:
-        """Judge whether an entry had to be refused."""
-        event, record, act = case.event, case.record, case.act
-        if act is None or not case.is_read or self._is_split or self.tracker.has_other_law(event.height):
+        """Check that the entry was accepted or refused as the law requires."""
+        event = case.event
+        record = case.record
+        act = case.act
+        if act is None or not case.is_read:
             return
+        if self._has_forked or self.tracker.has_other_law(event.height):
+            return
+
         if self._deposits is not None:
-            self._report(now, event, self._deposits.executed(act, event))
+            self._report_deposit_violations(now, event, self._deposits.executed(act, event))
         if isinstance(act, Import):
-            self._newest |= {one.right: event.height for one in act.holdings if one.right in self.tracker.named}
+            for holding in act.holdings:
+                if holding.right in self.tracker.named:
+                    self._last_entry_heights[holding.right] = event.height
         if not self.tracker.can_follow(record.name):
             return
-        self._newest[record.name] = event.height
+
+        self._last_entry_heights[record.name] = event.height
         if not has_rule(act):
             if event.verb not in DEPOSIT_VERBS:
                 self.miss(record.name, UNKNOWN_ACT)
             return
-        if case.is_taken and record.contents_gap and not (isinstance(act, Register) or self._book.has_links):
-            self._violation(now, event, "register-rules.taken", event.register, reason="unknown-right")
+
+        may_be_unfiled = isinstance(act, Register) or self._book.has_links
+        if case.is_taken and record.contents_gap and not may_be_unfiled:
+            self._report_violation(now, event, "register-rules.taken", event.register, reason="unknown-right")
+
         if case.variants:
             self.tally.checks += 1
             self.judged += 1
-            self._judge_reasons(now, act, case.variants)
-        elif not case.is_taken and (gap := gap_of(act, case)):
-            self.miss(record.name, gap)
-        if case.is_taken and self.tally.breach:
+            self._check_outcome(now, act, case.variants)
+        elif not case.is_taken:
+            gap = gap_of(act, case)
+            if gap:
+                self.miss(record.name, gap)
+
+        if case.is_taken and self.tally.breach:  # after a violation, the record can no longer be relied on
             case.variants = []
             record.leave("alarm", periods=False)
 
     def after(self, now: Micros, case: EntryContext) -> None:
-        """Judge the effect that an entry shows."""
-        if case.wrong_effect and not self._is_split:
-            self._violation(now, case.event, case.wrong_effect, case.office)
+        """Report an entry whose event shows a different effect from the predicted one."""
+        if case.wrong_effect and not self._has_forked:
+            self._report_violation(now, case.event, case.wrong_effect, case.office)
 
-    def _judge_reasons(self, now: Micros, act: Action, cases: list[EntryContext]) -> None:
-        event = cases[0].event
-        found = [[one for one in reasons_against(act, case) if one[1] is not False] for case in cases]
-        if cases[0].is_taken:
-            # A filing whose claim has failed stands, and says why.
-            excused = CLAIMS if event.reason else ()
-            against = [[reason for reason, is_due in one if is_due and reason not in excused] for one in found]
-            if all(against):
-                self._violation(now, event, "register-rules.taken", cases[0].office, reason=against[0][0])
-        if event.reason in JUDGED and all(reason != event.reason for one in found for reason, _ in one):
-            self._violation(now, event, "register-rules.refused", cases[0].office, reason=event.reason)
+    def _check_outcome(self, now: Micros, act: Action, variants: list[EntryContext]) -> None:
+        """Report an accepted entry that every variant must refuse, or a refusal that no variant allows."""
+        event = variants[0].event
+        register = variants[0].office
+        # A filing whose claim of priority has failed is still entered, and its event gives the reason.
+        excused_reasons = CLAIMS if event.reason else ()
 
-    def _violation(self, now: Micros, event: EntryExecuted, key: str, register: OfficeId, **facts: str) -> None:
+        is_stated_reason_possible = False
+        mandatory_reasons = []  # the first of each variant that has one
+        for variant in variants:
+            first_mandatory_reason = ""
+            for reason, applies in reasons_against(act, variant):
+                if reason == event.reason and applies is not False:
+                    is_stated_reason_possible = True
+                if applies and not first_mandatory_reason and reason not in excused_reasons:
+                    first_mandatory_reason = reason
+            if first_mandatory_reason:
+                mandatory_reasons.append(first_mandatory_reason)
+
+        if variants[0].is_taken and len(mandatory_reasons) == len(variants):
+            self._report_violation(now, event, "register-rules.taken", register, reason=mandatory_reasons[0])
+        if event.reason in JUDGED and not is_stated_reason_possible:
+            self._report_violation(now, event, "register-rules.refused", register, reason=event.reason)
+
+    def _report_violation(self, now: Micros, event: EntryExecuted, key: str, register: OfficeId, **facts: str) -> None:
         facts |= {"day": shown.iso(self._book.today), "register": register, "right": event.right, "verb": event.verb}
         self.tally.break_(now, key, (event.office,), ((now, event),), **facts)
 
-    def _report(self, now: Micros, event: Event, found: Wrong) -> None:
+    def _report_deposit_violations(self, now: Micros, event: Event, violations: Wrong) -> None:
         self.tally.checks += 1
-        for key, facts in found:
+        for key, facts in violations:
             self.tally.break_(now, f"register-rules.{key}", (), ((now, event),), **facts)
 
-    # ---- what offices show -----------------------------------------------------------------------
+    # ---- how far each office has got -------------------------------------------------------------
 
-    def _committed(self, now: Micros, event: BlockCommitted) -> None:
-        self._heights[event.office] = event.height
-        self._is_split |= self._blocks.setdefault(event.height, event.block) != event.block
+    def _note_block(self, now: Micros, event: BlockCommitted) -> None:
+        self._office_heights[event.office] = event.height
+        first_hash = self._block_hashes.setdefault(event.height, event.block)
+        self._has_forked |= first_hash != event.block
         self.tracker.observe(now, event)
 
-    def _stands_at(self, _now: Micros, event: OfficeStarted | LedgerShown) -> None:
-        self._heights[event.office] = event.height
+    def _note_height(self, _now: Micros, event: OfficeStarted | LedgerShown) -> None:
+        self._office_heights[event.office] = event.height
 
-    def _jumped(self, _now: Micros, event: CalendarJumped) -> None:
-        self._calendar = date.fromisoformat(event.to).toordinal()
+    def _note_calendar_jump(self, _now: Micros, event: CalendarJumped) -> None:
+        self._calendar_day = date.fromisoformat(event.to).toordinal()
 
-    def _known_at(self, office: OfficeId, right: str) -> RightState | None:
-        """The right, if it is followed and this office has all its entries."""
-        height = self._heights.get(office, Height(0))
-        is_known = height >= self._newest.get(right, 0) and self._can_judge(height)
-        return self._book.known(right) if is_known and not self.tally.breach else None
+    def _find_comparable_record(self, office: OfficeId, right: str) -> RightState | None:
+        """Return the right's record if it is tracked, this office has all its entries, and nothing is violated yet."""
+        height = self._office_heights.get(office, Height(0))
+        is_up_to_date = height >= self._last_entry_heights.get(right, 0)
+        if not is_up_to_date or not self._can_judge(height) or self.tally.breach:
+            return None
+        return self._book.known(right)
 
     def _can_judge(self, height: Height) -> bool:
-        """False also for a block that the end of the run finds executed, but not yet stored and reported."""
-        is_reported = not height or height in self._blocks
-        return is_reported and not (self._is_split or self.tracker.has_other_law(height))
+        """Return whether a ledger of this height can be judged.
 
-    def _requested(self, _now: Micros, event: Requested) -> None:
-        issued = self._issued.get(self._certificates.get(event.request, ""))
-        if issued and (record := self._known_at(event.office, issued.right)):
-            self._asked[event.request] = len(record.entries)
+        It cannot after a fork or a change of law, or if the run ended with that block executed but not yet stored and
+        reported.
+        """
+        is_reported = not height or height in self._block_hashes
+        return is_reported and not (self._has_forked or self.tracker.has_other_law(height))
 
-    def _checked(self, now: Micros, event: CertificateChecked) -> None:
-        record = self._known_at(event.office, event.right)
-        if record is None or not event.valid or self._asked.get(event.step) != len(record.entries):
+    def _is_final_day_known(self, now: Micros) -> bool:
+        """Return whether the run ends on the calendar's day: not if it lasted a day or more, or a clock was ahead."""
+        return now < _DAY_US and self._book.ledger_day <= self._calendar_day
+
+    # ---- what offices report ---------------------------------------------------------------------
+
+    def _note_certificate(self, _now: Micros, event: CertificateIssued) -> None:
+        self._certificates_by_step[event.step] = event
+
+    def _note_request(self, _now: Micros, event: Requested) -> None:
+        """For a request to verify a certificate, note how many entries the right has now."""
+        issuing_step = self._issuing_steps.get(event.request, "")
+        certificate = self._certificates_by_step.get(issuing_step)
+        if not certificate:
             return
-        issued = self._issued[self._certificates[event.step]]
-        last_day = max(self._book.ledger_day, self._calendar) + now // _DAY_US + 1
-        due = shown.why_outdated(record, issued.entry, issued.office, self._book, last_day)
-        if due is not None:
-            self._compare(now, event, "certificate", event.reason, event.reason if event.reason in due else min(due))
+        if record := self._find_comparable_record(event.office, certificate.right):
+            self._entry_counts_at_request[event.request] = len(record.entries)
 
-    def _of_deposit(self, now: Micros, event: ContentsTried | DepositShown | StepDecided) -> None:
-        height = max(self._heights.values(), default=0)
-        if self._deposits is None or not self._can_judge(height):
+    def _check_certificate(self, now: Micros, event: CertificateChecked) -> None:
+        """Check whether an office rightly calls a genuine certificate current or outdated."""
+        record = self._find_comparable_record(event.office, event.right)
+        if record is None or not event.valid:
             return
+        if self._entry_counts_at_request.get(event.step) != len(record.entries):
+            return  # the office may have answered before it had the newest entry
+
+        certificate = self._certificates_by_step[self._issuing_steps[event.step]]
+        latest_day = max(self._book.ledger_day, self._calendar_day) + now // _DAY_US + 1
+        allowed_reasons = shown.why_outdated(record, certificate.entry, certificate.office, self._book, latest_day)
+        if allowed_reasons is not None:
+            expected_reason = event.reason if event.reason in allowed_reasons else min(allowed_reasons)
+            self._check_equal(now, event, "certificate", event.reason, expected_reason)
+
+    def _check_deposit(self, now: Micros, event: ContentsTried | DepositShown | StepDecided) -> None:
+        max_height = max(self._office_heights.values(), default=0)
+        if self._deposits is None or not self._can_judge(max_height):
+            return
+
         if isinstance(event, StepDecided):
-            self._report(now, event, self._deposits.decided(event))
+            violations = self._deposits.decided(event)
         elif isinstance(event, DepositShown):
-            self._report(now, event, self._deposits.shown(event, self._heights[event.office], self._calendar))
+            violations = self._deposits.shown(event, self._office_heights[event.office], self._calendar_day)
         else:
-            day = self._calendar if self._heights[event.office] < height else max(self._book.ledger_day, self._calendar)
-            self._report(now, event, self._deposits.tried(event, self._heights[event.office], day))
+            height = self._office_heights[event.office]
+            day = self._calendar_day if height < max_height else max(self._book.ledger_day, self._calendar_day)
+            violations = self._deposits.tried(event, height, day)
+        self._report_deposit_violations(now, event, violations)
 
-    def _register_shown(self, _now: Micros, event: RegisterShown) -> None:
-        self._register = event
+    def _note_register(self, _now: Micros, event: RegisterShown) -> None:
+        """Keep the event for `_check_items`, which compares it together with the right's items."""
+        self._last_register = event
 
-    def _items_shown(self, now: Micros, event: ItemsShown) -> None:
-        if self._register and (record := self._known_at(event.office, event.right)):
-            for subject, said, due in shown.compared(self._register, event, record, self._book):
-                self._compare(now, event, subject, said, due)
-            if self._is_on_calendar(now):
-                for subject, said, due in shown.lives(self._register, record, self._book, self._calendar):
-                    self._compare(now, event, subject, said, due)
+    def _check_items(self, now: Micros, event: ItemsShown) -> None:
+        register = self._last_register
+        if not register:
+            return
+        record = self._find_comparable_record(event.office, event.right)
+        if not record:
+            return
 
-    def _rank_shown(self, now: Micros, event: RankShown) -> None:
-        record = self._known_at(event.office, event.right)
+        for subject, reported, expected in shown.compared(register, event, record, self._book):
+            self._check_equal(now, event, subject, reported, expected)
+        if self._is_final_day_known(now):
+            for subject, reported, expected in shown.lives(register, record, self._book, self._calendar_day):
+                self._check_equal(now, event, subject, reported, expected)
+
+    def _check_rank(self, now: Micros, event: RankShown) -> None:
+        record = self._find_comparable_record(event.office, event.right)
         if record and event.office in record.parts and event.office not in record.asked:
-            self._compare(now, event, "rank", event.day, shown.iso(record.rank(event.office)))
+            self._check_equal(now, event, "rank", event.day, shown.iso(record.rank(event.office)))
 
-    def _duty_shown(self, now: Micros, event: DutyShown) -> None:
-        record = self._known_at(event.office, event.right)
-        if record and self._is_on_calendar(now):
-            for said, due in payments.compared(event, record, self._book, self._calendar):
-                self._compare(now, event, "owed", said, due)
+    def _check_duty(self, now: Micros, event: DutyShown) -> None:
+        record = self._find_comparable_record(event.office, event.right)
+        if record and self._is_final_day_known(now):
+            for reported, expected in payments.compared(event, record, self._book, self._calendar_day):
+                self._check_equal(now, event, "owed", reported, expected)
 
-    def _last_day_shown(self, now: Micros, event: LastDayShown) -> None:
-        record = self._known_at(event.office, event.right)
-        due = shown.last_day(record, event.office, self._calendar) if record and self._is_on_calendar(now) else None
-        if due is not None:
-            self._compare(now, event, "last-day", event.day, due)
+    def _check_last_day(self, now: Micros, event: LastDayShown) -> None:
+        record = self._find_comparable_record(event.office, event.right)
+        if not record or not self._is_final_day_known(now):
+            return
+        expected_day = shown.last_day(record, event.office, self._calendar_day)
+        if expected_day is not None:
+            self._check_equal(now, event, "last-day", event.day, expected_day)
 
-    def _is_on_calendar(self, now: Micros) -> bool:
-        """The last day of the run is known unless the run itself took days, or a clock was ahead."""
-        return now < _DAY_US and self._book.ledger_day <= self._calendar
-
-    def _compare(
+    def _check_equal(
         self,
         now: Micros,
         event: ItemsShown | RankShown | DutyShown | LastDayShown | CertificateChecked,
         subject: str,
-        said: object,
-        due: object,
+        reported: object,
+        expected: object,
     ) -> None:
+        """Count a check, and report a violation if the office's value differs from the expected one."""
         self.tally.checks += 1
-        if said != due:
-            facts = {"office": event.office, "right": event.right, "said": _text(said), "due": _text(due)}
-            self.tally.break_(
-                now,
-                "register-rules.shown",
-                (event.office,),
-                ((now, event),),
-                subject=observation_sentence(f"register-rules.{subject}"),
-                **facts,
-            )
+        if reported == expected:
+            return
+
+        facts = {
+            "office": event.office,
+            "right": event.right,
+            "said": _format_value(reported),
+            "due": _format_value(expected),
+        }
+        self.tally.break_(
+            now,
+            "register-rules.shown",
+            (event.office,),
+            ((now, event),),
+            subject=observation_sentence(f"register-rules.{subject}"),
+            **facts,
+        )
 
 
-def _text(value: object) -> str:
-    return f"({', '.join(map(_text, value))})" if isinstance(value, tuple | list) else str(value) or "-"
+def _format_value(value: object) -> str:
+    """Format a value for a violation message: a sequence in parentheses, and an empty string as a dash."""
+    if isinstance(value, tuple | list):
+        return f"({', '.join(map(_format_value, value))})"
+    return str(value) or "-"

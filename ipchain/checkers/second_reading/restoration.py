@@ -1,104 +1,131 @@
-"""When an office may restore a lapsed right or a missed priority, and what that changes. Days are ordinals.
+"""Predicts when an office may restore a lapsed right or a missed priority, and what the restoration changes.
 
-Paris Convention Art. 5bis(2); Patent Law Treaty Art. 12 and 13(2). The windows are those of the office's file.
+Sources: Paris Convention Art. 5bis(2); Patent Law Treaty Art. 12 and 13(2). The time limits come from the office's
+legal profile. A *part* is a right as it stands in one register. Days are date ordinals.
 """
-
-from collections.abc import Iterator
 
 from ipchain.checkers.second_reading import periods, priority
 from ipchain.checkers.second_reading.dates import Dates
 from ipchain.checkers.second_reading.duties import Due
 from ipchain.checkers.second_reading.legal_days import NEVER, add_term, after_period, after_term, priority_period
-from ipchain.checkers.second_reading.record import LIVE, PENDING, Claim, EntryContext, is_open_to
+from ipchain.checkers.second_reading.record import LIVE, PENDING, Claim, EntryContext, Reasons, is_open_to
 from ipchain.rights.legal_profile import NO_LIMIT, NOT_OFFERED, Term
-
-Reasons = Iterator[tuple[str, bool | None]]
 
 
 def reasons_against(case: EntryContext) -> Reasons:
-    """A part that lives can only get its priority back."""
+    """Yield the reasons to refuse a restoration: with True if it must be refused, None if it may be, and False if not.
+
+    For a live part, only its priority can be restored.
+    """
     if case.state in LIVE:
-        yield from _against_priority(case)
-    elif (dates := case.dates) is None:
-        yield from (
-            (reason, None) for reason in ("nothing-to-restore", "restoration-not-offered", "restoration-too-late")
-        )
-    elif (missed := _missed(dates, case)) is None:
+        yield from _check_priority_restoration(case)
+        return
+
+    dates = case.dates
+    if dates is None:
+        for reason in ("nothing-to-restore", "restoration-not-offered", "restoration-too-late"):
+            yield reason, None
+        return
+    missed_instalment = _find_missed_instalment(dates, case)
+    if missed_instalment is None:
         yield "nothing-to-restore", True
-    else:
-        yield "nothing-to-restore", case.day >= dates.longest
-        yield "renewed-centrally", dates.shares_term
-        within = case.fact("restoration.within")
-        yield "restoration-not-offered", within == NOT_OFFERED
-        if isinstance(within, Term) and (start := missed.named(case.fact("restoration.runs_from"))):
-            last = after_term(start, within, ends=case.fact("restoration.falls_on") or "anniversary") - 1
-            yield "restoration-too-late", case.day >= after_period(last, Term(), case.closing)
+        return
+
+    yield "nothing-to-restore", case.day >= dates.longest
+    yield "renewed-centrally", dates.shares_term
+    time_limit = case.fact("restoration.within")
+    yield "restoration-not-offered", time_limit == NOT_OFFERED
+    if not isinstance(time_limit, Term):
+        return
+
+    if start_day := missed_instalment.named(case.fact("restoration.runs_from")):
+        last_day = after_term(start_day, time_limit, ends=case.fact("restoration.falls_on") or "anniversary") - 1
+        yield "restoration-too-late", case.day >= after_period(last_day, Term(), case.closing)
 
 
-def _missed(dates: Dates, case: EntryContext) -> Due | None:
-    """The renewal or instalment for want of which the part has ended; None if it has ended for another cause."""
+def _find_missed_instalment(dates: Dates, case: EntryContext) -> Due | None:
+    """Find the missed renewal or instalment that ended the part, or None if it ended for another cause."""
     if dates.ended < NEVER or case.part.is_revoked or dates.fell(case.day) <= case.day:
         return None
-    term = dates.follows.term if dates.follows is not None and dates.shares_term else dates
-    if dates.stage and term.grace_ends < dates.lapses:
-        due = Due(
-            term.terms,
-            term.renewal_day,
-            0,
-            (),
-            term.grace_ends,
-            term.renewal_day,
-            add_term(term.renewal_day, term.law.grace),
-        )
-        return due if dates.law.renewable else None
-    return dates.missed if dates.lapses <= case.day else None
+
+    term_dates = dates.follows.term if dates.follows is not None and dates.shares_term else dates
+    expired_before_lapse = dates.stage and term_dates.grace_ends < dates.lapses
+    if not expired_before_lapse:
+        return dates.missed if dates.lapses <= case.day else None
+    if not dates.law.renewable:
+        return None
+    return Due(
+        number=term_dates.terms,
+        day=term_dates.renewal_day,
+        opens=0,
+        late=(),
+        over=term_dates.grace_ends,
+        anniversary=term_dates.renewal_day,
+        grace_end=add_term(term_dates.renewal_day, term_dates.law.grace),
+    )
 
 
-def _against_priority(case: EntryContext) -> Reasons:
-    """Both the filing and the request must come within their time after the priority period."""
-    if (claim := _late_claim(case)) is None:
+def _check_priority_restoration(case: EntryContext) -> Reasons:
+    """Check that both the filing and the request came within their time limits after the priority period."""
+    claim = _find_late_claim(case)
+    if claim is None:
         yield "nothing-to-restore", True
         return
     yield "nothing-to-restore", None if claim.is_sound is None else not claim.is_sound
-    to_file = case.fact("restoration.priority")
-    to_ask = case.fact("restoration.priority_request") or to_file
-    yield "restoration-not-offered", to_file == NOT_OFFERED
-    period_ends = add_term(claim.day, priority_period(case.record.kind.value))
-    for day, window in ((case.record.filed, to_file), (case.day, to_ask)):
-        if window not in {None, NO_LIMIT, NOT_OFFERED}:
-            yield "restoration-too-late", day >= after_period(period_ends, window, case.closing)
+
+    filing_limit = case.fact("restoration.priority")
+    request_limit = case.fact("restoration.priority_request") or filing_limit
+    yield "restoration-not-offered", filing_limit == NOT_OFFERED
+    priority_period_end = add_term(claim.day, priority_period(case.record.kind.value))
+    for day, time_limit in ((case.record.filed, filing_limit), (case.day, request_limit)):
+        if time_limit not in {None, NO_LIMIT, NOT_OFFERED}:
+            yield "restoration-too-late", day >= after_period(priority_period_end, time_limit, case.closing)
 
 
-def _late_claim(case: EntryContext) -> Claim | None:
+def _find_late_claim(case: EntryContext) -> Claim | None:
+    """Return the right's claim of priority if it failed for lateness and the right was filed at this office."""
     claim = case.record.claim
     return claim if claim and claim.lost == "priority-too-late" and case.office == case.record.origin else None
 
 
 def follow(case: EntryContext) -> None:
-    """Apply an accepted restoration."""
-    record, dates = case.record, case.dates
-    if case.state not in LIVE:
-        for one in record.attacks:
-            if (one.office, one.result) == (case.office, "pending") and not is_open_to(one.ground, case.state, None):
-                one.result = "lapsed"
-        if dates is None:
-            record.leave("periods-unknown")
-        else:
-            _as_if_paid(dates, case)
-    elif claim := _late_claim(case):
-        record.claim = claim._replace(lost="")
-        priority.take(case)
+    """Apply an accepted restoration of a priority or of an ended part."""
+    record = case.record
+    if case.state in LIVE:
+        if claim := _find_late_claim(case):
+            record.claim = claim._replace(lost="")
+            priority.take(case)
+        return
+
+    for challenge in record.attacks:
+        is_pending_here = challenge.office == case.office and challenge.result == "pending"
+        if is_pending_here and not is_open_to(challenge.ground, case.state, None):
+            challenge.result = "lapsed"
+
+    dates = case.dates
+    if dates is None:
+        record.leave("periods-unknown")
+    else:
+        _treat_as_paid(dates, case)
 
 
-def _as_if_paid(dates: Dates, case: EntryContext) -> None:
-    """What was missed counts as made, so the term goes on from the old expiry. An international term does not."""
+def _treat_as_paid(dates: Dates, case: EntryContext) -> None:
+    """Count every missed renewal and fee as paid, so that the term continues from the old expiry.
+
+    The term of an international registration is not renewed.
+    """
     part = case.part
     if not dates.stage and not dates.held:
         periods.end_opposition(dates, case)
     if dates.stage == "published" and (dates.lapses <= dates.window_ends or part.state == "opposed"):
         dates.window_ends = dates.protected = max(dates.window_ends, case.day)  # it was not registered meanwhile
-    while part.state not in PENDING - {"published"} and dates.expires <= case.day < dates.longest:
+
+    is_renewable = part.state == "published" or part.state not in PENDING
+    while is_renewable and dates.expires <= case.day < dates.longest:
         periods.renew(dates, case)
+
     for fee in periods.fees_at(case.book, case.record, case.office):
-        while (due := fee.next(part.life)) and due.day < case.day:
-            fee.paid = due.day
+        instalment = fee.next(part.life)
+        while instalment and instalment.day < case.day:
+            fee.paid = instalment.day
+            instalment = fee.next(part.life)

@@ -1,4 +1,4 @@
-"""The shares of a title, as events write them."""
+"""Arithmetic on the co-owners' shares of a right, in the form in which trace events give them."""
 
 from fractions import Fraction
 
@@ -9,38 +9,44 @@ Owners = tuple[tuple[str, int, int], ...]
 
 
 def is_whole(owners: Owners) -> bool:
-    """True if the shares are positive and sum to exactly one."""
+    """Return whether the shares are positive and sum to exactly one."""
     if len(owners) == 1:
-        return owners[0][1] == owners[0][2] > 0
-    numerator, denominator = 0, 1
-    for _party, share, whole in owners:
-        if share <= 0 or whole <= 0:
+        _party, numerator, denominator = owners[0]
+        return numerator == denominator > 0
+
+    total_numerator, total_denominator = 0, 1
+    for _party, numerator, denominator in owners:
+        if numerator <= 0 or denominator <= 0:
             return False
-        numerator = numerator * whole + share * denominator
-        denominator *= whole
-    return numerator == denominator
+        total_numerator = total_numerator * denominator + numerator * total_denominator
+        total_denominator *= denominator
+    return total_numerator == total_denominator
 
 
 def by_party(owners: Owners) -> dict[str, Fraction]:
-    """Each party's total share. Denominators must be positive."""
-    held: dict[str, Fraction] = {}
-    for party, share, whole in owners:
-        held[party] = held.get(party, Fraction(0)) + Fraction(share, whole)
-    return held
+    """Sum each party's shares. Denominators must be positive."""
+    shares: dict[str, Fraction] = {}
+    for party, numerator, denominator in owners:
+        shares[party] = shares.get(party, Fraction(0)) + Fraction(numerator, denominator)
+    return shares
 
 
-def same_owners(one: Owners, other: Owners) -> bool:
-    """True when every party holds the same in both, whatever the order."""
-    return one == other or (is_whole(one) and is_whole(other) and by_party(one) == by_party(other))
+def same_owners(first: Owners, second: Owners) -> bool:
+    """Return whether every party has the same total share in both, whatever the order."""
+    if first == second:
+        return True
+    return is_whole(first) and is_whole(second) and by_party(first) == by_party(second)
 
 
-def after_sale(before: Owners, act: Assign) -> Owners | None:
-    """The owners once the named share has moved; None unless the seller holds it."""
-    if min(act.share_numerator, act.share_denominator) <= 0 or not is_whole(before):
+def after_sale(owners: Owners, act: Assign) -> Owners | None:
+    """Return the owners after an assignment, or None unless the assignor holds the share that it names."""
+    if min(act.share_numerator, act.share_denominator) <= 0 or not is_whole(owners):
         return None
-    held, share = by_party(before), Fraction(act.share_numerator, act.share_denominator)
-    if held.get(act.assignor, 0) < share:
+    shares = by_party(owners)
+    assigned_share = Fraction(act.share_numerator, act.share_denominator)
+    if shares.get(act.assignor, 0) < assigned_share:
         return None
-    held[act.assignor] -= share
-    held[act.assignee] = held.get(act.assignee, 0) + share
-    return tuple((party, *one.as_integer_ratio()) for party, one in held.items() if one)
+
+    shares[act.assignor] -= assigned_share
+    shares[act.assignee] = shares.get(act.assignee, 0) + assigned_share
+    return tuple((party, *share.as_integer_ratio()) for party, share in shares.items() if share)

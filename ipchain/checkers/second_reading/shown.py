@@ -1,206 +1,203 @@
-"""What an office must show of a right at the end of a run, and say of a certificate.
+"""What an office must report about a right at the end of a run, and about a certificate that it verifies.
 
-Each function yields a subject, what the office shows, and what the entries give.
+The expected values come from the checkers' own record of the ledger's entries. The guarantee `register-rules` reports
+any difference. A *part* is a right as it stands in one register. Days are date ordinals.
 """
 
 from collections.abc import Iterator
 from datetime import date
-from itertools import pairwise
 
-from ipchain.checkers.second_reading.legal_days import NEVER, after_period
+from ipchain.checkers.second_reading.legal_days import NEVER
 from ipchain.checkers.second_reading.licences import overlap
-from ipchain.checkers.second_reading.office_facts import closing_of, get_fact_value
-from ipchain.checkers.second_reading.record import (
-    LIVE,
-    WIPO,
-    Book,
-    Deal,
-    RightState,
-    is_open_to,
-    standing,
-)
-from ipchain.checkers.second_reading.shares import Owners, same_owners
+from ipchain.checkers.second_reading.office_facts import get_fact_value
+from ipchain.checkers.second_reading.record import LIVE, Book, RightState, is_open_to, standing
+from ipchain.checkers.second_reading.rival_deals import find_owners_in_law, find_prevailing_deal
+from ipchain.checkers.second_reading.shares import same_owners
 from ipchain.names import OfficeId
-from ipchain.rights.legal_profile import Effect, Kind, LegalProfile
+from ipchain.rights.legal_profile import LegalProfile
 from ipchain.trace import ItemsShown, RegisterShown
 
 Compared = Iterator[tuple[str, object, object]]
+"""Triples of a subject, the value that the office reports, and the expected value."""
 
 
 def compared(register: RegisterShown, items: ItemsShown, record: RightState, book: Book) -> Compared:
-    """Compare one office's view of a right with its entries."""
-    live = frozenset(office for office, state in register.statuses if state in LIVE and office in record.parts)
+    """Compare the classes, uses, licensees, challenges, interests and owners that an office reports for a right."""
+    live_offices = frozenset(office for office, state in register.statuses if state in LIVE and office in record.parts)
     for office, classes in items.classes:
-        if office in live:
+        if office in live_offices:
             yield "classes", classes, tuple(sorted(record.classes(office)))
-    yield "uses", [use[1:3] for use in items.uses], [use[1:3] for use in record.uses]
-    yield from _licensees(register, record, live, book.ledger_day)
-    yield from _challenges(items, record, dict(register.statuses))
-    interests = sorted(one.reference for one in standing(record, live))
-    yield "interests", sorted(one[1] for one in items.interests), interests
-    for office in sorted(live):
-        yield from _ranks([one for one in items.interests if one[0] == office], record, book.profiles[office])
-    for office, owners in items.owners_in_law:
-        due = _owners_in_law(record, book.profiles[office]) if office in live else None
-        if due is not None and not same_owners(owners, due):
-            yield "owners-in-law", [one[0] for one in owners], [one[0] for one in due]
+
+    reported_uses = [(reference, classes) for _, reference, classes, _ in items.uses]
+    expected_uses = [(reference, classes) for _, reference, classes, _ in record.uses]
+    yield "uses", reported_uses, expected_uses
+    yield from _compare_licensees(register, record, live_offices, book.ledger_day)
+    yield from _compare_challenges(items, record, dict(register.statuses))
+
+    reported_interests = sorted(reference for _, reference, *_ in items.interests)
+    expected_interests = sorted(interest.reference for interest in standing(record, live_offices))
+    yield "interests", reported_interests, expected_interests
+    for office in sorted(live_offices):
+        yield from _compare_pledge_ranks(items, record, office, book.profiles[office])
+
+    for office, reported_owners in items.owners_in_law:
+        if office not in live_offices:
+            continue
+        expected_owners = find_owners_in_law(record, book.profiles[office])
+        if expected_owners is not None and not same_owners(reported_owners, expected_owners):
+            reported_parties = [party for party, _, _ in reported_owners]
+            expected_parties = [party for party, _, _ in expected_owners]
+            yield "owners-in-law", reported_parties, expected_parties
+
+
+def _compare_licensees(
+    register: RegisterShown, record: RightState, live_offices: frozenset[OfficeId], day: int
+) -> Compared:
+    """Compare the licensees. A licence with a term may be missing, because the run may have gone on after `day`."""
+    if record.asked:
+        return  # an unanswered designation may have been accepted tacitly since
+
+    possible_licensees = set()
+    certain_licensees = set()
+    for licence in record.licences:
+        offices = live_offices.intersection(licence.act.territory)
+        covers_live_class = any(overlap(licence.act.part_of, tuple(record.classes(office))) for office in offices)
+        if not covers_live_class:
+            continue
+        if licence.until > day:
+            possible_licensees.add(licence.act.licensee)
+        if licence.until == NEVER and licence.begins <= day:
+            certain_licensees.add(licence.act.licensee)
+
+    expected_licensees = certain_licensees | possible_licensees.intersection(register.licensees)
+    yield "licensees", sorted(register.licensees), sorted(expected_licensees)
+
+
+def _compare_challenges(items: ItemsShown, record: RightState, states: dict[OfficeId, str]) -> Compared:
+    """Compare each challenge's result, the classes lost by it and, if known, the day from which it takes effect."""
+    reported_outcomes = {
+        (office, reference): (result, lost_classes, effective_from)
+        for office, reference, *_, result, lost_classes, effective_from in items.challenges
+    }
+    for challenge in record.attacks:
+        office = challenge.office
+        if not challenge.reference or office not in record.parts or office in record.asked:
+            continue
+
+        is_open = is_open_to(challenge.ground, states.get(office, ""), record.parts[office])
+        result = "lapsed" if challenge.result == "pending" and not is_open else challenge.result
+        expected: tuple[object, ...] = (result, challenge.lost)
+        if challenge.counts_from is not None:
+            expected += (iso(challenge.counts_from),)
+        reported = reported_outcomes.get((office, challenge.reference), ())[: len(expected)]
+        yield "challenges", (challenge.reference, *reported), (challenge.reference, *expected)
+
+
+def _compare_pledge_ranks(items: ItemsShown, record: RightState, office: OfficeId, law: LegalProfile) -> Compared:
+    """Check that the prevailing pledge is listed first, if the register's only interests are two ranked pledges."""
+    ranks = [(reference, rank) for register, reference, _, _, rank in items.interests if register == office]
+    index_by_reference = {deal.reference: index for index, deal in enumerate(record.deals)}
+    indices = [index_by_reference[reference] for reference, rank in ranks if rank and reference in index_by_reference]
+    if len(ranks) != 2 or len(indices) != 2:
+        return
+
+    listed_first = record.deals[indices[0]]
+    earlier_index, later_index = sorted(indices, key=lambda index: (record.deals[index].day, index))
+    effect = get_fact_value(law.fact("registers.KIND.rank.pledge_effect", record.kind))
+    winner = find_prevailing_deal(record.deals[earlier_index], record.deals[later_index], effect, record.kind, law)
+    if winner:
+        yield "first-pledge", listed_first.reference, winner.reference
 
 
 def lives(register: RegisterShown, record: RightState, book: Book, day: int) -> Compared:
-    """A right whose periods are known lives exactly as long as they say."""
-    for office, state in register.statuses:
-        if record.dates(office) and office not in record.asked and (due := book.lives(record, office, day)) is not None:
-            yield (
-                "life",
-                (office, state),
-                (office, state if due == (state in LIVE) else "in-force" if due else "expired"),
-            )
+    """Check that each part whose periods are known is reported as live exactly if they say that it is."""
+    for office, reported_state in register.statuses:
+        if not record.dates(office) or office in record.asked:
+            continue
+        should_be_live = book.lives(record, office, day)
+        if should_be_live is None:
+            continue
+
+        if should_be_live == (reported_state in LIVE):
+            expected_state = reported_state
+        else:
+            expected_state = "in-force" if should_be_live else "expired"
+        yield "life", (office, reported_state), (office, expected_state)
 
 
 def last_day(record: RightState, office: OfficeId, day: int) -> str | None:
-    """The last day of a national part that is protected, or that dates have ended; empty if the law does not say."""
-    dates, part = record.dates(office), record.parts.get(office)
-    if (
-        dates is None
-        or part is None
-        or part.state not in LIVE
-        or part.is_revoked
-        or dates.follows
-        or office in record.asked
-    ):
+    """Return the last day of protection of a national part that is protected, or has expired or lapsed by `day`.
+
+    The result is an ISO date. It is empty if the law does not give the day, and None if it cannot be checked.
+    """
+    dates = record.dates(office)
+    part = record.parts.get(office)
+    if dates is None or part is None:
         return None
+    if part.state not in LIVE or part.is_revoked:
+        return None
+    if dates.follows or office in record.asked:  # a designation
+        return None
+
     if dates.lives(day):
-        return iso(dates.expires - 1) if dates.stage_on(day) == "protected" and dates.expires < NEVER - 1 else None
+        has_running_term = dates.stage_on(day) == "protected" and dates.expires < NEVER - 1
+        return iso(dates.expires - 1) if has_running_term else None
     if dates.lapses <= dates.expires and dates.lapse_counts is None:
         return ""
-    end = dates.ran_out()
-    if end is not None and record.scope and not record.classes(office) and dates.protected < end:
-        days = [_lost_from(record, office, number) for number in record.scope]
-        end = None if None in days else min(end, max(filter(None, days)))
-    return None if end is None else iso(end - 1)
+
+    ended_on = dates.ran_out()
+    if ended_on is None:
+        return None
+    has_lost_all_classes = record.scope and not record.classes(office)
+    if has_lost_all_classes and dates.protected < ended_on:
+        # A division can leave a part with only classes that it had already lost. It then ended with the last of them.
+        loss_days = [_find_loss_day(record, office, nice_class) for nice_class in record.scope]
+        if None in loss_days:
+            return None
+        ended_on = min(ended_on, max(filter(None, loss_days)))
+    return iso(ended_on - 1)
 
 
-def _lost_from(record: RightState, office: OfficeId, number: int) -> int | None:
-    """The day from which a part is without a class; None if unknown. A division may leave it none but lost ones."""
+def _find_loss_day(record: RightState, office: OfficeId, nice_class: int) -> int | None:
+    """Find the first day on which the part no longer covers this class in law, or None if that is unknown."""
     part = record.parts[office]
-    for one in record.attacks:
-        if one.office == office and one.ground != "title" and number in one.lost and one.day >= part.filed:
-            return None if one.counts_from is None else one.counts_from or one.decided
-    return part.lost[number][1] if number in part.lost else None
+    for challenge in record.attacks:
+        concerns_part = challenge.office == office and challenge.day >= part.filed
+        if concerns_part and challenge.ground != "title" and nice_class in challenge.lost:
+            if challenge.counts_from is None:
+                return None
+            return challenge.counts_from or challenge.decided
 
-
-def _licensees(register: RegisterShown, record: RightState, live: frozenset[OfficeId], day: int) -> Compared:
-    """The run may have ended after the day of its last entry, so a licence with a term may be over."""
-    if record.asked:
-        return  # silence may have protected it since
-    held = [
-        one
-        for one in record.licences
-        if any(
-            overlap(one.act.part_of, tuple(record.classes(office))) for office in live.intersection(one.act.territory)
-        )
-    ]
-    possible = {one.act.licensee for one in held if one.until > day}
-    certain = {one.act.licensee for one in held if one.until == NEVER and one.begins <= day}
-    yield "licensees", sorted(register.licensees), sorted(certain | possible.intersection(register.licensees))
-
-
-def _challenges(items: ItemsShown, record: RightState, states: dict[OfficeId, str]) -> Compared:
-    shown = {row[:2]: row[6:] for row in items.challenges}
-    for one in record.attacks:
-        if one.reference and one.office in record.parts and one.office not in record.asked:
-            is_open = is_open_to(one.ground, states.get(one.office, ""), record.parts[one.office])
-            result = "lapsed" if one.result == "pending" and not is_open else one.result
-            due = (result, one.lost, iso(one.counts_from or 0))[: 2 if one.counts_from is None else 3]
-            said = shown.get((one.office, one.reference), ())[: len(due)]
-            yield "challenges", (one.reference, *said), (one.reference, *due)
+    if nice_class not in part.lost:
+        return None
+    _, proceedings_ended = part.lost[nice_class]
+    return proceedings_ended
 
 
 def iso(day: int) -> str:
-    """A day as events write it; empty for 0."""
+    """Format a day as an ISO date, as events do. Day 0 gives an empty string."""
     return date.fromordinal(min(day, NEVER - 1)).isoformat() if day else ""
 
 
-# ---- rival deals --------------------------------------------------------------------------------
+def why_outdated(record: RightState, entry: str, issuer: OfficeId, book: Book, latest_day: int) -> set[str] | None:
+    """Return the reasons for which an office may call a genuine certificate of `entry` outdated, up to `latest_day`.
 
-
-def _ranks(rows: list[tuple[OfficeId, str, str, str, int]], record: RightState, law: LegalProfile) -> Compared:
-    """Of two pledges with a rank, the one that prevails comes first."""
-    deals = {deal.reference: (place, deal) for place, deal in enumerate(record.deals)}
-    ranked = [deals[row[1]] for row in rows if row[4] and row[1] in deals]
-    effect = get_fact_value(law.fact("registers.KIND.rank.pledge_effect", record.kind))
-    for pair in pairwise(ranked) if len(rows) == 2 else ():
-        first, second = (deal for _, deal in sorted(pair, key=lambda one: (one[1].day, one[0])))
-        if winner := _prevails(first, second, effect, record.kind, law):
-            yield "first-pledge", pair[0][1].reference, winner.reference
-
-
-def _owners_in_law(record: RightState, law: LegalProfile) -> Owners | None:
-    """The owners under one office's law, for the histories that this reading knows; None for the others.
-
-    These are sales that nobody rivals, and a sale of the whole right that one other buyer rivals.
+    An empty string among them means that the office may call it current. None means that any answer is accepted.
     """
-    if not law.is_known:
-        return ()
-    effect = law.transfer.effect_by_kind.get(record.kind, law.transfer.effect).value
-    sales = [deal for deal in record.deals if deal.is_sale]
-    is_madrid = (record.asked.get(law.office) or record.parts[law.office]).route == "madrid"
-    is_unrecorded = False if is_madrid and record.is_owner_at_wipo else record.unrecorded.get(law.office, False)
-    if all(deal.is_entered for deal in sales) and (effect is not Effect.CONSTITUTIVE or not sales):
-        return record.owners
-    first, seller = sales[0], sales[0].grantor
-    if not first.is_entered or not all(one.is_whole and one.grantor == seller for one in sales):
+    entry_hashes = [entry_hash for entry_hash, _ in record.entries]
+    if entry not in entry_hashes or issuer not in record.parts:
         return None
-    if is_unrecorded is None or record.parts[law.office].filed >= first.day > record.filed:
-        return None
-    if first.office == WIPO and not (is_madrid and record.is_owner_at_wipo):
-        return None
-    if len(sales) == 1:
-        return ((seller, 1, 1),) if is_unrecorded and first.office != law.office else record.owners
-    rival = sales[1]
-    if len(sales) > 2 or rival.is_entered or {first.office, rival.office} != {law.office} or rival.signed >= first.day:
-        return None
-    winner = _prevails(first, rival, effect, record.kind, law)
-    return None if winner is None else ((winner.grantee, 1, 1),)
+    entry_number = entry_hashes.index(entry) + 1
+    _, signer = record.entries[entry_number - 1]
 
-
-def _prevails(first: Deal, second: Deal, effect: Effect | None, kind: Kind, law: LegalProfile) -> Deal | None:
-    """Which of two deals prevails, where `first` was entered before the other was handed in. None: not known here."""
-    if effect is Effect.CONSTITUTIVE or (effect not in {None, Effect.NONE} and first.day < second.signed):
-        return first
-    if first.signed == second.signed or effect is None:
-        return None
-    older, newer = sorted((first, second), key=lambda deal: deal.signed)
-    knew = newer.knew_of == older.reference
-    if effect is Effect.DECLARATORY:
-        return older
-    if older is first and first.day == second.signed:
-        return None
-    if effect is Effect.THIRD_PARTY:
-        # EUTMR Art. 27(1); where knowledge does not count, the first entry wins.
-        counts = get_fact_value(law.fact("registers.KIND.rank.knowledge_counts", kind))
-        return None if counts is None else first if not counts else older if knew else newer
-    within = get_fact_value(law.fact("transfer.record_within", kind))
-    if effect is not Effect.RACE_NOTICE or within is None:
-        return None
-    # 35 USC 261
-    return older if knew or older.day < after_period(older.signed, within, closing_of(law)) else newer
-
-
-# ---- certificates -------------------------------------------------------------------------------
-
-
-def why_outdated(record: RightState, entry: str, issuer: OfficeId, book: Book, last_day: int) -> set[str] | None:
-    """What an office may say of a genuine certificate until `last_day`: a reason, or nothing. None: anything."""
-    place = next((place for place, one in enumerate(record.entries, 1) if one[0] == entry), None)
-    if place is None or issuer not in record.parts:
-        return None
-    lives = {book.lives(record, issuer, day) for day in (book.ledger_day, last_day)}
-    is_own = record.entries[place - 1][1] == issuer and place < len(record.entries)
-    if lives == {False} and (is_own or place < record.parts[issuer].ended_by):
+    liveness = {book.lives(record, issuer, day) for day in (book.ledger_day, latest_day)}
+    is_issuers_older_entry = signer == issuer and entry_number < len(record.entries)
+    if liveness == {False} and (is_issuers_older_entry or entry_number < record.parts[issuer].ended_by):
         return {"right-ended"}
+
     if entry in record.hand_overs:
-        reason = "" if any(entry == newest for _, newest in record.batches.values()) else "goods-handed-on"
+        is_latest_hand_over = any(entry == latest_entry for _, latest_entry in record.batches.values())
+        reason = "" if is_latest_hand_over else "goods-handed-on"
     else:
-        reason = "owner-changed" if record.retitled > place else ""
-    return {reason} if lives == {True} else {reason, "right-ended"}
+        reason = "owner-changed" if record.retitled > entry_number else ""
+    return {reason} if liveness == {True} else {reason, "right-ended"}

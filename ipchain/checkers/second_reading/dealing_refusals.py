@@ -1,0 +1,307 @@
+"""Predicts the refusals of dealings in a right: assignments, licences, pledges, surrenders, and orders against it.
+
+Each `check_` function yields reasons for refusal: with True if the entry must be refused for that reason, with None if
+it may be, and with False if the reason does not apply. `refusals` adds the reasons that all acts share.
+
+An act's `part_of` lists the Nice classes that it concerns, and is empty for all. `ordered` means by order of a court.
+"""
+
+from collections.abc import Callable, Collection
+from fractions import Fraction
+
+from ipchain.checkers.second_reading.designations import shuts_out
+from ipchain.checkers.second_reading.licences import granted, overlap
+from ipchain.checkers.second_reading.office_facts import get_fact_value
+from ipchain.checkers.second_reading.proceedings import awaited
+from ipchain.checkers.second_reading.record import WIPO, Attack, EntryContext, Reasons, RightState
+from ipchain.names import OfficeId
+from ipchain.rights import actions as acts
+
+Disposal = acts.Assign | acts.License | acts.Pledge | acts.Surrender
+
+
+# ---- assignments --------------------------------------------------------------------------------
+
+
+def check_assignment(act: acts.Assign, case: EntryContext) -> Reasons:
+    """Check an assignment of a share in the right, possibly limited to some classes or offices."""
+    record = case.record
+    goods = set(act.part_of)
+    if not 0 < act.share_numerator <= act.share_denominator:
+        yield "share-impossible", True
+        return
+
+    share = Fraction(act.share_numerator, act.share_denominator)
+    yield "not-owner", record.share(act.assignor) < share
+    if share.denominator > 10**12:
+        yield "share-too-fine", True
+    else:
+        yield "share-too-fine", None if share < 1 else False
+    yield "territory-outside-right", not set(act.territory) <= case.live - {WIPO}
+
+    # There is only one title, so the law of every register in which the right is assigned applies.
+    offices = case.live.intersection(act.territory or case.live)
+    yield "goods-outside-right", not goods <= goods_at(case, offices)
+    routes = {record.parts[office].route for office in offices}
+    if not act.territory:
+        routes |= {designation.route for designation in record.asked.values()}
+    yield "not-entitled", any(shuts_out(route, act.homes, {act.assignee}, case) for route in routes)
+    yield from _check_orders_and_consents(act, case, "assign", (act.assignor, act.assignee), offices)
+
+    dividing_offices: tuple[OfficeId, ...] = ()  # those that must divide their part by classes
+    if is_sold_by_offices(act, case):
+        if goods and any(record.classes(office) - goods for office in offices):
+            dividing_offices = tuple(offices)
+        yield "goods-outside-right", any(goods - record.classes(office) for office in dividing_offices)
+    elif goods and goods_at(case, case.live) - goods:
+        dividing_offices = (case.office,)
+    permissions = (
+        case.book.profiles[office].fact("transfer.partial_goods", record.kind) for office in dividing_offices
+    )
+    yield "partial-not-allowed", not all(map(get_fact_value, permissions))
+
+    if not act.ordered and case.office in offices:
+        yield from _check_identical_marks(
+            case, goods, is_left_behind=lambda mark: act.assignor in mark.parties and mark.name not in act.together
+        )
+
+
+def goods_at(case: EntryContext, offices: Collection[OfficeId]) -> frozenset[int]:
+    """Return the classes that are live at any of these offices. While a designation is unanswered, all may be."""
+    record = case.record
+    if record.asked:
+        return record.scope
+    return frozenset[int]().union(*map(record.classes, offices))
+
+
+def is_sold_by_offices(act: acts.Assign, case: EntryContext) -> bool:
+    """Return whether the assignment is limited to a territory, so that the assignor keeps the right elsewhere."""
+    if not act.territory:
+        return False
+    remaining_offices = case.live - {WIPO, *act.territory}
+    return bool(remaining_offices or case.record.asked)
+
+
+def _check_identical_marks(
+    case: EntryContext, goods: set[int], is_left_behind: Callable[[RightState], bool]
+) -> Reasons:
+    """Check that identical marks for the same classes are assigned together (China: Trademark Law Art. 42)."""
+    assigned_classes = case.classes.intersection(goods or case.classes)
+    if not case.fact("rank.move_together"):
+        return
+    for identical_mark in case.book.like_marks(case.record, case.office):
+        if identical_mark is None:
+            yield "must-move-together", None
+        else:
+            mark, classes, _ = identical_mark
+            yield "must-move-together", bool(classes & assigned_classes) and is_left_behind(mark)
+
+
+def check_recordal(_act: acts.Record, case: EntryContext) -> Reasons:
+    """Check this office's recordal of a change of owner that another office has entered."""
+    is_unrecorded = case.record.unrecorded.get(case.office, False)
+    yield "frozen", bool(case.part.frozen_by)
+    yield "nothing-to-record", None if is_unrecorded is None else not is_unrecorded
+    yield from _check_identical_marks(case, set(), is_left_behind=lambda mark: mark.parties != case.record.parties)
+
+
+# ---- licences -----------------------------------------------------------------------------------
+
+
+def check_licence(act: acts.License, case: EntryContext) -> Reasons:
+    """Check a licence granted by an owner, or a sub-licence granted by a licensee."""
+    record = case.record
+    law = case.law
+    unrecordable_types = {(fact.value.kind, fact.value.exclusive) for fact in law.licence.unrecordable}
+    records_licences = get_fact_value(law.fact("licence.recordable", record.kind))
+    yield "licence-not-recordable", not records_licences or (record.kind, act.exclusive) in unrecordable_types
+    yield "nothing-asked", not act.territory
+
+    term = (act.term_years, act.term_months, act.term_days)
+    if min(term) < 0:
+        yield "term-impossible", True
+    else:
+        yield "term-impossible", None if max(term) > 100 else False
+    if royalty := act.royalty:
+        lengths = (*royalty.every, *royalty.beyond)
+        if min(lengths) < 0 or not any(royalty.every):
+            yield "term-impossible", True
+        else:
+            yield "term-impossible", None if max(lengths) > 100 else False
+        yield "amount-impossible", not 0 < royalty.amount <= 10**12 or not royalty.currency
+
+    yield "territory-outside-right", not set(act.territory) <= case.live
+    offices = case.live.intersection(act.territory)
+    goods = set(act.part_of)
+    class_sets = (record.scope, *map(record.classes, offices))
+    yield "goods-outside-right", any(goods - classes or (record.scope and not classes) for classes in class_sets)
+    is_partial = bool(goods) and goods < record.scope
+    yield "partial-not-allowed", is_partial and get_fact_value(law.fact("licence.partial_goods", record.kind)) is False
+    yield "frozen", _is_frozen(act, case, {case.office, *offices})
+
+    if act.licensor in record.parties:
+        yield from _check_orders_and_consents(act, case, "license", (act.licensor, act.licensee), offices)
+        return
+
+    parent_licences = [licence for licence in case.licences if licence.act.licensee == act.licensor]
+    yield "not-owner", not parent_licences
+    yield "sublicence-not-recordable", get_fact_value(law.fact("licence.sublicence", record.kind)) is False
+    yield "no-power-to-sublicense", not any(licence.act.sublicence for licence in parent_licences)
+    yield "beyond-parent-licence", granted(record.licences, act, case.office, case.day, by_owner=False) is None
+
+
+def check_licence_end(act: acts.EndLicence, case: EntryContext) -> Reasons:
+    """Check that the licensee has a licence in force in this register."""
+    exists = any(licence.office == case.office and licence.act.licensee == act.licensee for licence in case.licences)
+    yield "no-such-licence", not exists
+
+
+# ---- pledges and surrenders ---------------------------------------------------------------------
+
+
+def check_pledge(act: acts.Pledge, case: EntryContext) -> Reasons:
+    """Check a pledge of the right in this register."""
+    yield "not-owner", act.by not in case.record.parties
+    yield "goods-outside-right", not case.classes.issuperset(act.part_of)
+    yield from _check_orders_and_consents(act, case, "pledge", (act.by, act.to), (case.office,))
+    yield "already-entered", _is_already_entered(case, "pledge", holder=act.to, debtor=act.by, goods=act.part_of)
+
+
+def check_surrender(act: acts.Surrender, case: EntryContext) -> Reasons:
+    """Check a surrender in this register. One that names no party is a joint request of all owners."""
+    owners = case.record.parties
+    lacks_co_owners = bool(act.by) and not act.ordered and not owners <= {act.by, *act.consent}
+    reason = "consent-missing" if act.consent else "not-owner"
+    yield reason, lacks_co_owners
+    yield "not-owner", bool(act.by) and act.by not in owners
+    yield "goods-outside-right", not case.classes.issuperset(act.part_of)
+    yield from _check_orders_and_consents(act, case, "surrender", (), (case.office,))
+
+    goods = act.part_of or case.record.scope
+    stayed_classes = [challenge.surrendered for challenge in staying(act, case)]
+    is_already_stayed = stayed_classes and all(
+        classes is not None and classes.issuperset(goods) for classes in stayed_classes
+    )
+    yield "challenge-pending", None if is_already_stayed else False
+
+
+def staying(act: acts.Surrender, case: EntryContext) -> list[Attack]:
+    """List the pending requests for revocation that stay this surrender (EUTMR Art. 57(2))."""
+    return awaited(act, case) if case.fact("challenges.non-use.stays_surrender") else []
+
+
+# ---- what blocks any disposal -------------------------------------------------------------------
+
+
+def _is_frozen(act: Disposal, case: EntryContext, offices: Collection[OfficeId]) -> bool:
+    """Return whether a freeze at one of these offices blocks the act.
+
+    A court order overrides the freeze in its own register, but in no other.
+    """
+    return any(case.record.parts[office].frozen_by for office in offices if not (act.ordered and office == case.office))
+
+
+def _check_orders_and_consents(
+    act: Disposal, case: EntryContext, verb: str, parties: tuple[str, ...], offices: Collection[OfficeId]
+) -> Reasons:
+    """Check a disposal against the freezes, seizures, insolvencies and consent rules of these registers.
+
+    `parties` are the parties to the act, the disposing owner first. If it is empty, all owners act together.
+    """
+    record = case.record
+    owners = record.parties
+    yield "frozen", _is_frozen(act, case, offices)
+
+    licensees = (licence.act.licensee for licence in case.licences)
+    interest_holders = (interest.holder for interest in case.interests)
+    entitled_to_consent = {*owners, *parties, *licensees, *interest_holders}
+    yield "consent-by-stranger", not entitled_to_consent.issuperset(act.consent)
+
+    consenting = {*act.consent, *(parties or owners)}
+    acting_owners = set(parties[:1] or owners)
+    consent_rules = (verb, "exclusive_license") if getattr(act, "exclusive", False) else (verb,)
+    for office in offices:
+        if act.ordered and office == case.office:
+            continue
+        interests = [
+            interest for interest in case.interests if interest.office == office and interest.holder not in consenting
+        ]
+        yield "seized", any(interest.sort == "seizure" for interest in interests)
+        debtors = (interest.debtor for interest in interests if interest.sort == "insolvency")
+        yield "insolvent", not acting_owners.isdisjoint(debtors)
+
+        groups_without_consent = []
+        # For an assignment, only the register that enters it decides whether the co-owners must consent.
+        asks_co_owners = not act.ordered and (verb != "assign" or office == case.office)
+        if asks_co_owners and owners - consenting:
+            groups_without_consent.append("co_owners")
+
+        # A pledge by one of the other co-owners is not affected.
+        pledges = (
+            interest for interest in interests if interest.sort == "pledge" and overlap(interest.goods, act.part_of)
+        )
+        if any(pledge.debtor not in owners - acting_owners for pledge in pledges):
+            groups_without_consent.append("pledgees")
+
+        licences = (licence.act for licence in case.licences if office in licence.act.territory)
+        if any(licence.licensee not in consenting and overlap(licence.part_of, act.part_of) for licence in licences):
+            groups_without_consent.append("licensees")
+
+        fact_paths = (f"consent.{rule}.{group}" for rule in consent_rules for group in groups_without_consent)
+        yield "consent-missing", any(case.fact(path, office) for path in fact_paths)
+
+
+# ---- seizures, insolvencies, hand-overs and freezes ---------------------------------------------
+
+
+def check_seizure(act: acts.Seize, case: EntryContext) -> Reasons:
+    """Check a seizure. A sole owner cannot seize their own right."""
+    yield "same-party", case.record.parties == {act.by}
+    yield "already-entered", _is_already_entered(case, "seizure", holder=act.by, debtor="", goods=())
+
+
+def check_insolvency(act: acts.Insolvency, case: EntryContext) -> Reasons:
+    """Check the recordal of an owner's insolvency."""
+    yield "not-owner", act.of not in case.record.parties
+    yield "already-entered", _is_already_entered(case, "insolvency", holder=act.administrator, debtor=act.of, goods=())
+
+
+def _is_already_entered(case: EntryContext, sort: str, holder: str, debtor: str, goods: tuple[int, ...]) -> bool:
+    """Return whether this register already has an interest with the same terms."""
+    terms = (case.office, sort, holder, debtor, tuple(sorted(set(goods))))
+    return any(
+        (interest.office, interest.sort, interest.holder, interest.debtor, interest.goods) == terms
+        for interest in case.record.interests
+    )
+
+
+def check_discharge(act: acts.Discharge, case: EntryContext) -> Reasons:
+    """Check that the discharging party holds an interest in this register."""
+    exists = any(interest.office == case.office and interest.holder == act.by for interest in case.record.interests)
+    yield "no-such-interest", not exists
+
+
+def check_hand_over(act: acts.HandOver, case: EntryContext) -> Reasons:
+    """Check that a batch of goods is handed over by its current holder, or for the first time by an owner."""
+    holder, _ = case.record.batches.get(act.goods, ("", ""))
+    if holder:
+        yield "not-holder", act.by not in {"", holder}
+    else:
+        yield "not-owner", act.by not in {"", *case.record.parties}
+    yield "same-party", bool(holder) and act.to == holder
+
+
+def check_freeze(act: acts.Freeze, case: EntryContext) -> Reasons:
+    """Check a freezing order. A court's order replaces the office's own, and only the court can enter it."""
+    frozen_by = case.part.frozen_by
+    courts = case.book.courts
+    yield "already-frozen", bool(frozen_by) and (not case.by_court or frozen_by in courts)
+    yield "order-of-court", not case.by_court and courts.get(OfficeId(act.by)) == case.office
+
+
+def check_unfreeze(_act: acts.Unfreeze, case: EntryContext) -> Reasons:
+    """Check the lifting of a freezing order. A court's order can be lifted only by that court."""
+    frozen_by = case.part.frozen_by
+    yield "not-frozen", not frozen_by
+    is_court_order = case.book.courts.get(OfficeId(frozen_by)) == case.office
+    yield "order-of-court", is_court_order and frozen_by != case.event.signer

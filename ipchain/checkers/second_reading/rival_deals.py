@@ -1,0 +1,88 @@
+"""Decides for the checkers which of two rival assignments or pledges prevails under an office's law.
+
+Only simple histories are covered. For any other, the functions return None and nothing is checked.
+"""
+
+from ipchain.checkers.second_reading.legal_days import after_period
+from ipchain.checkers.second_reading.office_facts import closing_of, get_fact_value
+from ipchain.checkers.second_reading.record import WIPO, Deal, RightState
+from ipchain.checkers.second_reading.shares import Owners
+from ipchain.rights.legal_profile import Effect, Kind, LegalProfile
+
+
+def find_owners_in_law(record: RightState, law: LegalProfile) -> Owners | None:
+    """Find the owners under one office's law, who may differ from the owners of record.
+
+    This covers assignments without a rival, and an assignment of the whole right with one rival assignee. Return None
+    for any other history, and no owners if the office's law is unknown.
+    """
+    if not law.is_known:
+        return ()
+
+    effect = law.transfer.effect_by_kind.get(record.kind, law.transfer.effect).value
+    sales = [deal for deal in record.deals if deal.is_sale]
+    designation = record.asked.get(law.office) or record.parts[law.office]
+    is_recorded_at_wipo = designation.route == "madrid" and record.is_owner_at_wipo
+    is_unrecorded = False if is_recorded_at_wipo else record.unrecorded.get(law.office, False)
+    if all(sale.is_entered for sale in sales) and (effect is not Effect.CONSTITUTIVE or not sales):
+        return record.owners
+
+    first_sale = sales[0]
+    seller = first_sale.grantor
+    if not first_sale.is_entered or not all(sale.is_whole and sale.grantor == seller for sale in sales):
+        return None
+    if is_unrecorded is None or record.parts[law.office].filed >= first_sale.day > record.filed:
+        return None
+    if first_sale.office == WIPO and not is_recorded_at_wipo:
+        return None
+    if len(sales) == 1:
+        # Recordal is constitutive here, so the seller remains the owner until this office records the sale.
+        awaits_recordal = is_unrecorded and first_sale.office != law.office
+        return ((seller, 1, 1),) if awaits_recordal else record.owners
+
+    rival_sale = sales[1]
+    if len(sales) > 2 or rival_sale.is_entered:
+        return None
+    if {first_sale.office, rival_sale.office} != {law.office} or rival_sale.signed >= first_sale.day:
+        return None
+    winner = find_prevailing_deal(first_sale, rival_sale, effect, record.kind, law)
+    return None if winner is None else ((winner.grantee, 1, 1),)
+
+
+def find_prevailing_deal(
+    first: Deal, second: Deal, effect: Effect | None, kind: Kind, law: LegalProfile
+) -> Deal | None:
+    """Find which of two deals prevails, or return None if that cannot be determined.
+
+    `first` was entered before `second` was submitted. `effect` is the legal effect of recordal at this office.
+    """
+    if effect is Effect.CONSTITUTIVE:
+        return first
+    if effect not in {None, Effect.NONE} and first.day < second.signed:
+        return first
+    if first.signed == second.signed or effect is None:
+        return None
+
+    older, newer = sorted((first, second), key=lambda deal: deal.signed)
+    newer_knew_of_older = newer.knew_of == older.reference
+    if effect is Effect.DECLARATORY:
+        return older
+    if older is first and first.day == second.signed:
+        return None
+
+    if effect is Effect.THIRD_PARTY:
+        # EUTMR Art. 27(1). Where knowledge is irrelevant, the deal that was entered first wins.
+        is_knowledge_relevant = get_fact_value(law.fact("registers.KIND.rank.knowledge_counts", kind))
+        if is_knowledge_relevant is None:
+            return None
+        if not is_knowledge_relevant:
+            return first
+        return older if newer_knew_of_older else newer
+
+    # 35 USC 261: the older deal prevails if the later grantee had notice of it, or if it was recorded in time.
+    recordal_period = get_fact_value(law.fact("transfer.record_within", kind))
+    if effect is not Effect.RACE_NOTICE or recordal_period is None:
+        return None
+    if newer_knew_of_older or older.day < after_period(older.signed, recordal_period, closing_of(law)):
+        return older
+    return newer
