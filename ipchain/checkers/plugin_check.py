@@ -1,7 +1,8 @@
-"""A user's check as a `Guarantee`.
+"""Adapts a check that a user has written as a plugin to the `Guarantee` interface.
 
-A class observes the run as it goes, and may judge its end in `close`. A function gets all events afterwards. Either
-finds a violation by a failed `assert`, or by returning False or a sentence. Any other exception is its own mistake.
+A check is a class or a function. A class observes each event, and may judge the end of the run in `close`. A function
+gets all events after the run. Either reports a violation by a failed `assert`, or by returning False or a message. Any
+other exception is treated as a bug in the plugin.
 """
 
 import inspect
@@ -18,75 +19,84 @@ from ipchain.trace import Event, Sent
 
 
 class PluginCheck:
-    """Shows a plugin its events, and keeps the first violation."""
+    """Passes a run's events to a plugin's check, and keeps the first violation."""
 
     def __init__(self, plugin: Plugin) -> None:
         self.name = plugin.name
         self.tally = CheckCount()
         self._recorded = Recorded(plugin)
         self.watches: tuple[type[Event], ...] = self._recorded.watches
-        self._is_afterwards = plugin.description.is_whole_run
-        self._code = code = plugin.code()
-        inner = plugin.definition()
-        inner = getattr(inner, "func", inner)
-        self._needs_messages = Sent in getattr(inner, "watches", ())
-        self._observer = call_plugin(self.name, code) if inspect.isclass(inner) else None
+        self._runs_at_end = plugin.description.is_whole_run
+        self._code = plugin.code()
+        definition = plugin.definition()
+        definition = getattr(definition, "func", definition)  # unwrap a `functools.partial`
+        self._needs_messages = Sent in getattr(definition, "watches", ())
+        self._observer = call_plugin(self.name, self._code) if inspect.isclass(definition) else None
         self._is_closed = False
 
     def observe(self, now: Micros, event: Event) -> None:
-        """Judge one event, or keep it for the end."""
-        if self._is_afterwards:
+        """Check one event now, or record it for a check that runs at the end."""
+        if self._runs_at_end:
             self._recorded.observe(now, event)
         else:
-            self._show(now, event)
+            self._pass_to_observer(now, event)
 
     def close(self, end: Micros) -> None:
-        """Run what waits for the end, once."""
+        """Run the check on the recorded events, and call its `close`. Further calls do nothing."""
         if self._is_closed:
             return
         self._is_closed = True
+
         events = self._recorded.events()
         if self._needs_messages and not any(type(event) is Sent for _, event in events):
             self.tally.untested = observation_sentence("plugin.no-messages")
         elif self._observer is None:
             self.tally.checks += bool(events)
-            self._judge(end, (), self._code, events)
+            self._run_check(end, (), self._code, events)
         else:
             for now, event in events:
-                self._show(now, event)
+                self._pass_to_observer(now, event)
             if hasattr(self._observer, "close"):
-                self._judge(end, (), self._observer.close, end)
+                self._run_check(end, (), self._observer.close, end)
 
-    def _show(self, now: Micros, event: Event) -> None:
+    def _pass_to_observer(self, now: Micros, event: Event) -> None:
         assert self._observer is not None
         self.tally.checks += 1
-        self._judge(now, ((now, event),), self._observer.observe, now, event)
+        self._run_check(now, ((now, event),), self._observer.observe, now, event)
 
-    def _judge(
+    def _run_check(
         self, now: Micros, evidence: Sequence[TimedEvent], function: Callable[..., Any], *arguments: object
     ) -> None:
+        """Call a function of the plugin and record the violation that it reports, unless there already is one."""
         if self.tally.breach is not None:
             return
-        said = call_plugin(self.name, self._objection, function, arguments)
-        if said is not None:
-            offices = [office for _, event in evidence if (office := getattr(event, "office", None))]
-            if evidence:
-                self.tally.break_(now, "plugin.broken", offices, evidence, at=now, said=said)
-            else:
-                self.tally.break_(now, "plugin.broken-run", (), (), said=said)
+        message = call_plugin(self.name, self._find_violation, function, arguments)
+        if message is None:
+            return
 
-    def _objection(self, function: Callable[..., Any], arguments: tuple[object, ...]) -> str | None:
-        """What the check objects to; None if it has no objection."""
+        if evidence:
+            event_offices = (getattr(event, "office", None) for _, event in evidence)
+            offices = [office for office in event_offices if office]
+            self.tally.break_(now, "plugin.broken", offices, evidence, at=now, said=message)
+        else:
+            self.tally.break_(now, "plugin.broken-run", (), (), said=message)
+
+    def _find_violation(self, function: Callable[..., Any], arguments: tuple[object, ...]) -> str | None:
+        """Call the function and return the message of the violation that it reports, or None if the check passes."""
         try:
-            answer = function(*arguments)
-            if inspect.isgenerator(answer):
-                answer = next(answer, None)
-        except AssertionError as failed:
-            file, line = line_of(failed)
-            return str(failed) or f"{linecache.getline(file, line).strip()} ({place_of(file, line)})"
-        answer = answer.item() if hasattr(answer, "item") else answer  # NumPy's truth values
-        if answer is None or answer is True:
+            result = function(*arguments)
+            if inspect.isgenerator(result):
+                result = next(result, None)
+        except AssertionError as error:
+            file, line = line_of(error)
+            return str(error) or f"{linecache.getline(file, line).strip()} ({place_of(file, line)})"
+
+        if hasattr(result, "item"):  # a NumPy boolean
+            result = result.item()
+        if result is None or result is True:
             return None
-        if answer is False or (isinstance(answer, str) and answer):
-            return answer or f"{self.name} returned False"
-        raise make_plugin_error(self.name, f"a check returns None, True, False or a sentence, not {answer!r}", function)
+        if result is False:
+            return f"{self.name} returned False"
+        if isinstance(result, str) and result:
+            return result
+        raise make_plugin_error(self.name, f"a check returns None, True, False or a sentence, not {result!r}", function)

@@ -1,7 +1,7 @@
-"""`true-dates`: a run that skips quiet time dates its blocks and entries as a run that plays it.
+"""The guarantee `true-dates`: a run that skips idle time dates its blocks and entries like one that simulates it.
 
 All other checks read dates from the ledger, so they would agree with offices whose clocks had missed a skip. This one
-compares the ledger with the clock of the run. It leaves out offices that lie or have a wrong clock by a fault.
+compares the ledger with the run's own clock. It excludes offices that a fault makes Byzantine or gives a skewed clock.
 """
 
 from datetime import date
@@ -20,15 +20,17 @@ from ipchain.trace import BlockCommitted, EntryExecuted, Event, FaultBegan, Requ
 
 
 def skip_notices(skipped_us: Micros | None, end_us: Micros) -> tuple[Sentence, ...]:
-    """How much a run with `skip_quiet` has skipped."""
+    """Return a notice on the percentage of the run that `skip_quiet` skipped, or none if that option was off."""
     if skipped_us is None:
         return ()
-    share = f"{skipped_us * 10_000 // max(1, end_us) / 100:g}"
-    return (observation_sentence("quiet.skipped", share=share) if skipped_us else observation_sentence("quiet.none"),)
+    if not skipped_us:
+        return (observation_sentence("quiet.none"),)
+    percentage = skipped_us * 10_000 // max(1, end_us) / 100
+    return (observation_sentence("quiet.skipped", share=f"{percentage:g}"),)
 
 
 class TrueDates:
-    """Judges each request when its own office executes it."""
+    """Checks the date and time of each request's entry when the requesting office executes it."""
 
     name: Final = TRUE_DATES
     watches: Final[tuple[type[Event], ...]] = (Requested, BlockCommitted, EntryExecuted, FaultBegan)
@@ -37,37 +39,43 @@ class TrueDates:
         self.tally = CheckCount()
         self.tally.untested = observation_sentence("true-dates.no-entry")
         self._start = latest_start(scenario)
-        self._faults = {fault.id for fault in scenario.faults if isinstance(fault.what, Skew | Byzantine)}
-        self._left_out: set[OfficeId] = set()
+        self._excluding_faults = {fault.id for fault in scenario.faults if isinstance(fault.what, Skew | Byzantine)}
+        self._excluded_offices: set[OfficeId] = set()
         self._requests: dict[tuple[OfficeId, str], tuple[Micros, Event]] = {}
-        self._blocks: dict[OfficeId, BlockCommitted] = {}
+        self._latest_blocks: dict[OfficeId, BlockCommitted] = {}
 
     def observe(self, now: Micros, event: Event) -> None:
-        """Note requests, blocks and faults; judge entries."""
+        """Note requests, blocks and faults, and check entries."""
         if type(event) is BlockCommitted:
-            self._blocks[event.office] = event
+            self._latest_blocks[event.office] = event
         elif type(event) is EntryExecuted:
-            if event.office == event.signer and (request := self._requests.pop((event.office, event.reference), None)):
-                self._judge(now, event, request)
+            if event.office != event.signer:
+                return
+            if request := self._requests.pop((event.office, event.reference), None):
+                self._check_dates(now, event, request)
         elif type(event) is Requested:
             self._requests.setdefault((event.office, event.request), (now, event))
-        elif type(event) is FaultBegan and event.fault in self._faults:
-            self._left_out.update(event.targets)
+        elif type(event) is FaultBegan and event.fault in self._excluding_faults:
+            self._excluded_offices.update(event.targets)
 
     def close(self, end: Micros) -> None:
-        """No final check is needed."""
+        """Do nothing: there is no final check."""
 
-    def _judge(self, now: Micros, entry: EntryExecuted, request: tuple[Micros, Event]) -> None:
-        block = self._blocks.get(entry.office)
-        if block is None or block.height != entry.height or {block.proposer, entry.signer} & self._left_out:
+    def _check_dates(self, now: Micros, entry: EntryExecuted, request: tuple[Micros, Event]) -> None:
+        """Check that the block's time is not earlier than the entry's legal date or the time of its request."""
+        block = self._latest_blocks.get(entry.office)
+        if block is None or block.height != entry.height or {block.proposer, entry.signer} & self._excluded_offices:
             return
+
         self.tally.checks += 1
-        filed, evidence = transaction_of(entry.body).legal_date, (request, (now, block), (now, entry))
-        dated = filed if self._start is None else min(filed, latest_day(self._start, block.ledger_time))
+        requested_at, _ = request
+        filed_on = transaction_of(entry.body).legal_date
+        dated_on = filed_on if self._start is None else min(filed_on, latest_day(self._start, block.ledger_time))
+        evidence = (request, (now, block), (now, entry))
         facts = {"at": now, "office": entry.office, "reference": entry.reference}
-        if dated < filed:
-            days = {"filed": date.fromordinal(filed).isoformat(), "dated": date.fromordinal(dated).isoformat()}
+        if dated_on < filed_on:
+            days = {"filed": date.fromordinal(filed_on).isoformat(), "dated": date.fromordinal(dated_on).isoformat()}
             self.tally.break_(now, "true-dates.day", (entry.office,), evidence, **facts, **days)
-        elif block.ledger_time < request[0] - SECOND:  # live offices start their clocks a little apart
-            times = {"filed": request[0], "dated": block.ledger_time}
+        elif block.ledger_time < requested_at - SECOND:  # live offices start their clocks slightly apart
+            times = {"filed": requested_at, "dated": block.ledger_time}
             self.tally.break_(now, "true-dates.time", (entry.office,), evidence, **facts, **times)

@@ -1,6 +1,6 @@
-"""`witness-agrees`: at each look, the outside witness finds the block whose fingerprint it has kept.
+"""The guarantee `witness-agrees`: whenever an outside witness polls the ledger, it finds the block that it last saw.
 
-Not here: the looks (`ipchain.metrics.witness`).
+The witness stores that block's hash, so it detects a rewritten history. `ipchain.metrics.witness` simulates the polls.
 """
 
 from typing import Final
@@ -13,7 +13,10 @@ from ipchain.trace import Event
 
 
 class WitnessAgrees:
-    """It sees the ledgers of dishonest offices too: the witness cannot tell who is honest."""
+    """Reports the first poll that misses the stored block.
+
+    It also reads the ledgers of Byzantine offices, because the witness cannot tell who is honest.
+    """
 
     name: Final = WITNESS_AGREES
     watches: Final = History.watches
@@ -22,23 +25,28 @@ class WitnessAgrees:
         self.tally = CheckCount()
         self.tally.untested = observation_sentence("witness.no-look" if witness else "witness.none")
         self._history = History(witness)
-        self._judged = 0, 0
+        self._seen_comparisons = 0
+        self._seen_misses = 0
 
     def observe(self, now: Micros, event: Event) -> None:
-        """Judge the looks up to this event."""
+        """Check the polls up to this event."""
         self._history.observe(now, event)
-        self._judge(now)
+        self._check_new_polls(now)
 
     def close(self, end: Micros) -> None:
-        """Judge the looks after the run. The moment of such a breach is the run's end."""
+        """Check the polls after the run. A violation found there is dated at the run's end."""
         self._history.close(end)
-        self._judge(end)
+        self._check_new_polls(end)
 
-    def _judge(self, now: Micros) -> None:
-        history, (comparisons, missed) = self._history, self._judged
-        self._judged = history.comparisons, len(history.missed)
-        self.tally.checks += history.comparisons - comparisons
-        if len(history.missed) > missed and self.tally.breach is None:
-            at, office, kept = [*history.missed.values()][missed]
-            facts = {"at": at, "office": office, "height": kept.height, "seen": history.seen[kept.block]}
-            self.tally.break_(min(at, now), "witness.missed", (office,), (history.blocks[kept.block],), **facts)
+    def _check_new_polls(self, now: Micros) -> None:
+        history = self._history
+        self.tally.checks += history.comparisons - self._seen_comparisons
+        self._seen_comparisons = history.comparisons
+
+        first_new_miss = self._seen_misses
+        self._seen_misses = len(history.missed)
+        if self._seen_misses > first_new_miss and self.tally.breach is None:
+            polled_at, office, stored = list(history.missed.values())[first_new_miss]
+            facts = {"at": polled_at, "office": office, "height": stored.height, "seen": history.seen[stored.block]}
+            evidence = (history.blocks[stored.block],)
+            self.tally.break_(min(polled_at, now), "witness.missed", (office,), evidence, **facts)
