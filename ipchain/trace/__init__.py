@@ -1,4 +1,4 @@
-"""The events of a run (`events`) and their ordered record (`journal`)."""
+"""The events of a run and their ordered record (`journal`). Read `events` first."""
 
 from ipchain.trace.events import (
     LOST_UNHEARD,

@@ -1,4 +1,4 @@
-"""What the page shows of a run, a comparison or advice."""
+"""Builds the data that the workbench's page shows for a run, a comparison or advice."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import pairwise
@@ -35,7 +35,7 @@ from ipchain.workbench.hints import compared_value, in_order, value_text
 from ipchain.workbench.loading import Loaded
 from ipchain.workbench.slot_errors import with_original
 
-_MOST_RIGHTS: Final = 200
+_MAX_RIGHTS: Final = 200
 """How many rights of each register file a drop-down offers."""
 
 say: Final = Section("workbench")
@@ -51,7 +51,10 @@ class RightShown(Struct, frozen=True):
 
 
 class RegisterRead(Struct, frozen=True):
-    """How the files of an office were read. `remarks` are the first records that were left out, and assumptions."""
+    """The import of one office's register files: how many records were taken and how many refused.
+
+    `remarks` describe the first refused records, and the assumptions that were made.
+    """
 
     office: str
     taken: int
@@ -60,7 +63,7 @@ class RegisterRead(Struct, frozen=True):
 
 
 class StepNamed(Struct, frozen=True):
-    """A step on which an answer rests."""
+    """A step on which an answer rests: the id of its switch on the page, its number, and its name (`said`)."""
 
     switch: str
     number: int
@@ -68,7 +71,7 @@ class StepNamed(Struct, frozen=True):
 
 
 class QuestionShown(Struct, frozen=True, kw_only=True, rename="camel"):
-    """A question with its whole `answer`, and with that answer as `short` and `reason`."""
+    """A question with its full `answer`, and with the same answer split into a `short` form and its `reason`."""
 
     question: LocalizedText
     answer: Texts
@@ -77,7 +80,7 @@ class QuestionShown(Struct, frozen=True, kw_only=True, rename="camel"):
     short: LocalizedText
     reason: LocalizedText | None = None
     value: str
-    """Equal for equal answers."""
+    """The answer in a form that is equal for equal answers."""
     grounds: Texts = ()
     ground_rows: tuple[tuple[str, ...], ...] = ()
     """For each ground, the steps that it names."""
@@ -92,18 +95,18 @@ class Answered(Struct, frozen=True, kw_only=True, rename="camel"):
     title: LocalizedText
     description: LocalizedText = with_translations("")
     sentences: tuple[LocalizedText, ...]
-    """Those before the `questions`, such as a failure of the register."""
+    """The sentences before the `questions`, such as a failure of the register."""
     register: RegisterState
     questions: tuple[QuestionShown, ...] = ()
     facts: tuple[tuple[LocalizedText, LocalizedText], ...] = ()
-    """Each with its label, such as what the law makes of the run."""
+    """Pairs of a label and a text, such as what the law makes of the run."""
     basis: LocalizedText | None = None
     """How many seeds or runs it rests on."""
     remarks: tuple[LocalizedText, ...] = ()
     steps: tuple[StepLine, ...] = ()
     rows: tuple[Row, ...] = ()
     switches: tuple[str, ...] = ()
-    """Those of the rows, in the order in which they may be causes."""
+    """The switches of the rows, in the order in which they are tried as causes of the answer."""
     expectations: Expectations = Expectations()
     picture: Mapping[Language, str] | None = None
     rights: tuple[RightShown, ...] = ()
@@ -115,11 +118,14 @@ class Answered(Struct, frozen=True, kw_only=True, rename="camel"):
 
 
 def of_run(result: Result, story: Scenario, loaded: Loaded) -> Answered:
-    """`story` is the scenario as it was loaded."""
-    answer, (summary, run) = result.answer, reading_of(result)
-    layout, rows = layout_of(answer), rows_of(run, story)
-    asked = zip(questions_of(run.scenario), answer.questions, layout.questions, strict=True)
-    first, *others = (_question(run, rows, *one) for one in asked)
+    """Build the view of a finished run. `story` is the scenario as it was loaded, before the run changed anything."""
+    answer = result.answer
+    summary, run = reading_of(result)
+    layout = layout_of(answer)
+    rows = rows_of(run, story)
+
+    questions = zip(questions_of(run.scenario), answer.questions, layout.questions, strict=True)
+    first, *others = (_build_question_view(run, rows, *forms) for forms in questions)
     unknown = (*layout.questions[-1].answer[1:], *answer.left_out)
     return Answered(
         title=_title(story),
@@ -133,64 +139,83 @@ def of_run(result: Result, story: Scenario, loaded: Loaded) -> Answered:
         switches=in_order(rows),
         expectations=expectations.of_run(run, loaded.set_aside),
         picture=picture_alone(summary, run),
-        rights=_rights(run),
-        registers=tuple(map(_register_read, story.holdings)),
+        rights=_list_right_options(run),
+        registers=tuple(map(_summarise_import, story.holdings)),
         duration_s=story.duration_us // 1_000_000,
         trace_hash=result.trace_hash,
     )
 
 
-def _question(run: RunFacts, rows: Sequence[Row], question: Question, asked: Asked, shown: Explained) -> QuestionShown:
-    reply, steps = reply_to(run, question), {row.switch: row for row in rows if row.kind == "step"}
+def _build_question_view(
+    run: RunFacts, rows: Sequence[Row], question: Question, answered: Asked, explained: Explained
+) -> QuestionShown:
+    reply = reply_to(run, question)
     short = short_of(reply.answer)
-    named = {as_sentence(one): [name for name in _steps_in(one) if name in steps] for one in reply.because}
+    step_rows = {row.switch: row for row in rows if row.kind == "step"}
+
+    steps_by_ground = {}
+    for ground in reply.because:
+        steps_by_ground[as_sentence(ground)] = [step for step in _list_named_steps(ground) if step in step_rows]
+    deciding_rows = [step_rows[step] for step in answered.steps if step in step_rows]
+
     return QuestionShown(
-        question=shown.question,
-        answer=shown.answer,
-        kind=asked.kind,
-        slots=asked.slots,
+        question=explained.question,
+        answer=explained.answer,
+        kind=answered.kind,
+        slots=answered.slots,
         short=short.answer,
         reason=short.reason,
         value=value_text(reply.value),
-        grounds=asked.because,
-        ground_rows=tuple(tuple(dict.fromkeys(named.get(one, ()))) for one in asked.because),
-        rests_on=tuple(StepNamed(name, steps[name].number, steps[name].name) for name in asked.steps if name in steps),
+        grounds=answered.because,
+        ground_rows=tuple(tuple(dict.fromkeys(steps_by_ground.get(ground, ()))) for ground in answered.because),
+        rests_on=tuple(StepNamed(row.switch, row.number, row.name) for row in deciding_rows),
     )
 
 
-def _steps_in(fact: object) -> Iterator[str]:
-    """The name of an act keeps its step as a fact."""
-    if isinstance(fact, Sentence) and isinstance(step := fact.facts.get("step"), str):
-        yield step
-    for one in fact.facts.values() if isinstance(fact, Sentence) else fact if isinstance(fact, tuple) else ():
-        yield from _steps_in(one)
+def _list_named_steps(fact: object) -> Iterator[str]:
+    """Yield the ids of the steps that a sentence names, at any depth. The name of an act keeps its step as a fact."""
+    if isinstance(fact, Sentence):
+        if isinstance(step := fact.facts.get("step"), str):
+            yield step
+        for inner_fact in fact.facts.values():
+            yield from _list_named_steps(inner_fact)
+    elif isinstance(fact, tuple):
+        for part in fact:
+            yield from _list_named_steps(part)
 
 
 def of_comparison(summary: ComparisonSummary, story: Scenario, loaded: Loaded, seeds: tuple[int, int]) -> Answered:
-    """`seeds` says how many were played, and how many the file has."""
-    answer, rows = answer_of(summary), written_rows(story)
-    asked = {one.question.en: one for one in summary.questions}
-    starts = [*(place for place, one in enumerate(answer.sentences) if one.en in asked), len(answer.sentences)]
+    """Build the view of a comparison. `seeds` is the number of seeds that were run, and the number in the file."""
+    answer = answer_of(summary)
+    rows = written_rows(story)
+    sentences = answer.sentences
 
-    def shown(question: LocalizedText, said: Texts) -> QuestionShown:
-        told = asked[question.en]
+    # The answer is a flat list of sentences, in which each question is followed by the sentences that answer it.
+    questions_by_text = {question.question.en: question for question in summary.questions}
+    starts = [index for index, sentence in enumerate(sentences) if sentence.en in questions_by_text]
+    starts.append(len(sentences))
+
+    def build_question_view(question: LocalizedText, replies: Texts) -> QuestionShown:
+        compared = questions_by_text[question.en]
         return QuestionShown(
             question=question,
-            answer=said,
-            kind=told.kind,
-            slots=told.slots,
-            short=heading(as_clause(said[0])),
-            value=value_text(compared_value(told)),
-            grounds=said[1:],
-            ground_rows=((),) * len(said[1:]),
+            answer=replies,
+            kind=compared.kind,
+            slots=compared.slots,
+            short=heading(as_clause(replies[0])),
+            value=value_text(compared_value(compared)),
+            grounds=replies[1:],
+            ground_rows=((),) * len(replies[1:]),
         )
 
     return Answered(
         title=_title(story),
         description=with_translations(story.description),
-        sentences=answer.sentences[: starts[0]],
+        sentences=sentences[: starts[0]],
         register=answer.register,
-        questions=tuple(shown(answer.sentences[at], answer.sentences[at + 1 : end]) for at, end in pairwise(starts)),
+        questions=tuple(
+            build_question_view(sentences[start], sentences[start + 1 : end]) for start, end in pairwise(starts)
+        ),
         basis=say("seeds-played", count=seeds[0], total=seeds[1]).stored(),
         remarks=(*loaded.remarks, *answer.differences, *answer.unknown),
         rows=rows,
@@ -201,40 +226,41 @@ def of_comparison(summary: ComparisonSummary, story: Scenario, loaded: Loaded, s
 
 
 def of_advice(needs: Needs, advice: Advice) -> Answered:
-    """Its rows are the needs, which the page makes from the text."""
+    """Build the view of advice. It has no rows: the page makes one for each need from the text of the file."""
     return Answered(
         title=_title(needs),
         sentences=(headline(advice).stored(),),
         register="whole",
-        facts=tuple((label.stored(), said.stored()) for label, said in facts(advice)),
+        facts=tuple((label.stored(), text.stored()) for label, text in facts(advice)),
         basis=runs_made(advice).stored(),
         replays=advice.replays,
     )
 
 
-def _title(asked: Scenario | Needs) -> LocalizedText:
-    return with_translations(asked.title or asked.name)
+def _title(source: Scenario | Needs) -> LocalizedText:
+    return with_translations(source.title or source.name)
 
 
-def _register_read(held: Holdings) -> RegisterRead:
-    remarks = tuple(with_original(say("file-remark"), str(one)) for one in (*held.refused[:MOST_PROBLEMS], *held.notes))
-    return RegisterRead(held.office, len(held.rights), len(held.refused), remarks)
+def _summarise_import(holdings: Holdings) -> RegisterRead:
+    remarks = tuple(
+        with_original(say("file-remark"), str(remark))
+        for remark in (*holdings.refused[:MOST_PROBLEMS], *holdings.notes)
+    )
+    return RegisterRead(holdings.office, len(holdings.rights), len(holdings.refused), remarks)
 
 
-def _rights(run: RunFacts) -> tuple[RightShown, ...]:
+def _list_right_options(run: RunFacts) -> tuple[RightShown, ...]:
     scenario = run.scenario
     parties = {party.id for party in scenario.parties}
-    owners = {one.right: one.owners[0][0] for _, one in run.events(RegisterShown) if one.owners}
+    final_owners = {event.right: event.owners[0][0] for _, event in run.events(RegisterShown) if event.owners}
 
-    def shown(right: str, words: str, first_owner: str, office: str) -> RightShown:
-        owner = owners.get(right, first_owner)
+    def build_option(right: str, words: str, first_owner: str, office: str) -> RightShown:
+        owner = final_owners.get(right, first_owner)
         return RightShown(right, words, owner if owner in parties else "", office)
 
-    return (
-        *(shown(right, act.words, act.owner, act.at_office) for right, act in run.names.filings.items()),
-        *(
-            shown(one.right, one.words, next(iter(one.owners), ""), held.office)
-            for held in scenario.holdings
-            for one in held.rights[:_MOST_RIGHTS]
-        ),
-    )
+    options = [build_option(right, act.words, act.owner, act.at_office) for right, act in run.names.filings.items()]
+    for holdings in scenario.holdings:
+        for imported in holdings.rights[:_MAX_RIGHTS]:
+            first_owner = next(iter(imported.owners), "")
+            options.append(build_option(imported.right, imported.words, first_owner, holdings.office))
+    return tuple(options)

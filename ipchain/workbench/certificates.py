@@ -1,4 +1,4 @@
-"""The certificates of a story as files for the page to save. They are those that `ipchain certify` writes."""
+"""Issues the certificates of a scenario as files for the page to save, as `ipchain certify` does."""
 
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -21,11 +21,11 @@ class Certificates(Struct, frozen=True):
 
 
 def certificates(story: Scenario, right: str) -> Certificates:
-    """What the steps `certify` issue; with a `right`, a certificate on it at the end of the run."""
+    """Run the scenario, and return what its `certify` steps issue; with a `right`, a certificate on it at the end."""
     with TemporaryDirectory() as folder:
         try:
             written = write_certificates(story, Path(folder), right=right)
         except UsageError as error:
             return Certificates({}, with_original(Section("workbench-story")("no-certificate"), str(error)))
-        paths = (path for one in written for path in (one.path, one.keys_path))
+        paths = (path for certificate in written for path in (certificate.path, certificate.keys_path))
         return Certificates({path.name: path.read_text(encoding="utf-8") for path in paths})

@@ -1,7 +1,7 @@
-"""What the page must know before Python has started: the format's table, the offices and the words.
+"""Describes what the workbench's page must know before Python has started: the format, the offices and the words.
 
-The page makes its sentences and slots from this alone, so a new act or fault needs no code there. A JSON Schema would
-not do: it cannot tell a party from a right.
+The page builds its sentences and input fields from this alone, so a new act or fault needs no code there. A JSON Schema
+would not do: it cannot tell a party from a right.
 """
 
 from collections.abc import Iterable
@@ -31,11 +31,11 @@ from ipchain.sentences.translation import translations
 
 Json = dict[str, object]
 
-_SHOWN: Final = (
+_KEYS_WITH_FIELDS: Final = (
     *("title", "calendar", "duration", "law", "seed", "dated_by", "consensus", "governance", "ledgers", "links"),
     *("network", "costs", "witness", "load", "motions", "voters", "steps", "faults", "holdings", "ask"),
 )
-"""The top-level keys that have slots. The others are changed as text."""
+"""The top-level keys for which the page has input fields. The others are edited as text."""
 
 _SECTIONS: Final = {
     "page": ("workbench", "workbench-front", "workbench-story"),
@@ -56,28 +56,30 @@ _SECTIONS: Final = {
 
 
 def describe() -> Json:
-    """The format, the offices, and the words of every language."""
+    """Describe the format, the offices, and the words of every language."""
+    scenario_keys = [key for key in TOP.fields if key.key in _KEYS_WITH_FIELDS]
+    needs_keys = [key for key in NEEDS_FILE.fields if key.key not in {"ipchain", "language", "seed"}]
     return {
-        "scenario": _keys(key for key in TOP.fields if key.key in _SHOWN),
-        "needs": _keys(key for key in NEEDS_FILE.fields if key.key not in {"ipchain", "language", "seed"}),
-        "offices": {code: _office(code) for code in real_codes()},
+        "scenario": _describe_keys(scenario_keys),
+        "needs": _describe_keys(needs_keys),
+        "offices": {code: _describe_office(code) for code in real_codes()},
         "inventedCodes": INVENTED_CODES,
         "registerSuffixes": DATA_SUFFIXES,
-        "words": {language: _words(language) for language in LANGUAGES},
+        "words": {language: _collect_words(language) for language in LANGUAGES},
     }
 
 
-def _office(code: str) -> Json:
+def _describe_office(code: str) -> Json:
     profile = load_profile(code)
     return {
         "name": {**profile.names, ENGLISH: profile.name},
         "fullName": dict(profile.names),
-        "knownAs": [name for name, meant in names_of().items() if meant == code],
+        "knownAs": [name for name, named_code in names_of().items() if named_code == code],
         "hasLaw": code in known_codes(),
     }
 
 
-def _words(language: Language) -> Json:
+def _collect_words(language: Language) -> Json:
     tables = {
         table: {key: text for name in names for key, text in section(language, name).items()}
         for table, names in _SECTIONS.items()
@@ -85,28 +87,28 @@ def _words(language: Language) -> Json:
     return {**tables, "language": dict(section(language, "language"))}
 
 
-def _keys(keys: Iterable[Key]) -> list[Json]:
+def _describe_keys(keys: Iterable[Key]) -> list[Json]:
     return [
         {
             "key": key.key,
-            "meaning": _meaning(key),
+            "meaning": _translate_meaning(key),
             "required": key.required,
             "default": key.default,
             "models": key.models,
             "verbs": VERBS_OF_NAMED_STEP.get(key.key, ()),
-            "shape": _shape(key.shape),
+            "shape": _describe_shape(key.shape),
         }
         for key in keys
         if not key.unavailable
     ]
 
 
-def _meaning(key: Key) -> Json:
-    found = {language: translations(language).get(key.meaning) for language in LANGUAGES} | {ENGLISH: key.meaning}
-    return {language: text for language, text in found.items() if text is not None}
+def _translate_meaning(key: Key) -> Json:
+    meanings = {language: translations(language).get(key.meaning) for language in LANGUAGES} | {ENGLISH: key.meaning}
+    return {language: text for language, text in meanings.items() if text is not None}
 
 
-def _shape(shape: Shape) -> Json:
+def _describe_shape(shape: Shape) -> Json:
     match shape:
         case Scalar():
             example = SCALARS[shape.kind].description.partition("such as ")[2].partition(" or ")[0]
@@ -114,17 +116,20 @@ def _shape(shape: Shape) -> Json:
         case OneOf():
             return {"is": "word", "words": [word for word in shape.words if word not in shape.unavailable]}
         case ListOf():
-            return {"is": "list", "of": _shape(shape.of), "least": shape.least}
+            return {"is": "list", "of": _describe_shape(shape.of), "least": shape.least}
         case Pair():
-            return {"is": "list", "of": _shape(shape.of), "least": 2}
+            return {"is": "list", "of": _describe_shape(shape.of), "least": 2}
         case MappingOf():
-            return {"is": "keyed", "key": _shape(shape.key), "of": _shape(shape.value)}
+            return {"is": "keyed", "key": _describe_shape(shape.key), "of": _describe_shape(shape.value)}
         case ByForm():
-            return {"is": "either", "forms": [_shape(one) for one in (shape.single, shape.group, shape.items) if one]}
+            return {
+                "is": "either",
+                "forms": [_describe_shape(form) for form in (shape.single, shape.group, shape.items) if form],
+            }
         case Group():
-            return {"is": "group", "keys": _keys(shape.fields), "exclusive": shape.exclusive}
+            return {"is": "group", "keys": _describe_keys(shape.fields), "exclusive": shape.exclusive}
         case Choice():
-            keys, words = _keys(shape.common), _keys(shape.words)
+            keys, words = _describe_keys(shape.common), _describe_keys(shape.words)
             return {"is": "choice", "keys": keys, "words": words, "exclusive": shape.exclusive}
         case Variants():
             return {"is": "scalar", "kind": "text", "example": ""}

@@ -1,4 +1,4 @@
-"""The expectations of a story as one line, which opens."""
+"""Sums up the expectations of a scenario for the workbench: one line, which expands to a line for each."""
 
 from collections.abc import Iterable, Mapping
 from functools import partial
@@ -26,11 +26,11 @@ from ipchain.sentences.sentence import Section, translate
 Word = Literal["holds", "fails", "open", "set-aside"]
 
 _say: Final = Section("rows")
-_WORDS: Final[Mapping[str, Word]] = {"holds": "holds", "does-not-hold": "fails"}
+_VERDICTS: Final[Mapping[str, Word]] = {"holds": "holds", "does-not-hold": "fails"}
 
 
 class Line(Struct, frozen=True):
-    """`index` is its place under `expect`."""
+    """One expectation: its `index` under `expect`, and what it requires or why it is set aside (`said`)."""
 
     index: int
     said: LocalizedText
@@ -39,60 +39,77 @@ class Line(Struct, frozen=True):
 
 
 class Expectations(Struct, frozen=True):
-    """While they rest, they have no lines."""
+    """The summary line (`said`), and a line for each expectation.
+
+    The state is `rest` while a switch is off: the expectations are then suspended, and have no lines.
+    """
 
     state: Literal["hold", "fail", "rest", "none"] = "none"
     said: LocalizedText = make_literal_clause("").stored()
     lines: tuple[Line, ...] = ()
 
 
-_NONE: Final = Expectations("none", heading(_say("no-expectation")))
+_NO_EXPECTATIONS: Final = Expectations("none", heading(_say("no-expectation")))
 
 
 def of_run(run: RunFacts, set_aside: Mapping[int, LocalizedText]) -> Expectations:
-    """Each with what the run observed."""
-    words: dict[Finding, Word] = {Finding.HOLDS: "holds", Finding.DOES_NOT_HOLD: "fails"}
+    """Sum up the expectations of a run, each with what the run observed.
+
+    `set_aside` has the expectations that an edit made invalid, by position, with the reason.
+    """
+    verdicts: dict[Finding, Word] = {Finding.HOLDS: "holds", Finding.DOES_NOT_HOLD: "fails"}
     judged = (
-        (one, words.get(verdict.finding, "open"), in_every_language(partial(translate, verdict.observed)))
-        for one, verdict in run.judged
+        (expectation, verdicts.get(verdict.finding, "open"), in_every_language(partial(translate, verdict.observed)))
+        for expectation, verdict in run.judged
     )
-    return _told(run.scenario, judged, set_aside)
+    return _summarise(run.scenario, judged, set_aside)
 
 
 def of_comparison(story: Scenario, summary: ComparisonSummary, set_aside: Mapping[int, LocalizedText]) -> Expectations:
-    """Each with its verdict over all its cells."""
-    words = {one.id: _WORDS.get(one.verdict, "open") for one in summary.checks if not one.built_in}
+    """Sum up the expectations of a comparison, each with its verdict over all cells."""
+    verdicts = {check.id: _VERDICTS.get(check.verdict, "open") for check in summary.checks if not check.built_in}
     written = every_expectation(cells_of(story))
-    return _told(story, ((one, words.get(one.id, "open"), None) for one in written), set_aside)
+    return _summarise(
+        story, ((expectation, verdicts.get(expectation.id, "open"), None) for expectation in written), set_aside
+    )
 
 
-def _told(
+def _summarise(
     story: Scenario,
     judged: Iterable[tuple[Expectation, Word, LocalizedText | None]],
     set_aside: Mapping[int, LocalizedText],
 ) -> Expectations:
     if story.switched_off:
-        return Expectations("rest", heading(_say("rest"))) if set_aside or _expects(story) else _NONE
-    names, places = RunNames(story), (place for place in count() if place not in set_aside)
-    lines = [Line(next(places), _required(one, names), word, observed) for one, word, observed in judged]
-    holding = sum(one.verdict == "holds" for one in lines)
-    counts = (
-        answer_clause("count-expectations", count=holding, total=len(lines)) if lines else None,
-        _say("set-aside", count=len(set_aside)) if set_aside else None,
-    )
-    if not any(counts):
-        return _NONE
-    every = sorted(
-        (*lines, *(Line(place, why, "set-aside") for place, why in set_aside.items())), key=attrgetter("index")
-    )
-    return Expectations("hold" if holding == len(lines) else "fail", heading(join_clauses(counts)), tuple(every))
+        return (
+            Expectations("rest", heading(_say("rest"))) if set_aside or _has_expectations(story) else _NO_EXPECTATIONS
+        )
+
+    names = RunNames(story)
+    positions = (index for index in count() if index not in set_aside)
+    lines = [
+        Line(next(positions), _describe_requirement(expectation, names), verdict, observed)
+        for expectation, verdict, observed in judged
+    ]
+    if not lines and not set_aside:
+        return _NO_EXPECTATIONS
+
+    holding = sum(line.verdict == "holds" for line in lines)
+    counts = []
+    if lines:
+        counts.append(answer_clause("count-expectations", count=holding, total=len(lines)))
+    if set_aside:
+        counts.append(_say("set-aside", count=len(set_aside)))
+
+    set_aside_lines = [Line(index, reason, "set-aside") for index, reason in set_aside.items()]
+    all_lines = sorted((*lines, *set_aside_lines), key=attrgetter("index"))
+    return Expectations("hold" if holding == len(lines) else "fail", heading(join_clauses(counts)), tuple(all_lines))
 
 
-def _expects(story: Scenario) -> bool:
-    """By its file, since a story with a switch off is loaded without its expectations."""
+def _has_expectations(story: Scenario) -> bool:
+    """Look in the file itself, because a scenario with a switch off is loaded without its expectations."""
     tree = written_tree(story)
     return any(data_of(node) for key in ("expect", "answers") if (node := tree.get(key)))
 
 
-def _required(one: Expectation, names: RunNames) -> LocalizedText:
-    return with_translations(one.say) if one.say else names.written(partial(requirement, one))
+def _describe_requirement(expectation: Expectation, names: RunNames) -> LocalizedText:
+    return with_translations(expectation.say) if expectation.say else names.written(partial(requirement, expectation))

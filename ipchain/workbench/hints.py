@@ -1,6 +1,7 @@
-"""The hint of a switch: the first answer of the story once that switch is thrown, and whether its row is a cause.
+"""Computes the hint beside each switch of the workbench: what the first answer would be if the switch were toggled.
 
-The answer is that of the thrown text, played as the user would play it. A cause must also pass the test of `but_for`.
+A switch turns one row (a step, fault, load or setting) off or on. The hint's answer is that of the toggled scenario,
+run as the user would run it. To count as a cause of the answer, the row must also pass the test of `but_for`.
 """
 
 import json
@@ -33,12 +34,16 @@ from ipchain.sentences.sentence import Section, Sentence
 Finding = Literal["decides", "same", "chance", "differs", "unplayable"]
 
 _say: Final = Section("but-for")
-_NOT_OF_THE_RUN: Final = frozenset({"ask", "expect", "overrides", "switched_off"})
-_ORDER: Final = ("fault", "setting", "step", "load")
+_FIELDS_WITHOUT_EFFECT: Final = frozenset({"ask", "expect", "overrides", "switched_off"})
+_KIND_ORDER: Final = ("fault", "setting", "step", "load")
 
 
 class Hint(Struct, frozen=True, kw_only=True):
-    """`differs` as a finding: the answer is another, but the row is no cause of it. `said` is `name` and `then`."""
+    """The effect of toggling one switch.
+
+    The finding `differs` means that the answer changes although the row is no cause of it. `said` is the whole
+    sentence; `name` is its beginning, which names the change, and `then` is the rest.
+    """
 
     switch: str
     finding: Finding
@@ -51,22 +56,23 @@ class Hint(Struct, frozen=True, kw_only=True):
 
 
 def in_order(rows: Sequence[Row]) -> tuple[str, ...]:
-    """Faults, settings, then steps; first those that touch the question."""
-    return tuple(one.switch for one in sorted(rows, key=lambda one: (not one.touches, _ORDER.index(one.kind))))
+    """Order the switches: those that touch the question first, and then faults, settings, steps and loads."""
+    ordered = sorted(rows, key=lambda row: (not row.touches, _KIND_ORDER.index(row.kind)))
+    return tuple(row.switch for row in ordered)
 
 
 def value_text(value: Any) -> str:
-    """The value of an answer, for the page to compare."""
+    """Serialise the value of an answer, so that the page can compare two."""
     return json.dumps(value, sort_keys=True)
 
 
 def compared_value(question: QuestionTold) -> list[tuple[str, Any]]:
-    """What each cell of a comparison answers."""
-    return [(one.cell, one.value) for one in question.replies]
+    """List each cell of a comparison with the value of its answer."""
+    return [(reply.cell, reply.value) for reply in question.replies]
 
 
 class Hints:
-    """The hints of one story. `run` is None for a comparison."""
+    """Computes the hints of one scenario. `run` is None for a comparison."""
 
     def __init__(self, story: Scenario, run: RunFacts | None) -> None:
         self._story = story
@@ -74,82 +80,98 @@ class Hints:
         self._replays: Replays[Reply] | None = None
 
     def thrown(self, row: Row) -> list[str]:
-        """The switches that are off once this one is thrown."""
-        off = self._story.switched_off
-        return [one for one in off if one != row.switch] if row.switch in off else [*off, row.switch]
+        """List the switches that are off once this row's is toggled."""
+        switched_off = self._story.switched_off
+        if row.switch in switched_off:
+            return [switch for switch in switched_off if switch != row.switch]
+        return [*switched_off, row.switch]
 
     def unplayable(self, row: Row, why: LocalizedText) -> Hint:
-        """The hint that says why there is no answer."""
+        """Build the hint that says why the toggled scenario has no answer."""
         written = self._story.written or self._story
-        said = _say("cannot", change=self._name(row), why=as_clause(why))
+        clause = _say("cannot", change=self._name_toggle(row), why=as_clause(why))
         if subject := subject_taken_by(row.switch, written):
-            what = row_name(subject, written, RunNames(written))
-            said = _say("is-asked" if subject == row.switch else "needed", change=self._name(row), what=what)
-        return self._hint(row, "unplayable", said, None, "")
+            subject_name = row_name(subject, written, RunNames(written))
+            clause = _say(
+                "is-asked" if subject == row.switch else "needed", change=self._name_toggle(row), what=subject_name
+            )
+        return self._build_hint(row, "unplayable", clause, None, "")
 
-    def of_run(self, row: Row, other: Scenario, played: RunFacts, until_ns: int | None) -> Hint:
-        """`played` is the run of `other`, the story with this switch thrown."""
+    def of_run(self, row: Row, toggled: Scenario, toggled_run: RunFacts, until_ns: int | None) -> Hint:
+        """Build the hint from the run of the scenario in which this row's switch is toggled."""
         assert self._run is not None, "a comparison has no run"
         question = questions_of(self._story)[0]
-        before, after = reply_to(self._run, question), reply_to(played, question)
+        before, after = reply_to(self._run, question), reply_to(toggled_run, question)
         short = short_of(after.answer).answer
+        is_metric = isinstance(after.value, float)
+
         if before.answer == after.answer or not differ([before.value], [after.value]):
-            is_near = isinstance(after.value, float) and before.answer != after.answer
-            said = _say("same-figure" if is_near else "same", change=self._name(row))
-            return self._hint(row, "same", said, short, value_text(after.value))
+            is_near = is_metric and before.answer != after.answer
+            clause = _say("same-figure" if is_near else "same", change=self._name_toggle(row))
+            return self._build_hint(row, "same", clause, short, value_text(after.value))
+
         finding: Finding = "differs"
         if row.state == "on" and after.value not in (None, "unknown") and can_replay(self._run):
             self._replays = self._replays or Replays(self._run, question, before, reply_to, until_ns)
             self._replays.until_ns = until_ns
             with suppress(Unplayable):
-                tried = self._replays.test(self._change(row, other, self._replays))
-                is_alike = tried.answer is not None and not differ([tried.answer.value], [after.value])
-                finding = tried.finding if is_alike and tried.finding in ("decides", "chance") else finding
+                trial = self._replays.test(self._build_change(row, toggled, self._replays))
+                has_same_answer = trial.answer is not None and not differ([trial.answer.value], [after.value])
+                if has_same_answer and trial.finding in ("decides", "chance"):
+                    finding = trial.finding
+
         key = "no-subject" if after.value is None else "decides"
         if finding == "chance":
-            key = "chance-figure" if isinstance(after.value, float) else "chance"
+            key = "chance-figure" if is_metric else "chance"
         if short == short_of(before.answer).answer:
             short = heading(after.answer)
-        said = _say(key, change=self._name(row), answer=inset(after.answer))
-        return self._hint(row, finding, said, short, value_text(after.value))
+        clause = _say(key, change=self._name_toggle(row), answer=inset(after.answer))
+        return self._build_hint(row, finding, clause, short, value_text(after.value))
 
     def of_comparison(self, row: Row, before: QuestionTold, after: QuestionTold, short: LocalizedText) -> Hint:
-        """Both have the same seeds. A comparison names no causes."""
+        """Build the hint from two comparisons over the same seeds. A comparison names no causes."""
         old, new = compared_value(before), compared_value(after)
-        pairs = zip(old, new, strict=False)
-        is_other = len(old) != len(new) or any(one[0] != two[0] or differ([one[1]], [two[1]]) for one, two in pairs)
-        key = "decides" if is_other else "same" if old == new else "same-figure"
-        said = _say(key, change=self._name(row), answer=as_clause(short))
-        return self._hint(row, "differs" if is_other else "same", said, short, value_text(new))
+        has_changed = len(old) != len(new) or any(
+            old_cell != new_cell or differ([old_value], [new_value])
+            for (old_cell, old_value), (new_cell, new_value) in zip(old, new, strict=True)
+        )
 
-    def _change(self, row: Row, other: Scenario, replays: Replays[Reply]) -> Change:
-        left = set(row_ids(other))
-        gone = [name for name in row_ids(self._story) if name not in left]
+        key = "same" if old == new else "same-figure"
+        if has_changed:
+            key = "decides"
+        clause = _say(key, change=self._name_toggle(row), answer=as_clause(short))
+        return self._build_hint(row, "differs" if has_changed else "same", clause, short, value_text(new))
+
+    def _build_change(self, row: Row, toggled: Scenario, replays: Replays[Reply]) -> Change:
+        """Express the toggle as a change for the test of `but_for`."""
+        remaining = set(row_ids(toggled))
+        removed = [name for name in row_ids(self._story) if name not in remaining]
         if row.kind != "setting":
-            return replays.change("+".join(gone))
-        altered = differences(self._story, other, replays.story)
-        altered = {key: altered[key] for key in altered.keys() - _NOT_OF_THE_RUN}
-        return Change(row.switch, "setting", gone=frozenset(gone), altered=altered)
+            return replays.change("+".join(removed))
+        altered = differences(self._story, toggled, replays.story)
+        altered = {key: altered[key] for key in altered.keys() - _FIELDS_WITHOUT_EFFECT}
+        return Change(row.switch, "setting", gone=frozenset(removed), altered=altered)
 
-    def _name(self, row: Row) -> Sentence:
+    def _name_toggle(self, row: Row) -> Sentence:
         written = self._story.written or self._story
         if row.switch in self._story.switched_off:
             return _say("with", what=make_literal_clause(row.name))
         if row.kind != "setting":
             return change_name(Change(row.switch, "without", (row.switch,)), written, RunNames(written))
-        default = next(one.setting.default for one in settings_of(self._story) if one.setting.name == row.switch)
+
+        default = next(entry.setting.default for entry in settings_of(self._story) if entry.setting.name == row.switch)
         key = f"set-{row.switch.removesuffix('.model').replace('.', '-')}-{default}"
-        return (
-            _say(key)
-            if key in _say and row.switch != "dated_by"
-            else _say("without", what=make_literal_clause(row.name))
-        )
+        if key in _say and row.switch != "dated_by":
+            return _say(key)
+        return _say("without", what=make_literal_clause(row.name))
 
-    def _hint(self, row: Row, finding: Finding, clause: Sentence, short: LocalizedText | None, value: str) -> Hint:
-        said, name = as_sentence(clause), heading(self._name(row))
+    def _build_hint(
+        self, row: Row, finding: Finding, clause: Sentence, short: LocalizedText | None, value: str
+    ) -> Hint:
+        sentence, name = as_sentence(clause), heading(self._name_toggle(row))
 
-        def then(language: Language) -> str:
-            return said.in_language(language).removeprefix(name.in_language(language))
+        def format_rest(language: Language) -> str:
+            return sentence.in_language(language).removeprefix(name.in_language(language))
 
         return Hint(
             switch=row.switch,
@@ -157,7 +179,7 @@ class Hints:
             differs=finding not in {"same", "unplayable"},
             short=short,
             value=value,
-            said=said,
+            said=sentence,
             name=name,
-            then=in_every_language(then),
+            then=in_every_language(format_rest),
         )

@@ -1,7 +1,7 @@
-"""Loads a text that is being edited.
+"""Loads a scenario text while it is being edited in the workbench.
 
-An edit easily takes away what an expectation, a question or a switch names. On the command line that is an error. Here
-they are set aside with a remark, so that the story still gets its answer.
+An edit often removes something that an expectation, a question or a switch refers to. On the command line that is an
+error. Here such an item is ignored with a remark, so that the rest of the story still gets its answer.
 """
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -32,7 +32,10 @@ _SWITCHES: Final = "switched_off"
 
 
 class Loaded(NamedTuple):
-    """`set_aside` says, by its place under `expect`, why an expectation is left out."""
+    """A loaded text: the scenario or needs file (`asked`), and remarks on what had to be ignored.
+
+    `set_aside` maps the index of each ignored expectation under `expect` to the reason.
+    """
 
     asked: Scenario | Needs
     remarks: tuple[LocalizedText, ...] = ()
@@ -40,95 +43,133 @@ class Loaded(NamedTuple):
 
 
 def load_edited(name: str, text: str, files: Files, switches: Sequence[str] | None = None) -> Loaded:
-    """What the text says; with `switches`, what it says with these off. Raises ScenarioError and UsageError."""
+    """Load the text, with `switches` switched off if they are given. Raises ScenarioError and UsageError."""
     raw = text.encode(errors="surrogatepass")
-    found = in_memory(name + SUFFIX, raw, {})
-    if is_needs(found):
-        return Loaded(load_needs(found))
-    found = in_memory(found.path, raw, files)
-    lists = _Lists(found, switches)
-    story, unfit = _loaded(found, lists)
-    remarks = [_remark("not-switched", one, found) for one in lists.left_out[_SWITCHES].values()]
-    remarks += [_remark("not-asked", one, found) for one in unfit if one.severity == "error" or one.code == IGNORED]
-    aside = {place: _remark("set-aside", one, found) for place, one in lists.left_out[_EXPECT].items()}
-    if all(problem.code == IGNORED for problem in unfit):
-        return Loaded(Scenario(story), tuple(remarks), aside)
-    overrides = (*story.overrides, f"ask={one_line([question_data(one) for one in story.ask])}")
-    return Loaded(load_text(text, found.path, files, overrides=overrides), tuple(remarks), aside)
+    source = in_memory(name + SUFFIX, raw, {})
+    if is_needs(source):
+        return Loaded(load_needs(source))
+
+    source = in_memory(source.path, raw, files)
+    lists = _OptionalLists(source, switches)
+    story, question_problems = _load_valid_part(source, lists)
+
+    remarks = [_build_remark("not-switched", problem, source) for problem in lists.ignored[_SWITCHES].values()]
+    not_asked = [problem for problem in question_problems if problem.severity == "error" or problem.code == IGNORED]
+    remarks += [_build_remark("not-asked", problem, source) for problem in not_asked]
+    set_aside = {
+        index: _build_remark("set-aside", problem, source) for index, problem in lists.ignored[_EXPECT].items()
+    }
+    if all(problem.code == IGNORED for problem in question_problems):
+        return Loaded(Scenario(story), tuple(remarks), set_aside)
+
+    valid_questions = [question_data(question) for question in story.ask]
+    overrides = (*story.overrides, f"ask={one_line(valid_questions)}")
+    return Loaded(load_text(text, source.path, files, overrides=overrides), tuple(remarks), set_aside)
 
 
-def _loaded(found: ScenarioSource, lists: "_Lists") -> tuple[model.Scenario, list[Problem]]:
+def _load_valid_part(source: ScenarioSource, lists: "_OptionalLists") -> tuple[model.Scenario, list[Problem]]:
+    """Load the scenario again and again, each time without the expectations and switches that caused errors."""
     while True:
         try:
-            return with_fitting_questions(found, lists.overrides())
+            return with_fitting_questions(source, lists.build_overrides())
         except ScenarioError as error:
-            errors = [one for one in error.problems if one.severity == "error"]
-            if lists.set_aside(errors):
+            errors = [problem for problem in error.problems if problem.severity == "error"]
+            if lists.ignore_invalid_items(errors):
                 continue
             # Expectations that the text does not list, such as those of the file that it extends, go all at once.
             with suppress(ScenarioError):
-                loaded = with_fitting_questions(found, (*lists.overrides(), f"{_EXPECT}=[]"))
-                lists.left_out[_EXPECT] = {0: errors[0]}
+                loaded = with_fitting_questions(source, (*lists.build_overrides(), f"{_EXPECT}=[]"))
+                lists.ignored[_EXPECT] = {0: errors[0]}
                 return loaded
             raise
 
 
-def _remark(key: str, problem: Problem, found: ScenarioSource) -> LocalizedText:
-    why = slot_error(problem, found.path).message
-    return in_every_language(lambda language: _say(key, why=why.in_language(language)).text(language))
+def _build_remark(key: str, problem: Problem, source: ScenarioSource) -> LocalizedText:
+    reason = slot_error(problem, source.path).message
+    return in_every_language(lambda language: _say(key, why=reason.in_language(language)).text(language))
 
 
-class _Lists:
-    """The expectations and switches of a file, less those that are left out. Overrides write them anew."""
+class _OptionalLists:
+    """The lists `expect` and `switched_off` of a file, from which invalid items can be dropped.
 
-    def __init__(self, found: ScenarioSource, switches: Sequence[str] | None) -> None:
-        tree = repaired_tree(found.raw, found.path, allow_large=False).tree
-        nodes = {key: tree.get(key) if isinstance(tree, MapNode) else None for key in (_EXPECT, _SWITCHES)}
-        self._items = {key: node.items if isinstance(node, ListNode) else () for key, node in nodes.items()}
-        self._file = found.path
+    The text is never changed: overrides, like `--set`, replace a list by its remaining items.
+    """
+
+    def __init__(self, source: ScenarioSource, switches: Sequence[str] | None) -> None:
+        tree = repaired_tree(source.raw, source.path, allow_large=False).tree
+        self._items = {key: _list_items(tree, key) for key in (_EXPECT, _SWITCHES)}
+        self._file = source.path
         self._switches = switches
-        self.left_out: dict[str, dict[int, Problem]] = {key: {} for key in nodes}
+        self.ignored: dict[str, dict[int, Problem]] = {key: {} for key in self._items}
 
-    def _kept(self, key: str) -> dict[int, str]:
-        places = (place for place in range(len(self._items[key])) if place not in self.left_out[key])
-        return {place: one_line(data_of(self._items[key][place])) for place in places}
+    def _format_remaining_items(self, key: str) -> dict[int, str]:
+        """Return the YAML of each item that is not ignored, by its index in the file's list."""
+        return {
+            index: one_line(data_of(item))
+            for index, item in enumerate(self._items[key])
+            if index not in self.ignored[key]
+        }
 
-    def overrides(self) -> list[str]:
-        """None as long as the text is played as it is."""
-        written = {key: f"[{', '.join(self._kept(key).values())}]" for key, some in self.left_out.items() if some}
+    def build_overrides(self) -> list[str]:
+        """Return an override for each list that differs from the text's."""
+        values = {}
+        for key, ignored in self.ignored.items():
+            if ignored:
+                values[key] = f"[{', '.join(self._format_remaining_items(key).values())}]"
         if self._switches is not None:
-            written[_SWITCHES] = one_line([*self._switches])
-        return [f"{key}={value}" for key, value in written.items()]
+            values[_SWITCHES] = one_line([*self._switches])
+        return [f"{key}={value}" for key, value in values.items()]
 
-    def set_aside(self, errors: Iterable[Problem]) -> bool:
-        """Leave out each expectation that has an error, and each switch of nothing. False if there is none."""
-        found: dict[tuple[str, int], Problem] = {}
+    def ignore_invalid_items(self, errors: Iterable[Problem]) -> bool:
+        """Ignore each expectation that has an error and each switch that names nothing. False if there is none."""
+        invalid: dict[tuple[str, int], Problem] = {}
         for error in errors:
-            is_switch = error.code == "E404" and self._switches is None
-            for key in (_EXPECT, _SWITCHES) if is_switch else (_EXPECT,):
-                if (place := self._place(key, error.spot)) is not None:
-                    found.setdefault((key, place), error)
-        for (key, place), error in found.items():
-            self.left_out[key][place] = error
-        return bool(found)
+            may_be_switch = error.code == "E404" and self._switches is None
+            keys = (_EXPECT, _SWITCHES) if may_be_switch else (_EXPECT,)
+            for key in keys:
+                index = self._find_item_at(key, error.spot)
+                if index is not None:
+                    invalid.setdefault((key, index), error)
 
-    def _place(self, key: str, spot: Position) -> int | None:
-        if spot.source.name == OPTION and spot.source.lines[0].startswith(f"{key}="):
-            end = len(f"{key}=[")
-            for place, text in self._kept(key).items():
-                if spot.column <= (end := end + len(f"{text}, ")):
-                    return place
-        for place in self._kept(key) if spot.source.name == self._file else ():
-            marks = [(one.line, one.column + at) for one in _spots(self._items[key][place]) for at in (0, one.length)]
-            if min(marks) <= (spot.line, spot.column) < max(marks):
-                return place
+        for (key, index), error in invalid.items():
+            self.ignored[key][index] = error
+        return bool(invalid)
+
+    def _find_item_at(self, key: str, position: Position) -> int | None:
+        """Return the index of the item that holds an error's position, in the override or in the file."""
+        if position.source.name == OPTION and position.source.lines[0].startswith(f"{key}="):
+            end_column = len(f"{key}=[")
+            for index, text in self._format_remaining_items(key).items():
+                end_column += len(f"{text}, ")
+                if position.column <= end_column:
+                    return index
+
+        if position.source.name != self._file:
+            return None
+        for index in self._format_remaining_items(key):
+            if _is_inside(position, self._items[key][index]):
+                return index
         return None
 
 
-def _spots(node: Node) -> Iterator[Position]:
+def _list_items(tree: Node | None, key: str) -> Sequence[Node]:
+    node = tree.get(key) if isinstance(tree, MapNode) else None
+    return node.items if isinstance(node, ListNode) else ()
+
+
+def _is_inside(position: Position, node: Node) -> bool:
+    tokens = list(_walk_positions(node))
+    start = min((token.line, token.column) for token in tokens)
+    end = max((token.line, token.column + token.length) for token in tokens)
+    return start <= (position.line, position.column) < end
+
+
+def _walk_positions(node: Node) -> Iterator[Position]:
     yield node.spot
-    below = node.items if isinstance(node, ListNode) else ()
-    if isinstance(node, MapNode):
-        below = tuple(part for one in node.entries for part in (one.key, one.value))
-    for one in below:
-        yield from _spots(one)
+    if isinstance(node, ListNode):
+        for item in node.items:
+            yield from _walk_positions(item)
+    elif isinstance(node, MapNode):
+        for entry in node.entries:
+            yield from _walk_positions(entry.key)
+            yield from _walk_positions(entry.value)

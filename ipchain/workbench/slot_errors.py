@@ -1,8 +1,8 @@
-"""A problem of a scenario, worded for a reader who sees sentences with slots.
+"""Rewords a scenario's error for the workbench's form, which shows sentences with input fields ("slots"), not YAML.
 
-The messages of the loader speak of keys and lines, and their suggestions quote YAML. Here a key becomes the label of
-its slot, and a suggestion that only the text can follow is left out. The page turns the position into a slot.
-A message without a translation gives way to the title of its error code.
+The loader's messages speak of keys and lines, and its suggestions quote YAML. Here a key becomes the label of its
+slot, and a suggestion that can only be followed in the YAML is dropped. The page maps the position to a slot.
+A message without a translation is replaced by the title of its error code.
 """
 
 import re
@@ -17,21 +17,21 @@ from ipchain.sentences.localized import LocalizedText, in_every_language, with_t
 from ipchain.sentences.sentence import Section, Sentence, translate
 from ipchain.sentences.translation import translated_message
 
-_MOST_SUGGESTIONS: Final = 3
-_ENDS: Final = ".?\N{IDEOGRAPHIC FULL STOP}\N{FULLWIDTH QUESTION MARK}"
+_MAX_SUGGESTIONS: Final = 3
+_SENTENCE_ENDS: Final = ".?\N{IDEOGRAPHIC FULL STOP}\N{FULLWIDTH QUESTION MARK}"
 _QUOTED_KEY: Final = re.compile(r"'([a-z_]+)(?:'|: )")
-_OF_THE_TEXT: Final = re.compile(
+_REFERS_TO_YAML: Final = re.compile(
     r"'[^']*(?:: |[{\[])|\blines? \d|--[a-z]|\bipchain [a-z]|YAML|\bfolder\b|\bids?\b|^Known here"
 )
-"""A piece of YAML, a line, a flag, a command, a folder or ids: nothing that the sentences show."""
+"""Matches a piece of YAML, a line, a flag, a command, a folder or ids, none of which the form shows."""
 
 say: Final = Section("workbench")
 
 
 class SlotError(Struct, frozen=True, rename="camel"):
-    """`line` is 0 for a problem in another file. `keys` are those it names, which the page offers to add.
+    """An error as the page shows it. `line` is 0 if it is in another file; the page offers to add the `keys`.
 
-    `message` and `suggestion` stand at the slot; `in_text` is the loader's wording, shown beside the YAML.
+    `message` and `suggestion` appear at the slot; `in_text` is the loader's wording, shown beside the YAML.
     """
 
     code: str
@@ -45,60 +45,73 @@ class SlotError(Struct, frozen=True, rename="camel"):
 
 
 def slot_error(problem: Problem, file: str) -> SlotError:
-    """The problem as the page shows it. `file` is the scenario's own."""
-    followed = [said for said in (problem.note, *problem.advice) if said and not _OF_THE_TEXT.search(said)]
+    """Reword a problem for the form. `file` is the path of the scenario being edited."""
+    suggestions = [text for text in (problem.note, *problem.advice) if text and not _REFERS_TO_YAML.search(text)]
     is_of_another_row = problem.note.endswith(" there")
-    of_code = with_translations(error_pages()[problem.code].title)
+    code_title = with_translations(error_pages()[problem.code].title)
     return SlotError(
         code=problem.code,
         line=problem.line if problem.file == file else 0,
         column=problem.column,
         length=problem.length,
-        message=_at_slot(of_code, problem.message),
-        suggestion=_at_slot(say("check-marked"), *followed[:_MOST_SUGGESTIONS]),
-        in_text=with_original(of_code, problem.message, problem.note, *problem.advice),
+        message=_word_for_slot(code_title, problem.message),
+        suggestion=_word_for_slot(say("check-marked"), *suggestions[:_MAX_SUGGESTIONS]),
+        in_text=with_original(code_title, problem.message, problem.note, *problem.advice),
         keys=() if is_of_another_row else tuple(_QUOTED_KEY.findall(f"{problem.message} {problem.note}")),
     )
 
 
 def error_without_slot(message: str) -> SlotError:
-    """A mistake that has no place in the text, such as the name of a file."""
-    told = with_original(say("not-played"), message)
-    return SlotError("", 0, 0, 0, told, LocalizedText(en=""), told, ())
+    """Build the error for a mistake that has no position in the text, such as a wrong file name."""
+    text = with_original(say("not-played"), message)
+    return SlotError("", 0, 0, 0, text, LocalizedText(en=""), text, ())
 
 
-def with_original(otherwise: Sentence | LocalizedText, *clauses: str) -> LocalizedText:
-    """The clauses as sentences. One without a translation stays English; `otherwise` leads if the first is."""
+def with_original(fallback: Sentence | LocalizedText, *clauses: str) -> LocalizedText:
+    """Translate the clauses into sentences, keeping the English of any that has no translation.
 
-    def written(language: Language) -> str:
-        said = {one: translated_message(one, language) for one in clauses if one}
-        lead = "" if said.get(clauses[0]) else translate(otherwise, language)
-        return _sentences(
-            language, lead, *(told or say("in-english", text=one).text(language) for one, told in said.items())
-        )
+    If the first clause has no translation, `fallback` comes before it.
+    """
 
-    return in_every_language(written)
+    def write(language: Language) -> str:
+        translations = {clause: translated_message(clause, language) for clause in clauses if clause}
+        lead = "" if translations.get(clauses[0]) else translate(fallback, language)
+        texts = [
+            translation or say("in-english", text=clause).text(language) for clause, translation in translations.items()
+        ]
+        return _join_as_sentences(language, lead, *texts)
 
-
-def _at_slot(otherwise: Sentence | LocalizedText, *clauses: str) -> LocalizedText:
-    """The clauses that have a translation, with labels in place of keys; `otherwise` if none has."""
-
-    def written(language: Language) -> str:
-        said = [_with_labels(told, language) for one in clauses if (told := translated_message(one, language))]
-        return _sentences(language, *(said or [translate(otherwise, language)])) if clauses else ""
-
-    return in_every_language(written)
+    return in_every_language(write)
 
 
-def _with_labels(said: str, language: Language) -> str:
-    def label(quoted: re.Match[str]) -> str:
-        found = find(language, "word-slot", quoted[1]) or find(language, "workbench-names", quoted[1])
-        return say("label", text=found).text(language) if found else f"'{quoted[1].replace('_', ' ')}'"
+def _word_for_slot(fallback: Sentence | LocalizedText, *clauses: str) -> LocalizedText:
+    """Return the clauses that have a translation, with labels in place of keys; `fallback` if none has."""
 
-    return re.sub(r"(?:the keys? )?'([a-z_]+)'", label, said)
+    def write(language: Language) -> str:
+        if not clauses:
+            return ""
+        translations = (translated_message(clause, language) for clause in clauses)
+        texts = [_replace_keys_by_labels(translation, language) for translation in translations if translation]
+        if not texts:
+            texts = [translate(fallback, language)]
+        return _join_as_sentences(language, *texts)
+
+    return in_every_language(write)
 
 
-def _sentences(language: Language, *clauses: str) -> str:
-    stop = say("full-stop").text(language)
-    whole = (said[0].upper() + said[1:] + ("" if said[-1] in _ENDS else stop) for said in clauses if said)
-    return template(language, "language", "space").join(whole)
+def _replace_keys_by_labels(message: str, language: Language) -> str:
+    def format_label(quoted_key: re.Match[str]) -> str:
+        key = quoted_key[1]
+        label = find(language, "word-slot", key) or find(language, "workbench-names", key)
+        return say("label", text=label).text(language) if label else f"'{key.replace('_', ' ')}'"
+
+    return re.sub(r"(?:the keys? )?'([a-z_]+)'", format_label, message)
+
+
+def _join_as_sentences(language: Language, *clauses: str) -> str:
+    full_stop = say("full-stop").text(language)
+    sentences = []
+    for clause in filter(None, clauses):
+        ending = "" if clause[-1] in _SENTENCE_ENDS else full_stop
+        sentences.append(clause[0].upper() + clause[1:] + ending)
+    return template(language, "language", "space").join(sentences)

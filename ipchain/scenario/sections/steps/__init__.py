@@ -1,5 +1,6 @@
 """The entries under `steps` and `load`. Each verb is one `word.StepWord`, in the module of its subject.
 
+Read `word` first.
 Not here: checking times (`times`) and names (`references`), and submitting requests (`ipchain.scenario_driver`).
 """
 
