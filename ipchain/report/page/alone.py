@@ -1,6 +1,6 @@
-"""The picture without a report around it, and the one page that shows any such picture in a frame.
+"""Renders a run's picture without a report around it, and the page that displays any such picture in a frame.
 
-The frame takes the messages `{picture, before, only}` and `{go}`, and sends `{height, bars}` and `{row}`; see
+The frame receives the messages `{picture, before, only}` and `{go}`, and sends `{height, bars}` and `{row}`; see
 `assets/alone.js`.
 """
 
@@ -17,14 +17,18 @@ from ipchain.sentences.catalogue import LANGUAGES, Language
 
 
 def picture_alone(summary: Summary, run: RunFacts, question: int = 0) -> dict[Language, str]:
-    """By language, the picture for the question at this place of `ask`: HTML without style, script and land."""
+    """Render the picture in every language, as HTML without style, script and the map's land.
+
+    `question` is an index into the scenario's `ask`.
+    """
     story = gather_story(run, summary)
-    told = Told(gather_picture(run, story, summary.answer, question), gather_named(run.scenario), story, summary.answer)
-    return {language: str(drawn(told, language, with_land=False)) for language in LANGUAGES}
+    picture = gather_picture(run, story, summary.answer, question)
+    source = Told(picture, gather_named(run.scenario), story, summary.answer)
+    return {language: str(drawn(source, language, with_land=False)) for language in LANGUAGES}
 
 
 def picture_frame() -> str:
-    """The page with what all pictures share. It loads nothing."""
+    """Render the page that holds the style, script and land that all pictures share. It loads no other resource."""
     return bare(
         "alone.html.j2",
         styles=("page/assets/page.css", "page/assets/picture.css"),

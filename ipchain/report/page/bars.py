@@ -1,34 +1,37 @@
-"""The bars of the picture and their axis. Offices that agree share a bar: all, those of a ledger, or any among many."""
+"""The bars in the picture of a run: one row per office, showing how its view of the subject changes over time.
 
-from collections.abc import Iterable, Iterator, Sequence
-from datetime import date, timedelta
-from itertools import groupby
+The subject is what the run's question is about, such as the owner of a right or the current leader. Offices that agree
+share a row if they are all offices, or all offices of one ledger. With many offices, any that agree share one.
+"""
+
+from collections.abc import Sequence
+from datetime import date
 from typing import Final
 
 from msgspec import Struct
 from msgspec.structs import replace
 
-from ipchain.names import SECOND
 from ipchain.report.charts.office_map import FEW, NAMED
 from ipchain.report.charts.svg import width_of
 from ipchain.report.charts.time_line import Axis
+from ipchain.report.data.subjects import Strip
 from ipchain.report.data.tracks import Change, Subject, Track, When, change_at
+from ipchain.report.page.bar_axis import DESKTOP_WIDTH, SAME_MOMENT_US, build_axis, find_deadline, list_ticks
 from ipchain.report.page.scenes import Look, Scenes
 from ipchain.sentences.visible_text import escape_controls
 
-_ONE_MOMENT: Final = 2 * SECOND
-"""Offices that show the same within this time show it at one moment."""
+_MAX_EXACT_CHANGES: Final = 50
+"""A bar with more changes is drawn on a grid of two per cent, which merges close ones."""
 
-_DECIDING: Final = {"leader": slice(0), "effect": slice(-1, None)}
-"""By kind of subject: the changes of an office that get room on the axis, unless all do."""
-
-_MOST_STRETCHES: Final = 50
-_DESK, _PHONE = 440, 320
-"""The width of the bars in pixels, for which words are chosen. The script chooses again by the real width."""
+_MIN_SEGMENT_WIDTH: Final = 0.6
+_MAX_SEGMENT_X: Final = 99.4
 
 
 class Stretch(Struct, frozen=True):
-    """A part of a bar, in per cent. `until` is None at the end; `text` is the word that has room."""
+    """A segment of a bar in which the office looks the same. `x` and `width` are in per cent of the axis.
+
+    `until` is None if the segment lasts to the end. `text` is the label that fits, and may be empty.
+    """
 
     since: When
     until: When | None
@@ -39,7 +42,11 @@ class Stretch(Struct, frozen=True):
 
 
 class Bar(Struct, frozen=True):
-    """One row. `says` is its answer, `told` the bar in words. One row `is_asked`, and `is_strong` if it is named."""
+    """One row of the picture.
+
+    `told` describes the segments in words, for screen readers. `says` is the answer printed at the end of the row.
+    `is_asked` marks the one row that answers the question, and `is_strong` a row that the question names.
+    """
 
     name: str
     stretches: tuple[Stretch, ...]
@@ -51,7 +58,11 @@ class Bar(Struct, frozen=True):
 
 
 class Bars(Struct, frozen=True):
-    """A tick has its position, its label, and whether a phone has room for it."""
+    """All rows with their axis.
+
+    `column` is the heading of the answers, and `limit` the position and label of the deadline. A tick has its position,
+    its label, and whether a phone has room for it. `left_out` counts the offices that got no row.
+    """
 
     axis: Axis
     rows: tuple[Bar, ...]
@@ -63,197 +74,266 @@ class Bars(Struct, frozen=True):
 
 
 def bars_of(scenes: Scenes) -> Bars:
-    """The further bars first, then those of the offices."""
-    say, asking = scenes.say, scenes.asking
-    tracks = _at_one_moment(scenes.subject)
-    limit = _limit(scenes)
-    axis = Axis(_moments(scenes, tracks.values(), limit), is_calendar=scenes.picture.is_calendar)
-    strips = [
-        _bar(
-            say.said(one.name),
-            [(when, Look(style, "", say.said(said))) for when, style, said in one.changes],
-            scenes,
-            axis,
-        )
-        for one in asking.strips
-    ]
-    own = {office: _of_office(office, tracks.get(office, ()), scenes, axis) for office in scenes.offices}
-    groups = _groups({office: bar for office, bar in own.items() if bar.stretches or bar.says}, scenes)
-    rows = [*strips, *(replace(own[codes[0]], name=_name(codes, scenes)) for codes in groups[:NAMED])]
-    named = [
-        place for place, some in enumerate(groups[:NAMED], len(strips)) if asking.office in some or len(groups) == 1
-    ]
-    named = named or ([0] if scenes.subject.kind == "ballot" else [])
-    asked = [*named, *(place for place, row in enumerate(rows) if row.says), len(strips)][0]
-    column = say("at-the-end") if scenes.subject.kind == "ledger" else asking.column and say.said(asking.column)
+    """Build all rows: first the strips (the bars of keys, motions and titles), then those of the offices."""
+    say = scenes.say
+    question = scenes.asking
+    tracks = _align_changes(scenes.subject)
+    deadline = find_deadline(scenes)
+    axis = build_axis(scenes, tracks.values(), deadline)
+
+    strip_rows = [_build_strip_bar(strip, scenes, axis) for strip in question.strips]
+    office_bars = {office: _build_office_bar(office, tracks.get(office, ()), scenes, axis) for office in scenes.offices}
+    non_empty_bars = {office: bar for office, bar in office_bars.items() if bar.stretches or bar.says}
+    groups = _group_offices(non_empty_bars, scenes)
+    office_rows = [replace(office_bars[group[0]], name=_name_group(group, scenes)) for group in groups[:NAMED]]
+    rows = _mark_asked_rows([*strip_rows, *office_rows], groups, scenes)
+
+    deadline_mark = None
+    if deadline is not None and question.limit is not None:
+        day, description = question.limit
+        deadline_mark = (axis.x(deadline), say("limit", what=say.said(description), day=scenes.day(day)))
+
     return Bars(
         axis=axis,
-        rows=tuple(replace(row, is_asked=place == asked, is_strong=place in named) for place, row in enumerate(rows)),
-        title="" if asking.title is None else say.said(asking.title),
-        column=column if column and any(row.says for row in rows) else "",
-        limit=None
-        if limit is None or asking.limit is None
-        else (axis.x(limit), say("limit", what=say.said(asking.limit[1]), day=scenes.day(asking.limit[0]))),
-        ticks=_ticks(axis, scenes),
+        rows=rows,
+        title="" if question.title is None else say.said(question.title),
+        column=_name_answer_column(scenes) if any(row.says for row in rows) else "",
+        limit=deadline_mark,
+        ticks=list_ticks(axis, scenes),
         left_out=sum(map(len, groups[NAMED:])),
     )
 
 
-def _at_one_moment(subject: Subject) -> dict[str, Track]:
-    """Each change at the time when the first office showed it. A copy may get an entry just after a jump."""
-    tracks = subject.tracks
-    if subject.kind == "leader":
-        return tracks
-    first: dict[tuple[object, ...], When] = {}
-    moved: dict[str, list[Change]] = {office: [] for office in tracks}
-    every = [(office, one) for office, track in tracks.items() for one in track]
-    for office, one in sorted(every, key=lambda it: it[1].when):
-        key, track = (subject.kind == "owner" or one.when[0], one.code, one.owners), moved[office]
-        if key not in first or one.when[1] - first[key][1] > _ONE_MOMENT or (track and track[-1].when >= first[key]):
-            first[key] = one.when
-        track.append(Change(first[key], one.code, one.owners))
-    return {office: tuple(track) for office, track in moved.items()}
+def _mark_asked_rows(rows: Sequence[Bar], groups: Sequence[Sequence[str]], scenes: Scenes) -> tuple[Bar, ...]:
+    """Mark the rows that the question names, and the one row that answers it.
 
+    That is the first named row, else the first with an answer, else the first office's.
+    """
+    first_office_index = len(scenes.asking.strips)
+    named_indexes = [
+        index
+        for index, group in enumerate(groups[:NAMED], first_office_index)
+        if scenes.asking.office in group or len(groups) == 1
+    ]
+    if not named_indexes and scenes.subject.kind == "ballot":
+        named_indexes = [0]
 
-def _limit(scenes: Scenes) -> When | None:
-    """The end of the day that decides, if the story reaches it."""
-    limit, end = scenes.asking.limit, scenes.picture.scenes[-1].when
-    return (limit[0] + timedelta(1), 0) if limit and scenes.first_day <= limit[0] < end[0] else None
+    if named_indexes:
+        asked_index = named_indexes[0]
+    else:
+        asked_index = next((index for index, row in enumerate(rows) if row.says), first_office_index)
 
-
-def _moments(scenes: Scenes, tracks: Iterable[Track], limit: When | None) -> list[When]:
-    """What gets room on the axis: the changes that the bars show, and the scenes but those of other rights."""
-    picture, steps, subject = scenes.picture, scenes.story.steps, scenes.subject
-    right = next((step.right for step in steps if step.id == subject.name and subject.kind == "effect"), subject.name)
-    changes = sorted(
-        {
-            *(change.when for track in tracks for change in track[_DECIDING.get(subject.kind, slice(None))]),
-            *(when for strip in scenes.asking.strips for when, _, _ in strip.changes),
-        }
+    return tuple(
+        replace(row, is_asked=index == asked_index, is_strong=index in named_indexes) for index, row in enumerate(rows)
     )
-    moments = [*changes, *filter(None, (limit,))]
-    for scene in picture.scenes[:-1]:
-        is_of_step = scene.kind in {"step", "asked", "decided"}
-        is_other = is_of_step and subject.kind in {"owner", "status", "effect"} and steps[scene.index].right != right
-        if not is_other and _is_apart(scene.when, moments):
-            moments.append(scene.when)
-    troubles = {change.when for track in picture.conditions.values() for change in track}
-    for when in sorted(troubles) if len(troubles) <= NAMED else ():
-        moments += [when] * _is_apart(when, moments)
-    start = (scenes.first_day, 0)
-    is_begun = picture.is_calendar and any(day == start[0] for day, _ in moments)
-    end = picture.scenes[-1].when
-    return [*(() if is_begun else (start,)), *(one for one in moments if one < end), end]
 
 
-def _is_apart(when: When, moments: Iterable[When]) -> bool:
-    return not any(day == when[0] and abs(when[1] - at) <= _ONE_MOMENT for day, at in moments)
-
-
-def _of_office(office: str, track: Track, scenes: Scenes, axis: Axis) -> Bar:
-    say, answer = scenes.say, scenes.asking.answers.get(office)
-    changes = sorted({one.when for one in (*track, *scenes.picture.conditions.get(office, ()))})
-    looks = [(when, scenes.look_of(office, change_at(track, when), scenes.condition(office, when))) for when in changes]
-    if answer is not None and answer.ranks_from is not None and looks:
-        day = scenes.day(answer.ranks_from)
-        reach = Look("reach", "", say("ranks-from", day=day), day)
-        filed = next((one.when for one in track), looks[0][0])
-        looks = [
-            ((answer.ranks_from, 0), reach),
-            *((when, it if it.word or when >= filed else reach) for when, it in looks),
-        ]
-    bar = _bar("", sorted(looks, key=lambda one: one[0]), scenes, axis)
-    says = [say.said(answer.said)] if answer is not None else []
-    if scenes.subject.kind == "ledger" and office in scenes.picture.lacks:
-        count = scenes.picture.lacks[office]
-        says = [say("lacks", count=count) if count else say("has-all")]
-    elif scenes.asking.names_owner and (owners := _owners(track, scenes)):
-        says.insert(0, owners)
-    return replace(bar, says=say("language.semicolon").join(says), is_unverified=bool(answer and answer.is_unverified))
-
-
-def _owners(track: Track, scenes: Scenes) -> str:
-    """The last owners in an office's copy, by the day that is asked about."""
-    last = date.max if scenes.asking.limit is None else scenes.asking.limit[0]
-    owners = [one.owners for one in track if one.owners and one.when[0] <= last]
-    return scenes.say.owners(owners[-1]) if owners else ""
-
-
-def _bar(name: str, looks: Sequence[tuple[When, Look]], scenes: Scenes, axis: Axis) -> Bar:
-    """One stretch for each time in which the look stays. Of very many, those within two per cent are joined."""
-    step = 2 if len(looks) > _MOST_STRETCHES else 0.01
-    at_x = {round(round(axis.x(when) / step) * step, 2): (when, look) for when, look in looks}
-    starts = [(x, *one) for _, group in groupby(at_x.items(), key=lambda it: it[1][1]) for x, one in (next(group),)]
-    stretches = []
-    for (x, since, look), (end, until, _) in zip(starts, [*starts[1:], (100, None, None)], strict=False):
-        if look.style != "none":
-            width = round(max(0.6, end - x), 2)
-            words = map(escape_controls, (look.word, look.short))
-            text = next((word for word in words if width_of(word, 12) <= width * _DESK / 100 - 6), "")
-            stretches.append(Stretch(since, until, min(x, 99.4), width, look, text))
+def _name_answer_column(scenes: Scenes) -> str:
     say = scenes.say
-    told = (say("from", when=scenes.when(one.since), what=one.look.word) for one in stretches)
-    return Bar(name, tuple(stretches), say("language.semicolon").join(told) or say("nothing"))
+    if scenes.subject.kind == "ledger":
+        return say("at-the-end")
+    return say.said(scenes.asking.column) if scenes.asking.column else ""
 
 
-def _groups(bars: dict[str, Bar], scenes: Scenes) -> list[list[str]]:
-    """The offices of each row. Among many, the asked office and those with a fault come first."""
-    picture, asked = scenes.picture, scenes.asking.office
-    alike: dict[Bar, list[str]] = {}
+def _align_changes(subject: Subject) -> dict[str, Track]:
+    """Move a change that reaches several offices almost at once to the time when the first office showed it."""
+    if subject.kind == "leader":
+        return subject.tracks
+
+    office_changes = [(office, change) for office, track in subject.tracks.items() for change in track]
+    office_changes.sort(key=lambda pair: pair[1].when)
+
+    first_times: dict[tuple[object, ...], When] = {}
+    aligned_tracks: dict[str, list[Change]] = {office: [] for office in subject.tracks}
+    for office, change in office_changes:
+        day, time_us = change.when
+        # A replica may get an entry just after a jump of the calendar, so the day of a new owner is not compared.
+        key = (None if subject.kind == "owner" else day, change.code, change.owners)
+        track = aligned_tracks[office]
+
+        first_time = first_times.setdefault(key, change.when)
+        is_too_late = time_us - first_time[1] > SAME_MOMENT_US
+        would_break_order = bool(track) and track[-1].when >= first_time
+        if is_too_late or would_break_order:
+            first_times[key] = change.when
+        track.append(Change(first_times[key], change.code, change.owners))
+    return {office: tuple(track) for office, track in aligned_tracks.items()}
+
+
+# ---- one bar
+
+
+def _build_strip_bar(strip: Strip, scenes: Scenes, axis: Axis) -> Bar:
+    say = scenes.say
+    looks = [(when, Look(style, "", say.said(label))) for when, style, label in strip.changes]
+    return _build_bar(say.said(strip.name), looks, scenes, axis)
+
+
+def _build_office_bar(office: str, track: Track, scenes: Scenes, axis: Axis) -> Bar:
+    """Build an office's bar from the changes of the subject and of its own condition. The caller names the bar."""
+    conditions = scenes.picture.conditions.get(office, ())
+    times = sorted({change.when for change in (*track, *conditions)})
+    looks = [(when, scenes.look_of(office, change_at(track, when), scenes.condition(office, when))) for when in times]
+
+    answer = scenes.asking.answers.get(office)
+    if answer is not None and answer.ranks_from is not None and looks:
+        looks = _add_priority_period(looks, track, answer.ranks_from, scenes)
+    looks.sort(key=lambda pair: pair[0])
+
+    return replace(
+        _build_bar("", looks, scenes, axis),
+        says=_describe_answer(office, track, scenes),
+        is_unverified=answer is not None and answer.is_unverified,
+    )
+
+
+def _add_priority_period(
+    looks: Sequence[tuple[When, Look]], track: Track, ranks_from: date, scenes: Scenes
+) -> list[tuple[When, Look]]:
+    """Extend the bar back to the day from which the right ranks, filling the blank time before its filing here."""
+    say = scenes.say
+    day = scenes.day(ranks_from)
+    priority_look = Look("reach", "", say("ranks-from", day=day), day)
+    filing_time = track[0].when if track else looks[0][0]
+
+    extended_looks = [((ranks_from, 0), priority_look)]
+    for when, look in looks:
+        is_blank_before_filing = not look.word and when < filing_time
+        extended_looks.append((when, priority_look if is_blank_before_filing else look))
+    return extended_looks
+
+
+def _describe_answer(office: str, track: Track, scenes: Scenes) -> str:
+    """Return the text at the end of an office's bar. After a fork, it says how many entries the office lacks."""
+    say = scenes.say
+    if scenes.subject.kind == "ledger" and office in scenes.picture.lacks:
+        missing_entries = scenes.picture.lacks[office]
+        return say("lacks", count=missing_entries) if missing_entries else say("has-all")
+
+    phrases = []
+    owners = _name_last_owners(track, scenes) if scenes.asking.names_owner else ""
+    if owners:
+        phrases.append(owners)
+    answer = scenes.asking.answers.get(office)
+    if answer is not None:
+        phrases.append(say.said(answer.said))
+    return say("language.semicolon").join(phrases)
+
+
+def _name_last_owners(track: Track, scenes: Scenes) -> str:
+    """Name the last owners in an office's replica, as of the day that is asked about. Empty if it shows none."""
+    last_day = date.max if scenes.asking.limit is None else scenes.asking.limit[0]
+    owner_history = [change.owners for change in track if change.owners and change.when[0] <= last_day]
+    return scenes.say.owners(owner_history[-1]) if owner_history else ""
+
+
+def _build_bar(name: str, looks: Sequence[tuple[When, Look]], scenes: Scenes, axis: Axis) -> Bar:
+    """Build a bar with one segment for each period in which the look stays the same."""
+    starts = _find_segment_starts(looks, axis)
+    ends: list[tuple[float, When | None]] = [(x, when) for x, when, _ in starts[1:]]
+    ends.append((100, None))
+
+    segments = []
+    for (x, since, look), (end_x, until) in zip(starts, ends, strict=False):
+        if look.style == "none":
+            continue
+        width = round(max(_MIN_SEGMENT_WIDTH, end_x - x), 2)
+        segments.append(Stretch(since, until, min(x, _MAX_SEGMENT_X), width, look, _choose_label(look, width)))
+
+    say = scenes.say
+    phrases = (say("from", when=scenes.when(segment.since), what=segment.look.word) for segment in segments)
+    description = say("language.semicolon").join(phrases) or say("nothing")
+    return Bar(name, tuple(segments), description)
+
+
+def _find_segment_starts(looks: Sequence[tuple[When, Look]], axis: Axis) -> list[tuple[float, When, Look]]:
+    """Return the position, time and new look of each change. Of several at one position, the last counts."""
+    grid = 2 if len(looks) > _MAX_EXACT_CHANGES else 0.01
+    changes_by_x: dict[float, tuple[When, Look]] = {}
+    for when, look in looks:
+        x = round(round(axis.x(when) / grid) * grid, 2)
+        changes_by_x[x] = (when, look)
+
+    starts = []
+    previous_look = None
+    for x, (when, look) in changes_by_x.items():
+        if look != previous_look:
+            starts.append((x, when, look))
+        previous_look = look
+    return starts
+
+
+def _choose_label(look: Look, width: float) -> str:
+    """Return the look's full or short label, whichever first fits a segment of this width. Empty if neither does."""
+    available_pixels = width * DESKTOP_WIDTH / 100 - 6
+    for label in map(escape_controls, (look.word, look.short)):
+        if width_of(label, 12) <= available_pixels:
+            return label
+    return ""
+
+
+# ---- offices that share a row
+
+
+def _group_offices(bars: dict[str, Bar], scenes: Scenes) -> list[list[str]]:
+    """Return the offices of each row. With many offices, the asked office and those with a fault come first."""
+    kind = scenes.subject.kind
+    alike_groups = _group_alike_bars(bars)
+    max_separate_rows = FEW if kind in {"leader", "owner"} else NAMED
+    if len(bars) > max_separate_rows:
+        asked_office = scenes.asking.office
+        faulty_offices = scenes.picture.conditions.keys()
+        return sorted(alike_groups, key=lambda group: (asked_office not in group, faulty_offices.isdisjoint(group)))
+
+    shared_rows = []
+    for members in (scenes.offices, *scenes.picture.ledgers.values()):
+        all_agree = any(set(members) <= set(group) for group in alike_groups)
+        if len(members) > 1 and all_agree:
+            shared_rows.append(list(members))
+
+    offices = list(bars)
+    if kind == "ledger":
+        offices = [office for group in alike_groups for office in group]
+    elif kind == "effect":  # first the offices where the act has effect
+        offices.sort(key=lambda office: not any(segment.look.style == "on" for segment in bars[office].stretches))
+
+    rows = []
+    for office in offices:
+        row = next((shared_row for shared_row in shared_rows if office in shared_row), [office])
+        if row not in rows:
+            rows.append(row)
+    return rows
+
+
+def _group_alike_bars(bars: dict[str, Bar]) -> list[list[str]]:
+    """Group the offices whose bars look alike. A bar is compared with the first bar of each group."""
+    groups: dict[Bar, list[str]] = {}
     for office, bar in bars.items():
-        alike.setdefault(next((other for other in alike if _are_alike(bar, other)), bar), []).append(office)
-    if len(bars) > (FEW if scenes.subject.kind in {"leader", "owner"} else NAMED):
-        return sorted(alike.values(), key=lambda some: (asked not in some, picture.conditions.keys().isdisjoint(some)))
-    wholes = [list(one) for one in (scenes.offices, *picture.ledgers.values())]
-    shared = [whole for whole in wholes if len(whole) > 1 and any(set(whole) <= set(some) for some in alike.values())]
-    order = [office for some in alike.values() for office in some] if scenes.subject.kind == "ledger" else list(bars)
-    if scenes.subject.kind == "effect":
-        order.sort(key=lambda office: not any(one.look.style == "on" for one in bars[office].stretches))
-    rows = (next((whole for whole in shared if office in whole), [office]) for office in order)
-    return [list(row) for row in dict.fromkeys(map(tuple, rows))]
+        representative = next((candidate for candidate in groups if _are_alike(bar, candidate)), bar)
+        groups.setdefault(representative, []).append(office)
+    return list(groups.values())
 
 
-def _are_alike(one: Bar, other: Bar) -> bool:
-    """True for the same answer and the same looks at places that no eye tells apart."""
-    if (one.says, one.is_unverified, len(one.stretches)) != (other.says, other.is_unverified, len(other.stretches)):
+def _are_alike(first: Bar, second: Bar) -> bool:
+    """Return whether two bars have the same answer, and the same segments to within one per cent."""
+    if first.says != second.says or first.is_unverified != second.is_unverified:
         return False
-    pairs = zip(one.stretches, other.stretches, strict=True)
+    if len(first.stretches) != len(second.stretches):
+        return False
+    pairs = zip(first.stretches, second.stretches, strict=True)
     return all(a.look == b.look and abs(a.x - b.x) < 1 and abs(a.width - b.width) < 1 for a, b in pairs)
 
 
-def _name(codes: Sequence[str], scenes: Scenes) -> str:
+def _name_group(offices: Sequence[str], scenes: Scenes) -> str:
+    """Name a row after its offices, after their ledger, or after one office and the number of the others."""
     say = scenes.say
-    if len(codes) == len(scenes.offices) or len(codes) <= 2:
-        name = scenes.names(codes)
-        return name[:1].upper() + name[1:]
-    ledger = next((name for name, offices in scenes.picture.ledgers.items() if set(offices) == set(codes)), None)
-    first = scenes.asking.office if scenes.asking.office in codes else codes[0]
-    return (
-        say("on-ledger", name=ledger) if ledger else say("with-others", office=say.office(first), count=len(codes) - 1)
-    )
+    if len(offices) == len(scenes.offices) or len(offices) <= 2:
+        names = scenes.names(offices)
+        return names[:1].upper() + names[1:]
 
+    ledger = next((name for name, members in scenes.picture.ledgers.items() if set(members) == set(offices)), None)
+    if ledger:
+        return say("on-ledger", name=ledger)
 
-def _ticks(axis: Axis, scenes: Scenes) -> tuple[tuple[float, str, bool], ...]:
-    if scenes.picture.is_calendar:
-        ticks = [(x, scenes.day(day)) for x, day in axis.days()]
-    else:
-        ticks = [(x, scenes.say.time(time)) for x, time in axis.times()]
-    wide = list(_with_room(ticks, _DESK))
-    narrow = set(_with_room(wide, _PHONE))
-    return tuple((x, label, (x, label) in narrow) for x, label in sorted(wide))
-
-
-def _with_room(ticks: Iterable[tuple[float, str]], pixels: int) -> Iterator[tuple[float, str]]:
-    """Earlier ticks take their room first. A label at an end lies inside."""
-    taken: dict[str, tuple[float, float]] = {}
-    for x, label in ticks:
-        width = 100 * width_of(label, 12) / pixels
-        left = x - width * {"start": 0, "middle": 0.5, "end": 1}[anchor(x)]
-        if label not in taken and all(left + width + 2 < first or last + 2 < left for first, last in taken.values()):
-            taken[label] = (left, left + width)
-            yield x, label
-
-
-def anchor(x: float) -> str:
-    """How the label of a tick is aligned."""
-    return "start" if x < 7 else "end" if x > 90 else "middle"
+    named_office = scenes.asking.office if scenes.asking.office in offices else offices[0]
+    return say("with-others", office=say.office(named_office), count=len(offices) - 1)

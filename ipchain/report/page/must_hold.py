@@ -1,4 +1,4 @@
-"""The table of checks: requirement, observation, verdict, evidence, reason and line in the file."""
+"""The report's section on checks: what each required and observed, its verdict, and the evidence for it."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, Final
@@ -21,78 +21,92 @@ from ipchain.report.document.blocks import (
     add_notes,
     badge,
 )
-from ipchain.report.page.verdict import anchor, counted
+from ipchain.report.page.failure_summary import format_check_anchor
+from ipchain.report.page.verdict import counted
 from ipchain.report.page.writer import SectionLocalizer
 
-_MOST_EVIDENCE: Final = 6
-_LONGEST_FACT: Final = 64
-_FILTER: Final = Markup(
+_MAX_EVIDENCE_EVENTS: Final = 6
+_MAX_FIELD_LENGTH: Final = 64
+_FILTER_BUTTONS: Final = Markup(
     '<p class="tools" hidden>\n<button type="button" data-filter="all" aria-pressed="true">{}</button>\n'
     '<button type="button" data-filter="attention" aria-pressed="false">{}</button>\n</p>'
 )
 
 
 def blocks(held: MustHold, say: SectionLocalizer) -> Iterator[Block]:
-    """The expectations in the order of the file. The guarantees follow, closed unless one needs attention."""
+    """Yield the scenario's expectations in file order, then the built-in guarantees.
+
+    The guarantees start collapsed unless one needs attention.
+    """
     yield Finding(counted(held, say))
     yield Paragraph(say("lead"), "note")
-    yield _FILTER.format(say("show-all"), say("show-attention"))
+    yield _FILTER_BUTTONS.format(say("show-all"), say("show-attention"))
     if held.expectations:
-        yield _checks("expectations", say("caption"), held.expectations, held, say)
+        yield _build_check_table("expectations", say("caption"), held.expectations, held, say)
     else:
         yield Paragraph(say("none"))
+
     if guarantees := held.guarantees:
-        verdicts, idle = [check.verdict for check in guarantees], sum(check.idle for check in guarantees)
-        summary = say.sentences(
-            say("guarantees", total=len(verdicts), holding=verdicts.count("holds")),
-            say("guarantees-broken", count=verdicts.count("does-not-hold")) if "does-not-hold" in verdicts else "",
-            say("guarantees-idle", count=idle) if idle else "",
-        )
-        table = _checks("guarantees", say("caption-guarantees"), guarantees, held, say)
-        is_open = any(check.verdict != "holds" and not check.idle for check in guarantees)
-        yield Details(summary, (table,), "inner on-paper", is_open)
+        table = _build_check_table("guarantees", say("caption-guarantees"), guarantees, held, say)
+        needs_attention = any(check.verdict != "holds" and not check.idle for check in guarantees)
+        yield Details(_summarise_guarantees(guarantees, say), (table,), "inner on-paper", needs_attention)
 
 
-def _checks(name: str, caption: str, checks: Sequence[Shown], held: MustHold, say: SectionLocalizer) -> Table:
+def _summarise_guarantees(guarantees: Sequence[Shown], say: SectionLocalizer) -> str:
+    """Say how many guarantees hold, how many broke, and how many had nothing to check."""
+    verdicts = [check.verdict for check in guarantees]
+    sentences = [say("guarantees", total=len(verdicts), holding=verdicts.count("holds"))]
+    if broken_count := verdicts.count("does-not-hold"):
+        sentences.append(say("guarantees-broken", count=broken_count))
+    if idle_count := sum(check.idle for check in guarantees):
+        sentences.append(say("guarantees-idle", count=idle_count))
+    return say.sentences(*sentences)
+
+
+def _build_check_table(
+    name: str, caption: str, checks: Sequence[Shown], results: MustHold, say: SectionLocalizer
+) -> Table:
     return say.table(
         name,
         caption,
         checks,
-        attributes=lambda check: {"id": anchor(held, check), "data-tone": check.verdict},
+        attributes=lambda check: {"id": format_check_anchor(results, check), "data-tone": check.verdict},
         head_check=lambda check: add_notes(Code(check.id), check.workstream and say(check.workstream)),
         head_verdict=lambda check: add_notes(
             badge(check.verdict, say(check.verdict)), "" if check.needed else say("wish")
         ),
         head_required=lambda check: add_notes(check.required, check.why and (say("why"), " ", authors_text(check.why))),
         head_observed=lambda check: check.observed,
-        head_evidence=lambda check: tuple(_evidence(check, say)),
+        head_evidence=lambda check: tuple(_describe_evidence(check, say)),
     )
 
 
-def _evidence(check: Shown, say: SectionLocalizer) -> Iterator[Content]:
+def _describe_evidence(check: Shown, say: SectionLocalizer) -> Iterator[Content]:
+    """Yield the check's line in the scenario file, and the first trace events that support its verdict."""
     if check.line:
         yield Span(say("line", line=check.line), "time"), Span(f" {say('line-of')}", "hidden-words")
-    events = [
-        (
-            Span(say.moment(one.at_us), "time"),
-            (" ", Code(str(one.event.get("event", ""))), " "),
-            Span(AuthorText(" · ".join(_facts(one.event))), "hash"),
-        )
-        for one in check.evidence[:_MOST_EVIDENCE]
-    ]
+
+    events = []
+    for evidence in check.evidence[:_MAX_EVIDENCE_EVENTS]:
+        time = Span(say.moment(evidence.at_us), "time")
+        event_name = Code(str(evidence.event.get("event", "")))
+        fields = Span(AuthorText(" · ".join(_format_event_fields(evidence.event))), "hash")
+        events.append((time, (" ", event_name, " "), fields))
     if events:
         yield Details(say("proofs", count=len(events)), (Bullets(events),), "proofs")
     elif not check.line:
         yield Span(say("no-proof"), "note")
 
 
-def _facts(event: Mapping[str, Any]) -> Iterator[str]:
-    """The facts of an event as the trace names them, so that a reader finds them there again."""
+def _format_event_fields(event: Mapping[str, Any]) -> Iterator[str]:
+    """Format an event's fields under their names in the trace, so that a reader can find them there."""
     for name, value in event.items():
-        if isinstance(value, Mapping):  # the event of one of several ledgers
-            yield from (value["event"], *_facts(value))
+        if isinstance(value, Mapping):  # with several ledgers, an event wraps that of one ledger
+            yield from (value["event"], *_format_event_fields(value))
             continue
         if name in ("event", "body", "signature") or value in ("", None, [], ()):
             continue
         text = ", ".join(map(str, value)) if isinstance(value, list | tuple) else str(value)
-        yield f"{name} {text if len(text) <= _LONGEST_FACT else text[: _LONGEST_FACT - 1] + '…'}"
+        if len(text) > _MAX_FIELD_LENGTH:
+            text = text[: _MAX_FIELD_LENGTH - 1] + "…"
+        yield f"{name} {text}"

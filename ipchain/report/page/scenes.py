@@ -1,6 +1,10 @@
-"""Words for the picture: what an office shows at a moment, and the sentence of each scene."""
+"""Puts the picture of a run into words: what an office shows at a moment, and the caption of each scene.
 
-from collections.abc import Iterable, Mapping
+A scene is a moment that the reader can step to, such as a step, the start of a fault or a change of leader. An office
+shows the picture's subject (an owner, a status, a ballot, ...) and its own condition (stopped, cut off, ...).
+"""
+
+from collections.abc import Iterable, Mapping, Sequence
 from datetime import date
 from typing import Final
 
@@ -10,6 +14,7 @@ from msgspec.structs import replace
 from ipchain.answers.model import Answer
 from ipchain.report.data.head import Head, Named
 from ipchain.report.data.picture import Picture, Scene
+from ipchain.report.data.rights import Owners
 from ipchain.report.data.story import StepShown, Story
 from ipchain.report.data.subjects import Asking, short_day
 from ipchain.report.data.tracks import Change, When, change_at
@@ -24,9 +29,11 @@ CONDITIONS: Final = {
     "outside": "off",
     "troubled": "doubt",
 }
-"""The style of each condition of an office."""
+"""The CSS style for each abnormal condition of an office."""
 
-_YES, _NO, _DASH = "\N{CHECK MARK}", "\N{MULTIPLICATION X}", "\N{EN DASH}"
+_YES: Final = "\N{CHECK MARK}"
+_NO: Final = "\N{MULTIPLICATION X}"
+_DASH: Final = "\N{EN DASH}"
 
 CODES: Final[Mapping[str, tuple[str, str, str]]] = {
     "effect": ("on", _YES, "binds"),
@@ -45,14 +52,17 @@ CODES: Final[Mapping[str, tuple[str, str, str]]] = {
     "waits": ("wait", "…", "requests-wait"),
     "filing-waits": ("wait", "…", "filing-waits"),
 }
-"""By code of a change: style, sign, and the key of its word."""
+"""The CSS style, the sign and the label's sentence key for each code of a change."""
 
-_IN_DOUBT: Final = frozenset({"opposed", "pre-grant-challenge", "challenged", "post-grant-challenge", "in-grace"})
-_MOST_NAMES: Final = 4
+_UNCERTAIN_STATES: Final = frozenset(
+    {"opposed", "pre-grant-challenge", "challenged", "post-grant-challenge", "in-grace"}
+)
+_PLAIN_SUCCESSES: Final = frozenset({"final", "jumped", "accepted", "issued"})
+_MAX_NAMED_OFFICES: Final = 4
 
 
 class Told(Struct, frozen=True):
-    """What a picture is drawn from."""
+    """The parts of a run's data from which its picture is drawn."""
 
     picture: Picture
     head: Head | Named
@@ -61,7 +71,7 @@ class Told(Struct, frozen=True):
 
 
 class Look(Struct, frozen=True):
-    """How an office appears. `short` replaces the `word` where that has no room."""
+    """How an office appears: a CSS style, a sign and a label. `short` replaces the label `word` where room is short."""
 
     style: str = "none"
     sign: str = ""
@@ -70,7 +80,10 @@ class Look(Struct, frozen=True):
 
 
 class Caption(Struct, frozen=True):
-    """One scene in words: `lead`, the text of the story, then `result`. `row` is the id of its step or fault."""
+    """The caption of one scene: `lead`, then the story's text `say`, then `result` in the colour of `tone`.
+
+    `row` is the id of the scene's step or fault.
+    """
 
     lead: str = ""
     say: LocalizedText | None = None
@@ -80,121 +93,160 @@ class Caption(Struct, frozen=True):
 
 
 class Scenes:
-    """The picture of one run in one language."""
+    """Describes the scenes of one run in one language.
 
-    def __init__(self, told: Told, language: Language) -> None:
-        self.picture, self.story, self.first_day = told.picture, told.story, told.head.calendar
-        self.subject, self.asking = told.picture.subjects[0], told.picture.asking or Asking()
-        self.offices = [place.office for place in told.picture.places]
-        self.say = self._say = SectionLocalizer(language, "picture", told.head)
-        self._doubted = doubted_steps(told.answer)
-        self._lines = {line.step: line for line in (told.answer.steps if told.answer else ())}
-        owned = (change for track in self.subject.tracks.values() for change in track if change.owners)
-        self._last_owners = max(reversed([*owned]), key=lambda one: one.when, default=None)
-        self._looks: dict[tuple[object, ...], Look] = {}
+    `subject` is what the offices show, and `asking` says how the picture answers the run's question.
+    """
+
+    def __init__(self, source: Told, language: Language) -> None:
+        picture = source.picture
+        self.picture = picture
+        self.story = source.story
+        self.first_day = source.head.calendar
+        self.subject = picture.subjects[0]
+        self.asking = picture.asking or Asking()
+        self.offices = [place.office for place in picture.places]
+        self.say = self._say = SectionLocalizer(language, "picture", source.head)
+
+        self._unverified_refusals = doubted_steps(source.answer)
+        answer_lines = source.answer.steps if source.answer else ()
+        self._answer_lines = {line.step: line for line in answer_lines}
+
+        changes_with_owners = [change for track in self.subject.tracks.values() for change in track if change.owners]
+        self._last_owner_change = max(reversed(changes_with_owners), key=lambda change: change.when, default=None)
+        self._look_cache: dict[tuple[object, ...], Look] = {}
 
     def day(self, day: date) -> str:
-        """A date in few letters."""
+        """Format a date briefly: without its year, if the run began in that year."""
         return short_day(day, self.first_day).text(self._say.language)
 
     def when(self, when: When) -> str:
-        """A moment in few letters."""
-        return self.day(when[0]) if self.picture.is_calendar else self._say.time(when[1])
+        """Format a moment briefly: as a date if the picture is drawn on the calendar, else as a time of the run."""
+        day, time_us = when
+        return self.day(day) if self.picture.is_calendar else self._say.time(time_us)
+
+    def names(self, offices: Iterable[str]) -> str:
+        """Name a few offices, or give the number of many."""
+        codes = list(offices)
+        if len(codes) == len(self.offices) and len(codes) > 2:
+            return self._say("all-offices", count=len(codes))
+        if len(codes) > _MAX_NAMED_OFFICES:
+            return self._say("most-offices", count=len(codes))
+        return self._say.offices(codes)
 
     # ---- one office
 
     def condition(self, office: str, when: When) -> str:
-        """What is wrong with the office; else empty."""
+        """Return the code for what is wrong with the office at this moment. Empty if nothing is."""
         change = change_at(self.picture.conditions.get(office, ()), when)
         return "" if change is None else change.code
 
     def look(self, office: str, when: When) -> Look:
-        """What the office shows of the subject, in the colour of its condition."""
-        return self.look_of(office, change_at(self.subject.tracks.get(office, ()), when), self.condition(office, when))
+        """Return how the office appears at this moment."""
+        change = change_at(self.subject.tracks.get(office, ()), when)
+        return self.look_of(office, change, self.condition(office, when))
 
     def look_of(self, office: str, change: Change | None, condition: str = "") -> Look:
-        """The look of a change and a condition."""
+        """Return how the office appears after this change of the subject, and in this condition."""
         key = (office, change and change.code, change and change.owners, condition)
-        if key not in self._looks:
-            look = Look() if change is None or not change.code else self._shown(office, change)
+        if key not in self._look_cache:
+            look = Look() if change is None or not change.code else self._build_look(office, change)
             if condition:
-                look = self._in_condition(look, condition)
-            self._looks[key] = look
-        return self._looks[key]
+                look = self._add_condition(look, condition)
+            self._look_cache[key] = look
+        return self._look_cache[key]
 
-    def _in_condition(self, look: Look, condition: str) -> Look:
-        """An office that works on under a fault says first what it shows."""
-        say, style = self._say, CONDITIONS[condition]
-        said, word = say(condition), "" if look.style == "faint" or self.subject.kind == "leader" else look.word
-        if condition == "troubled" and word:
-            return Look(style, look.sign, say.list((word, said)), look.short)
+    def _add_condition(self, look: Look, condition: str) -> Look:
+        """Give the look the condition's style and label. The condition comes first unless the office keeps working."""
+        say = self._say
+        style = CONDITIONS[condition]
+        condition_label = say(condition)
+        hides_subject = look.style == "faint" or self.subject.kind == "leader"
+        subject_label = "" if hides_subject else look.word
+        if condition == "troubled" and subject_label:
+            return Look(style, look.sign, say.list((subject_label, condition_label)), look.short)
+
         sign = {"stopped": _NO, "outside": ""}.get(condition, "!")
-        return Look(style, sign, say.list(filter(None, (said, word))), said)
+        return Look(style, sign, say.list(filter(None, (condition_label, subject_label))), condition_label)
 
-    def _shown(self, office: str, change: Change) -> Look:
-        say, code, kind = self._say, change.code, self.subject.kind
+    def _build_look(self, office: str, change: Change) -> Look:
+        """Build the look of a healthy office after this change of the subject."""
+        say = self._say
+        code = change.code
         owners = say.owners(change.owners) if change.owners else ""
-        first_word = owners.partition(" ")[0] if len(change.owners) == 1 else owners
-        held = [one.owners for one in self.subject.tracks[office] if one.owners]
-        last = self._last_owners.owners if kind == "owner" and self._last_owners else held[-1] if held else ()
-        is_last = change.owners in {(), last}
-        if code == "owner":
-            return Look("on" if is_last else "past", owners[:1].upper(), owners, first_word)
-        if code == "contested":
-            return Look("doubt", owners[:1].upper(), say.list((owners, say("contested"))), first_word)
-        if code in CODES:
-            style, sign, key = CODES[code]
-            answer = self.asking.answers.get(office)
-            is_unverified = kind == "effect" and answer is not None and answer.is_unverified
-            return Look(
-                style,
-                sign,
-                say("legal.with-doubt", fact=say(key)) if is_unverified else say(key),
-                say("binds-short" if code == "effect" else key),
-            )
-        if kind == "ledger":
-            return Look("stop" if code == "1" else "other", code, say("ledger", number=code), code)
-        look = self._of_state(code, owners, is_last=is_last)
-        return replace(look, short=first_word) if len(set(held)) > 1 and look.style in {"on", "past"} else look
+        short_owners = owners.partition(" ")[0] if len(change.owners) == 1 else owners
+        owner_history = [entry.owners for entry in self.subject.tracks[office] if entry.owners]
+        has_final_owners = not change.owners or change.owners == self._find_final_owners(owner_history)
 
-    def _of_state(self, code: str, owners: str, *, is_last: bool) -> Look:
-        say, phase = self._say, PHASE[State(code)]
+        if code == "owner":
+            return Look("on" if has_final_owners else "past", owners[:1].upper(), owners, short_owners)
+        if code == "contested":
+            return Look("doubt", owners[:1].upper(), say.list((owners, say("contested"))), short_owners)
+        if code in CODES:
+            return self._build_standard_look(office, code)
+        if self.subject.kind == "ledger":  # the code numbers the branch of a fork
+            return Look("stop" if code == "1" else "other", code, say("ledger", number=code), code)
+
+        look = self._build_status_look(code, owners, has_final_owners=has_final_owners)
+        has_changed_hands = len(set(owner_history)) > 1
+        if has_changed_hands and look.style in {"on", "past"}:
+            return replace(look, short=short_owners)
+        return look
+
+    def _find_final_owners(self, owner_history: Sequence[Owners]) -> Owners:
+        """Return the last owners at any office if the subject is the owner, else the last in this office's history."""
+        if self.subject.kind == "owner" and self._last_owner_change is not None:
+            return self._last_owner_change.owners
+        return owner_history[-1] if owner_history else ()
+
+    def _build_standard_look(self, office: str, code: str) -> Look:
+        """Build the look that the table gives for a code, and mark a legal effect that rests on an unverified rule."""
+        say = self._say
+        style, sign, key = CODES[code]
+        label = say(key)
+        answer = self.asking.answers.get(office)
+        if self.subject.kind == "effect" and answer is not None and answer.is_unverified:
+            label = say("legal.with-doubt", fact=label)
+        return Look(style, sign, label, say("binds-short" if code == "effect" else key))
+
+    def _build_status_look(self, state: str, owners: str, *, has_final_owners: bool) -> Look:
+        """Build the look for a state in a right's life cycle."""
+        say = self._say
+        phase = PHASE[State(state)]
         if phase is Phase.ENDED:
-            return Look("off", _DASH, say.status(code), say("ended"))
-        if code in _IN_DOUBT:
-            style, sign, word, short = (
-                "doubt",
-                "?",
-                say.status(code),
-                say("grace") if code == "in-grace" else say.status(code),
-            )
+            return Look("off", _DASH, say.status(state), say("ended"))
+
+        if state in _UNCERTAIN_STATES:
+            status = say.status(state)
+            look = Look("doubt", "?", status, say("grace") if state == "in-grace" else status)
         elif phase is Phase.PENDING:
-            style, sign, word, short = "wait", "…", say("applied"), say("applied-short")
+            look = Look("wait", "…", say("applied"), say("applied-short"))
         else:
-            style, sign, word, short = "on" if is_last else "past", _YES, say("in-force"), say("in-force")
-        if self.subject.kind == "effect":
-            return Look("faint", "", word, short)
-        return Look(style, sign, say.list(filter(None, (word, owners))), short)
+            look = Look("on" if has_final_owners else "past", _YES, say("in-force"), say("in-force"))
+
+        if self.subject.kind == "effect":  # the status is only the background to the act
+            return replace(look, style="faint", sign="")
+        return replace(look, word=say.list(filter(None, (look.word, owners))))
 
     # ---- one scene
 
     def caption(self, scene: Scene) -> Caption:
-        """The scene in one sentence."""
-        say, story = self._say, self.story
+        """Describe the scene in one sentence."""
+        say = self._say
+        story = self.story
         match scene.kind:
             case "step" | "decided":
                 step = story.steps[scene.index]
-                return Caption(say("decided") * (scene.kind == "decided"), step.say, *self._result(step), step.id)
+                lead = say("decided") if scene.kind == "decided" else ""
+                tone, result = self._describe_result(step)
+                return Caption(lead, step.say, tone, result, row=step.id)
             case "asked":
                 step = story.steps[scene.index]
-                condition = self.condition(step.office, scene.when)
-                why = condition and say("office-is", office=say.office(step.office), condition=say(condition))
-                return Caption(
-                    "", step.say, "wait", say("language.semicolon").join(filter(None, (say("waits"), why))), step.id
-                )
+                return Caption(say=step.say, tone="wait", result=self._describe_wait(step, scene.when), row=step.id)
             case "fault" | "fault-ends":
                 fault = story.faults[scene.index]
-                return Caption(say("over") * (scene.kind == "fault-ends"), fault.say, row=fault.id)
+                lead = say("over") if scene.kind == "fault-ends" else ""
+                return Caption(lead, fault.say, row=fault.id)
             case "key":
                 return Caption(say=story.keys[scene.index].say)
             case "leader":
@@ -202,33 +254,57 @@ class Scenes:
             case "split":
                 return Caption(tone="stop", result=say("splits"))
             case _:
-                return Caption(self._state(scene))
+                return Caption(self._describe_state(scene))
 
-    def _result(self, step: StepShown) -> tuple[str, str]:
-        """Nothing for a step that simply went through."""
-        say, line, (key, tone) = self._say, self._lines.get(step.id), outcome_of(step.outcome)
-        if step.id in self._doubted:
+    def _describe_wait(self, step: StepShown, when: When) -> str:
+        """Say that a request is waiting, and what is wrong with its office, if anything."""
+        say = self._say
+        phrases = [say("waits")]
+        if condition := self.condition(step.office, when):
+            phrases.append(say("office-is", office=say.office(step.office), condition=say(condition)))
+        return say("language.semicolon").join(phrases)
+
+    def _describe_result(self, step: StepShown) -> tuple[str, str]:
+        """Return the tone and the text of a step's result. The text is empty if the step simply succeeded."""
+        say = self._say
+        key, tone = outcome_of(step.outcome)
+        if step.id in self._unverified_refusals:
             return tone, say("legal.with-doubt", fact=say(key))
-        if line is not None and line.tone == "doubt" and tone != "stop":
-            return "wait", say.said(line.became)
-        return tone, "" if step.outcome in {"final", "jumped", "accepted", "issued"} else say(key)
 
-    def _state(self, scene: Scene) -> str:
-        """What changed on a date, or how things stand at the end: "In force at EUIPO; refused at JPO."."""
-        say, tracks = self._say, self.subject.tracks
-        changed = [office for office in tracks if any(change.when == scene.when for change in tracks[office])]
-        groups: dict[str, list[str]] = {}
-        for office in changed if scene.kind == "date" and changed else self.offices:
-            if (look := self.look(office, scene.when)).word and look.word not in {say("works"), say("leads")}:
-                groups.setdefault(look.word, []).append(office)
-        said = (say("group", word=word, offices=self.names(offices)) for word, offices in groups.items())
-        if not groups or self.subject.kind == "ballot":  # a ballot is no state
+        answer_line = self._answer_lines.get(step.id)
+        if answer_line is not None and answer_line.tone == "doubt" and tone != "stop":
+            return "wait", say.said(answer_line.became)
+        if step.outcome in _PLAIN_SUCCESSES:
+            return tone, ""
+        return tone, say(key)
+
+    def _describe_state(self, scene: Scene) -> str:
+        """Say what changed on a date, or how things stand at the end, as in "In force at EUIPO; refused at JPO"."""
+        say = self._say
+        offices_by_label = self._group_offices_by_label(scene)
+        if not offices_by_label or self.subject.kind == "ballot":  # a ballot is not a state
             return say("ends") if scene.kind == "end" else ""
-        return say("ends-with" if scene.kind == "end" else "plain", groups=say("language.semicolon").join(said))
 
-    def names(self, offices: Iterable[str]) -> str:
-        """A few offices by name, more by their number."""
-        codes = list(offices)
-        if len(codes) == len(self.offices) > 2:
-            return self._say("all-offices", count=len(codes))
-        return self._say.offices(codes) if len(codes) <= _MOST_NAMES else self._say("most-offices", count=len(codes))
+        phrases = (say("group", word=label, offices=self.names(offices)) for label, offices in offices_by_label.items())
+        return say("ends-with" if scene.kind == "end" else "plain", groups=say("language.semicolon").join(phrases))
+
+    def _group_offices_by_label(self, scene: Scene) -> dict[str, list[str]]:
+        """Group the offices by what they show, leaving out those that merely work or lead.
+
+        In the scene of a date, only the offices at which something changes count, if there are any.
+        """
+        say = self._say
+        offices = self.offices
+        if scene.kind == "date":
+            changed_offices = []
+            for office, track in self.subject.tracks.items():
+                if any(change.when == scene.when for change in track):
+                    changed_offices.append(office)
+            offices = changed_offices or offices
+
+        offices_by_label: dict[str, list[str]] = {}
+        for office in offices:
+            label = self.look(office, scene.when).word
+            if label and label not in {say("works"), say("leads")}:
+                offices_by_label.setdefault(label, []).append(office)
+        return offices_by_label

@@ -1,0 +1,132 @@
+"""The time axis of the picture's bars: which moments get room on it, and which ticks get a label.
+
+Positions are in per cent of the axis's width.
+"""
+
+from collections.abc import Iterable, Iterator
+from datetime import timedelta
+from typing import Final
+
+from ipchain.names import SECOND
+from ipchain.report.charts.office_map import NAMED
+from ipchain.report.charts.svg import width_of
+from ipchain.report.charts.time_line import Axis
+from ipchain.report.data.picture import Scene
+from ipchain.report.data.tracks import Track, When
+from ipchain.report.page.scenes import Scenes
+
+SAME_MOMENT_US: Final = 2 * SECOND
+"""Changes that lie at most this far apart are drawn as one moment."""
+
+# The widths of a bar in pixels for which labels are chosen. The page's script chooses again by the real width.
+DESKTOP_WIDTH: Final = 440
+_PHONE_WIDTH: Final = 320
+
+_CHANGES_ON_AXIS: Final = {"leader": slice(0), "effect": slice(-1, None)}
+"""Which of an office's changes get room, by kind of subject: none, or only the last. For other kinds, all do."""
+
+_SHARE_LEFT_OF_TICK: Final = {"start": 0, "middle": 0.5, "end": 1}
+"""How much of a label lies to the left of its tick, by `text-anchor`."""
+
+
+def find_deadline(scenes: Scenes) -> When | None:
+    """Return the end of the day that decides the question, or None if there is none or the run does not pass it."""
+    limit = scenes.asking.limit
+    if limit is None:
+        return None
+
+    deciding_day, _ = limit
+    last_day, _ = scenes.picture.scenes[-1].when
+    if scenes.first_day <= deciding_day < last_day:
+        return deciding_day + timedelta(1), 0
+    return None
+
+
+def build_axis(scenes: Scenes, tracks: Iterable[Track], deadline: When | None) -> Axis:
+    """Build an axis with room for the bars' changes, the deadline, and all scenes but those about other rights."""
+    picture = scenes.picture
+    moments = _list_change_times(scenes, tracks)
+    if deadline is not None:
+        moments.append(deadline)
+
+    right = _find_subject_right(scenes)
+    for scene in picture.scenes[:-1]:
+        if not _is_about_other_right(scene, right, scenes) and _is_apart(scene.when, moments):
+            moments.append(scene.when)
+
+    condition_times = {change.when for track in picture.conditions.values() for change in track}
+    if len(condition_times) <= NAMED:
+        for when in sorted(condition_times):
+            if _is_apart(when, moments):
+                moments.append(when)
+
+    has_first_day = picture.is_calendar and any(day == scenes.first_day for day, _ in moments)
+    start = () if has_first_day else ((scenes.first_day, 0),)
+    end = picture.scenes[-1].when
+    before_end = [moment for moment in moments if moment < end]
+    return Axis([*start, *before_end, end], is_calendar=picture.is_calendar)
+
+
+def _list_change_times(scenes: Scenes, tracks: Iterable[Track]) -> list[When]:
+    """List, in order, when the offices' bars and the extra bars change."""
+    selection = _CHANGES_ON_AXIS.get(scenes.subject.kind, slice(None))
+    office_times = {change.when for track in tracks for change in track[selection]}
+    strip_times = {when for strip in scenes.asking.strips for when, _, _ in strip.changes}
+    return sorted(office_times | strip_times)
+
+
+def _find_subject_right(scenes: Scenes) -> str:
+    """Return the right that the bars show. A subject of the kind `effect` names a step, which names the right."""
+    subject = scenes.subject
+    if subject.kind == "effect":
+        for step in scenes.story.steps:
+            if step.id == subject.name:
+                return step.right
+    return subject.name
+
+
+def _is_about_other_right(scene: Scene, right: str, scenes: Scenes) -> bool:
+    is_step_scene = scene.kind in {"step", "asked", "decided"}
+    bars_show_right = scenes.subject.kind in {"owner", "status", "effect"}
+    return is_step_scene and bars_show_right and scenes.story.steps[scene.index].right != right
+
+
+def _is_apart(when: When, moments: Iterable[When]) -> bool:
+    """Return whether `when` is too far from all of the moments to be drawn as one with any."""
+    day, time_us = when
+    return not any(other_day == day and abs(time_us - other_us) <= SAME_MOMENT_US for other_day, other_us in moments)
+
+
+def list_ticks(axis: Axis, scenes: Scenes) -> tuple[tuple[float, str, bool], ...]:
+    """List the ticks that fit on a desktop: position, label, and whether the label also fits on a phone."""
+    if scenes.picture.is_calendar:
+        ticks = [(x, scenes.day(day)) for x, day in axis.days()]
+    else:
+        ticks = [(x, scenes.say.time(time_us)) for x, time_us in axis.times()]
+
+    desktop_ticks = list(_drop_overlapping(ticks, DESKTOP_WIDTH))
+    phone_ticks = set(_drop_overlapping(desktop_ticks, _PHONE_WIDTH))
+    return tuple((x, label, (x, label) in phone_ticks) for x, label in sorted(desktop_ticks))
+
+
+def _drop_overlapping(ticks: Iterable[tuple[float, str]], axis_pixels: int) -> Iterator[tuple[float, str]]:
+    """Yield the ticks whose label neither repeats an earlier one nor comes within two per cent of it."""
+    spans: dict[str, tuple[float, float]] = {}
+    for x, label in ticks:
+        if label in spans:
+            continue
+        width = 100 * width_of(label, 12) / axis_pixels
+        left = x - width * _SHARE_LEFT_OF_TICK[choose_text_anchor(x)]
+        right = left + width
+        if all(right + 2 < other_left or other_right + 2 < left for other_left, other_right in spans.values()):
+            spans[label] = (left, right)
+            yield x, label
+
+
+def choose_text_anchor(x: float) -> str:
+    """Return the SVG `text-anchor` of a tick's label, so that a label near either end stays inside the axis."""
+    if x < 7:
+        return "start"
+    if x > 90:
+        return "end"
+    return "middle"

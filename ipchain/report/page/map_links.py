@@ -1,0 +1,98 @@
+"""Chooses the network links that the picture's map draws in one scene, and the CSS class of each.
+
+The classes are `up` (healthy), `between` (joins two ledgers), `weak` (disturbed by a fault) and `cut`.
+"""
+
+from collections.abc import Mapping, Sequence
+from itertools import combinations
+from typing import Final
+
+from ipchain.report.charts.office_map import CODED
+from ipchain.report.charts.svg import XY
+from ipchain.report.data.picture import ALL_LINES, Scene
+from ipchain.report.data.tracks import change_at
+from ipchain.report.page.scenes import Scenes
+from ipchain.report.timeline.conditions import Pair
+
+_MAX_ADDED_LINKS: Final = 12
+"""A fault adds at most this many links to the map: the shortest of those that it affects."""
+
+
+def classify_links(scene: Scene, scenes: Scenes, points: Mapping[str, XY]) -> dict[Pair, str]:
+    """Return the links of a scene with their classes. `points` are the positions of the offices on the map."""
+    picture = scenes.picture
+    links = _choose_healthy_links(scene, scenes, sorted(points))
+    if scenes.subject.kind == "ledger":
+        links = _drop_links_across_fork(links, scene, scenes)
+
+    _, time_us = scene.when
+    active_faults = [fault for fault in picture.lines if fault.is_on(time_us)]
+    active_faults.sort(key=lambda fault: fault.is_cut)  # cuts come last, so they override disturbances
+    for fault in active_faults:
+        affected_links = set(fault.pairs)
+        if picture.links is not None:
+            affected_links = affected_links.intersection(picture.links)
+        by_length = sorted(affected_links, key=lambda pair: (_measure_length(pair, points), pair)) if points else []
+        visible_links = affected_links.intersection((*by_length[:_MAX_ADDED_LINKS], *links))
+        links.update(dict.fromkeys(visible_links, "cut" if fault.is_cut else "weak"))
+
+    return {pair: css_class for pair, css_class in links.items() if pair[0] in points and pair[1] in points}
+
+
+def _choose_healthy_links(scene: Scene, scenes: Scenes, offices: Sequence[str]) -> dict[Pair, str]:
+    """Choose the links to draw without any fault: the scenario's own, else a full mesh, a star, or none at all."""
+    picture = scenes.picture
+    if picture.links is not None:
+        ledgers = [set(members) for members in picture.ledgers.values()] or [set(offices)]
+        links = {}
+        for pair in picture.links:
+            is_within_ledger = any(members.issuperset(pair) for members in ledgers)
+            links[pair] = "up" if is_within_ledger else "between"
+        return links
+
+    if len(offices) <= ALL_LINES:
+        return dict.fromkeys(combinations(offices, 2), "up")
+    if len(offices) > CODED:
+        return {}
+    hub, spokes = _choose_star(scene, scenes)
+    return {(min(office, hub), max(office, hub)): "up" for office in spokes if office != hub}
+
+
+def _choose_star(scene: Scene, scenes: Scenes) -> tuple[str, list[str]]:
+    """Return the hub of a star, and the offices to join to it.
+
+    That is the office of a decided act with those where the act has effect, or, if the bars show who leads, the leader
+    with all offices.
+    """
+    subject = scenes.subject
+    if subject.kind == "effect":
+        act = next((step for step in scenes.story.steps if step.id == subject.name), None)
+        if act is not None and (act.decided_us or 0) <= scene.when[1]:
+            return act.office, [office for office in scenes.offices if scenes.look(office, scene.when).style == "on"]
+
+    if scene.leader and subject.kind == "leader":
+        return scene.leader, scenes.offices
+    return scene.leader, []
+
+
+def _drop_links_across_fork(links: Mapping[Pair, str], scene: Scene, scenes: Scenes) -> dict[Pair, str]:
+    """Drop the links between offices that are on different branches of a forked ledger."""
+    branches = {}
+    for office, track in scenes.subject.tracks.items():
+        change = change_at(track, scene.when)
+        if change is not None and change.code != "whole":
+            branches[office] = change.code
+
+    remaining_links = {}
+    for pair, css_class in links.items():
+        end_branches = {branches[office] for office in pair if office in branches}
+        if len(end_branches) < 2:
+            remaining_links[pair] = css_class
+    return remaining_links
+
+
+def _measure_length(pair: Pair, points: Mapping[str, XY]) -> float:
+    """Return the Manhattan distance between a link's ends on the map."""
+    x1, y1 = points[pair[0]]
+    x2, y2 = points[pair[1]]
+    return abs(x1 - x2) + abs(y1 - y2)
