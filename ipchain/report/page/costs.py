@@ -1,4 +1,7 @@
-"""What each office pays: its storage, traffic and processor time in the run, and in a year at the same pace."""
+"""The report's section on costs: each office's storage, traffic and processor time, in the run and per year.
+
+The yearly amounts assume the same pace as in the run.
+"""
 
 from collections.abc import Callable, Iterator
 
@@ -9,26 +12,32 @@ from ipchain.report.page.writer import SectionLocalizer
 
 
 def blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
-    """One row for each office; nothing for a run that kept no sizes."""
-    paid = run.measured.paid
-    if not paid:
+    """Yield the section's blocks, or none for a run that recorded no sizes."""
+    office_costs = run.measured.paid
+    if not office_costs:
         return
 
-    def time(length_us: Micros) -> str:
-        return say.length(length_us) if length_us < HOUR else say.units(f"{say.number(round(length_us / HOUR, 1))} h")
+    def format_duration(duration_us: Micros) -> str:
+        if duration_us < HOUR:
+            return say.length(duration_us)
+        return say.units(f"{say.number(round(duration_us / HOUR, 1))} h")
 
-    def cell(used: tuple[int, int] | None, write: Callable[[int], str]) -> Content:
-        return say("no-costs") if used is None else add_notes(write(used[1]), say("in-run", amount=write(used[0])))
+    def build_cell(usage: tuple[int, int] | None, format_amount: Callable[[int], str]) -> Content:
+        if usage is None:
+            return say("no-costs")
+        in_run, per_year = usage
+        return add_notes(format_amount(per_year), say("in-run", amount=format_amount(in_run)))
 
-    storage, traffic = max(one.storage[1] for one in paid), max(one.traffic[1] for one in paid)
-    yield Finding(say("finding", storage=say.size(storage), traffic=say.size(traffic)))
+    max_yearly_storage = max(costs.storage[1] for costs in office_costs)
+    max_yearly_traffic = max(costs.traffic[1] for costs in office_costs)
+    yield Finding(say("finding", storage=say.size(max_yearly_storage), traffic=say.size(max_yearly_traffic)))
     yield say.table(
         "paid",
         say("caption"),
-        paid,
-        head_office=lambda one: say.office(one.office),
-        head_storage=lambda one: cell(one.storage, say.size),
-        head_traffic=lambda one: cell(one.traffic, say.size),
-        head_processor=lambda one: cell(one.processor_time, time),
+        office_costs,
+        head_office=lambda costs: say.office(costs.office),
+        head_storage=lambda costs: build_cell(costs.storage, say.size),
+        head_traffic=lambda costs: build_cell(costs.traffic, say.size),
+        head_processor=lambda costs: build_cell(costs.processor_time, format_duration),
     )
     yield Paragraph(say("note"), "note")

@@ -1,6 +1,7 @@
-"""The messages that led to a violation, as a table: each row has its piece of the lanes beside its text.
+"""The report's sequence diagram of the messages that led to a violation.
 
-Arrows and crosses are those of the space-time picture. Time runs downwards here, to leave room for the fields.
+It is a table, in which each row draws its slice of the lanes beside its text. Arrows and crosses are those of the
+space-time chart, but time runs downwards, to leave room for the messages' fields.
 """
 
 from collections.abc import Iterator
@@ -17,9 +18,9 @@ from ipchain.report.page.frame import PageSection
 from ipchain.report.page.writer import SectionLocalizer
 from ipchain.sentences.catalogue import Language
 
-_GAP: Final = 36
-_MIDDLE: Final = 13
-"""Of the first line of a row's text."""
+_LANE_WIDTH: Final = 36
+_ROW_MIDDLE: Final = 13
+"""The y coordinate of the middle of a row's first line of text."""
 
 _MARKS: Final = {
     SENDS: ("ring", 6),
@@ -29,75 +30,96 @@ _MARKS: Final = {
     LATE: ("diamond", 4),
     ACTS: ("square", 6),
 }
-"""The shape and the colour of each mark."""
+"""The shape and the index of the colour for each mark."""
 
 
 def section(diagram: Diagram | None, language: Language) -> PageSection:
-    """The first section for every reader. It is open unless the scenario expects the violation."""
+    """Build the section that comes first for every reader. It is open unless the scenario expects the violation."""
     say = SectionLocalizer(language, "diagram")
-    blocks = [] if diagram is None else list(_blocks(diagram, say))
-    return PageSection("diagram", say("title"), blocks, is_open=not (diagram and diagram.is_expected), on_paper=False)
+    blocks = [] if diagram is None else list(_build_blocks(diagram, say))
+    is_expected = diagram is not None and diagram.is_expected
+    return PageSection("diagram", say("title"), blocks, is_open=not is_expected, on_paper=False)
 
 
-def _blocks(diagram: Diagram, say: SectionLocalizer) -> Iterator[Block]:
+def _build_blocks(diagram: Diagram, say: SectionLocalizer) -> Iterator[Block]:
     yield Finding(say.said(diagram.title))
     if diagram.rows:
-        yield Paragraph(
-            tuple((_svg(16, _mark(mark, 8)), Span(say.said(meaning), "meaning")) for mark, meaning in diagram.legend),
-            "note marks",
-        )
-        meanings = {mark: say.said(meaning) for mark, meaning in diagram.legend}
-        names = (text(_x(lane), _MIDDLE, name, "name", "middle") for lane, name in enumerate(diagram.lanes))
-        yield Table(
-            (say("head-seconds"), _svg(_GAP * len(diagram.lanes), *names), say("head-what")),
-            [
-                (
-                    row.time,
-                    _lanes(row, diagram, meanings),
-                    add_notes(Code(say.said(row.text)), *map(say.said, row.remarks)),
-                )
-                for row in diagram.rows
-            ],
-            "diagram-rows",
-            Span(say("title"), "hidden-words"),
-            styles=("time", "lanes"),
-            attributes=[{"class": row.tone} for row in diagram.rows],
-            stacks=False,
-        )
+        yield _build_legend(diagram, say)
+        yield _build_table(diagram, say)
     yield Paragraph(say.sentences(*map(say.said, diagram.notes)), "note")
 
 
-def _x(lane: int) -> float:
-    return _GAP * (lane + 0.5)
+def _build_legend(diagram: Diagram, say: SectionLocalizer) -> Paragraph:
+    entries = []
+    for mark, meaning in diagram.legend:
+        icon = _build_svg(16, _draw_mark(mark, 8))
+        entries.append((icon, Span(say.said(meaning), "meaning")))
+    return Paragraph(tuple(entries), "note marks")
 
 
-def _svg(width: int, *content: Markup, label: str = "") -> Markup:
-    named = {"role": "img", "aria_label": label} if label else {}
-    return element("svg", *content, width=width, height=2 * _MIDDLE, class_="drawing", **named)
+def _build_table(diagram: Diagram, say: SectionLocalizer) -> Table:
+    lane_names = [
+        text(_locate_lane(lane), _ROW_MIDDLE, name, "name", "middle") for lane, name in enumerate(diagram.lanes)
+    ]
+    lanes_heading = _build_svg(_LANE_WIDTH * len(diagram.lanes), *lane_names)
+
+    meanings = {mark: say.said(meaning) for mark, meaning in diagram.legend}
+    rows = []
+    for row in diagram.rows:
+        description = add_notes(Code(say.said(row.text)), *map(say.said, row.remarks))
+        rows.append((row.time, _draw_lanes(row, diagram, meanings), description))
+
+    return Table(
+        (say("head-seconds"), lanes_heading, say("head-what")),
+        rows,
+        "diagram-rows",
+        Span(say("title"), "hidden-words"),
+        styles=("time", "lanes"),
+        attributes=[{"class": row.tone} for row in diagram.rows],
+        stacks=False,
+    )
 
 
-def _mark(mark: str, x: float) -> Markup:
+def _locate_lane(lane: int) -> float:
+    """Return the x coordinate of a lane's centre."""
+    return _LANE_WIDTH * (lane + 0.5)
+
+
+def _build_svg(width: int, *content: Markup, label: str = "") -> Markup:
+    accessibility = {"role": "img", "aria_label": label} if label else {}
+    return element("svg", *content, width=width, height=2 * _ROW_MIDDLE, class_="drawing", **accessibility)
+
+
+def _draw_mark(mark: str, x: float) -> Markup:
     shape, series = _MARKS[mark]
-    return element("path", d=shapes([(x, _MIDDLE)], SHAPES[shape]), class_=class_of(shape, f"s{series}"))
+    return element("path", d=shapes([(x, _ROW_MIDDLE)], SHAPES[shape]), class_=class_of(shape, f"s{series}"))
 
 
-def _lanes(row: Row, diagram: Diagram, meanings: dict[str, str]) -> Markup:
+def _draw_lanes(row: Row, diagram: Diagram, meanings: dict[str, str]) -> Markup:
+    """Draw one row's slice of the lanes: a lifeline for each lane that is not down, the arrows and the marks."""
     arrows = []
     for sender, receiver in row.arrows:
-        clear = 4 if receiver > sender else -4
-        arrows.append(Arrow(_x(sender) + clear, _MIDDLE, _x(receiver) - 1.25 * clear, _MIDDLE))
-    series = "s7" if row.tone == "lie" else "s0"
-    return _svg(
-        _GAP * len(row.marks),
-        *(
-            element("line", x1=_x(lane), x2=_x(lane), y2="100%", class_="base")
-            for lane, mark in enumerate(row.marks)
-            if mark != DOWN
-        ),
-        element("path", d=lines(arrows), class_=f"thin {series}"),
-        element("path", d=heads(arrows), class_=f"fill {series}"),
-        *(_mark(mark, _x(lane)) for lane, mark in enumerate(row.marks) if mark in _MARKS),
-        label="; ".join(
-            f"{name} {meanings[mark]}" for name, mark in zip(diagram.lanes, row.marks, strict=True) if mark in meanings
-        ),
+        clearance = 4 if receiver > sender else -4
+        start_x = _locate_lane(sender) + clearance
+        end_x = _locate_lane(receiver) - 1.25 * clearance
+        arrows.append(Arrow(start_x, _ROW_MIDDLE, end_x, _ROW_MIDDLE))
+    colour = "s7" if row.tone == "lie" else "s0"
+
+    lifelines = []
+    marks = []
+    for lane, mark in enumerate(row.marks):
+        x = _locate_lane(lane)
+        if mark != DOWN:
+            lifelines.append(element("line", x1=x, x2=x, y2="100%", class_="base"))
+        if mark in _MARKS:
+            marks.append(_draw_mark(mark, x))
+
+    lane_marks = zip(diagram.lanes, row.marks, strict=True)
+    return _build_svg(
+        _LANE_WIDTH * len(row.marks),
+        *lifelines,
+        element("path", d=lines(arrows), class_=f"thin {colour}"),
+        element("path", d=heads(arrows), class_=f"fill {colour}"),
+        *marks,
+        label="; ".join(f"{name} {meanings[mark]}" for name, mark in lane_marks if mark in meanings),
     )

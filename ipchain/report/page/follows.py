@@ -1,4 +1,8 @@
-"""How well the rule of each ledger fits the decisions of the others: one matrix for each kind of decision."""
+"""The report's section on ledgers that follow each other's governance decisions: a matrix for each kind of decision.
+
+A cell shows the fit of two ledgers' voting rules: the share of the deciding ledger's winning coalitions whose decision
+the other ledger would follow.
+"""
 
 from collections.abc import Iterator, Sequence
 
@@ -9,38 +13,47 @@ from ipchain.scenario.describing.fit_forecast import MOST_COALITIONS_NAMED, fit_
 
 
 def blocks(fits: Sequence[FitMeasured], say: SectionLocalizer) -> Iterator[Block]:
-    """Nothing where no ledger follows another."""
+    """Yield the section's blocks, or none if no ledger follows another."""
     if not fits:
         return
-    yield Finding(say("finding", count=sum(one.followed for one in fits), total=sum(one.asked for one in fits)))
-    names = list(dict.fromkeys(one.sender for one in fits))
-    head = [say("head-decides"), *(say("head-follows", ledger=name) for name in names)]
-    for kind in dict.fromkeys(one.decision for one in fits):
-        cells = {(one.sender, one.receiver): _cell(one, say) for one in fits if one.decision == kind}
-        rows = [[row, *(cells.get((row, column), add_notes("\N{EN DASH}")) for column in names)] for row in names]
+    yield Finding(say("finding", count=sum(fit.followed for fit in fits), total=sum(fit.asked for fit in fits)))
+
+    ledgers = list(dict.fromkeys(fit.sender for fit in fits))
+    head = [say("head-decides"), *(say("head-follows", ledger=ledger) for ledger in ledgers)]
+    empty_cell = add_notes("\N{EN DASH}")
+    for kind in dict.fromkeys(fit.decision for fit in fits):
+        cells = {(fit.sender, fit.receiver): _build_cell(fit, say) for fit in fits if fit.decision == kind}
+        rows = [[sender, *(cells.get((sender, receiver), empty_cell) for receiver in ledgers)] for sender in ledgers]
         yield Heading(say("kind", kind=kind))
         yield Table(head, rows, f"fit-{kind}", say("kind", kind=kind))
     yield Paragraph(say("note"), "note")
 
 
-def _cell(one: FitMeasured, say: SectionLocalizer) -> Content:
-    start, end = _fit(one.at_start, say), _fit(one.at_end, say)
-    fit = end if start == end else say("changed", start=start, end=end)
-    shown = say("shown", count=one.followed, total=one.asked) if one.asked else ""
-    if one.test is None:
-        return add_notes(say("not-followed"), say("would-be", fit=fit), shown)
-    lines = [shown or say("none-shown"), say(one.test)]
-    if one.at_end is not None:
-        lines.append(say("offices", needed=one.at_end.needed, members=one.at_end.members, fewest=one.at_end.fewest))
-    for ledger, quota in ((one.sender, one.sender_quota), (one.receiver, one.receiver_quota)):
+def _build_cell(fit: FitMeasured, say: SectionLocalizer) -> Content:
+    """Show the fit of one pair of ledgers, the decisions followed in this run, and the quotas for a complete fit."""
+    initial_text = _describe_fit(fit.at_start, say)
+    final_text = _describe_fit(fit.at_end, say)
+    headline = final_text if initial_text == final_text else say("changed", start=initial_text, end=final_text)
+    observed = say("shown", count=fit.followed, total=fit.asked) if fit.asked else ""
+    if fit.test is None:
+        return add_notes(say("not-followed"), say("would-be", fit=headline), observed)
+
+    notes = [observed or say("none-shown"), say(fit.test)]
+    final_fit = fit.at_end
+    if final_fit is not None:
+        notes.append(say("offices", needed=final_fit.needed, members=final_fit.members, fewest=final_fit.fewest))
+    for ledger, quota in ((fit.sender, fit.sender_quota), (fit.receiver, fit.receiver_quota)):
         if quota is not None:
-            lines.append(say("remedy", ledger=ledger, quota=say.units(quota)))
-    if one.at_end is not None and one.at_end.share < 1 and not (one.sender_quota or one.receiver_quota):
-        lines.append(say("no-remedy"))
-    return add_notes(fit, *lines)
+            notes.append(say("remedy", ledger=ledger, quota=say.units(quota)))
+
+    has_remedy = bool(fit.sender_quota or fit.receiver_quota)
+    if final_fit is not None and final_fit.share < 1 and not has_remedy:
+        notes.append(say("no-remedy"))
+    return add_notes(headline, *notes)
 
 
-def _fit(fit: FitCounted | None, say: SectionLocalizer) -> str:
+def _describe_fit(fit: FitCounted | None, say: SectionLocalizer) -> str:
+    """Format a fit as a share, with the counts of coalitions if they are small. None means too many to count."""
     if fit is None:
         return say("not-counted")
     share = say.units(fit_text(fit.share))

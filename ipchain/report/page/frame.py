@@ -1,6 +1,6 @@
-"""The frame of every page: the answer on top, one first screen, then sections that each state their finding.
+"""The frame that all HTML pages share: a header with the answer, a first screen, then collapsible sections.
 
-Three guards apply to every page. The templates and the renderer of blocks turn markup into text, and make control
+Three guards apply to every page. The templates and the renderer of blocks escape markup. They also make control
 characters, direction marks and invisible characters visible. The content security policy allows only our style and
 script, by hash, so the page cannot send anything.
 """
@@ -35,7 +35,11 @@ SCRIPTS: Final = ("page/assets/page.js",)
 
 
 class AskedShown(NamedTuple):
-    """A question of a run. Its answer begins with `short`; `rests_on` replace the line that names its steps."""
+    """A question of a run, as the header shows it.
+
+    `short` is the opening of its answer. `rests_on` are the rows of the steps that the answer cites; if there are any,
+    they replace the line that names these steps.
+    """
 
     explained: Explained
     short: str
@@ -43,10 +47,11 @@ class AskedShown(NamedTuple):
 
 
 class Top(Struct, frozen=True):
-    """What a reader sees first. `question` is the author's, and `lines` have a label each.
+    """The header of a page: what a reader sees first.
 
-    `asked` are the questions of a run, which follow `answer`; its lines `beside` stand with its story.
-    `is_alarm`: the register is not whole. `banner` replaces the notice that the run is simulated.
+    `tab` is the title of the browser's tab, and `question` the author's title. `answer` is followed by the run's
+    questions, `asked`. `lines` and `beside` are pairs of label and text; `beside` is shown with the run's story.
+    `is_alarm` means that the register has failed. `banner` replaces the notice that the run is simulated.
     """
 
     tab: str
@@ -60,7 +65,7 @@ class Top(Struct, frozen=True):
 
 
 class PageSection(Struct, frozen=True):
-    """One section; it is left out if it has no blocks. Without `on_paper`, its body is printed only if it is open."""
+    """One section; it is left out if it has no blocks. Unless `on_paper`, its body is printed only while it is open."""
 
     id: str
     title: str
@@ -83,21 +88,31 @@ def framed(
     scripts: tuple[str, ...] = (),
     with_glossary: bool = True,
 ) -> bytes:
-    """The page in UTF-8. `first` completes the first screen. `styles` and `scripts` are paths below `report/`."""
-    filled = [(section, blocks) for section in sections if (blocks := list(section.blocks))]
-    html = Html(words.language, authors_language, {section.id for section, _ in filled})
+    """Render a whole page in UTF-8.
 
-    def draw(section: PageSection, blocks: Sequence[Block]) -> tuple[PageSection, Markup, Markup]:
+    `first` is the rest of the first screen, below the header. `sheet_head` identifies the page's origin on every
+    printed sheet. `styles` and `scripts` are paths below `report/`.
+    """
+    section_blocks = [(section, list(section.blocks)) for section in sections]
+    non_empty_sections = [(section, blocks) for section, blocks in section_blocks if blocks]
+    html = Html(words.language, authors_language, {section.id for section, _ in non_empty_sections})
+
+    def render_section(section: PageSection, blocks: Sequence[Block]) -> tuple[PageSection, Markup, Markup]:
+        """Return the section with the HTML of its findings, joined into one, and of its body."""
         finding = words.sentences(*(block.text for block in blocks if isinstance(block, Finding)))
-        return section, html.draw(Finding(finding)), html.draw(*(one for one in blocks if not isinstance(one, Finding)))
+        body = [block for block in blocks if not isinstance(block, Finding)]
+        return section, html.draw(Finding(finding)), html.draw(*body)
 
-    drawn = [draw(*one) for one in filled]
+    rendered_sections = [render_section(section, blocks) for section, blocks in non_empty_sections]
     if with_glossary:
-        text = re.sub(r"<[^>]*>", " ", " ".join((first, *(body for *_, body in drawn))))
-        blocks = [Finding(words.say("glossary.lead")), glossary.terms_in(text, words.language)]
-        drawn.append(draw(PageSection("glossary", words.say("glossary.title"), blocks, on_paper=False), blocks))
-    style = _style((*STYLES, *styles), top.banner or words.say("page.simulated"), sheet_head)
-    script = _asset((*SCRIPTS, *scripts))
+        bodies = [body for _, _, body in rendered_sections]
+        plain_text = re.sub(r"<[^>]*>", " ", " ".join((first, *bodies)))
+        blocks = [Finding(words.say("glossary.lead")), glossary.terms_in(plain_text, words.language)]
+        glossary_section = PageSection("glossary", words.say("glossary.title"), blocks, on_paper=False)
+        rendered_sections.append(render_section(glossary_section, blocks))
+
+    style = _build_stylesheet((*STYLES, *styles), top.banner or words.say("page.simulated"), sheet_head)
+    script = _read_assets((*SCRIPTS, *scripts))
     return rendered(
         "page.html.j2",
         words,
@@ -105,34 +120,35 @@ def framed(
         language=language_tag(words.language),
         top=top,
         first=first,
-        sections=drawn,
+        sections=rendered_sections,
         made_by=made_by,
         version=version,
         style=Markup(style),  # noqa: S704 - our own assets, and escapes of CSS
         script=Markup(script),  # noqa: S704 - our own assets
-        policy=_policy(style, script),
+        policy=_build_security_policy(style, script),
     ).encode()
 
 
 def bare(
     template: str, styles: tuple[str, ...], scripts: tuple[str, ...], *, is_served: bool = False, **variables: object
 ) -> str:
-    """A page without words. Its template gets `style`, `script` and `policy` besides `variables`.
+    """Render a page without the frame and the localizer. The template also gets `style`, `script` and `policy`.
 
-    A page that `is_served` may ask its own server.
+    A page that `is_served` may send requests to its own server.
     """
-    style, script = _asset(styles), _asset(scripts)
-    policy = _policy(style, script, "'self'; connect-src 'self'") if is_served else _policy(style, script)
-    own = {"style": Markup(style), "script": Markup(script), "policy": policy}  # noqa: S704 - our assets
-    return _environment().get_template(template).render(**own, **variables)
+    style = _read_assets(styles)
+    script = _read_assets(scripts)
+    policy = _build_security_policy(style, script, is_served=is_served)
+    assets = {"style": Markup(style), "script": Markup(script), "policy": policy}  # noqa: S704 - our assets
+    return _environment().get_template(template).render(**assets, **variables)
 
 
 def rendered(template: str, words: Localizer, authors_language: str, **variables: object) -> Markup:
-    """One template as HTML. Besides `variables` it gets `words`, `say`, `draw`, `badge`, `own` and `marked`."""
+    """Render one template. Besides `variables`, it gets `words`, `say`, `draw`, `badge`, `own` and `marked`."""
     draw = Html(words.language, authors_language).draw
-    text = _environment().get_template(template)
+    compiled_template = _environment().get_template(template)
     return Markup(  # noqa: S704 - escaped by the template
-        text.render(
+        compiled_template.render(
             words=words,
             say=words.say,
             draw=draw,
@@ -162,50 +178,58 @@ class _CompiledTemplates(FileSystemBytecodeCache):
 @cache
 def _environment() -> Environment:
     try:
-        compiled = _CompiledTemplates(pattern=f"ipchain-{VERSION}-%s.cache")
+        bytecode_cache = _CompiledTemplates(pattern=f"ipchain-{VERSION}-%s.cache")
     except (OSError, RuntimeError):  # no temporary folder, or one that others can write to
-        compiled = None
+        bytecode_cache = None
     return Environment(
         loader=PackageLoader("ipchain.report.page"),
         autoescape=True,
         undefined=StrictUndefined,
-        finalize=_shown,
+        finalize=_escape_output,
         trim_blocks=True,
         lstrip_blocks=True,
         keep_trailing_newline=True,
-        bytecode_cache=compiled,
+        bytecode_cache=bytecode_cache,
     )
 
 
-def _policy(style: str, script: str, forms: str = "'none'") -> str:
-    """Nothing is loaded, and only this style and this script count (Content Security Policy Level 3, section 6)."""
+def _build_security_policy(style: str, script: str, *, is_served: bool = False) -> str:
+    """Allow only this style and this script, and load nothing (Content Security Policy Level 3, section 6)."""
+    requests = "form-action 'self'; connect-src 'self'" if is_served else "form-action 'none'"
     return (
-        f"default-src 'none'; style-src '{_hash(style)}'; script-src '{_hash(script)}'; "
-        f"base-uri 'none'; form-action {forms}"
+        f"default-src 'none'; style-src '{_hash_for_policy(style)}'; script-src '{_hash_for_policy(script)}'; "
+        f"base-uri 'none'; {requests}"
     )
 
 
-def _style(names: tuple[str, ...], notice: str, origin: str) -> str:
-    """These styles, with the notice at the head of every printed sheet and the origin at its foot."""
-    head, foot = (
-        "".join(one if one.isascii() and one.isalnum() else f"\\{ord(one):06x}" for one in escape_controls(line))
-        for line in (notice, origin)
-    )
-    return f'{_asset(names)}@page{{@top-left{{content:"{head}"}}@bottom-left{{content:"{foot}"}}}}\n'
+def _build_stylesheet(paths: tuple[str, ...], notice: str, origin: str) -> str:
+    """Join these stylesheets, and print the notice at the top of every sheet of paper and the origin at its foot."""
+    header = _escape_css(notice)
+    footer = _escape_css(origin)
+    return f'{_read_assets(paths)}@page{{@top-left{{content:"{header}"}}@bottom-left{{content:"{footer}"}}}}\n'
+
+
+def _escape_css(text: str) -> str:
+    """Escape text for a CSS string: all but ASCII letters and digits become hexadecimal escapes."""
+    pieces = []
+    for char in escape_controls(text):
+        is_safe = char.isascii() and char.isalnum()
+        pieces.append(char if is_safe else f"\\{ord(char):06x}")
+    return "".join(pieces)
 
 
 @cache
-def _asset(names: tuple[str, ...]) -> str:
+def _read_assets(paths: tuple[str, ...]) -> str:
     folder = files("ipchain.report")
-    return "".join(folder.joinpath(*name.split("/")).read_text(encoding="utf-8") for name in names)
+    return "".join(folder.joinpath(*path.split("/")).read_text(encoding="utf-8") for path in paths)
 
 
-def _shown(value: object) -> object:
+def _escape_output(value: object) -> object:
     """Escape invisible characters in text; pass `Markup` through."""
     if isinstance(value, str) and not isinstance(value, Markup):
         return escape_controls(value)
     return value
 
 
-def _hash(text: str) -> str:
+def _hash_for_policy(text: str) -> str:
     return f"sha256-{b64encode(hashlib.sha256(text.encode()).digest()).decode()}"

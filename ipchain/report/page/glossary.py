@@ -10,37 +10,46 @@ from ipchain.report.document.blocks import Content, Facts, Span
 from ipchain.sentences.catalogue import Language, template
 from ipchain.sentences.glossary import glossary
 
-_CODE: Final = re.compile(r"`([^`]*)`")
+_CODE_SPAN: Final = re.compile(r"`([^`]*)`")
 _WORD_START: Final = re.compile(r"(?<![\w-])")
 _WORD_END: Final = re.compile(r"(?:s|es)?(?![\w-])")
 
 
 def terms_in(text: str, language: Language) -> Facts:
-    """The words of the glossary that occur in the text, in the order of the glossary, each with its meanings."""
-    folded = text.casefold()
-    return Facts(
-        [(term, *all_) for term, all_ in _meanings(language).items() if _is_used(term, folded, language)], "glossary"
-    )
+    """List the glossary's terms that occur in the text, in the glossary's order, each with its meanings."""
+    folded_text = text.casefold()
+    rows = [
+        (term, *meanings)
+        for term, meanings in _load_meanings(language).items()
+        if _is_used(term, folded_text, language)
+    ]
+    return Facts(rows, "glossary")
 
 
-def _is_used(term: str, text: str, language: Language) -> bool:
-    wanted = term.casefold()
-    if not template(language, "language", "space"):  # the script has no word boundaries
-        return wanted in text
-    at = text.find(wanted)
-    while at >= 0 and not (_WORD_START.match(text, at) and _WORD_END.match(text, at + len(wanted))):
-        at = text.find(wanted, at + 1)
-    return at >= 0
+def _is_used(term: str, folded_text: str, language: Language) -> bool:
+    """Return whether the term, or its plural, occurs in the text as a whole word."""
+    folded_term = term.casefold()
+    if not template(language, "language", "space"):  # the language has no spaces between words
+        return folded_term in folded_text
+
+    start = folded_text.find(folded_term)
+    while start >= 0:
+        if _WORD_START.match(folded_text, start) and _WORD_END.match(folded_text, start + len(folded_term)):
+            return True
+        start = folded_text.find(folded_term, start + 1)
+    return False
 
 
 @cache
-def _meanings(language: Language) -> Mapping[str, Sequence[Content]]:
-    """Of a term with several meanings, each begins with the area it belongs to."""
-    rows, found = glossary(language), dict[str, list[Content]]()
-    counts = Counter(row.term for row in rows)
+def _load_meanings(language: Language) -> Mapping[str, Sequence[Content]]:
+    """Return the meanings of each term. If a term has several, each begins with the area that it belongs to."""
+    rows = glossary(language)
+    meaning_counts = Counter(row.term for row in rows)
+
+    meanings: dict[str, list[Content]] = {}
     for row in rows:
-        meaning = _CODE.sub(r"\1", row.meaning)
-        found.setdefault(row.term, []).append(
-            (Span(row.area, "area"), " ", meaning) if counts[row.term] > 1 else meaning
-        )
-    return found
+        meaning: Content = _CODE_SPAN.sub(r"\1", row.meaning)
+        if meaning_counts[row.term] > 1:
+            meaning = (Span(row.area, "area"), " ", meaning)
+        meanings.setdefault(row.term, []).append(meaning)
+    return meanings

@@ -1,4 +1,4 @@
-"""Governance: who votes with how many votes, by which rule, who can stop a decision, and each motion's ballots."""
+"""The report's section on governance: each office's votes, the voting rules and vetoes, and each motion's ballots."""
 
 from collections.abc import Iterator, Sequence
 from typing import Final
@@ -25,108 +25,128 @@ from ipchain.report.page.writer import SectionLocalizer
 from ipchain.scenario.sections.voters import PREFIX
 
 MODELS: Final = ("one-office-one-vote", "weighted", "two-chamber", "lead-office", "rotating-chair")
-"""The models that have a name and a sentence. A plugin's model has neither."""
+"""The governance models that have a name and a description in the catalogue. A plugin's model has neither."""
 
-_MOST_OF_LOAD: Final = 3
-"""So many motions of a load are shown with their ballots."""
+_MAX_GENERATED_MOTIONS: Final = 3
+"""Only this many of the motions that a background load generates are shown with their ballots."""
 
 _TONES: Final = {"adopted": "good", "yes": "good", "rejected": "stop", "no": "stop"}
 
 
 def blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
-    """Every run has a constitution; motions are shown where there were any."""
-    governance, motions = run.governance, run.governance.motions
-    adopted = sum(motion.outcome == "adopted" for motion in motions)
+    """Yield the section's blocks. Every run has a constitution, so there always are some."""
+    governance = run.governance
+    motions = governance.motions
+    adopted_count = sum(motion.outcome == "adopted" for motion in motions)
     yield Finding(say(governance.model if governance.model in MODELS else "own-model"))
-    yield Finding(say("count", adopted=adopted, total=len(motions)) if motions else say("no-motions"))
+    yield Finding(say("count", adopted=adopted_count, total=len(motions)) if motions else say("no-motions"))
     yield Heading(say("votes"))
-    yield _votes(governance, [office.code for office in run.head.offices], say)
+    yield _build_vote_table(governance, [office.code for office in run.head.offices], say)
     yield Heading(say("rules"))
     yield say.table(
         "rules",
         say("caption-rules"),
         governance.rules,
         head_decision=lambda rule: _kind(rule.decision, say),
-        head_quota=lambda rule: _quota(rule, say),
+        head_quota=lambda rule: _describe_quota(rule, say),
         head_veto_of=lambda rule: say.offices(rule.veto) or say("no-veto"),
         head_period=lambda rule: say.length(rule.period_us),
     )
     yield from _settings(governance, say)
+
     if motions:
         yield Heading(say("motions"))
     if governance.voters:
         yield _voters(governance.voters, say)
-    left_out = set([one.name for one in motions if one.name.startswith(PREFIX)][_MOST_OF_LOAD:])
-    for number, motion in enumerate(motions, 1):
-        if motion.name not in left_out:
-            yield Group("article", tuple(_motion(motion, number, say)), "motion")
-    if left_out:
-        yield Paragraph(say("motions-left-out", count=len(left_out)), "note")
+    yield from _describe_motions(motions, say)
+
     if governance.refused:
         yield Heading(say("refused"))
-        yield Bullets(
-            [
-                (
-                    say("refused-at", name=one.name, office=say.office(one.office)),
-                    " ",
-                    one.reason_said or Code(one.reason),
-                )
-                for one in governance.refused
-            ]
-        )
+        yield _list_refusals(governance, say)
+
+
+def _describe_motions(motions: Sequence[MotionShown], say: SectionLocalizer) -> Iterator[Block]:
+    """Describe every motion that the scenario spells out, and the first few generated ones."""
+    generated_names = [motion.name for motion in motions if motion.name.startswith(PREFIX)]
+    omitted_names = set(generated_names[_MAX_GENERATED_MOTIONS:])
+    for number, motion in enumerate(motions, 1):
+        if motion.name not in omitted_names:
+            yield Group("article", tuple(_describe_motion(motion, number, say)), "motion")
+    if omitted_names:
+        yield Paragraph(say("motions-left-out", count=len(omitted_names)), "note")
+
+
+def _list_refusals(governance: Governance, say: SectionLocalizer) -> Bullets:
+    lines = []
+    for refusal in governance.refused:
+        lead = say("refused-at", name=refusal.name, office=say.office(refusal.office))
+        lines.append((lead, " ", refusal.reason_said or Code(refusal.reason)))
+    return Bullets(lines)
 
 
 def _voters(voters: Sequence[VoterShown], say: SectionLocalizer) -> Table:
-    def part(count: int, total: int) -> str:
+    """Show how often each office voted, and how often it was on the losing side."""
+
+    def format_share(count: int, total: int) -> str:
         return say("part-of", count=count, total=total, share=say.share(count / total)) if total else ""
 
     return say.table(
         "voters",
         say("caption-voters"),
         voters,
-        head_office=lambda one: (say.office(one.office), " ", AuthorText(one.bloc)),
-        head_voted=lambda one: part(one.voted, one.entitled),
-        head_losing=lambda one: part(one.lost, one.sided),
+        head_office=lambda voter: (say.office(voter.office), " ", AuthorText(voter.bloc)),
+        head_voted=lambda voter: format_share(voter.voted, voter.entitled),
+        head_losing=lambda voter: format_share(voter.lost, voter.sided),
     )
 
 
 def _settings(governance: Governance, say: SectionLocalizer) -> Iterator[Block]:
+    """Describe the endorsements that acts need, the emergency clause, and the entries lost in a refounding."""
     for act, count in governance.endorse:
         yield Paragraph(say("endorse", act=act, count=count))
     if clause := governance.emergency:
-        offices, time = say.offices(clause.signers), say.length(clause.after_us)
-        yield Paragraph(say("emergency", offices=offices, count=clause.needed, time=time))
+        offices = say.offices(clause.signers)
+        yield Paragraph(say("emergency", offices=offices, count=clause.needed, time=say.length(clause.after_us)))
     if governance.lost:
         yield say.table(
             "lost-entries",
             say("caption-lost"),
             governance.lost,
-            head_lost_request=lambda one: AuthorText(one.reference),
-            head_lost_right=lambda one: AuthorText(one.right),
-            head_lost_office=lambda one: say.office(one.office),
-            head_lost_block=lambda one: str(one.height),
-            head_lost_refounding=lambda one: AuthorText(one.refounding),
+            head_lost_request=lambda entry: AuthorText(entry.reference),
+            head_lost_right=lambda entry: AuthorText(entry.right),
+            head_lost_office=lambda entry: say.office(entry.office),
+            head_lost_block=lambda entry: str(entry.height),
+            head_lost_refounding=lambda entry: AuthorText(entry.refounding),
         )
 
 
-def _votes(governance: Governance, offices: Sequence[str], say: SectionLocalizer) -> Table:
-    """Two columns for each chamber: the votes, and their share."""
-    houses, veto = governance.houses, governance.rules[0].veto if governance.rules else ()
-    head, foot = [say("head-office")], [say("total")]
+def _build_vote_table(governance: Governance, offices: Sequence[str], say: SectionLocalizer) -> Table:
+    """Build a table with a row for each office, and two columns for each chamber: the votes and their share."""
+    chambers = governance.houses
+    head = [say("head-office")]
+    foot = [say("total")]
     rows: dict[str, list[Content]] = {code: [(say.office(code), " ", Span(code, "note"))] for code in offices}
-    for house in houses:
-        name = say(f"chamber-{house.name}") if say.has(f"chamber-{house.name}") else house.name
-        head += say("head-votes", chamber=name) if len(houses) > 1 else say("votes"), say("head-share")
-        foot += say.number(house.total), say("needed", needed=house.needed, total=house.total)
-        votes = dict(house.votes)
+
+    for chamber in chambers:
+        name = say(f"chamber-{chamber.name}") if say.has(f"chamber-{chamber.name}") else chamber.name
+        votes_heading = say("head-votes", chamber=name) if len(chambers) > 1 else say("votes")
+        head += [votes_heading, say("head-share")]
+        foot += [say.number(chamber.total), say("needed", needed=chamber.needed, total=chamber.total)]
+        votes = dict(chamber.votes)
         for code, row in rows.items():
-            row.extend((say.number(votes.get(code, 0)), say.share(votes[code] / house.total if code in votes else 0)))
+            share = votes[code] / chamber.total if code in votes else 0
+            row.extend((say.number(votes.get(code, 0)), say.share(share)))
+
+    veto_holders = governance.rules[0].veto if governance.rules else ()
+    for code, row in rows.items():
+        row.append(say("has-veto" if code in veto_holders else "has-no-veto"))
+
     return Table(
         [*head, say("head-veto")],
-        [[*row, say("has-veto" if code in veto else "has-no-veto")] for code, row in rows.items()],
+        list(rows.values()),
         "votes",
         say("caption-votes"),
-        styles=["", *["number"] * (2 * len(houses))],
+        styles=["", *["number"] * (2 * len(chambers))],
         foot=[*foot, ""],
         stacks=False,
     )
@@ -136,41 +156,53 @@ def _kind(decision: str, say: SectionLocalizer) -> str:
     return say(decision if decision in KINDS else "any-decision")
 
 
-def _quota(rule: RuleShown, say: SectionLocalizer) -> str:
-    quota = "{}/{}".format(*rule.quota)
-    said = say(f"quota-more-of-{rule.quota_of}" if rule.more_than else f"quota-of-{rule.quota_of}", quota=quota)
-    return say("quota-present", quota=said, present="{}/{}".format(*rule.present)) if rule.present[0] else said
+def _describe_quota(rule: RuleShown, say: SectionLocalizer) -> str:
+    """Describe the majority that a rule requires, and its quorum if it has one."""
+    key = f"quota-more-of-{rule.quota_of}" if rule.more_than else f"quota-of-{rule.quota_of}"
+    majority = say(key, quota="{}/{}".format(*rule.quota))
+    has_quorum = rule.present[0] != 0
+    if has_quorum:
+        return say("quota-present", quota=majority, present="{}/{}".format(*rule.present))
+    return majority
 
 
-def _motion(motion: MotionShown, number: int, say: SectionLocalizer) -> Iterator[Block]:
-    concerns = _kind(motion.concerns, say) if motion.concerns in {"", *KINDS} else say.office(motion.concerns)
-    yield Heading((_kind(motion.kind, say), " · ", AuthorText(concerns), " ", Code(motion.name)), level=4)
+def _describe_motion(motion: MotionShown, number: int, say: SectionLocalizer) -> Iterator[Block]:
+    """Describe one motion: its subject, its result, its proposer and its ballots."""
+    concerns_office = motion.concerns not in {"", *KINDS}
+    subject = say.office(motion.concerns) if concerns_office else _kind(motion.concerns, say)
+    yield Heading((_kind(motion.kind, say), " · ", AuthorText(subject), " ", Code(motion.name)), level=4)
+
     result = badge(_TONES.get(motion.outcome, "wait"), say(motion.outcome or "undecided"))
-    yield Paragraph((result, " ", say.sentences(*_decided(motion, say))))
-    opened, closes = say.time(motion.opened_at), say.time(motion.closes_at)
+    yield Paragraph((result, " ", say.sentences(*_describe_decision(motion, say))))
+    opened = say.time(motion.opened_at)
+    closes = say.time(motion.closes_at)
     yield Paragraph(say("proposed", office=say.office(motion.proposer), opened=opened, closes=closes))
     if motion.obstacle_said:
         yield Paragraph((say("obstacle"), " ", motion.obstacle_said))
-    entitled, voted = dict(motion.entitled), {ballot.voter for ballot in motion.ballots if ballot.choice}
+
+    voting_weights = dict(motion.entitled)
     if motion.ballots:
         yield say.table(
             f"ballots-{number}",
             say("caption-ballots", name=motion.name),
             motion.ballots,
-            head_office=lambda one: say.office(one.voter),
-            head_choice=lambda one: add_notes(
-                badge(_TONES.get(one.choice, "wait"), say(one.choice or "not-taken")), one.reason_said
+            head_office=lambda ballot: say.office(ballot.voter),
+            head_choice=lambda ballot: add_notes(
+                badge(_TONES.get(ballot.choice, "wait"), say(ballot.choice or "not-taken")), ballot.reason_said
             ),
-            head_counted=lambda one: one.choice and say.number(entitled.get(one.voter, 0)),
-            head_block=lambda one: say.number(one.height),
+            head_counted=lambda ballot: ballot.choice and say.number(voting_weights.get(ballot.voter, 0)),
+            head_block=lambda ballot: say.number(ballot.height),
         )
     else:
         yield Paragraph(say("no-ballots"))
-    if silent := [office for office in entitled if office not in voted]:
-        yield Paragraph(say("silent", offices=say.offices(silent)), "note")
+
+    voters = {ballot.voter for ballot in motion.ballots if ballot.choice}
+    if non_voters := [office for office in voting_weights if office not in voters]:
+        yield Paragraph(say("silent", offices=say.offices(non_voters)), "note")
 
 
-def _decided(motion: MotionShown, say: SectionLocalizer) -> Iterator[str]:
+def _describe_decision(motion: MotionShown, say: SectionLocalizer) -> Iterator[str]:
+    """Say when the motion was decided, and from which block it is in force."""
     if motion.decided_at is None:
         yield say("told-undecided")
         return

@@ -1,4 +1,8 @@
-"""Interoperability: layers, what was stopped, copies, deadlines, losses, and how the offices' labels fit."""
+"""The report's section on interoperability between offices.
+
+Its tables show how many items passed each layer and why others were stopped, how stale the replicas were, which claims
+met their deadlines, which fields a record loses on a round trip, and how well the offices' status labels agree.
+"""
 
 from collections.abc import Callable, Iterator
 from fractions import Fraction
@@ -11,40 +15,44 @@ from ipchain.report.document.blocks import Block, Details, Finding, Heading, Par
 from ipchain.report.page.words import quoted
 from ipchain.report.page.writer import SectionLocalizer
 
-_DEFINED: Final = ("layer", "score", "coverage", "kappa", "loss", "divergence", "staleness", "deadline", "identity")
-_UNITS: Final = {"kappa": "unit-kappa", "staleness": "unit-time"}
-"""The units of the defined numbers that are no shares."""
+_DEFINED_METRICS: Final = (
+    "layer",
+    "score",
+    "coverage",
+    "kappa",
+    "loss",
+    "divergence",
+    "staleness",
+    "deadline",
+    "identity",
+)
+_UNIT_KEYS: Final = {"kappa": "unit-kappa", "staleness": "unit-time"}
+"""The sentence key of the unit, for each defined metric that is not a share."""
 
 
 def blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
-    """Nothing for a run of a version that did not measure interoperability."""
+    """Yield the section's blocks, or none for a run stored by a version that did not measure interoperability."""
     interop = run.interop
     if interop is None:
         return
-    yield Finding(_finding(interop, say))
+    yield Finding(_summarise(interop, say))
     yield Paragraph(say("says"))
-    yield from _layers(interop, say)
+
+    yield from _build_layer_table(interop, say)
     if interop.stops:
-        yield from _stops(interop, say)
-    yield from _copies(interop, say)
-    yield from _deadlines(interop, say)
+        yield from _build_stop_reason_table(interop, say)
+    yield from _build_staleness_table(interop, say)
+    yield from _build_deadline_table(interop, say)
     if interop.routes:
-        yield from _records(interop, say)
+        yield from _build_round_trip_table(interop, say)
     if interop.pairs:
-        yield from _matrices(interop, say)
-    yield from _labels(interop, say)
-    definitions = say.table(
-        "interop-definitions",
-        say("definitions"),
-        _DEFINED,
-        number=lambda name: say(f"def-{name}"),
-        formula=lambda name: say(f"def-{name}-means"),
-        unit=lambda name: say(_UNITS.get(name, "unit-share")),
-    )
-    yield from _titled(definitions, say("definitions-say"), is_closed=True)
+        yield from _build_pair_matrices(interop, say)
+    yield from _build_label_conflict_table(interop, say)
+    yield from _build_definition_table(say)
 
 
-def _finding(interop: InteropShown, say: SectionLocalizer) -> str:
+def _summarise(interop: InteropShown, say: SectionLocalizer) -> str:
+    """Say how many of the items handed over passed all layers, and which layer was the weakest."""
     if not interop.handed:
         return say("nothing")
     if interop.weakest is None:
@@ -55,149 +63,232 @@ def _finding(interop: InteropShown, say: SectionLocalizer) -> str:
     return say("finding", through=interop.through, all=interop.handed, layer=say(interop.link), share=share)
 
 
-def _titled(table: Table, finding: str, note: str = "", *, is_closed: bool = False) -> tuple[Block, ...]:
-    """The table under its caption and its finding. A table without rows is left out."""
-    body: list[Block] = [Paragraph(finding), *([table] if table.rows else []), Paragraph(note, "note")]
-    return (
-        (Details(table.caption, body, "inner", id=table.id),)
-        if is_closed
-        else (Heading(table.caption, table.id), *body)
-    )
+def _wrap_table(table: Table, finding: str, note: str = "", *, is_collapsed: bool = False) -> tuple[Block, ...]:
+    """Put a table below its caption and finding, and above its note. A table without rows is left out."""
+    body: list[Block] = [Paragraph(finding)]
+    if table.rows:
+        body.append(table)
+    body.append(Paragraph(note, "note"))
+
+    if is_collapsed:
+        return (Details(table.caption, body, "inner", id=table.id),)
+    return (Heading(table.caption, table.id), *body)
 
 
-def _layers(interop: InteropShown, say: SectionLocalizer) -> tuple[Block, ...]:
+def _build_layer_table(interop: InteropShown, say: SectionLocalizer) -> tuple[Block, ...]:
+    """Show how many items reached and passed each layer."""
     table = say.table(
         "interop-layers",
         say("layers"),
         interop.layers,
-        layer=lambda one: say(one.layer),
-        asks=lambda one: say(f"{one.layer}-means"),
-        reached=lambda one: say.number(one.reached),
-        passed=lambda one: say.number(one.passed),
-        rate=lambda one: _share(one.passed, one.reached, say),
-        unjudged=lambda one: say.number(one.unjudged),
+        layer=lambda counts: say(counts.layer),
+        asks=lambda counts: say(f"{counts.layer}-means"),
+        reached=lambda counts: say.number(counts.reached),
+        passed=lambda counts: say.number(counts.passed),
+        rate=lambda counts: _format_share(counts.passed, counts.reached, say),
+        unjudged=lambda counts: say.number(counts.unjudged),
     )
-    score = say("no-score")
-    if interop.strict is not None and interop.weakest is not None:
-        strict, weakest = say.share(interop.strict.value), say.share(interop.weakest.value)
-        score = say("score", strict=strict, weakest=weakest, layer=say(interop.link))
-    sent, lost, refused = interop.messages, interop.messages_lost, interop.messages_refused
-    messages = say("messages", sent=sent, lost=lost, refused=refused, share=_share(sent - lost - refused, sent, say))
-    return _titled(table, score, messages if sent else say("no-messages"))
+    return _wrap_table(table, _describe_score(interop, say), _describe_messages(interop, say))
 
 
-def _stops(interop: InteropShown, say: SectionLocalizer) -> tuple[Block, ...]:
+def _describe_score(interop: InteropShown, say: SectionLocalizer) -> str:
+    if interop.strict is None or interop.weakest is None:
+        return say("no-score")
+    strict_score = say.share(interop.strict.value)
+    weakest_score = say.share(interop.weakest.value)
+    return say("score", strict=strict_score, weakest=weakest_score, layer=say(interop.link))
+
+
+def _describe_messages(interop: InteropShown, say: SectionLocalizer) -> str:
+    sent = interop.messages
+    if not sent:
+        return say("no-messages")
+    lost = interop.messages_lost
+    refused = interop.messages_refused
+    accepted_share = _format_share(sent - lost - refused, sent, say)
+    return say("messages", sent=sent, lost=lost, refused=refused, share=accepted_share)
+
+
+def _build_stop_reason_table(interop: InteropShown, say: SectionLocalizer) -> tuple[Block, ...]:
+    """Show why items were stopped, in the order of the layers."""
+    layer_order = list(Layer)
     table = say.table(
         "interop-stops",
         say("stops"),
-        sorted(interop.stops, key=lambda one: list(Layer).index(Layer(one.layer))),
-        layer=lambda one: say(one.layer),
-        why=lambda one: say(one.code) if one.said is None else say.said(one.said),
-        count=lambda one: say.number(one.count),
+        sorted(interop.stops, key=lambda stop: layer_order.index(Layer(stop.layer))),
+        layer=lambda stop: say(stop.layer),
+        why=lambda stop: say(stop.code) if stop.said is None else say.said(stop.said),
+        count=lambda stop: say.number(stop.count),
     )
-    return _titled(table, say("stops-say"))
+    return _wrap_table(table, say("stops-say"))
 
 
-def _copies(interop: InteropShown, say: SectionLocalizer) -> tuple[Block, ...]:
-    rights, diverged, bound = interop.rights, interop.diverged, say.length(interop.bound_us)
-    if not rights:
-        finding = say("no-rights")
-    elif diverged:
-        share, offices = _share(diverged, rights, say), say.offices(interop.behind)
-        finding = say("diverged", count=diverged, all=rights, bound=bound, share=share, offices=offices)
-    else:
-        finding = say("agreed", all=rights, bound=bound)
-    rows = [(say.office(one.office), say.length(one.p95_us)) for one in interop.readers]
+def _build_staleness_table(interop: InteropShown, say: SectionLocalizer) -> tuple[Block, ...]:
+    """Show how stale each office's replica was, at the 95th percentile."""
+    rows = [(say.office(reader.office), say.length(reader.p95_us)) for reader in interop.readers]
     if interop.stale_p95_us is not None:
         rows.append((say("all-offices"), say.length(interop.stale_p95_us)))
-    return _titled(Table((say("reader"), say("age")), rows, "interop-copies", say("copies")), finding, say("age-note"))
+    table = Table((say("reader"), say("age")), rows, "interop-copies", say("copies"))
+    return _wrap_table(table, _describe_divergence(interop, say), say("age-note"))
 
 
-def _deadlines(interop: InteropShown, say: SectionLocalizer) -> tuple[Block, ...]:
+def _describe_divergence(interop: InteropShown, say: SectionLocalizer) -> str:
+    """Say on how many rights the offices' replicas diverged."""
+    if not interop.rights:
+        return say("no-rights")
+    bound = say.length(interop.bound_us)
+    if not interop.diverged:
+        return say("agreed", all=interop.rights, bound=bound)
+    return say(
+        "diverged",
+        count=interop.diverged,
+        all=interop.rights,
+        bound=bound,
+        share=_format_share(interop.diverged, interop.rights, say),
+        offices=say.offices(interop.behind),
+    )
+
+
+def _build_deadline_table(interop: InteropShown, say: SectionLocalizer) -> tuple[Block, ...]:
+    """Show how many claims that were in time when due were still in time when they became final."""
     table = say.table(
         "interop-deadlines",
         say("deadlines"),
         interop.deadlines,
-        claim=lambda one: say(one.sort),
-        claims=lambda one: say.number(one.claims),
-        in_time_due=lambda one: say.number(one.without),
-        in_time_final=lambda one: say.number(one.met),
-        rate=lambda one: _share(one.met, one.without, say),
+        claim=lambda deadline: say(deadline.sort),
+        claims=lambda deadline: say.number(deadline.claims),
+        in_time_due=lambda deadline: say.number(deadline.without),
+        in_time_final=lambda deadline: say.number(deadline.met),
+        rate=lambda deadline: _format_share(deadline.met, deadline.without, say),
     )
     met, due = interop.deadline
-    finding = say("survived", met=met, all=due, share=_share(met, due, say)) if due else say("no-claims")
-    return _titled(table, finding, say("deadline-note"))
+    finding = say("survived", met=met, all=due, share=_format_share(met, due, say)) if due else say("no-claims")
+    return _wrap_table(table, finding, say("deadline-note"))
 
 
-def _records(interop: InteropShown, say: SectionLocalizer) -> tuple[Block, ...]:
+def _build_round_trip_table(interop: InteropShown, say: SectionLocalizer) -> tuple[Block, ...]:
+    """Show which fields the run's own records lose on the way from one office through another and back."""
+
+    def name_route(route: RouteShown) -> str:
+        if not route.sender:
+            return say("other-routes")
+        return say("route", sender=route.sender, receiver=route.receiver)
+
     table = say.table(
         "interop-records",
         say("records"),
         interop.all_routes,
-        way=lambda one: say("route", sender=one.sender, receiver=one.receiver) if one.sender else say("other-routes"),
-        fields=lambda one: say.number(one.equal + one.lost + one.unsaid),
-        loss=lambda one: _losses(say, one)["loss"],
-        certain=lambda one: _losses(say, one)["certain"],
-        lost_fields=lambda one: say.list(map(say.said, one.gone)) or say("nothing-lost"),
+        way=name_route,
+        fields=lambda route: say.number(route.equal + route.lost + route.unsaid),
+        loss=lambda route: _format_losses(say, route)["loss"],
+        certain=lambda route: _format_losses(say, route)["certain"],
+        lost_fields=lambda route: say.list(map(say.said, route.gone)) or say("nothing-lost"),
     )
-    finding = say("records-lose", count=interop.records, **_losses(say, *interop.all_routes))
-    return _titled(table, finding, say("loss-note"), is_closed=len(table.rows) > MOST_OFFICES)
+    finding = say("records-lose", count=interop.records, **_format_losses(say, *interop.all_routes))
+    return _wrap_table(table, finding, say("loss-note"), is_collapsed=len(table.rows) > MOST_OFFICES)
 
 
-def _losses(say: SectionLocalizer, *routes: RouteShown | PairShown) -> dict[str, str]:
-    """The shares of the fields that may be lost on these routes, and that certainly are."""
-    lost, unsaid = sum(one.lost for one in routes), sum(one.unsaid for one in routes)
-    fields = lost + unsaid + sum(one.equal for one in routes)
-    return {"loss": _share(lost + unsaid, fields, say), "certain": _share(lost, fields, say)}
+def _format_losses(say: SectionLocalizer, *routes: RouteShown | PairShown) -> dict[str, str]:
+    """Format the share of fields that may be lost on these routes (`loss`), and that certainly are (`certain`)."""
+    certainly_lost = sum(route.lost for route in routes)
+    possibly_lost = certainly_lost + sum(route.unsaid for route in routes)
+    total = possibly_lost + sum(route.equal for route in routes)
+    return {"loss": _format_share(possibly_lost, total, say), "certain": _format_share(certainly_lost, total, say)}
 
 
-def _matrices(interop: InteropShown, say: SectionLocalizer) -> Iterator[Block]:
-    offices, pairs = interop.offices[:MOST_OFFICES], {(one.sender, one.receiver): one for one in interop.pairs}
+def _build_pair_matrices(interop: InteropShown, say: SectionLocalizer) -> Iterator[Block]:
+    """Yield four sender-by-receiver matrices: two of Cohen's kappa, one of coverage, and one of a specimen's loss."""
+    offices = interop.offices[:MOST_OFFICES]
+    omitted_count = len(interop.offices) - len(offices)
+    pairs = {(pair.sender, pair.receiver): pair for pair in interop.pairs}
 
-    def matrix(name: str, title: str, finding: str, note: str, cell: Callable[[PairShown], str]) -> tuple[Block, ...]:
-        rows = [(one, *(say("same") if one == to else cell(pairs[one, to]) for to in offices)) for one in offices]
-        if left_out := len(interop.offices) - len(offices):
-            note = f"{note} {say('left-out', count=left_out)}"
-        return _titled(Table((say("from-to"), *offices), rows, f"interop-{name}", title), finding, note, is_closed=True)
+    def build_matrix(
+        name: str, title: str, finding: str, note: str, format_cell: Callable[[PairShown], str]
+    ) -> tuple[Block, ...]:
+        rows = []
+        for sender in offices:
+            cells = [
+                say("same") if sender == receiver else format_cell(pairs[sender, receiver]) for receiver in offices
+            ]
+            rows.append((sender, *cells))
+        if omitted_count:
+            note = f"{note} {say('left-out', count=omitted_count)}"
+        table = Table((say("from-to"), *offices), rows, f"interop-{name}", title)
+        return _wrap_table(table, finding, note, is_collapsed=True)
 
-    def kappa(of: KappaShown) -> str:
-        return (
-            say("not-known")
-            if of.value is None
-            else say("kappa-of", value=f"{float(of.value.value):.2f}", items=of.items)
-        )
+    known_kappa_count = sum(pair.read_kappa.value is not None for pair in interop.pairs)
+    yield from build_matrix(
+        name="kappa-read",
+        title=say("kappa-read"),
+        finding=say("kappa-known", count=known_kappa_count, all=len(pairs)),
+        note=say("kappa-read-note"),
+        format_cell=lambda pair: _format_kappa(pair.read_kappa, say),
+    )
+    yield from build_matrix(
+        name="kappa-model",
+        title=say("kappa-model"),
+        finding=say("kappa-model-say"),
+        note=say("kappa-model-note"),
+        format_cell=lambda pair: _format_kappa(pair.model_kappa, say),
+    )
+    yield from build_matrix(
+        name="coverage",
+        title=say("coverage"),
+        finding=say("coverage-say"),
+        note=say("coverage-note"),
+        format_cell=lambda pair: _format_coverage(pair, say),
+    )
+    yield from build_matrix(
+        name="loss",
+        title=say("specimen-loss"),
+        finding=say("specimen-loss-say"),
+        note=say("loss-note"),
+        format_cell=lambda pair: say("loss-span", **_format_losses(say, pair)),
+    )
 
-    def mapped(one: PairShown) -> str:
-        return say(
-            "two-of", read=one.read_mapped, read_used=one.read_used, model=one.model_mapped, model_used=one.model_used
-        )
 
-    def lost(one: PairShown) -> str:
-        return say("loss-span", **_losses(say, one))
-
-    known = say("kappa-known", count=sum(one.read_kappa.value is not None for one in interop.pairs), all=len(pairs))
-    yield from matrix("kappa-read", say("kappa-read"), known, say("kappa-read-note"), lambda one: kappa(one.read_kappa))
-    title, finding = say("kappa-model"), say("kappa-model-say")
-    yield from matrix("kappa-model", title, finding, say("kappa-model-note"), lambda one: kappa(one.model_kappa))
-    yield from matrix("coverage", say("coverage"), say("coverage-say"), say("coverage-note"), mapped)
-    yield from matrix("loss", say("specimen-loss"), say("specimen-loss-say"), say("loss-note"), lost)
+def _format_kappa(kappa: KappaShown, say: SectionLocalizer) -> str:
+    if kappa.value is None:
+        return say("not-known")
+    return say("kappa-of", value=f"{float(kappa.value.value):.2f}", items=kappa.items)
 
 
-def _labels(interop: InteropShown, say: SectionLocalizer) -> tuple[Block, ...]:
+def _format_coverage(pair: PairShown, say: SectionLocalizer) -> str:
+    return say(
+        "two-of", read=pair.read_mapped, read_used=pair.read_used, model=pair.model_mapped, model_used=pair.model_used
+    )
+
+
+def _build_label_conflict_table(interop: InteropShown, say: SectionLocalizer) -> tuple[Block, ...]:
+    """Show the offices' status labels that contradict each other, each with its source."""
     table = say.table(
         "interop-labels",
         say("labels"),
         interop.labels,
-        meaning=lambda one: say(f"meaning-{one.meaning}"),
-        label=lambda one: quoted(one.label),
-        office=lambda one: one.where,
-        mapped_to=lambda one: say(f"word-{one.word.lower()}"),
-        in_this_run=lambda one: say("yes" if one.here else "no"),
-        rests_on=lambda one: say("source", source=quoted(one.source), day=one.as_of, confidence=say(one.confidence)),
+        meaning=lambda label: say(f"meaning-{label.meaning}"),
+        label=lambda label: quoted(label.label),
+        office=lambda label: label.where,
+        mapped_to=lambda label: say(f"word-{label.word.lower()}"),
+        in_this_run=lambda label: say("yes" if label.here else "no"),
+        rests_on=lambda label: say(
+            "source", source=quoted(label.source), day=label.as_of, confidence=say(label.confidence)
+        ),
     )
-    finding = say("labels-say", count=len(interop.labels), here=sum(one.here for one in interop.labels))
-    return _titled(table, finding, say("labels-note"), is_closed=True)
+    finding = say("labels-say", count=len(interop.labels), here=sum(label.here for label in interop.labels))
+    return _wrap_table(table, finding, say("labels-note"), is_collapsed=True)
 
 
-def _share(part: int, whole: int, say: SectionLocalizer) -> str:
-    return say.share(Fraction(part, whole)) if whole else say("not-measured")
+def _build_definition_table(say: SectionLocalizer) -> tuple[Block, ...]:
+    table = say.table(
+        "interop-definitions",
+        say("definitions"),
+        _DEFINED_METRICS,
+        number=lambda metric: say(f"def-{metric}"),
+        formula=lambda metric: say(f"def-{metric}-means"),
+        unit=lambda metric: say(_UNIT_KEYS.get(metric, "unit-share")),
+    )
+    return _wrap_table(table, say("definitions-say"), is_collapsed=True)
+
+
+def _format_share(count: int, total: int, say: SectionLocalizer) -> str:
+    return say.share(Fraction(count, total)) if total else say("not-measured")

@@ -1,9 +1,11 @@
-"""The page of a run with several ledgers: its first sheet, a lane for each ledger, and its sections."""
+"""Renders the report page of a run with several ledgers: its first screen, a lane for each ledger, and its sections."""
 
 from collections.abc import Iterator, Sequence
 from fractions import Fraction
 from typing import Final
 from urllib.parse import quote
+
+from markupsafe import Markup
 
 from ipchain.answers.model import StepLine
 from ipchain.report.charts.lanes import Captions, lay_out
@@ -35,11 +37,35 @@ _TONES: Final = {"done": "good", "doubt": "wait", "refused": "stop", "open": "wa
 
 
 def ledgers_page(data: LedgersData, language: Language, reader: Reader = "member", beside: str | None = PAGE) -> bytes:
-    """The page in UTF-8. `beside` is the file name of each ledger's own page; None where there are no such files."""
-    say, summary = SectionLocalizer(language, "ledgers"), data.summary
-    answer, origin = summary.answer, summary.made_from
+    """Render the page in UTF-8. `beside` is the file name of each ledger's own page, or None if there are none."""
+    say = SectionLocalizer(language, "ledgers")
+    summary = data.summary
+    origin = summary.made_from
+    answer = summary.answer
     assert answer is not None
-    top = answered(answer, data.first_sheet, summary.title, origin.scenario, say, territorial(summary.note, say))
+
+    header = answered(answer, data.first_sheet, summary.title, origin.scenario, say, territorial(summary.note, say))
+    first_screen = story(header, data.first_sheet, say, data.authors_language)
+    if data.picture and data.named and data.story:
+        first_screen = picture.drawn(Told(data.picture, data.named, data.story, answer), language) + first_screen
+
+    return framed(
+        say,
+        data.authors_language,
+        header,
+        first=first_screen + _render_lanes(data, say),
+        sections=_build_sections(data, answer.steps, reader, beside, say),
+        sheet_head=f"{origin.scenario} · {origin.seed} · {summary.trace_sha256[:16]}",
+        made_by=say("page.made-by", version=origin.ipchain),
+        version=origin.ipchain,
+        styles=(*picture.STYLES, "page/assets/ledgers.css"),
+        scripts=() if data.picture is None else picture.SCRIPTS,
+        with_glossary=reader != "engineer",
+    )
+
+
+def _render_lanes(data: LedgersData, say: SectionLocalizer) -> Markup:
+    """Render the chart with a lane for each ledger. It starts open if the page has no picture."""
     captions = Captions(
         said=say.said,
         answer=say("answer"),
@@ -48,36 +74,29 @@ def ledgers_page(data: LedgersData, language: Language, reader: Reader = "member
         listed=say.list,
     )
     lanes = {"drawing": lay_out(data, captions), "is_whole": data.is_drawn_whole, "is_open": data.picture is None}
-    first = story(top, data.first_sheet, say, data.authors_language)
-    if data.picture and data.named and data.story:
-        first = picture.drawn(Told(data.picture, data.named, data.story, answer), language) + first
-    fits = follows.blocks(summary.fits, SectionLocalizer(language, "follows"))
-    identities = registry.blocks(
-        summary.registry, [lane.name for lane in data.lanes], SectionLocalizer(language, "registry")
-    )
-    checks = must_hold.blocks(data.must_hold, SectionLocalizer(language, "must-hold"))
-    sections = (
+    return rendered("lanes.html.j2", say, data.authors_language, it=lanes)
+
+
+def _build_sections(
+    data: LedgersData, step_lines: Sequence[StepLine], reader: Reader, ledger_page: str | None, say: SectionLocalizer
+) -> tuple[PageSection, ...]:
+    """Build the sections. Every reader gets the same ones, but different ones start open."""
+    summary = data.summary
+    language = say.language
+    ledger_names = [lane.name for lane in data.lanes]
+    fit_blocks = follows.blocks(summary.fits, SectionLocalizer(language, "follows"))
+    registry_blocks = registry.blocks(summary.registry, ledger_names, SectionLocalizer(language, "registry"))
+    check_blocks = must_hold.blocks(data.must_hold, SectionLocalizer(language, "must-hold"))
+    opens_checks = reader == "engineer" or summary.verdict != "holds"
+    return (
         diagram.section(data.diagram, language),
-        PageSection("steps", say("steps"), _steps(data, answer.steps, say), is_open=reader == "member"),
-        PageSection("fit", say("follows.title"), fits, is_open=True),
-        PageSection("registry", say("registry.title"), identities, is_open=True),
-        PageSection("links", say("links"), _links(summary.links, say), is_open=reader == "researcher"),
-        PageSection("ledgers", say("each"), _each(data, beside, say)),
-        PageSection("must-hold", say("must-hold.title"), checks, reader == "engineer" or summary.verdict != "holds"),
-        PageSection("reproduce", say("reproduce.title"), _again(data, say), on_paper=False),
-    )
-    return framed(
-        say,
-        data.authors_language,
-        top,
-        first=first + rendered("lanes.html.j2", say, data.authors_language, it=lanes),
-        sections=sections,
-        sheet_head=f"{origin.scenario} · {origin.seed} · {summary.trace_sha256[:16]}",
-        made_by=say("page.made-by", version=origin.ipchain),
-        version=origin.ipchain,
-        styles=(*picture.STYLES, "page/assets/ledgers.css"),
-        scripts=() if data.picture is None else picture.SCRIPTS,
-        with_glossary=reader != "engineer",
+        PageSection("steps", say("steps"), _steps(data, step_lines, say), is_open=reader == "member"),
+        PageSection("fit", say("follows.title"), fit_blocks, is_open=True),
+        PageSection("registry", say("registry.title"), registry_blocks, is_open=True),
+        PageSection("links", say("links"), _build_link_blocks(summary.links, say), is_open=reader == "researcher"),
+        PageSection("ledgers", say("each"), _build_ledger_blocks(data, ledger_page, say)),
+        PageSection("must-hold", say("must-hold.title"), check_blocks, is_open=opens_checks),
+        PageSection("reproduce", say("reproduce.title"), _build_reproduce_blocks(data, say), on_paper=False),
     )
 
 
@@ -89,82 +108,105 @@ def _steps(data: LedgersData, lines: Sequence[StepLine], say: SectionLocalizer) 
         "steps",
         say("steps"),
         range(len(lines)),
-        head_number=lambda at: str(at + 1),
-        head_when=lambda at: Span(say.said(lines[at].when), "time"),
-        head_what=lambda at: data.steps[at].say,
-        head_where=lambda at: _direction(say, *data.steps[at].ledgers),
-        head_result=lambda at: badge(_TONES[lines[at].tone], Marked(say.said(data.steps[at].became))),
+        head_number=lambda index: str(index + 1),
+        head_when=lambda index: Span(say.said(lines[index].when), "time"),
+        head_what=lambda index: data.steps[index].say,
+        head_where=lambda index: _format_direction(say, *data.steps[index].ledgers),
+        head_result=lambda index: badge(_TONES[lines[index].tone], Marked(say.said(data.steps[index].became))),
     )
 
 
-def _direction(say: SectionLocalizer, sender: str, *receivers: str) -> str:
+def _format_direction(say: SectionLocalizer, sender: str, *receivers: str) -> str:
     return say("from-to", sender=sender, receiver=say.list(receivers)) if receivers else sender
 
 
-def _links(links: Sequence[LinkMeasured], say: SectionLocalizer) -> Iterator[Block]:
+def _build_link_blocks(links: Sequence[LinkMeasured], say: SectionLocalizer) -> Iterator[Block]:
+    """Yield a table of the metrics for each direction of each link between ledgers."""
     if not links:
         return
+    recognised_count = sum(link.recognised for link in links)
+    sent_count = sum(link.sent for link in links)
+    yield Finding(say("links-finding", count=recognised_count, total=sent_count))
+
     unmeasured = say("not-measured")
-    yield Finding(
-        say("links-finding", count=sum(one.recognised for one in links), total=sum(one.sent for one in links))
-    )
     yield say.table(
         "links",
         say("links"),
         links,
-        head_direction=lambda one: _direction(say, one.sender, one.receiver),
-        head_recognised=lambda one: _recognised(one, say) if one.answered else unmeasured,
-        head_weakest=lambda one: _layers(one, say) if any(at.reached for at in one.layers) else unmeasured,
-        head_time=lambda one: _crossing(one, say) if one.crossing_us else unmeasured,
-        head_trust=lambda one: add_notes(
-            say("to-lie-notaries" if one.proof == "notaries" else "to-lie", count=one.fewest_to_lie),
-            say("by-lock") if one.proof == "hash-lock" else "",
-            say("to-stop", count=one.fewest_to_stop),
-        ),
-        head_gap=lambda one: say("licences", count=one.legal_gap) if one.answered else unmeasured,
+        head_direction=lambda link: _format_direction(say, link.sender, link.receiver),
+        head_recognised=lambda link: _describe_recognised(link, say) if link.answered else unmeasured,
+        head_weakest=lambda link: _describe_layers(link, say),
+        head_time=lambda link: _describe_crossing_time(link, say) if link.crossing_us else unmeasured,
+        head_trust=lambda link: _describe_trust(link, say),
+        head_gap=lambda link: say("licences", count=link.legal_gap) if link.answered else unmeasured,
     )
     yield Paragraph(say("links-note"), "note")
 
 
-def _recognised(one: LinkMeasured, say: SectionLocalizer) -> Content:
+def _describe_recognised(link: LinkMeasured, say: SectionLocalizer) -> Content:
+    """Say how many of the packets that the receiver judged took effect."""
+    share = say.share(Fraction(link.recognised, link.answered))
+    return add_notes(say("of", count=link.recognised, total=link.answered), share)
+
+
+def _describe_layers(link: LinkMeasured, say: SectionLocalizer) -> Content:
+    """Name the weakest layer of interoperability, and below it say how many packets passed each layer."""
+    reached_layers = [counts for counts in link.layers if counts.reached]
+    if not reached_layers:
+        return say("not-measured")
+
+    if link.weakest_layer is None:
+        weakest = say("none-weak" if link.recognised == link.sent else "no-score")
+    else:
+        weakest = say(f"interop.{link.weakest_layer}")
+    notes = [
+        say("layer", layer=say(f"interop.{counts.layer}"), count=counts.passed, total=counts.reached)
+        for counts in reached_layers
+    ]
+    return add_notes(weakest, *notes)
+
+
+def _describe_crossing_time(link: LinkMeasured, say: SectionLocalizer) -> Content:
+    """Give the mean time that a packet takes to cross the link, and below it the time of each stage."""
+    stages = [
+        say("part", part=say(stage.replace(" ", "-")), time=say.length(duration_us))
+        for stage, duration_us in link.crossing_us.items()
+    ]
+    return add_notes(say.length(sum(link.crossing_us.values())), *stages)
+
+
+def _describe_trust(link: LinkMeasured, say: SectionLocalizer) -> Content:
+    """Say how many must collude to deceive the receiver, and how many offices can stop the link."""
     return add_notes(
-        say("of", count=one.recognised, total=one.answered), say.share(Fraction(one.recognised, one.answered))
+        say("to-lie-notaries" if link.proof == "notaries" else "to-lie", count=link.fewest_to_lie),
+        say("by-lock") if link.proof == "hash-lock" else "",
+        say("to-stop", count=link.fewest_to_stop),
     )
 
 
-def _layers(one: LinkMeasured, say: SectionLocalizer) -> Content:
-    weakest = say("none-weak" if one.recognised == one.sent else "no-score")
-    reached = (at for at in one.layers if at.reached)
-    return add_notes(
-        weakest if one.weakest_layer is None else say(f"interop.{one.weakest_layer}"),
-        *(say("layer", layer=say(f"interop.{at.layer}"), count=at.passed, total=at.reached) for at in reached),
-    )
+def _build_ledger_blocks(data: LedgersData, ledger_page: str | None, say: SectionLocalizer) -> Iterator[Block]:
+    """Yield a table of the ledgers. Each name links to the file `ledger_page` in that ledger's folder, if given."""
 
+    def link_to_ledger(name: str) -> Content:
+        return Link(name, f"{FOLDER}/{quote(name)}/{ledger_page}") if ledger_page else name
 
-def _crossing(one: LinkMeasured, say: SectionLocalizer) -> Content:
-    stages = (
-        say("part", part=say(name.replace(" ", "-")), time=say.length(us)) for name, us in one.crossing_us.items()
-    )
-    return add_notes(say.length(sum(one.crossing_us.values())), *stages)
-
-
-def _each(data: LedgersData, beside: str | None, say: SectionLocalizer) -> Iterator[Block]:
-    verdicts = {lane.name: one.verdict for lane, one in zip(data.lanes, data.summary.ledgers, strict=True)}
-    yield Finding(say.list(f"{one.name} ({one.model})" for one in data.summary.ledgers))
+    ledgers = data.summary.ledgers
+    verdicts = {lane.name: ledger.verdict for lane, ledger in zip(data.lanes, ledgers, strict=True)}
+    yield Finding(say.list(f"{ledger.name} ({ledger.model})" for ledger in ledgers))
     yield say.table(
         "ledgers",
         say("each"),
         data.lanes,
-        head_ledger=lambda lane: Link(lane.name, f"{FOLDER}/{quote(lane.name)}/{beside}") if beside else lane.name,
+        head_ledger=lambda lane: link_to_ledger(lane.name),
         head_offices=lambda lane: say.list(map(say.said, lane.offices)),
         head_promise=lambda lane: lane.promise,
         head_own_checks=lambda lane: badge(verdicts[lane.name], say(f"verdict.{verdicts[lane.name]}")),
     )
-    if beside:
+    if ledger_page:
         yield Paragraph(say("own-pages"), "note")
 
 
-def _again(data: LedgersData, say: SectionLocalizer) -> Iterator[Block]:
+def _build_reproduce_blocks(data: LedgersData, say: SectionLocalizer) -> Iterator[Block]:
     yield Finding(say("again-finding", seed=str(data.summary.made_from.seed)))
     yield from reproduce.command(data.command, say)
     yield Facts([(say("reproduce.trace"), Code(data.summary.trace_sha256, "hash"))], "rows")

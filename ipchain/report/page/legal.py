@@ -1,4 +1,8 @@
-"""The legal section: each act's effect at each office with its source, and tables of statuses, claims and conflicts."""
+"""The report's legal section: the effect of each recorded act at each office, with the legal source for it.
+
+Further tables show deals, coexisting marks, oppositions, priority claims and conflicts between rights. A "leaf" is one
+legal fact in an office's data file, named by its dotted path.
+"""
 
 from collections.abc import Iterator, Sequence
 from datetime import date
@@ -31,93 +35,104 @@ from ipchain.sentences.citation import with_article
 from ipchain.sentences.localized import LocalizedText
 
 MOST_ROWS: Final = 60
-"""Rows of one table on the page; `data/dossier.json` has all."""
+"""The page shows at most this many rows of a table; `data/dossier.json` has all."""
 
 ANSWERS: Final = {
     "yes": ("has-effect", "good"),
     "no": ("no-effect", "none"),
     "unknown": ("unknown-effect", "not-tested"),
 }
-"""By answer, the key of its word and its tone."""
+"""The sentence key and the tone for each value of `EffectRow.has_effect`."""
 
 ENDING_TONES: Final = {"completed": "good", "failed": "wait", "half-done": "stop", "open": "not-tested"}
 
 _NO_SOURCE: Final = frozenset({"General knowledge", "Invented"})
-"""Source labels that mean that no source was read."""
+"""The source labels which mean that no source was consulted."""
 
-_WITH_REFUSAL: Final = frozenset({"refused-yet-by-contract", "office-refused"})
-_OF_EXTENSIONS: Final = frozenset({"protected", "not-registered-yet", "office-refused", "not-answered", "right-ended"})
-"""Reasons that lie in the office's own answer; on which route it was asked does not matter."""
+_REASONS_QUOTING_REFUSAL: Final = frozenset({"refused-yet-by-contract", "office-refused"})
+_EXTENSION_REASONS: Final = frozenset(
+    {"protected", "not-registered-yet", "office-refused", "not-answered", "right-ended"}
+)
+"""The reasons that lie in the office's own answer to an extension, so that the route does not matter."""
 
 
 def blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
-    """Nothing where no act, no deal, no claim, no conflicting marks and no opposition was seen."""
+    """Yield the section's blocks, or none if the run has no act, deal, claim, coexisting marks or opposition."""
     legal = run.legal
     if legal is None:
         return
-    if not (
-        legal.acts or legal.deals or legal.claims or legal.coexisting or any(one.opposed_while for one in legal.lives)
-    ):
+    has_opposition = any(life.opposed_while for life in legal.lives)
+    if not (legal.acts or legal.deals or legal.claims or legal.coexisting or has_opposition):
         return
-    acts = sorted(legal.acts, key=lambda act: act.verb == "extend")
+
+    acts = sorted(legal.acts, key=lambda act: act.verb == "extend")  # extensions last
     # The finding names the act with the least reach. A refused act has no effect anywhere, which is no news.
-    entered = [act for act in acts if not act.refused]
-    least = min(entered or acts, key=lambda act: (_reach(act), -len(act.rows)), default=None)
-    yield Finding(_finding(legal, least, say))
+    recorded_acts = [act for act in acts if not act.refused]
+    narrowest_act = min(recorded_acts or acts, key=lambda act: (_compute_reach(act), -len(act.rows)), default=None)
+    yield Finding(_summarise(legal, narrowest_act, say))
     yield Paragraph(say("says"), "note")
+
     for number, act in enumerate(acts, 1):
-        yield _act(act, f"legal-act-{number}", say, is_open=act is least)
+        yield _act(act, f"legal-act-{number}", say, is_open=act is narrowest_act)
     if legal.left_out:
         yield Paragraph(say("acts-left-out", count=legal.left_out), "note")
     if legal.deals:
-        yield from _deals(legal, say)
+        yield from _build_deal_blocks(legal, say)
     if legal.coexisting:
-        yield from _titled(_coexisting(legal, say), _both_stand(legal, say), say("coexisting-note"), say)
+        table = _build_coexistence_table(legal, say)
+        yield from _wrap_table(table, _summarise_coexisting_marks(legal, say), say("coexisting-note"), say)
     if legal.lives:
-        yield from _titled(_settled(legal.lives, say), _when_opposed(legal.lives, say), say("settled-note"), say)
+        table = _build_opposition_table(legal.lives, say)
+        yield from _wrap_table(table, _summarise_oppositions(legal.lives, say), say("settled-note"), say)
     if legal.claims:
-        yield from _titled(_claims(legal, say), _claims_kept(legal, say), say("claims-note"), say)
+        table = _build_priority_claim_table(legal, say)
+        yield from _wrap_table(table, _summarise_priority_claims(legal, say), say("claims-note"), say)
     if legal.true_conflicts or legal.refused_for_conflict:
-        yield from _titled(_conflicts(legal, say), _conflicts_noticed(legal, say), say("conflicts-note"), say)
+        table = _build_conflict_table(legal, say)
+        yield from _wrap_table(table, _summarise_conflicts(legal, say), say("conflicts-note"), say)
     if legal.day is not None:
         yield Paragraph(say("as-of", day=say.date(legal.day)), "note")
     yield Paragraph(say("not-advice"), "note")
 
 
-def _finding(legal: LegalShown, least: ActShown | None, say: SectionLocalizer) -> str:
-    if least is not None:
-        doubted = sum(row.is_unverified for row in least.rows)
+def _summarise(legal: LegalShown, act: ActShown | None, say: SectionLocalizer) -> str:
+    """State the section's finding: the reach of this act or, without one, the finding of a further table."""
+    if act is not None:
+        unverified_count = sum(row.is_unverified for row in act.rows)
         return say.sentences(
-            say("least", step=least.step, has=len(least.has), of=len(least.rows), share=say.share(_reach(least))),
-            say("stolen") if least.contestable else "",
-            say("doubted", count=doubted) if doubted else "",
+            say("least", step=act.step, has=len(act.has), of=len(act.rows), share=say.share(_compute_reach(act))),
+            say("stolen") if act.contestable else "",
+            say("doubted", count=unverified_count) if unverified_count else "",
         )
     if legal.coexisting:
-        return _both_stand(legal, say)
+        return _summarise_coexisting_marks(legal, say)
     if legal.claims:
-        return _claims_kept(legal, say)
-    return _when_opposed(legal.lives, say) if legal.lives else say("nothing-recorded")
+        return _summarise_priority_claims(legal, say)
+    return _summarise_oppositions(legal.lives, say) if legal.lives else say("nothing-recorded")
 
 
 # ---- one act ------------------------------------------------------------------------------------
 
 
-def _reach(act: ActShown) -> Fraction:
+def _compute_reach(act: ActShown) -> Fraction:
+    """Return the share of the offices at which the act has effect."""
     return Fraction(len(act.has), len(act.rows))
 
 
 def _act(act: ActShown, anchor: str, say: SectionLocalizer, *, is_open: bool) -> Details:
-    def offices(answer: str) -> str:
-        return say.offices(row.office for row in act.rows if row.has_effect == answer) or say("nowhere")
+    """Build the collapsible table of an act's effect at each office."""
 
-    covers = say(
+    def name_offices(has_effect: str) -> str:
+        return say.offices(row.office for row in act.rows if row.has_effect == has_effect) or say("nowhere")
+
+    reach_summary = say(
         "covers",
         has=len(act.has),
         of=len(act.rows),
-        share=say.share(_reach(act)),
-        where=offices("yes"),
-        without=offices("no"),
-        unknown=offices("unknown"),
+        share=say.share(_compute_reach(act)),
+        where=name_offices("yes"),
+        without=name_offices("no"),
+        unknown=name_offices("unknown"),
     )
     table = say.table(
         anchor,
@@ -127,15 +142,15 @@ def _act(act: ActShown, anchor: str, say: SectionLocalizer, *, is_open: bool) ->
         head_office=lambda row: say("office-code", office=say.office(row.office), code=row.office),
         head_effect=lambda row: (badge(*answer_of(act, row, say)), say.doubt(confidence_of(row))),
         head_since=lambda row: say("no-day") if row.since is None else say.date(row.since),
-        head_gap=lambda row: _gap(row, say),
+        head_gap=lambda row: _format_gap(row, say),
         head_why=lambda row: add_notes(
             _reason(row, say),
-            row.effect and say("class-is", kind=_value(row.effect, say)),
-            *_grounds(row, say),
+            row.effect and say("class-is", kind=_format_legal_value(row.effect, say)),
+            *_describe_grounds(row, say),
         ),
     )
     facts = Paragraph(say.sentences(*_facts(act, say)), "note")
-    return Details(add_notes(act.say, covers), (facts, table), "inner on-paper", is_open, summary_id=anchor)
+    return Details(add_notes(act.say, reach_summary), (facts, table), "inner on-paper", is_open, summary_id=anchor)
 
 
 def _facts(act: ActShown, say: SectionLocalizer) -> Iterator[str]:
@@ -159,22 +174,28 @@ def _facts(act: ActShown, say: SectionLocalizer) -> Iterator[str]:
 
 
 def confidence_of(row: EffectRow) -> str:
-    """The weakest confidence among the grounds of an answer."""
-    given = {ground.confidence for ground in row.grounds}
-    return next((word for word in ("unverified", "inferred", "secondary") if word in given), "verified")
+    """Return the weakest confidence among the legal grounds of an effect."""
+    levels = {ground.confidence for ground in row.grounds}
+    return next((level for level in ("unverified", "inferred", "secondary") if level in levels), "verified")
 
 
 def answer_of(act: ActShown, row: EffectRow, say: SectionLocalizer) -> tuple[str, str]:
-    """The tone and the word for the act's effect at the office. One signed with a stolen key is never shown as safe."""
+    """Return the tone and the label of the act's effect at one office.
+
+    An act that was signed with a stolen key is never shown as safe.
+    """
     if act.contestable and row.has_effect == "yes":
         return "wait", say("legal.contestable-effect")
-    if (standing := standing_of(row.has_effect, row.reason)) in {"ended", "contested"}:
-        return "stop" if standing == "ended" else "wait", say(f"legal.{standing}-effect")
+
+    standing = standing_of(row.has_effect, row.reason)
+    if standing in {"ended", "contested"}:
+        tone = "stop" if standing == "ended" else "wait"
+        return tone, say(f"legal.{standing}-effect")
     key, tone = ANSWERS[row.has_effect]
     return tone, say(f"legal.{key}")
 
 
-def _gap(row: EffectRow, say: SectionLocalizer) -> str:
+def _format_gap(row: EffectRow, say: SectionLocalizer) -> str:
     if row.gap_days is None:
         return say("no-day")
     if row.held_us is None:
@@ -183,33 +204,37 @@ def _gap(row: EffectRow, say: SectionLocalizer) -> str:
 
 
 def _reason(row: EffectRow, say: SectionLocalizer) -> str:
+    """Explain why the act has or lacks effect at this office, and by which route it reached the office."""
     facts = dict(row.facts)
     if "term" in facts:
-        facts["term"] = _value(facts["term"], say)
+        facts["term"] = _format_legal_value(facts["term"], say)
     if "on" in facts:
         facts["on"] = say.date(date.fromisoformat(facts["on"]))
     if row.refusal is not None:
         facts["refusal"] = say.said(row.refusal)
-    if row.reason not in _WITH_REFUSAL:
+    if row.reason not in _REASONS_QUOTING_REFUSAL:
         facts.pop("refusal", None)
     reason = say(row.reason, **facts)
-    if row.reason in {*_OF_EXTENSIONS, *ENDS, *FLAWS} or row.route == "own":
+
+    if row.reason in {*_EXTENSION_REASONS, *ENDS, *FLAWS} or row.route == "own":
         return reason
     if row.route == "elsewhere":
         return say.sentences(say("entered-elsewhere"), reason)
-    return say.sentences(say("international-entry-counts") if row.has_effect == "yes" else "", reason)
+    if row.has_effect == "yes":
+        return say.sentences(say("international-entry-counts"), reason)
+    return reason
 
 
-def _grounds(row: EffectRow, say: SectionLocalizer) -> list[str]:
-    """The facts of the office's file behind an answer. A forged or ended entry needs none."""
+def _describe_grounds(row: EffectRow, say: SectionLocalizer) -> list[str]:
+    """Describe the facts in the office's data file on which the effect rests. A forged or ended entry needs none."""
     if not row.grounds and row.reason not in {*ENDS, *FLAWS}:
         return [say("no-leaf")]
-    return [_ground(ground, say) for ground in row.grounds]
+    return [_describe_ground(ground, say) for ground in row.grounds]
 
 
-def _ground(ground: GroundShown, say: SectionLocalizer) -> str:
+def _describe_ground(ground: GroundShown, say: SectionLocalizer) -> str:
     key = leaf_key(ground.leaf)
-    # "none" is a word of two lists: no opposition here, no effect of an entry elsewhere.
+    # The value "none" means "no opposition" for this leaf, but "no effect of an entry" for others.
     is_unopposable = key == "leaf-opposition-mode" and ground.value == "none"
     source: str = quoted(with_article(ground.source, ground.article))
     if ground.borrowed_from:
@@ -217,7 +242,7 @@ def _ground(ground: GroundShown, say: SectionLocalizer) -> str:
     return say(
         "rests-on",
         leaf=say(key),
-        value=say("no-opposition") if is_unopposable else _value(ground.value, say),
+        value=say("no-opposition") if is_unopposable else _format_legal_value(ground.value, say),
         source=say("no-source") if ground.source in _NO_SOURCE else source,
         day=say.date(ground.as_of),
         confidence=say(ground.confidence),
@@ -225,13 +250,15 @@ def _ground(ground: GroundShown, say: SectionLocalizer) -> str:
 
 
 def leaf_key(path: str) -> str:
-    """The key of the name of a leaf of an office's file. It leaves out the kind of right."""
+    """Return the sentence key that names a leaf of an office's data file. The key omits the kind of right."""
     parts = path.replace("_", "-").split(".")
-    return "-".join(("leaf", *(parts[2:] if parts[0] == "registers" else parts[:2])))
+    if parts[0] == "registers":
+        return "-".join(("leaf", *parts[2:]))
+    return "-".join(("leaf", *parts[:2]))
 
 
-def _value(value: str, say: SectionLocalizer) -> str:
-    """A value of an office's file: a word of a list, a length of time, or a number."""
+def _format_legal_value(value: str, say: SectionLocalizer) -> str:
+    """Format a value from an office's data file: a code with a translation, a period of time, or a number."""
     key = value.replace("_", "-") or "no-class"
     if say.has(key):
         return say(key)
@@ -242,65 +269,73 @@ def _value(value: str, say: SectionLocalizer) -> str:
 # ---- the other tables ---------------------------------------------------------------------------
 
 
-def _deals(legal: LegalShown, say: SectionLocalizer) -> Iterator[Block]:
-    def step(name: str, outcome: str, reason: LocalizedText | None) -> str:
+def _build_deal_blocks(legal: LegalShown, say: SectionLocalizer) -> Iterator[Block]:
+    def describe_step(name: str, outcome: str, reason: LocalizedText | None) -> str:
         if outcome and reason is not None:
             return say("step-refused", step=name, reason=say.said(reason))
         return say("step-final" if outcome else "step-open", step=name)
 
-    whole, of = legal.whole_deals
+    completed_count, total = legal.whole_deals
     yield Heading(say("deals"), "legal-deals")
-    if of:
-        yield Paragraph(say("whole-deals", whole=whole, of=of, share=say.share(Fraction(whole, of))))
+    if total:
+        yield Paragraph(
+            say("whole-deals", whole=completed_count, of=total, share=say.share(Fraction(completed_count, total)))
+        )
     yield say.table(
         "legal-deals",
         say("deals"),
         legal.deals,
         head_deal=lambda deal: AuthorText(deal.deal),
         head_ending=lambda deal: badge(ENDING_TONES[deal.ending], say(deal.ending)),
-        head_steps=lambda deal: add_notes("", *(step(*one) for one in deal.steps)),
+        head_steps=lambda deal: add_notes("", *(describe_step(*step) for step in deal.steps)),
     )
     yield Paragraph(say("deals-note"), "note")
 
 
-def _titled(table: Table, finding: str, note: str, say: SectionLocalizer) -> Iterator[Block]:
-    """A table of plain texts with its first rows. An author's name leads each row; the note counts those left out."""
-    rows = [(AuthorText(str(name)), *(Marked(str(cell)) for cell in cells)) for name, *cells in table.rows[:MOST_ROWS]]
-    if more := len(table.rows) - len(rows):
-        note = say.sentences(note, say("page.more-left-out", count=more, file="data/dossier.json"))
+def _wrap_table(table: Table, finding: str, note: str, say: SectionLocalizer) -> Iterator[Block]:
+    """Put a table of plain texts between its finding and its note. The note counts the rows that were cut off.
+
+    The first cell of each row is a name that the scenario's author chose.
+    """
+    rows = []
+    for name, *cells in table.rows[:MOST_ROWS]:
+        rows.append((AuthorText(str(name)), *(Marked(str(cell)) for cell in cells)))
+    if omitted_count := len(table.rows) - len(rows):
+        note = say.sentences(note, say("page.more-left-out", count=omitted_count, file="data/dossier.json"))
     yield Heading(table.caption, table.id)
     yield Paragraph(finding)
     yield replace(table, rows=rows, styles=("line",), attributes=())
     yield Paragraph(note, "note")
 
 
-def _both_stand(legal: LegalShown, say: SectionLocalizer) -> str:
-    return say("both-stand", offices=say.list(sorted({one.office for one in legal.coexisting})))
+def _summarise_coexisting_marks(legal: LegalShown, say: SectionLocalizer) -> str:
+    return say("both-stand", offices=say.list(sorted({pair.office for pair in legal.coexisting})))
 
 
-def _coexisting(legal: LegalShown, say: SectionLocalizer) -> Table:
+def _build_coexistence_table(legal: LegalShown, say: SectionLocalizer) -> Table:
     return say.table(
         "legal-coexisting",
         say("coexisting"),
         legal.coexisting,
-        head_words=lambda one: one.words,
-        head_office=lambda one: say.office(one.office),
-        head_earlier_mark=lambda one: one.earlier,
-        head_later_mark=lambda one: one.later,
-        head_common_classes=lambda one: ", ".join(map(str, one.classes)),
+        head_words=lambda pair: pair.words,
+        head_office=lambda pair: say.office(pair.office),
+        head_earlier_mark=lambda pair: pair.earlier,
+        head_later_mark=lambda pair: pair.later,
+        head_common_classes=lambda pair: ", ".join(map(str, pair.classes)),
     )
 
 
-def _when_opposed(lives: Sequence[LifeRow], say: SectionLocalizer) -> str:
+def _summarise_oppositions(lives: Sequence[LifeRow], say: SectionLocalizer) -> str:
+    """Point out if some offices saw an opposition while the right was pending, and others while it was protected."""
     pending = say.list(sorted({life.office for life in lives if life.opposed_while == "pending"}))
     protected = say.list(sorted({life.office for life in lives if life.opposed_while == "protected"}))
-    return (
-        say("opposed-differs", pending=pending, protected=protected) if pending and protected else say("settled-says")
-    )
+    if pending and protected:
+        return say("opposed-differs", pending=pending, protected=protected)
+    return say("settled-says")
 
 
-def _settled(lives: Sequence[LifeRow], say: SectionLocalizer) -> Table:
-    def dated(day: date, life: LifeRow) -> str:
+def _build_opposition_table(lives: Sequence[LifeRow], say: SectionLocalizer) -> Table:
+    def format_day(day: date, life: LifeRow) -> str:
         return say("with-doubt", fact=say.date(day)) if life.confidence == "unverified" else say.date(day)
 
     return say.table(
@@ -309,29 +344,31 @@ def _settled(lives: Sequence[LifeRow], say: SectionLocalizer) -> Table:
         lives,
         head_right=lambda life: life.right,
         head_office=lambda life: say.office(life.office),
-        head_opposition=lambda life: _opposition(life, say),
-        head_protected=lambda life: dated(life.protected_on, life) if life.protected_on else say("no-day"),
-        head_settled=lambda life: dated(life.settled_on, life) if life.settled_on else say("still-open"),
+        head_opposition=lambda life: _describe_opposition_rule(life, say),
+        head_protected=lambda life: format_day(life.protected_on, life) if life.protected_on else say("no-day"),
+        head_settled=lambda life: format_day(life.settled_on, life) if life.settled_on else say("still-open"),
         head_days=lambda life: say("no-day") if life.days is None else say.number(life.days),
         head_opposed=lambda life: say(f"while-{life.opposed_while}" if life.opposed_while else "not-opposed"),
         head_status=lambda life: say.status(life.state),
     )
 
 
-def _opposition(life: LifeRow, say: SectionLocalizer) -> str:
+def _describe_opposition_rule(life: LifeRow, say: SectionLocalizer) -> str:
     confidence = say(life.confidence)
     if life.mode == "none":
         return say("opposition-none", confidence=confidence)
-    window = _value(life.window, say) if life.window else say("no-stated-end")
+    window = _format_legal_value(life.window, say) if life.window else say("no-stated-end")
     return say("opposition-pre" if life.mode == "pre" else "opposition-post", window=window, confidence=confidence)
 
 
-def _claims_kept(legal: LegalShown, say: SectionLocalizer) -> str:
-    kept, of = legal.surviving_claims
-    return say("claims-kept", kept=kept, of=of, share=say.share(Fraction(kept, of))) if of else say("no-claim-in-time")
+def _summarise_priority_claims(legal: LegalShown, say: SectionLocalizer) -> str:
+    surviving_count, total = legal.surviving_claims
+    if not total:
+        return say("no-claim-in-time")
+    return say("claims-kept", kept=surviving_count, of=total, share=say.share(Fraction(surviving_count, total)))
 
 
-def _claims(legal: LegalShown, say: SectionLocalizer) -> Table:
+def _build_priority_claim_table(legal: LegalShown, say: SectionLocalizer) -> Table:
     return say.table(
         "legal-claims",
         say("claims"),
@@ -347,15 +384,17 @@ def _claims(legal: LegalShown, say: SectionLocalizer) -> Table:
     )
 
 
-def _conflicts_noticed(legal: LegalShown, say: SectionLocalizer) -> str:
-    true = len(legal.true_conflicts)
-    return say.sentences(
-        say("conflicts-noticed", noticed=legal.noticed, of=true) if true else say("no-true-conflict"),
-        say("false-rejections", false=len(legal.false_rejections), of=len(legal.refused_for_conflict)),
-    )
+def _summarise_conflicts(legal: LegalShown, say: SectionLocalizer) -> str:
+    conflict_count = len(legal.true_conflicts)
+    if conflict_count:
+        detections = say("conflicts-noticed", noticed=legal.noticed, of=conflict_count)
+    else:
+        detections = say("no-true-conflict")
+    false_rejections = say("false-rejections", false=len(legal.false_rejections), of=len(legal.refused_for_conflict))
+    return say.sentences(detections, false_rejections)
 
 
-def _conflicts(legal: LegalShown, say: SectionLocalizer) -> Table:
+def _build_conflict_table(legal: LegalShown, say: SectionLocalizer) -> Table:
     return say.table(
         "legal-conflicts",
         say("conflicts"),

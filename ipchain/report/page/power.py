@@ -1,4 +1,4 @@
-"""The section on power: voting power, blocking coalitions, weak points and concentration."""
+"""The report's section on power: voting power, blocking coalitions, the network's weak points, and concentration."""
 
 from collections.abc import Iterator, Sequence
 from fractions import Fraction
@@ -13,31 +13,34 @@ from ipchain.report.document.blocks import Block, Bullets, Details, Finding, Hea
 from ipchain.report.page.writer import SectionLocalizer
 
 MOST_LINES: Final = 12
-"""Lines of a cut that are named; more are counted."""
+"""At most this many links of a cut through the network are named; the rest are only counted."""
 
 
 def blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
-    """Nothing for a run of a version that did not measure power."""
+    """Yield the section's blocks, or none for a run stored by a version that did not measure power."""
     power = run.power
     if power is None:
         return
     yield Finding(who_blocks(power, say))
     yield Heading(say("enough"))
-    yield _enough(power.enough, say)
+    yield _build_threshold_table(power.enough, say)
+
     yield Heading(say("power"))
     yield Paragraph(say("power-says"))
     for number, body in enumerate(power.bodies, 1):
-        yield from _body(body, number, say)
+        yield from _describe_body(body, number, say)
+
     yield Heading(say("weak"))
-    yield Bullets(tuple(_weak(power.weak, power.enough.members, say)))
+    yield Bullets(tuple(_describe_weak_points(power.weak, power.enough.members, say)))
     yield Paragraph(say("weak-says"), "note")
+
     yield Heading(say("hands"))
-    for shared in power.shared:
-        yield from _concentration(shared, say)
+    for distribution in power.shared:
+        yield from _describe_concentration(distribution, say)
 
 
 def who_blocks(power: PowerShown, say: SectionLocalizer) -> str:
-    """The one sentence on who could have blocked a decision alone."""
+    """Say in one sentence who could have blocked a decision alone."""
     members = power.enough.voters
     if not power.knows_blockers:
         return say("power.too-large")
@@ -46,63 +49,77 @@ def who_blocks(power: PowerShown, say: SectionLocalizer) -> str:
     return say("power.blocks-alone", count=len(power.blockers), members=members, offices=say.offices(power.blockers))
 
 
-def _enough(enough: Enough, say: SectionLocalizer) -> Table:
-    def offices(count: int | None, members: int = enough.members) -> str:
+def _build_threshold_table(thresholds: Enough, say: SectionLocalizer) -> Table:
+    """Show how many offices it takes to block, decide, halt the ledger, rewrite it, and propose."""
+
+    def format_count(count: int | None, members: int = thresholds.members) -> str:
         if count is None:
             return say("not-known")
-        return say("of-members" if members == enough.voters else "of-validators", count=count, members=members)
+        return say("of-members" if members == thresholds.voters else "of-validators", count=count, members=members)
 
     rows = (
-        (say("to-block"), offices(enough.block, enough.voters), say("to-block-means")),
-        (say("to-decide"), offices(enough.decide, enough.voters), say("to-decide-means")),
-        (say("to-halt"), offices(enough.halt), say("to-halt-means", quorum=enough.quorum)),
-        (say("to-rewrite"), offices(enough.rewrite), say("to-rewrite-means")),
-        (say("to-propose"), offices(enough.propose), say("to-propose-means")),
+        (say("to-block"), format_count(thresholds.block, thresholds.voters), say("to-block-means")),
+        (say("to-decide"), format_count(thresholds.decide, thresholds.voters), say("to-decide-means")),
+        (say("to-halt"), format_count(thresholds.halt), say("to-halt-means", quorum=thresholds.quorum)),
+        (say("to-rewrite"), format_count(thresholds.rewrite), say("to-rewrite-means")),
+        (say("to-propose"), format_count(thresholds.propose), say("to-propose-means")),
     )
     return Table((say("what"), say("value"), say("meaning")), rows, "power-enough", say("enough"))
 
 
-def _body(body: Body, number: int, say: SectionLocalizer) -> Iterator[Block]:
-    """One body that decides: which decisions, who can block alone, and the members with votes and power."""
+def _describe_body(body: Body, number: int, say: SectionLocalizer) -> Iterator[Block]:
+    """Describe one decision-making body: what it decides, who can block it alone, and its members' voting power."""
     kinds = say.list(say.word("decision", kind) for kind in body.decisions)
     title = say("all-decisions") if len(body.decisions) == len(KINDS) else kinds
     yield Heading(title, level=4)
     if not body.turns:
         yield Paragraph(say("too-large"))
         return
+
     turn = body.turns[0]
     if len(body.turns) == 1:
-        yield Paragraph(_who_decides(turn, say))
+        yield Paragraph(_describe_deciders(turn, say))
     else:
-        shares = say.list(f"{say.office(office)} {_ratio(share, say)}" for office, share in body.over_turns)
+        shares = say.list(f"{say.office(office)} {_format_ratio(share, say)}" for office, share in body.over_turns)
         yield Paragraph(say("chair-turns", count=len(body.turns)))
         yield Paragraph(say("over-turns", shares=shares))
     if turn.dummies:
         yield Paragraph(say("dummies", offices=say.offices(turn.dummies)))
-    bars, rows = [], []
-    for one in turn.members:
-        name, drawn = say.office(one.office), (one.share, one.banzhaf, one.shapley_shubik)
-        bars.append(OfficePower(name, *(Fraction(ratio.value) for ratio in drawn)))
-        ratios = (_ratio(ratio, say) for ratio in (*drawn, one.prevent, one.initiate))
-        rows.append((name, *map(say.number, one.votes), *ratios))
-    yield power_bars(f"power-bars-{number}", say("bars"), bars, say)
-    chambers = body.chambers if len(body.chambers) > 1 else (say("votes"),)
+    yield from _describe_power_indices(body, turn, f"power-bars-{number}", title, say)
+
+
+def _describe_power_indices(body: Body, turn: Turn, anchor: str, title: str, say: SectionLocalizer) -> Iterator[Block]:
+    """Yield a chart of each member's share of votes and of power, and a collapsed table of all power indices."""
+    bars = []
+    rows = []
+    for member in turn.members:
+        name = say.office(member.office)
+        charted_ratios = (member.share, member.banzhaf, member.shapley_shubik)
+        bars.append(OfficePower(name, *(Fraction(ratio.value) for ratio in charted_ratios)))
+        ratios = [_format_ratio(ratio, say) for ratio in (*charted_ratios, member.prevent, member.initiate)]
+        rows.append((name, *map(say.number, member.votes), *ratios))
+    yield power_bars(anchor, say("bars"), bars, say)
+
+    vote_headings = body.chambers if len(body.chambers) > 1 else (say("votes"),)
     head = (
         say("office"),
-        *chambers,
+        *vote_headings,
         say("share"),
         say("banzhaf"),
         say("shapley-shubik"),
         say("prevent"),
         say("initiate"),
     )
-    minimal = say("minimal", winning=_sizes(turn.minimal_winning, say), blocking=_sizes(turn.minimal_blocking, say))
-    yield Details(
-        say("indices"), (Table(head, rows, f"power-bars-{number}-indices", title), Paragraph(minimal, "note"))
+    minimal_coalitions = say(
+        "minimal",
+        winning=_format_coalition_sizes(turn.minimal_winning, say),
+        blocking=_format_coalition_sizes(turn.minimal_blocking, say),
     )
+    table = Table(head, rows, f"{anchor}-indices", title)
+    yield Details(say("indices"), (table, Paragraph(minimal_coalitions, "note")))
 
 
-def _who_decides(turn: Turn, say: SectionLocalizer) -> str:
+def _describe_deciders(turn: Turn, say: SectionLocalizer) -> str:
     if turn.dictator:
         return say("dictator", office=say.office(turn.dictator))
     if turn.alone:
@@ -112,45 +129,47 @@ def _who_decides(turn: Turn, say: SectionLocalizer) -> str:
     return say("body-nobody", decide=turn.fewest_to_decide, block=turn.fewest_to_block, members=len(turn.members))
 
 
-def _ratio(share: Ratio, say: SectionLocalizer) -> str:
+def _format_ratio(share: Ratio, say: SectionLocalizer) -> str:
     rounded = say.share(share.value)
     return f"{share.exact} ({rounded})" if "/" in share.exact else rounded
 
 
-def _sizes(sizes: Sequence[tuple[int, int]], say: SectionLocalizer) -> str:
+def _format_coalition_sizes(sizes: Sequence[tuple[int, int]], say: SectionLocalizer) -> str:
     return say.list(say("of-size", count=count, size=size) for size, count in sizes) or say("not-known")
 
 
-def _weak(weak: WeakSpots, members: int, say: SectionLocalizer) -> Iterator[str]:
-    yield say("weak-alone", offices=say.offices(weak.alone)) if weak.alone else say("weak-nobody")
-    if weak.articulation:
-        yield say("weak-articulation", offices=say.offices(weak.articulation))
-    if weak.offices is None:
+def _describe_weak_points(weak_points: WeakSpots, members: int, say: SectionLocalizer) -> Iterator[str]:
+    yield say("weak-alone", offices=say.offices(weak_points.alone)) if weak_points.alone else say("weak-nobody")
+    if weak_points.articulation:
+        yield say("weak-articulation", offices=say.offices(weak_points.articulation))
+    if weak_points.offices is None:
         yield say("weak-offices-unknown")
     else:
-        yield say("weak-offices", count=len(weak.offices), members=members)
-    if weak.cut is None:
+        yield say("weak-offices", count=len(weak_points.offices), members=members)
+    if weak_points.cut is None:
         yield say("weak-lines-unknown")
     else:
-        count, lines = len(weak.cut), say.list("\N{EN DASH}".join(line) for line in weak.cut[:MOST_LINES])
+        count = len(weak_points.cut)
+        links = say.list("\N{EN DASH}".join(link) for link in weak_points.cut[:MOST_LINES])
+        is_complete = count <= MOST_LINES
         yield say(
-            "weak-lines" if count <= MOST_LINES else "weak-lines-such-as", count=count, all=weak.lines, lines=lines
+            "weak-lines" if is_complete else "weak-lines-such-as", count=count, all=weak_points.lines, lines=links
         )
 
 
-def _concentration(shared: Shared, say: SectionLocalizer) -> Iterator[Block]:
-    """How votes, blocks or the time as leader were shared among the offices."""
-    written = say.length if shared.what == "leading" else say.number
-    parts = [Portion(say.office(office), amount, written(amount)) for office, amount in shared.amounts]
-    figure = share_bar(f"shared-{shared.what}", say(f"shared-{shared.what}"), parts, say)
+def _describe_concentration(distribution: Shared, say: SectionLocalizer) -> Iterator[Block]:
+    """Show how the votes, the blocks or the time as leader were distributed among the offices."""
+    format_amount = say.length if distribution.what == "leading" else say.number
+    portions = [Portion(say.office(office), amount, format_amount(amount)) for office, amount in distribution.amounts]
+    chart = share_bar(f"shared-{distribution.what}", say(f"shared-{distribution.what}"), portions, say)
     rows = (
-        (say("nakamoto-half"), say.number(shared.nakamoto_half), say("nakamoto-means")),
-        (say("nakamoto-third"), say.number(shared.nakamoto_third), say("third-means")),
-        (say("gini"), say.number(shared.gini), say("gini-means")),
-        (say("hhi"), say.number(shared.hhi), say("hhi-means")),
-        (say("effective"), say.number(shared.effective_number), say("effective-means")),
-        (say("entropy"), say("bits", count=say.number(shared.entropy_bits)), say("entropy-means")),
+        (say("nakamoto-half"), say.number(distribution.nakamoto_half), say("nakamoto-means")),
+        (say("nakamoto-third"), say.number(distribution.nakamoto_third), say("third-means")),
+        (say("gini"), say.number(distribution.gini), say("gini-means")),
+        (say("hhi"), say.number(distribution.hhi), say("hhi-means")),
+        (say("effective"), say.number(distribution.effective_number), say("effective-means")),
+        (say("entropy"), say("bits", count=say.number(distribution.entropy_bits)), say("entropy-means")),
     )
     head = say("measure"), say("figure"), say("meaning")
-    yield figure
-    yield Details(say("measures"), (Table(head, rows, f"{figure.id}-measures", figure.title),))
+    yield chart
+    yield Details(say("measures"), (Table(head, rows, f"{chart.id}-measures", chart.title),))

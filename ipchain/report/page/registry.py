@@ -1,4 +1,7 @@
-"""The registry of identities: when each ledger learnt of a revoked key, and which names it takes for one holder."""
+"""The report's section on the registry of identities that several ledgers share.
+
+It shows when each ledger learnt that a key was revoked, and which spellings of a name it resolves to one holder.
+"""
 
 from collections.abc import Iterator, Sequence
 from fractions import Fraction
@@ -12,23 +15,22 @@ MOST_HOLDERS_SHOWN: Final = 200
 
 
 def blocks(registry: RegistryMeasured | None, ledgers: Sequence[str], say: SectionLocalizer) -> Iterator[Block]:
-    """Nothing without a registry."""
+    """Yield the section's blocks, or none if the run has no registry."""
     if registry is None:
         return
     yield Finding(say("finding", keys=len(registry.revocations), spellings=len(registry.holders)))
+
     if registry.revocations:
-        rows = [
-            (
-                add_notes(one.office, registry.offices[one.office]),
-                say.time(one.at_us),
-                *(_ended(one, name, say) for name in ledgers),
-            )
-            for one in registry.revocations
-        ]
+        rows = []
+        for key in registry.revocations:
+            office = add_notes(key.office, registry.offices[key.office])
+            delays = [_describe_revocation_delay(key, ledger, say) for ledger in ledgers]
+            rows.append((office, say.time(key.at_us), *delays))
         yield Heading(say("revocations"))
         yield Table((say("head-key"), say("head-revoked"), *ledgers), rows, "revocations", say("revocations"))
     if registry.holders:
         yield from _holders(registry, ledgers, say)
+
     yield Heading(say("offices"))
     yield Table(
         (say("head-office"), say("head-identifier")), tuple(registry.offices.items()), "identifiers", say("offices")
@@ -36,30 +38,37 @@ def blocks(registry: RegistryMeasured | None, ledgers: Sequence[str], say: Secti
     yield Paragraph(say("note"), "note")
 
 
-def _ended(key: KeyRevoked, ledger: str, say: SectionLocalizer) -> Content:
-    def after(took_us: int | None) -> str:
-        return say("still-counts") if took_us is None else say("after", time=say.length(took_us))
+def _describe_revocation_delay(key: KeyRevoked, ledger: str, say: SectionLocalizer) -> Content:
+    """Say how long after its revocation a ledger stopped accepting the key: for entries, and in proofs."""
 
-    entries, proofs = key.entries_after_us, key.proofs_after_us
+    def describe_delay(delay_us: int | None) -> str:
+        return say("still-counts") if delay_us is None else say("after", time=say.length(delay_us))
+
+    entry_delays = key.entries_after_us
+    proof_delays = key.proofs_after_us
     return add_notes(
-        after(entries[ledger]) if ledger in entries else say("never-counted"),
-        say("in-proofs", when=after(proofs[ledger])) if ledger in proofs else "",
+        describe_delay(entry_delays[ledger]) if ledger in entry_delays else say("never-counted"),
+        say("in-proofs", when=describe_delay(proof_delays[ledger])) if ledger in proof_delays else "",
     )
 
 
 def _holders(registry: RegistryMeasured, ledgers: Sequence[str], say: SectionLocalizer) -> Iterator[Block]:
-    def short(identifier: str | None) -> str:
+    """Show the identifier that each ledger gives each spelling, and the precision and recall of this matching."""
+
+    def shorten(identifier: str | None) -> str:
         return (identifier or "").rpartition(":")[2] or say("not-heard")
 
-    rows = [
-        (add_notes(one.name, one.office), one.party, *(short(one.identifiers[name]) for name in ledgers))
-        for one in registry.holders[:MOST_HOLDERS_SHOWN]
-    ]
-    precision, recall = (
-        say.share(Fraction(registry.pairs_right, pairs)) if pairs else say("ledgers.not-measured")
-        for pairs in (registry.pairs_joined, registry.pairs_true)
-    )
-    more = say("more", count=len(registry.holders)) if len(registry.holders) > len(rows) else ""
+    def format_correct_share(pair_count: int) -> str:
+        return say.share(Fraction(registry.pairs_right, pair_count)) if pair_count else say("ledgers.not-measured")
+
+    rows = []
+    for holder in registry.holders[:MOST_HOLDERS_SHOWN]:
+        identifiers = [shorten(holder.identifiers[ledger]) for ledger in ledgers]
+        rows.append((add_notes(holder.name, holder.office), holder.party, *identifiers))
     yield Heading(say("holders"))
     yield Table((say("head-spelling"), say("head-party"), *ledgers), rows, "holders", say("holders"))
-    yield Paragraph(say.sentences(say("pairs", precision=precision, recall=recall), more))
+
+    precision = format_correct_share(registry.pairs_joined)
+    recall = format_correct_share(registry.pairs_true)
+    truncation_note = say("more", count=len(registry.holders)) if len(registry.holders) > len(rows) else ""
+    yield Paragraph(say.sentences(say("pairs", precision=precision, recall=recall), truncation_note))

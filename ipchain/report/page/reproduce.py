@@ -1,4 +1,4 @@
-"""How to reproduce this run, how to see that it is the same, and how to cite it."""
+"""The report's section on how to reproduce the run, how to verify that the result is the same, and how to cite it."""
 
 from collections.abc import Iterator
 
@@ -8,13 +8,16 @@ from ipchain.report.page.writer import SectionLocalizer
 
 
 def blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
-    """A live run is never the same twice, so its trace has no hash here."""
-    made, head = run.reproduce, run.head
-    hashes = [(say("scenario"), made.scenario_sha256), (say("resolved"), made.resolved_sha256)]
+    """Yield the section's blocks. A live run is never the same twice, so no hash of its trace is shown."""
+    provenance = run.reproduce
+    head = run.head
+    hashes = [(say("scenario"), provenance.scenario_sha256), (say("resolved"), provenance.resolved_sha256)]
     origin = {"version": head.ipchain, "scenario": head.scenario, "seed": str(head.seed)}
     if head.live is None:
-        hashes.insert(0, (say("trace"), made.trace_sha256))
-    citation = say("citation-live", **origin) if head.live else say("citation", **origin, trace=made.trace_sha256)
+        hashes.insert(0, (say("trace"), provenance.trace_sha256))
+        citation = say("citation", **origin, trace=provenance.trace_sha256)
+    else:
+        citation = say("citation-live", **origin)
     files = (
         (Code("scenario.yaml"), say("file-scenario")),
         (Code("scenario.resolved.yaml"), say("file-resolved")),
@@ -24,8 +27,9 @@ def blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
         (Code("ledger/"), say("file-ledger")),
         (Code("provenance.json"), say("file-provenance")),
     )
+
     yield Finding(say("lead-live" if head.live else "lead"))
-    yield from command(made.command, say)
+    yield from command(provenance.command, say)
     yield Heading(say("hashes"))
     yield Facts([(name, Code(digest, "hash")) for name, digest in hashes], "rows")
     yield Heading(say("cite"))
@@ -35,6 +39,6 @@ def blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
 
 
 def command(text: str, say: SectionLocalizer) -> Iterator[Block]:
-    """The command that repeats the run, under its heading."""
+    """Yield the command that repeats the run, under its heading."""
     yield Heading(say("reproduce.command"), "reproduce-command")
     yield Command(text, "reproduce-command")

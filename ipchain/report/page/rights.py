@@ -1,6 +1,7 @@
-"""The history of each right: how it stood at the end, and a table of its entries."""
+"""The report's section on rights: for each right, its state at the end of the run and a table of its ledger entries."""
 
 from collections.abc import Iterator, Sequence
+from typing import Final
 
 from msgspec.structs import replace
 
@@ -27,24 +28,30 @@ from ipchain.report.page.words import facts_of
 from ipchain.report.page.writer import SectionLocalizer
 from ipchain.sentences.translation import translated_message
 
+_HISTORY_COLUMNS: Final = ("time", "office", "did", "result", "status", "position", "category")
+
 
 def blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
-    """Nothing if no step names a right."""
-    rights, doubted = run.rights, doubted_steps(run.answer)
+    """Yield the section's blocks, or none if no step names a right."""
+    rights = run.rights
+    unverified_refusals = doubted_steps(run.answer)
     if not rights.lives:
         return
-    yield Finding(_finding(rights.lives, rights.left_out, say))
-    for number, life in enumerate(rights.lives, 1):
-        title, anchor = life.words or life.id, f"right-{number}"
-        if life.kind:
-            title = say("called", kind=say(f"status.kind-{life.kind}"), name=title)
+    yield Finding(_summarise_owners(rights.lives, rights.left_out, say))
+
+    for number, right in enumerate(rights.lives, 1):
+        anchor = f"right-{number}"
+        title = right.words or right.id
+        if right.kind:
+            title = say("called", kind=say(f"status.kind-{right.kind}"), name=title)
         yield Heading(AuthorText(title), anchor)
-        yield Facts([(name, AuthorText(value)) for name, value in _facts(life, say)], "facts")
-        if life.items:
-            yield Bullets(life.items)
-        yield _history(life, anchor, title, doubted, say)
-        if life.left_out:
-            yield Paragraph(say("left-out", count=life.left_out), "note")
+        yield Facts([(label, AuthorText(value)) for label, value in _list_facts(right, say)], "facts")
+        if right.items:
+            yield Bullets(right.items)
+        yield _build_history_table(right, anchor, title, unverified_refusals, say)
+        if right.left_out:
+            yield Paragraph(say("left-out", count=right.left_out), "note")
+
     yield Paragraph(say("category-note"), "note")
     if rights.left_out:
         yield Paragraph(say("lives-left-out", count=rights.left_out), "note")
@@ -52,138 +59,186 @@ def blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
         yield Paragraph(say("others", count=rights.others), "note")
 
 
-def _finding(lives: Sequence[Life], left_out: int, say: SectionLocalizer) -> str:
-    """The owners at the end of the first two rights."""
-    owned = (
-        say("owned", name=life.words or life.id, owners=say.owners(life.owners))
-        if life.owners
-        else say("not-entered", name=life.words or life.id)
-        for life in lives[:2]
-    )
-    more = len(lives[2:]) + left_out
-    return say.sentences(*dict.fromkeys(owned), say("more", count=more) if more else "")
+def _summarise_owners(rights: Sequence[Life], omitted_count: int, say: SectionLocalizer) -> str:
+    """Name the final owners of the first two rights, and count the remaining rights."""
+    sentences = []
+    for right in rights[:2]:
+        name = right.words or right.id
+        if right.owners:
+            sentence = say("owned", name=name, owners=say.owners(right.owners))
+        else:
+            sentence = say("not-entered", name=name)
+        if sentence not in sentences:
+            sentences.append(sentence)
+
+    if remaining_count := len(rights[2:]) + omitted_count:
+        sentences.append(say("more", count=remaining_count))
+    return say.sentences(*sentences)
 
 
-def _facts(life: Life, say: SectionLocalizer) -> Iterator[tuple[str, str]]:
-    yield say("fact-id"), life.id
-    if life.classes:
-        yield say("fact-classes"), say.list(map(str, life.classes))
-    for office, number in life.numbers:
+def _list_facts(right: Life, say: SectionLocalizer) -> Iterator[tuple[str, str]]:
+    """Yield the label and value of each fact about the right at the end of the run."""
+    yield say("fact-id"), right.id
+    if right.classes:
+        yield say("fact-classes"), say.list(map(str, right.classes))
+    for office, number in right.numbers:
         yield say("fact-number", office=say.office(office)), number
-    if life.owners:
-        yield say("fact-owner"), say.owners(life.owners)
-        yield say("fact-licensees"), say.list(map(say.party, life.licensees)) or say("nobody")
-    for state in dict.fromkeys(one.at_end for one in life.registers):
-        offices = say.offices(one.office for one in life.registers if one.at_end == state)
+    if right.owners:
+        yield say("fact-owner"), say.owners(right.owners)
+        yield say("fact-licensees"), say.list(map(say.party, right.licensees)) or say("nobody")
+
+    for state in dict.fromkeys(register.at_end for register in right.registers):
+        offices = say.offices(register.office for register in right.registers if register.at_end == state)
         yield say("fact-status", status=say.status(state)), offices
 
 
-def _history(life: Life, anchor: str, title: str, doubted: frozenset[str], say: SectionLocalizer) -> Table:
-    """The entries, and between them the requests that left none."""
+def _build_history_table(
+    right: Life, anchor: str, title: str, unverified_refusals: frozenset[str], say: SectionLocalizer
+) -> Table:
+    """Build a table of the right's entries, and of the requests that left no entry, in order of time."""
+    events: list[Entered | Waiting] = [*right.entries, *right.waiting]
+    events.sort(key=_rank_by_time)
 
-    def order(one: Entered | Waiting) -> tuple[int, ...]:
-        if isinstance(one, Entered):
-            return one.at_us, 0, one.height, one.index
-        return one.decided_us or one.due_us or 0, 1
+    rows = []
+    row_attributes = []
+    for event in events:
+        if isinstance(event, Entered):
+            rows.append(_build_entry_row(event, unverified_refusals, say))
+        else:
+            rows.append(_build_request_row(event, say))
+        _, tone = outcome_of(event.outcome)
+        row_attributes.append({"class": f"row-{tone}"})
 
-    events: list[Entered | Waiting] = [*life.entries, *life.waiting]
-    events.sort(key=order)
-    return Table(
-        [say(f"head-{column}") for column in ("time", "office", "did", "result", "status", "position", "category")],
-        [_entry(one, doubted, say) if isinstance(one, Entered) else _request(one, say) for one in events],
-        anchor,
-        say("caption", name=title),
-        attributes=[{"class": f"row-{outcome_of(one.outcome)[1]}"} for one in events],
-    )
+    head = [say(f"head-{column}") for column in _HISTORY_COLUMNS]
+    return Table(head, rows, anchor, say("caption", name=title), attributes=row_attributes)
 
 
-def _entry(entry: Entered, doubted: frozenset[str], say: SectionLocalizer) -> Sequence[Content]:
-    (key, tone), details = outcome_of(entry.outcome), entry.details
-    did = say.sentences(
+def _rank_by_time(event: Entered | Waiting) -> tuple[int, ...]:
+    """Return a sort key. At equal times, entries come in ledger order, and before the requests without an entry."""
+    if isinstance(event, Entered):
+        return event.at_us, 0, event.height, event.index
+    return event.decided_us or event.due_us or 0, 1
+
+
+def _build_entry_row(entry: Entered, unverified_refusals: frozenset[str], say: SectionLocalizer) -> Sequence[Content]:
+    details = entry.details
+    action = say.sentences(
         action_said(entry.verb, details, say),
         say("with-confidential", offices=say.offices(details.readers)) if details.readers else "",
         say("signed-by-thief") if entry.contestable else "",
     )
+    if entry.outcome == "refused":
+        action = say("attempt", did=action)
+    grounds = (say("grounds"), " ", _translate_grounds(details.grounds, say)) if details.grounds else ""
+
+    key, tone = outcome_of(entry.outcome)
+    unverified_mark = say.doubt("unverified" if entry.step in unverified_refusals else "")
+    legal_date = say.date(entry.legal_date) if entry.legal_date else ""
     return (
-        _when(say.date(entry.legal_date) if entry.legal_date else "", say.moment(entry.at_us)),
+        _build_time_cell(legal_date, say.moment(entry.at_us)),
         say.office(entry.office),
-        add_notes(
-            say("attempt", did=did) if entry.outcome == "refused" else did,
-            details.grounds and (say("grounds"), " ", _grounds(details.grounds, say)),
-        ),
-        add_notes((badge(tone, say(key)), say.doubt("unverified" if entry.step in doubted else "")), entry.reason_said),
+        add_notes(action, grounds),
+        add_notes((badge(tone, say(key)), unverified_mark), entry.reason_said),
         say.status(entry.after),
         say("position", height=entry.height, index=entry.index + 1),
         entry.category and Data(f"{entry.standard} {entry.category}"),
     )
 
 
-def _request(one: Waiting, say: SectionLocalizer) -> Sequence[Content]:
-    key, tone = outcome_of(one.outcome)
-    at = one.due_us if one.decided_us is None else one.decided_us
-    # A request without an entry has no facts, so only a sentence that needs none can describe it.
-    keys = (name for name in (f"asked-{one.verb}", f"did-{one.verb}") if say.has(name))
-    asked = say(next((name for name in keys if not facts_of(f"rights.{name}")), "did-other"))
-    result = add_notes(badge(tone, say(key)), one.reason_said)
+def _build_request_row(request: Waiting, say: SectionLocalizer) -> Sequence[Content]:
+    """Build the row of a request that left no entry, and so has no status, position or category."""
+    key, tone = outcome_of(request.outcome)
+    time_us = request.due_us if request.decided_us is None else request.decided_us
+    moment = "" if time_us is None else say.moment(time_us)
     return (
-        _when("", "" if at is None else say.moment(at)),
-        say.office(one.office),
-        asked,
-        result,
+        _build_time_cell("", moment),
+        say.office(request.office),
+        _describe_request(request.verb, say),
+        add_notes(badge(tone, say(key)), request.reason_said),
         "",
         say("no-position"),
         "",
     )
 
 
-def _when(day: str, moment: str) -> Content:
+def _describe_request(verb: str, say: SectionLocalizer) -> str:
+    """Describe a request without an entry. Its details are unknown, so only a sentence without placeholders will do."""
+    for key in (f"asked-{verb}", f"did-{verb}"):
+        if say.has(key) and not facts_of(f"rights.{key}"):
+            return say(key)
+    return say("did-other")
+
+
+def _build_time_cell(day: str, moment: str) -> Content:
     return Span(day, "time"), " ", Span(moment, "time note")
 
 
 def action_said(verb: str, details: Details, say: SectionLocalizer) -> str:
-    """An entry as a short sentence. Most verbs need only the key `did-<verb>`, and maybe `did-<verb>-classes`."""
-    by, to = say.party(details.by), say.party(details.to)
+    """Describe the action of a ledger entry in a short sentence."""
+    party = say.party(details.by)
+    recipient = say.party(details.to)
     match verb:
         case "register":
-            priority = details.priority_of and say("with-priority", right=details.priority_of)
-            return say.sentences(say("did-register", party=by), priority)
+            priority = say("with-priority", right=details.priority_of) if details.priority_of else ""
+            return say.sentences(say("did-register", party=party), priority)
         case "answer":
             return say("did-accept" if details.accepted else "did-decline")
         case "assign" if details.offices:
-            everywhere = action_said(verb, replace(details, offices=()), say)
-            return say.sentences(everywhere, say("only-at", offices=say.offices(details.offices)))
+            assignment = action_said(verb, replace(details, offices=()), say)
+            return say.sentences(assignment, say("only-at", offices=say.offices(details.offices)))
         case "assign" if details.share[0] != details.share[1] and not details.classes:
-            return say("did-assign-share", party=by, to=to, share="{}/{}".format(*details.share))
+            return say("did-assign-share", party=party, to=recipient, share="{}/{}".format(*details.share))
         case "license":
-            territory = say.offices(details.offices)
-            licensed = say(
-                "did-license-exclusive" if details.exclusive else "did-license", party=by, to=to, territory=territory
-            )
-            return say.sentences(
-                licensed,
-                "" if details.term == NO_TERM else say("with-term", term=_term(details, say)),
-                details.amount and say("with-royalty", amount=details.amount),
-            )
+            return _describe_licence(party, recipient, details, say)
         case "pay":
-            paid = say("did-pay", duty=details.duty)
-            return say.sentences(paid, details.amount and say("with-amount", amount=details.amount))
+            amount = say("with-amount", amount=details.amount) if details.amount else ""
+            return say.sentences(say("did-pay", duty=details.duty), amount)
         case "decide":
             return say("did-decide-for" if details.accepted else "did-decide-against")
         case _:
-            key = f"did-{verb}-classes" if details.classes and say.has(f"did-{verb}-classes") else f"did-{verb}"
-            if not say.has(key):
-                return say("did-other")
-            classes, offices = say.list(map(str, details.classes)), say.offices(details.offices)
-            facts = {"party": by, "to": to, "classes": classes, "offices": offices}
-            return say(key, **{name: facts[name] for name in facts_of(f"rights.{key}")})
+            return _describe_other_action(verb, party, recipient, details, say)
 
 
-def _term(details: Details, say: SectionLocalizer) -> str:
+def _describe_licence(licensor: str, licensee: str, details: Details, say: SectionLocalizer) -> str:
+    grant = say(
+        "did-license-exclusive" if details.exclusive else "did-license",
+        party=licensor,
+        to=licensee,
+        territory=say.offices(details.offices),
+    )
+    term = "" if details.term == NO_TERM else say("with-term", term=_format_term(details, say))
+    royalty = say("with-royalty", amount=details.amount) if details.amount else ""
+    return say.sentences(grant, term, royalty)
+
+
+def _describe_other_action(verb: str, party: str, recipient: str, details: Details, say: SectionLocalizer) -> str:
+    """Describe an action by the sentence `did-<verb>`, or `did-<verb>-classes` if it names Nice classes.
+
+    Most verbs need nothing more than these keys in the catalogue.
+    """
+    key = f"did-{verb}"
+    if details.classes and say.has(f"{key}-classes"):
+        key = f"{key}-classes"
+    if not say.has(key):
+        return say("did-other")
+
+    values = {
+        "party": party,
+        "to": recipient,
+        "classes": say.list(map(str, details.classes)),
+        "offices": say.offices(details.offices),
+    }
+    return say(key, **{placeholder: values[placeholder] for placeholder in facts_of(f"rights.{key}")})
+
+
+def _format_term(details: Details, say: SectionLocalizer) -> str:
     counts = zip(("years", "months", "days"), details.term, strict=True)
     return say.list(say(unit, count=count) for unit, count in counts if count)
 
 
-def _grounds(text: str, say: SectionLocalizer) -> Content:
-    """The grounds of an entry are its author's, or a message that an office of the run wrote."""
-    told = translated_message(text, say.language)
-    return AuthorText(text) if told in {None, text} else told
+def _translate_grounds(grounds: str, say: SectionLocalizer) -> Content:
+    """Translate an entry's grounds if they are a message that an office wrote. Else show them as the author's text."""
+    translation = translated_message(grounds, say.language)
+    if translation is None or translation == grounds:
+        return AuthorText(grounds)
+    return translation

@@ -1,4 +1,4 @@
-"""The scorecard as a table for each stream: indicator, value, target, word, and where the evidence stands."""
+"""The report's scorecard: for each work stream, a table of indicators with value, target, rating and evidence."""
 
 from collections import Counter
 from collections.abc import Iterator
@@ -13,35 +13,46 @@ STREAMS: Final[tuple[Stream, ...]] = get_args(Stream)
 
 
 def blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
-    """No total and no ranking. Nothing for a run of a version that had no scorecard."""
+    """Yield the section's blocks, or none for a run stored by a version without a scorecard.
+
+    The scorecard has no total and no ranking.
+    """
     if not run.scorecard:
         return
-    counts = Counter(one.word for one in run.scorecard)
-    met, partly, missed, unmeasured = counts["met"], counts["partly"], counts["not-met"], counts["not-measured"]
-    yield Finding(say("finding", met=met, partly=partly, missed=missed, unmeasured=unmeasured, all=counts.total()))
+    ratings = Counter(indicator.word for indicator in run.scorecard)
+    finding = say(
+        "finding",
+        met=ratings["met"],
+        partly=ratings["partly"],
+        missed=ratings["not-met"],
+        unmeasured=ratings["not-measured"],
+        all=ratings.total(),
+    )
+    yield Finding(finding)
     yield Paragraph(say("says"), "note")
+
     for number, stream in enumerate(STREAMS, 1):
         yield Heading(say(stream))
         yield say.table(
             f"stream-{number}",
             say(stream),
-            [one for one in run.scorecard if one.stream == stream],
-            attributes=lambda one: {"class": f"is-{one.word}"},
-            indicator=lambda one: name_of(one, say),
-            value=lambda one: value_of(one, say),
-            target=lambda one: say(f"{one.id}-target"),
-            word=lambda one: Strong(say(one.word)),
-            evidence=lambda one: SectionLink(one.evidence),
+            [indicator for indicator in run.scorecard if indicator.stream == stream],
+            attributes=lambda indicator: {"class": f"is-{indicator.word}"},
+            indicator=lambda indicator: name_of(indicator, say),
+            value=lambda indicator: value_of(indicator, say),
+            target=lambda indicator: say(f"{indicator.id}-target"),
+            word=lambda indicator: Strong(say(indicator.word)),
+            evidence=lambda indicator: SectionLink(indicator.evidence),
         )
 
 
 def name_of(indicator: Indicator, say: SectionLocalizer) -> str:
-    """What the indicator asks."""
+    """Return the text that says what the indicator measures."""
     return say(indicator.id, verb=say.word("verb", indicator.of)) if indicator.of else say(indicator.id)
 
 
 def value_of(indicator: Indicator, say: SectionLocalizer) -> str:
-    """What the run shows."""
+    """Format the indicator's value in this run, according to its kind."""
     value = indicator.value
     if value is None:
         return say("no-value")

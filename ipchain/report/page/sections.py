@@ -1,7 +1,7 @@
-"""The sections of a run's page, and which reader gets which, in the order in which that reader asks.
+"""Lists the sections of a run's report page, and which sections each kind of reader gets, in which order.
 
-A section is a function that yields blocks; one that yields none is left out. Its name is its id on the page and its
-section of the catalogue, which has its `title`.
+A section is a function that yields blocks; one that yields none is left out. Its name is both its HTML id and its
+section of the sentence catalogue, which holds its `title`.
 """
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
@@ -36,18 +36,18 @@ from ipchain.report.page.writer import SectionLocalizer
 _Data = TypeVar("_Data")
 
 
-def _charts(
+def _build_chart_blocks(
     data: _Data | None, say: SectionLocalizer, *charts: Callable[[_Data, SectionLocalizer], Figure]
 ) -> Iterator[Block]:
-    """Charts of the same data. The finding of the first is that of the section."""
+    """Yield charts of the same data, or nothing without data. The first chart's finding is that of the section."""
     if data is not None:
         figures = [chart(data, say) for chart in charts]
         yield Finding(figures[0].finding)
         yield from figures
 
 
-def _space_time(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
-    yield from _charts(run.messages, say, space_time)
+def _build_space_time_blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
+    yield from _build_chart_blocks(run.messages, say, space_time)
     if run.messages is not None:
         script = Markup('<script type="application/json" id="space-time-data">{}</script>')
         yield script.format(space_time_data(run.messages, say))
@@ -62,11 +62,13 @@ SECTIONS: Final[Mapping[str, Callable[[RunData, SectionLocalizer], Iterable[Bloc
     "power": power.blocks,
     "scorecard": scorecard.blocks,
     "interop": interop.blocks,
-    "lag": lambda run, say: _charts(run.lag, say, lag_in_entries, lag_in_time),
-    "latency": lambda run, say: _charts(run.latency, say, latency_distribution, latency_by_cut, latency_over_time),
-    "throughput": lambda run, say: _charts(run.throughput, say, throughput_over_time),
-    "leaders": lambda run, say: _charts(run.leaders, say, leaders_over_time, leading_shares),
-    "space-time": _space_time,
+    "lag": lambda run, say: _build_chart_blocks(run.lag, say, lag_in_entries, lag_in_time),
+    "latency": lambda run, say: _build_chart_blocks(
+        run.latency, say, latency_distribution, latency_by_cut, latency_over_time
+    ),
+    "throughput": lambda run, say: _build_chart_blocks(run.throughput, say, throughput_over_time),
+    "leaders": lambda run, say: _build_chart_blocks(run.leaders, say, leaders_over_time, leading_shares),
+    "space-time": _build_space_time_blocks,
     "costs": costs.blocks,
     "measured": measured.blocks,
     "setting": setting.blocks,
@@ -74,10 +76,14 @@ SECTIONS: Final[Mapping[str, Callable[[RunData, SectionLocalizer], Iterable[Bloc
 }
 
 Reader = Literal["member", "researcher", "engineer"]
-"""Who reads: a member of a working group, a researcher, an engineer."""
+"""Whom the page is for. A `member` is a member of a working group."""
 
 Start = Literal["open", "closed", "screen"]
-"""How a section starts. A closed one is printed whole; of a `screen` one, only the finding is, until it is opened."""
+"""A section's initial state.
+
+`closed` and `screen` both start collapsed. On paper, a `closed` section is printed in full, but a `screen` section
+shows only its finding unless the reader has opened it.
+"""
 
 SECTIONS_FOR: Final[Mapping[Reader, Mapping[str, Start]]] = {
     "member": {

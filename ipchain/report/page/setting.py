@@ -1,4 +1,4 @@
-"""What was played: the author's description, the offices, the models and the length of the run."""
+"""The report's section on the setup: the author's description, the offices, the models and the length of the run."""
 
 from collections.abc import Iterator
 
@@ -10,38 +10,42 @@ from ipchain.report.page.writer import SectionLocalizer
 
 
 def blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
-    """Every run has this section."""
+    """Yield the section's blocks. Every run has this section."""
     head = run.head
     time = say.length(head.ended_at_us)
     yield Finding(say("finding", count=len(head.offices), model=head.model, time=time, seed=str(head.seed)))
     yield Paragraph(head.description and authors_text(head.description))
-    yield Facts(tuple(_facts(run, say)), "facts")
+    yield Facts(tuple(_list_facts(run, say)), "facts")
 
 
 def transport_key(transport: str) -> str:
-    """The key of the words for how a run was played."""
+    """Return the sentence key that describes a transport: simulated, or one of the live ones."""
     return "page.simulated-short" if transport == "simulated" else f"page.live-{transport}"
 
 
-def _facts(run: RunData, say: SectionLocalizer) -> Iterator[tuple[str, str]]:
-    head, live, model = run.head, run.head.live, run.governance.model
+def _list_facts(run: RunData, say: SectionLocalizer) -> Iterator[tuple[str, str]]:
+    """Yield the label and value of each fact about the setup."""
+    head = run.head
     yield say("page.fact-scenario"), head.scenario
     yield say("page.fact-seed"), str(head.seed)
     yield say("page.fact-offices"), say.offices(office.code for office in head.offices)
     yield say("page.fact-model"), head.model
-    yield say("page.fact-governance"), say(f"governance.name-{model}") if model in MODELS else model
-    yield (
-        say("page.fact-length"),
-        say("page.length", time=say.time(head.ended_at_us), planned=say.time(head.duration_us)),
-    )
+
+    governance_model = run.governance.model
+    governance_name = say(f"governance.name-{governance_model}") if governance_model in MODELS else governance_model
+    yield say("page.fact-governance"), governance_name
+
+    length = say("page.length", time=say.time(head.ended_at_us), planned=say.time(head.duration_us))
+    yield say("page.fact-length"), length
     yield say("page.fact-date"), say.date(head.calendar)
+
+    live = head.live
     yield say("page.fact-transport"), say(transport_key(head.transport if live else "simulated"))
     if live is not None:
-        late, allowed = say.length(live.late_us), say.length(live.late_allowed_us)
-        yield (
-            say("page.fact-speed"),
-            say("page.speed-max") if live.speed == "max" else say("page.speed", speed=live.speed),
-        )
+        speed = say("page.speed-max") if live.speed == "max" else say("page.speed", speed=live.speed)
+        yield say("page.fact-speed"), speed
+        late = say.length(live.late_us)
+        allowed = say.length(live.late_allowed_us)
         yield say("page.fact-late"), say("page.too-late" if live.was_late else "page.late", late=late, allowed=allowed)
     if head.overrides:
         yield say("page.fact-overrides"), " · ".join(head.overrides)

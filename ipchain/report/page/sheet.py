@@ -1,10 +1,11 @@
-"""The page of advice and of comparisons: the answer, candidates side by side, short notes, then folds.
+"""Renders the page of advice or of a comparison: the answer, the candidates, notes, and collapsed sections.
 
-Everything above the folds is meant for one sheet of paper.
+The candidates stand side by side. Everything above the collapsed sections is meant to fit on one sheet of paper.
 """
 
 from base64 import b64encode
 from collections.abc import Iterator, Sequence
+from math import ceil
 from typing import Final
 
 from msgspec import Struct
@@ -19,12 +20,15 @@ from ipchain.report.page.words import Localizer
 from ipchain.sentences.catalogue import Language
 from ipchain.version import VERSION
 
-_MOST_COLUMNS: Final = 7
-"""Beside the names, as many columns fit on A4 at 9 points."""
+_MAX_COLUMNS: Final = 7
+"""This many columns fit beside the row names on A4 at 9 points."""
 
 
 class Sheet(Struct, frozen=True, kw_only=True):
-    """What the page shows, in one language. `notes` are headings with their lines; `sheet_head` is on every sheet."""
+    """What the page shows, in one language.
+
+    `notes` are headings with their lines, and `folds` the collapsed sections. `sheet_head` is printed on every sheet.
+    """
 
     top: Top
     tables: Sequence[Grid | Figure]
@@ -36,21 +40,22 @@ class Sheet(Struct, frozen=True, kw_only=True):
 
 
 def sheet_page(sheet: Sheet, language: Language, authors_language: str) -> bytes:
-    """The page in UTF-8: the same bytes for the same sheet."""
+    """Render the page in UTF-8. The same sheet gives the same bytes."""
     words = Localizer(language)
-    first: list[Block] = []
-    for table, (name, file) in zip(sheet.tables, sheet_figures(sheet, language), strict=True):
-        save = Link(words.say("page.save"), f"data:image/svg+xml;base64,{b64encode(file).decode()}", name)
-        parts = _narrow(table, words) if isinstance(table, Grid) else (table,)
-        first.append(Group("div", (*parts, Paragraph(save, "note save")), "shown"))
+    first_screen: list[Block] = []
+    for table, (file_name, svg) in zip(sheet.tables, sheet_figures(sheet, language), strict=True):
+        download_link = Link(words.say("page.save"), f"data:image/svg+xml;base64,{b64encode(svg).decode()}", file_name)
+        parts = _split_wide_grid(table, words) if isinstance(table, Grid) else (table,)
+        first_screen.append(Group("div", (*parts, Paragraph(download_link, "note save")), "shown"))
+
     notes = [Group("div", (Heading(heading, level=2), Bullets(lines)), "") for heading, lines in sheet.notes if lines]
     if notes:
-        first.append(Group("div", notes, "pair"))
+        first_screen.append(Group("div", notes, "pair"))
     return framed(
         words,
         authors_language,
         sheet.top,
-        first=Html(language, authors_language).draw(*first),
+        first=Html(language, authors_language).draw(*first_screen),
         sections=sheet.folds,
         sheet_head=sheet.sheet_head,
         made_by=sheet.foot,
@@ -61,7 +66,7 @@ def sheet_page(sheet: Sheet, language: Language, authors_language: str) -> bytes
 
 
 def sheet_figures(sheet: Sheet, language: Language) -> Iterator[tuple[str, bytes]]:
-    """Each table and plot above the folds as an SVG file, with its name."""
+    """Yield a file name and a stand-alone SVG file for each table and plot of the first screen."""
     notice = sheet.top.banner or Localizer(language).say("page.simulated")
     for table in sheet.tables:
         drawing = grid_drawing(table) if isinstance(table, Grid) else table.svg
@@ -69,16 +74,16 @@ def sheet_figures(sheet: Sheet, language: Language) -> Iterator[tuple[str, bytes
         yield f"{table.id}.svg", stand_alone(drawing, table.title, notes)
 
 
-def _narrow(grid: Grid, words: Localizer) -> Iterator[Grid]:
-    """The grid, in equal parts if it has too many columns for paper. The last part has the note."""
-    count = len(grid.head)
-    parts = max(1, -(-count // _MOST_COLUMNS))
-    for part in range(parts):
-        taken = slice(count * part // parts, count * (part + 1) // parts)
-        yield Grid(
-            f"{grid.id}-{part + 1}" if part else grid.id,
-            words.say("page.continued", title=grid.title) if part else grid.title,
-            grid.head[taken],
-            [replace(row, results=row.results[taken]) for row in grid.rows],
-            grid.note if part == parts - 1 else "",
-        )
+def _split_wide_grid(grid: Grid, words: Localizer) -> Iterator[Grid]:
+    """Split a grid into equal parts if it has too many columns for paper. Only the last part has the note."""
+    column_count = len(grid.head)
+    part_count = max(1, ceil(column_count / _MAX_COLUMNS))
+    for index in range(part_count):
+        columns = slice(column_count * index // part_count, column_count * (index + 1) // part_count)
+        rows = [replace(row, results=row.results[columns]) for row in grid.rows]
+        note = grid.note if index == part_count - 1 else ""
+        if index == 0:
+            yield Grid(grid.id, grid.title, grid.head[columns], rows, note)
+        else:
+            title = words.say("page.continued", title=grid.title)
+            yield Grid(f"{grid.id}-{index + 1}", title, grid.head[columns], rows, note)

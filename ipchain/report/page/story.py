@@ -1,4 +1,4 @@
-"""What became of each request: the steps, faults and ended keys in the order of time."""
+"""The report's story section: the run's steps, faults and ended keys in order of time, with their results."""
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
@@ -8,14 +8,14 @@ from ipchain.answers.model import Answer, StepLine
 from ipchain.names import Micros
 from ipchain.report.data.localized import authors_text
 from ipchain.report.data.run import RunData
-from ipchain.report.data.story import Background, StepShown, Story
+from ipchain.report.data.story import Background, FaultShown, KeyEnd, StepShown, Story
 from ipchain.report.document.blocks import Block, Content, Finding, Paragraph, Span, Table, add_notes, badge
 from ipchain.report.page.words import Localizer
 from ipchain.report.page.writer import SectionLocalizer
 from ipchain.sentences.catalogue import ENGLISH
 
 MOST_CAPTIONS: Final = 240
-"""Rows on a page; a longer story is in `scenario.yaml` and `data/events.jsonl`."""
+"""The page shows at most this many rows. A longer story is in `scenario.yaml` and `data/events.jsonl`."""
 
 OUTCOME_TONES: Final = {
     **dict.fromkeys(
@@ -24,7 +24,7 @@ OUTCOME_TONES: Final = {
     **dict.fromkeys(("pending", "partly", "lapsed", "repeated"), "wait"),
     **dict.fromkeys(("refused", "invalid", "outdated", "evidence", "rejected"), "stop"),
 }
-"""How a step can end. A refusal is no failure: the law may ask for it."""
+"""The tone (colour) for each outcome of a step. A refusal is not a failure: the law may require it."""
 
 ANSWERS: Final = {
     "accepted": "answer-accepted",
@@ -33,101 +33,145 @@ ANSWERS: Final = {
     "valid": "valid",
     "invalid": "invalid",
 }
-"""The keys for an office's answer to an extension, a disclosure or a ballot. Other answers are refusal codes."""
+"""The sentence keys for an office's answer to an extension, a disclosure or a ballot. Others are refusal codes."""
+
+_TimedRow = tuple[Micros, Sequence[Content]]
+"""The time by which a row is sorted, and its cells."""
 
 
 def blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
-    """Nothing without steps, faults and load."""
-    rows = [cells for _, cells in sorted(_rows(run, say), key=lambda row: row[0])]
-    if not rows and not run.story.background:
+    """Yield the section's blocks, or none if the run has no steps, faults or background load."""
+    timed_rows = sorted(_build_rows(run, say), key=lambda timed_row: timed_row[0])
+    if not timed_rows and not run.story.background:
         return
-    yield Finding(_finding(run.story, say))
-    if shown := rows[:MOST_CAPTIONS]:
+    yield Finding(_summarise_requests(run.story, say))
+
+    rows = [cells for _, cells in timed_rows[:MOST_CAPTIONS]]
+    if rows:
         head = say("rights.head-time"), say("rights.head-did"), say("rights.head-office"), say("rights.head-result")
-        yield Table(head, shown, "story", say("title"), attributes=[{"class": "request"}] * len(shown))
-    if more := len(rows) - len(shown):
-        yield Paragraph(say("page.more-left-out", count=more, file="data/events.jsonl"), "note")
+        yield Table(head, rows, "story", say("title"), attributes=[{"class": "request"}] * len(rows))
+    if omitted_count := len(timed_rows) - len(rows):
+        yield Paragraph(say("page.more-left-out", count=omitted_count, file="data/events.jsonl"), "note")
+
     for load in run.story.background:
-        yield Paragraph(_background(load, say), "note")
+        yield Paragraph(_describe_load(load, say), "note")
 
 
 def outcome_of(outcome: str) -> tuple[str, str]:
-    """The key and the tone of an outcome."""
-    return (f"story.{outcome}", OUTCOME_TONES[outcome]) if outcome in OUTCOME_TONES else ("story.undecided", "wait")
+    """Return the sentence key and the tone of a step's outcome. An empty or unknown outcome counts as undecided."""
+    if outcome in OUTCOME_TONES:
+        return f"story.{outcome}", OUTCOME_TONES[outcome]
+    return "story.undecided", "wait"
 
 
 def doubted_steps(answer: Answer | None) -> frozenset[str]:
-    """The steps whose refusal the answer marks as resting on an unverified rule."""
-    mark = Localizer(ENGLISH).say("legal.with-doubt", fact="")
-    lines = () if answer is None else answer.steps
-    return frozenset(line.step for line in lines if line.tone == "refused" and mark in line.became.en)
+    """Return the ids of the steps whose refusal the answer marks as resting on an unverified legal rule."""
+    marker = Localizer(ENGLISH).say("legal.with-doubt", fact="")
+    answer_lines = () if answer is None else answer.steps
+    return frozenset(line.step for line in answer_lines if line.tone == "refused" and marker in line.became.en)
 
 
-def _finding(story: Story, say: SectionLocalizer) -> str:
+def _summarise_requests(story: Story, say: SectionLocalizer) -> str:
+    """Say how many steps succeeded, failed or stayed open, and how many requests the background load sent."""
     tones = [outcome_of(step.outcome)[1] for step in story.steps if step.verb != "jump"]
-    load = sum(one.requests for one in story.background)
-    is_mixed = any(one.acts for one in story.background)
-    return say.sentences(
-        say("went-through", count=tones.count("good"), total=len(tones)) if tones else "",
-        say("did-not", count=tones.count("stop")) if "stop" in tones else "",
-        say("unfinished", count=tones.count("wait")) if "wait" in tones else "",
-        say("load-acts" if is_mixed else "load", count=load) if load else "",
-    ) or say("no-requests")
+    sentences = []
+    if tones:
+        sentences.append(say("went-through", count=tones.count("good"), total=len(tones)))
+    if "stop" in tones:
+        sentences.append(say("did-not", count=tones.count("stop")))
+    if "wait" in tones:
+        sentences.append(say("unfinished", count=tones.count("wait")))
+
+    if load_requests := sum(load.requests for load in story.background):
+        has_mixed_acts = any(load.acts for load in story.background)
+        sentences.append(say("load-acts" if has_mixed_acts else "load", count=load_requests))
+    return say.sentences(*sentences) or say("no-requests")
 
 
-def _background(load: Background, say: SectionLocalizer) -> str:
+def _describe_load(load: Background, say: SectionLocalizer) -> str:
     offices = say.offices(load.offices)
     if not load.acts:
         return say("background", id=load.id, requests=load.requests, offices=offices)
+
     counts = Counter[str]()
     for verb, count in load.acts.items():
-        counts[verb if say.has(f"acts-{verb}") else "other"] += count
-    acts = say.list(say(f"acts-{verb}", count=count) for verb, count in counts.items())
+        category = verb if say.has(f"acts-{verb}") else "other"
+        counts[category] += count
+    acts = say.list(say(f"acts-{category}", count=count) for category, count in counts.items())
     return say("background-acts", id=load.id, requests=load.requests, offices=offices, acts=acts)
 
 
-def _rows(run: RunData, say: SectionLocalizer) -> Iterator[tuple[Micros, Sequence[Content]]]:
-    """The cells of each row, with the moment that orders it."""
-    lines, doubted = {line.step: line for line in (run.answer.steps if run.answer else ())}, doubted_steps(run.answer)
-    is_calendar = any(step.outcome == "jumped" for step in run.story.steps)
-    for step in run.story.steps:
-        line = lines.get(step.id)
-        at, time = (run.head.ended_at_us, "") if step.due_us is None else (step.due_us, say.time(step.due_us))
-        when = Span(say.said(line.when) if line and is_calendar else time, "time")
-        what = add_notes(step.say, step.why and (say("why"), " ", authors_text(step.why)))
-        yield at, (when, what, say.office(step.office), _result(step, line, say, is_doubted=step.id in doubted))
+def _build_rows(run: RunData, say: SectionLocalizer) -> Iterator[_TimedRow]:
+    """Yield a row for each step, each fault that began, and each ended key."""
+    yield from _build_step_rows(run, say)
     for fault in run.story.faults:
-        if (began := fault.began_us) is not None:
-            lasts = (
-                say("fault-stays")
-                if fault.ended_us is None
-                else say("fault-lasts", length=say.length(fault.ended_us - began))
-            )
-            result = add_notes(badge("fault", lasts), None if fault.lies is None else say("lies", count=fault.lies))
-            yield began, (Span(say.time(began), "time"), fault.say, say.offices(fault.offices), result)
+        if fault.began_us is not None:
+            yield _build_fault_row(fault, fault.began_us, say)
     for key in run.story.keys:
-        ended = badge("wait", say("key-contested")) if key.contested else badge("good", say("key-ended"))
-        yield (
-            key.at_us,
-            (Span(say.time(key.at_us), "time"), key.say, say.office(key.office), add_notes(ended, *key.contested)),
-        )
+        yield _build_key_row(key, say)
 
 
-def _result(step: StepShown, line: StepLine | None, say: SectionLocalizer, *, is_doubted: bool) -> Content:
-    """The outcome, and below it the reason, the answer's remark, and what single offices answered."""
+def _build_step_rows(run: RunData, say: SectionLocalizer) -> Iterator[_TimedRow]:
+    """Yield a row for each step. One that never became due is sorted to the end of the run."""
+    answer_lines = {line.step: line for line in run.answer.steps} if run.answer else {}
+    unverified_refusals = doubted_steps(run.answer)
+    has_calendar_jump = any(step.outcome == "jumped" for step in run.story.steps)
+
+    for step in run.story.steps:
+        answer_line = answer_lines.get(step.id)
+        if answer_line is not None and has_calendar_jump:
+            time = say.said(answer_line.when)
+        elif step.due_us is not None:
+            time = say.time(step.due_us)
+        else:
+            time = ""
+
+        authors_reason = (say("why"), " ", authors_text(step.why)) if step.why else ""
+        description = add_notes(step.say, authors_reason)
+        result = _describe_result(step, answer_line, say, is_unverified=step.id in unverified_refusals)
+        sort_time_us = run.head.ended_at_us if step.due_us is None else step.due_us
+        yield sort_time_us, (Span(time, "time"), description, say.office(step.office), result)
+
+
+def _build_fault_row(fault: FaultShown, began_us: Micros, say: SectionLocalizer) -> _TimedRow:
+    if fault.ended_us is None:
+        duration = say("fault-stays")
+    else:
+        duration = say("fault-lasts", length=say.length(fault.ended_us - began_us))
+    byzantine_note = None if fault.lies is None else say("lies", count=fault.lies)
+    result = add_notes(badge("fault", duration), byzantine_note)
+    return began_us, (Span(say.time(began_us), "time"), fault.say, say.offices(fault.offices), result)
+
+
+def _build_key_row(key: KeyEnd, say: SectionLocalizer) -> _TimedRow:
+    status = badge("wait", say("key-contested")) if key.contested else badge("good", say("key-ended"))
+    result = add_notes(status, *key.contested)
+    return key.at_us, (Span(say.time(key.at_us), "time"), key.say, say.office(key.office), result)
+
+
+def _describe_result(
+    step: StepShown, answer_line: StepLine | None, say: SectionLocalizer, *, is_unverified: bool
+) -> Content:
+    """Show a step's outcome, and below it the reason, the answer's remark, and what individual offices answered."""
     key, tone = outcome_of(step.outcome)
-    result = say(key)
+    outcome = say(key)
     if step.due_us is None:
-        result = say("never-due")
+        outcome = say("never-due")
     elif step.decided_us is not None and step.decided_us > step.due_us:
-        result = say("after", result=result, length=say.length(step.decided_us - step.due_us))
-    by_answer: dict[str, list[str]] = {}
-    for office, answer in step.by_office:
-        by_answer.setdefault(say(ANSWERS.get(answer, "ballot-refused")), []).append(office)
-    return add_notes(
-        (badge(tone, result), say.doubt("unverified" if is_doubted else "")),
-        step.reason_said,
-        *(map(say.said, line.rules) if line and line.tone == "refused" else ()),
-        say.said(line.became) if line and line.tone == "doubt" else "",
-        *(say("answer", office=say.offices(offices), answer=answer) for answer, offices in by_answer.items()),
-    )
+        outcome = say("after", result=outcome, length=say.length(step.decided_us - step.due_us))
+
+    notes: list[Content] = [step.reason_said]
+    if answer_line is not None and answer_line.tone == "refused":
+        notes.extend(map(say.said, answer_line.rules))
+    if answer_line is not None and answer_line.tone == "doubt":
+        notes.append(say.said(answer_line.became))
+
+    offices_by_answer: dict[str, list[str]] = {}
+    for office, answer_code in step.by_office:
+        answer = say(ANSWERS.get(answer_code, "ballot-refused"))
+        offices_by_answer.setdefault(answer, []).append(office)
+    for answer, offices in offices_by_answer.items():
+        notes.append(say("answer", office=say.offices(offices), answer=answer))
+
+    unverified_mark = say.doubt("unverified" if is_unverified else "")
+    return add_notes((badge(tone, outcome), unverified_mark), *notes)
