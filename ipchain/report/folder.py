@@ -18,13 +18,13 @@ from typing import Final, Literal, NamedTuple
 from ipchain.errors import ComputerError
 
 Contents = Iterable[tuple[str, Iterable[bytes]]]
-"""Files in order: relative path, with `/`, and the pieces of the file. Consumed once, each file to its end."""
+"""A folder's files in order: relative path (with `/`) and chunks of each. Consumed once, each file to its end."""
 
 PAGE: Final = "report.html"
 SUMMARY: Final = "summary.json"
 PARSED_REGISTERS: Final = "data/parsed-registers.jsonl"
 INPUTS: Final = "beside/"
-"""Holds a copy of every file that the scenario names."""
+"""The subfolder that holds a copy of every file that the scenario names."""
 
 LATEST: Final = "latest"
 LATEST_TEXT: Final = "latest.txt"
@@ -37,12 +37,13 @@ class PlaceTaken(Exception):
 
 
 RUNS: Final = "another folder with --runs DIR"
+"""The default for what an error message suggests choosing instead."""
 
 
-def ready(runs: Path, instead: str = RUNS) -> None:
-    """Make the folder of all runs and try to write into it. Raises ComputerError before anything is run."""
+def ready(runs: Path, alternative: str = RUNS) -> None:
+    """Create the folder of all runs and test that it is writable, so that a ComputerError comes before any run."""
     probe = runs / f".ipchain-{os.getpid()}.probe"
-    with on_this_computer(runs, instead):
+    with on_this_computer(runs, alternative):
         runs.mkdir(parents=True, exist_ok=True)
         try:
             probe.write_bytes(b"ipchain")
@@ -51,7 +52,10 @@ def ready(runs: Path, instead: str = RUNS) -> None:
 
 
 class Place(NamedTuple):
-    """A folder to write: a free one, or one to replace. `passed` are those of its name that hold other results."""
+    """A folder to write: either its name is free, or it is to be replaced.
+
+    `passed` are the folders that were skipped because they hold other results under the same name.
+    """
 
     folder: Path
     is_free: bool
@@ -59,166 +63,168 @@ class Place(NamedTuple):
 
 
 Outcome = Literal["new", "identical", "replaced", "beside"]
-"""`identical`: the folder already held the same bytes."""
+"""`identical`: the folder already held the same bytes. `beside`: other results have its name, so it got a number."""
 
 
-def write_at(place: Place, contents: Contents) -> Outcome:
+def write_at(target: Place, contents: Contents) -> Outcome:
     """Write or replace the folder. Raises PlaceTaken and ComputerError."""
-    if not place.is_free:
-        return "identical" if write_again(place.folder, contents) else "replaced"
-    write_new(place.folder, contents)
-    return "beside" if place.passed else "new"
+    if not target.is_free:
+        return "identical" if write_again(target.folder, contents) else "replaced"
+    write_new(target.folder, contents)
+    return "beside" if target.passed else "new"
 
 
 def write_new(folder: Path, contents: Contents) -> None:
-    """Write a folder where there is none. Raises PlaceTaken, or ComputerError with nothing left behind."""
-    with on_this_computer(folder), _beside(folder, contents) as made:
-        _rename_to_free(made, folder)
+    """Write a folder that does not exist yet. Raises PlaceTaken, or ComputerError with nothing left behind."""
+    with on_this_computer(folder), _stage_folder(folder, contents) as staged:
+        _rename_to_free(staged, folder)
 
 
 def write_again(folder: Path, contents: Contents) -> bool:
-    """Replace a folder. True when all files but `provenance.json` are unchanged.
+    """Replace a folder, and return whether all files but `provenance.json` are unchanged.
 
     Files added later (notes, exports, other languages) are kept. Raises PlaceTaken if the old folder has vanished, and
     ComputerError with the old folder intact.
     """
-    aside = folder.with_name(f".{folder.name}.{os.getpid()}.old")
-    with on_this_computer(folder), _beside(folder, contents) as made:
-        same = _same(made, folder)
+    old_folder = folder.with_name(f".{folder.name}.{os.getpid()}.old")
+    with on_this_computer(folder), _stage_folder(folder, contents) as staged:
+        is_unchanged = _has_same_files(staged, folder)
         try:
-            folder.rename(aside)
+            folder.rename(old_folder)
         except FileNotFoundError as error:
             raise PlaceTaken from error
         try:
-            _rename_to_free(made, folder)
+            _rename_to_free(staged, folder)
         except BaseException:
-            aside.rename(folder)
+            old_folder.rename(folder)
             raise
-        _keep_what_others_left(aside, folder, same=same)
-        shutil.rmtree(aside, ignore_errors=True)
-        return same
+        _carry_over_added_files(old_folder, folder, is_unchanged=is_unchanged)
+        shutil.rmtree(old_folder, ignore_errors=True)
+        return is_unchanged
 
 
 def point_latest(runs: Path, name: str) -> None:
-    """Let `latest` lead to this run: a link, or a line in `latest.txt` where links are not allowed."""
+    """Point `latest` at this run: with a symbolic link, or with a line in `latest.txt` where links are not allowed."""
     with on_this_computer(runs):
-        fresh = runs / f".{LATEST}.{os.getpid()}"
+        temporary = runs / f".{LATEST}.{os.getpid()}"
         with suppress(FileNotFoundError):
-            fresh.unlink()
+            temporary.unlink()
         link = runs / LATEST
         try:
             if link.exists() and not link.is_symlink():
                 raise IsADirectoryError(link)
-            fresh.symlink_to(name, target_is_directory=True)
+            temporary.symlink_to(name, target_is_directory=True)
             try:
-                fresh.replace(link)
-            except PermissionError:  # Windows renames nothing over a link to a folder
+                temporary.replace(link)
+            except PermissionError:  # Windows cannot rename anything over a link to a folder
                 link.unlink()
-                fresh.replace(link)
+                temporary.replace(link)
         except OSError:
-            fresh.unlink(missing_ok=True)
+            temporary.unlink(missing_ok=True)
             if link.is_symlink():
-                link.unlink(missing_ok=True)  # it leads to an earlier run
-            fresh.write_text(f"{name}\n", encoding="utf-8")
-            fresh.replace(runs / LATEST_TEXT)
+                link.unlink(missing_ok=True)  # it would still point to an earlier run
+            temporary.write_text(f"{name}\n", encoding="utf-8")
+            temporary.replace(runs / LATEST_TEXT)
 
 
-def behind_latest(word: str) -> str:
-    """The run that a path such as `runs/latest` stands for where links are not allowed; else the word itself."""
-    path = Path(word)
+def behind_latest(argument: str) -> str:
+    """Resolve a path such as `runs/latest` through `latest.txt` if the link is missing. Else return it unchanged."""
+    path = Path(argument)
     with suppress(OSError, ValueError):
         if path.name == LATEST and not path.exists():
-            return str(path.with_name(path.with_name(LATEST_TEXT).read_text(encoding="utf-8").strip()))
-    return word
+            run_name = path.with_name(LATEST_TEXT).read_text(encoding="utf-8").strip()
+            return str(path.with_name(run_name))
+    return argument
 
 
 @contextmanager
-def _beside(folder: Path, contents: Contents) -> Iterator[Path]:
-    """The contents in a hidden sibling, which is gone afterwards, renamed or not."""
-    made = folder.with_name(f".{folder.name}.{os.getpid()}.partial")
-    shutil.rmtree(made, ignore_errors=True)
+def _stage_folder(folder: Path, contents: Contents) -> Iterator[Path]:
+    """Write the contents into a hidden sibling of the folder. It is removed on exit, unless it has been renamed."""
+    staged = folder.with_name(f".{folder.name}.{os.getpid()}.partial")
+    shutil.rmtree(staged, ignore_errors=True)
     try:
-        made.mkdir(parents=True)
-        for name, pieces in contents:
-            path = made / name
+        staged.mkdir(parents=True)
+        for name, chunks in contents:
+            path = staged / name
             path.parent.mkdir(parents=True, exist_ok=True)
             with path.open("xb") as file:
-                file.writelines(pieces)
-        yield made
+                file.writelines(chunks)
+        yield staged
     finally:
-        shutil.rmtree(made, ignore_errors=True)
+        shutil.rmtree(staged, ignore_errors=True)
 
 
-def _rename_to_free(made: Path, folder: Path) -> None:
-    # POSIX lets a folder be renamed over an empty one; a file or a full folder stops it.
+def _rename_to_free(staged: Path, folder: Path) -> None:
+    # POSIX allows renaming a folder over an empty one. Only a file or a non-empty folder makes this fail.
     try:
-        made.rename(folder)
+        staged.rename(folder)
     except OSError as error:
         if os.path.lexists(folder):
             raise PlaceTaken from error
         raise
 
 
-def _keep_what_others_left(aside: Path, folder: Path, *, same: bool) -> None:
+def _carry_over_added_files(old_folder: Path, folder: Path, *, is_unchanged: bool) -> None:
     """Move files that were added to the old folder into the new one, except outdated pages."""
-    written = set(_written(aside))
-    for name in _files(aside):
-        is_stale_page = not same and PurePath(name).match("report.*.html")
-        if name not in written and not is_stale_page and not os.path.lexists(folder / name):
+    original_files = set(_list_original_files(old_folder))
+    for name in _files(old_folder):
+        is_stale_page = not is_unchanged and PurePath(name).match("report.*.html")
+        if name not in original_files and not is_stale_page and not os.path.lexists(folder / name):
             (folder / name).parent.mkdir(parents=True, exist_ok=True)
-            (aside / name).rename(folder / name)
+            (old_folder / name).rename(folder / name)
 
 
-def _written(folder: Path) -> list[str]:
-    """The files that were written with the folder, as its `provenance.json` lists them; all where it cannot tell."""
+def _list_original_files(folder: Path) -> list[str]:
+    """List the files that were written with the folder, according to `provenance.json`. If that is unreadable, all."""
     try:
-        told = json.loads((folder / PROVENANCE).read_bytes())["files_sha256"]
-        return sorted({PROVENANCE, *told}.intersection(_files(folder)))
+        checksums = json.loads((folder / PROVENANCE).read_bytes())["files_sha256"]
+        return sorted({PROVENANCE, *checksums}.intersection(_files(folder)))
     except (OSError, ValueError, LookupError, TypeError, RecursionError):
         return _files(folder)
 
 
-def _same(made: Path, folder: Path) -> bool:
-    ours, theirs = _files(made), _written(folder)
-    return ours == theirs and all(
-        _equal(made / name, folder / name) for name in ours if PurePath(name).name != PROVENANCE
-    )
+def _has_same_files(staged: Path, folder: Path) -> bool:
+    """Return whether the staged files equal the folder's original files, apart from `provenance.json`."""
+    names = _files(staged)
+    if names != _list_original_files(folder):
+        return False
+    return all(_has_same_bytes(staged / name, folder / name) for name in names if PurePath(name).name != PROVENANCE)
 
 
 def _files(folder: Path) -> list[str]:
     return sorted(path.relative_to(folder).as_posix() for path in folder.rglob("*") if not path.is_dir())
 
 
-def _equal(first: Path, second: Path) -> bool:
+def _has_same_bytes(first: Path, second: Path) -> bool:
     if first.stat().st_size != second.stat().st_size:
         return False
-    with first.open("rb") as one, second.open("rb") as other:
-        while piece := one.read(1 << 20):
-            if piece != other.read(1 << 20):
+    with first.open("rb") as first_file, second.open("rb") as second_file:
+        while chunk := first_file.read(1 << 20):
+            if chunk != second_file.read(1 << 20):
                 return False
     return True
 
 
-def write_whole(path: Path, content: str | bytes, instead: str) -> None:
+def write_whole(path: Path, content: str | bytes, alternative: str) -> None:
     """Write a file atomically. Raises ComputerError."""
     raw = content.encode() if isinstance(content, str) else content
-    with on_this_computer(path, instead):
+    with on_this_computer(path, alternative):
         if path.exists() and not path.is_file():
             path.write_bytes(raw)  # a pipe or a device
             return
         path.parent.mkdir(parents=True, exist_ok=True)
-        fresh = path.with_name(f".{path.name}.{os.getpid()}.partial")
+        temporary = path.with_name(f".{path.name}.{os.getpid()}.partial")
         try:
-            fresh.write_bytes(raw)
-            fresh.replace(path)
+            temporary.write_bytes(raw)
+            temporary.replace(path)
         finally:
-            fresh.unlink(missing_ok=True)
+            temporary.unlink(missing_ok=True)
 
 
-def writable(path: Path, instead: str) -> None:
+def writable(path: Path, alternative: str) -> None:
     """Check in advance that this file can be written. Raises ComputerError."""
     is_new = not path.exists()
-    with on_this_computer(path, instead):
+    with on_this_computer(path, alternative):
         path.parent.mkdir(parents=True, exist_ok=True)
         path.open("ab").close()
     if is_new:
@@ -226,13 +232,15 @@ def writable(path: Path, instead: str) -> None:
 
 
 @contextmanager
-def on_this_computer(path: Path, instead: str = RUNS) -> Iterator[None]:
-    """Turn an OSError into a ComputerError that suggests `instead`."""
+def on_this_computer(path: Path, alternative: str = RUNS) -> Iterator[None]:
+    """Turn an OSError into a ComputerError whose message suggests choosing the alternative."""
     try:
         yield
     except OSError as error:
         # `mkdir` reports "File exists" when a file has the folder's name.
-        no_folder = isinstance(error, FileExistsError)
-        why = os.strerror(errno.ENOTDIR) if no_folder else error.strerror or type(error).__name__
-        advice = f"Make room or choose {instead}."
-        raise ComputerError(f"cannot write {path}: {why}. {advice}") from error
+        if isinstance(error, FileExistsError):
+            reason = os.strerror(errno.ENOTDIR)
+        else:
+            reason = error.strerror or type(error).__name__
+        advice = f"Make room or choose {alternative}."
+        raise ComputerError(f"cannot write {path}: {reason}. {advice}") from error

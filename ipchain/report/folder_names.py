@@ -25,48 +25,59 @@ from ipchain.report.summary import Differs, MadeFrom
 
 LONGEST: Final = 64
 
-_DEVICES: Final = frozenset(
+_WINDOWS_DEVICE_NAMES: Final = frozenset(
     ("con", "prn", "aux", "nul", *(f"com{n}" for n in range(10)), *(f"lpt{n}" for n in range(10)))
 )
 
 
-def slug(name: str, longest: int = LONGEST) -> str:
-    """The name as `[a-z0-9-]{1,longest}`, with six digits of its hash if letters were dropped.
+def slug(name: str, max_length: int = LONGEST) -> str:
+    """Reduce a name to `[a-z0-9-]{1,max_length}`, adding six digits of its hash if letters were dropped.
 
     Names are untrusted, so a slug has no separators, dots, drive letters or Windows device names. Two names may share a
     slug; the caller compares the folder's contents.
     """
-    plain = unicodedata.normalize("NFKD", name).encode("ascii", "ignore").decode("ascii").lower()
-    words = re.sub(r"[^a-z0-9]+", "-", plain).strip("-")
-    letters = sum(character.isalnum() for character in name)
-    kept = sum(character.isalnum() for character in words)
-    mark = hashlib.sha256(name.encode("utf-8", "surrogatepass")).hexdigest()[:6]
-    if not words or words in _DEVICES or kept < letters or len(words) > longest:
-        stem = words[: longest - len(mark) - 1].strip("-") or "scenario"
-        return f"{stem}-{mark}"[-longest:]
-    return words
+    ascii_name = unicodedata.normalize("NFKD", name).encode("ascii", "ignore").decode("ascii").lower()
+    cleaned = re.sub(r"[^a-z0-9]+", "-", ascii_name).strip("-")
+    original_letters = sum(character.isalnum() for character in name)
+    remaining_letters = sum(character.isalnum() for character in cleaned)
+    digest = hashlib.sha256(name.encode("utf-8", "surrogatepass")).hexdigest()[:6]
+
+    is_unusable = not cleaned or cleaned in _WINDOWS_DEVICE_NAMES
+    loses_letters = remaining_letters < original_letters or len(cleaned) > max_length
+    if is_unusable or loses_letters:
+        stem = cleaned[: max_length - len(digest) - 1].strip("-") or "scenario"
+        return f"{stem}-{digest}"[-max_length:]
+    return cleaned
 
 
 def place_for(runs: Path, name: str, seed: int | None, is_same: Callable[[Path], bool]) -> Place:
-    """The first folder of this name and seed that is free, or holds a result that the new one may replace."""
-    passed: list[Path] = []
+    """Return the first folder for this name and seed that is free, or holds a result that the new one may replace."""
+    skipped_folders: list[Path] = []
     for number in count(1):
         folder = runs / folder_name(name, seed, number)
         is_free = not os.path.lexists(folder)
         if is_free or is_same(folder):
-            return Place(folder, is_free, tuple(passed))
-        passed.append(folder)
+            return Place(folder, is_free, tuple(skipped_folders))
+        skipped_folders.append(folder)
     raise AssertionError("names never end")
 
 
 def folder_name(name: str, seed: int | None, number: int = 1) -> str:
-    """The name of a folder. Runs that share their first one must be filed one after another."""
-    tail = ("" if seed is None else f"-{seed}") + ("" if number == 1 else f"-{number}")
-    return slug(name, LONGEST - len(tail)) + tail
+    """Return the name of the `number`th folder for a name and seed.
+
+    Runs whose first folder has the same name must be written one after another.
+    """
+    seed_suffix = "" if seed is None else f"-{seed}"
+    number_suffix = "" if number == 1 else f"-{number}"
+    suffix = seed_suffix + number_suffix
+    return slug(name, LONGEST - len(suffix)) + suffix
 
 
 class RunIdentity(Struct, frozen=True):
-    """What tells runs apart. `code` is the program's digest, `inputs` those of the files that the scenario names."""
+    """What tells runs apart.
+
+    `code` is the digest of ipchain's code, and `inputs` has the digest of each file that the scenario names.
+    """
 
     made_from: MadeFrom
     trace_sha256: str
@@ -75,25 +86,28 @@ class RunIdentity(Struct, frozen=True):
     inputs: dict[str, str]
 
     def replaces(self, folder: Path) -> bool:
-        """True if the folder holds this very run."""
-        kept = _identity_in(folder)
-        if kept is None or (kept.made_from, kept.inputs) != (self.made_from, self.inputs):
+        """Return whether this run may replace the folder: it holds the same run, or an interrupted attempt at it."""
+        stored = _read_identity(folder)
+        if stored is None or stored.made_from != self.made_from or stored.inputs != self.inputs:
             return False
-        return not kept.complete or (self.complete and kept.trace_sha256 == self.trace_sha256 != "")
+        if not stored.complete:
+            return True
+        has_trace_hash = self.trace_sha256 != ""  # a live run has none
+        return self.complete and has_trace_hash and stored.trace_sha256 == self.trace_sha256
 
     def contradicts(self, folder: Path) -> bool:
-        """True if the same code and inputs gave the folder another trace."""
-        kept = _identity_in(folder)
-        return (
-            kept is not None
-            and kept.complete
-            and kept.trace_sha256 != self.trace_sha256
-            and msgspec.structs.replace(kept, trace_sha256=self.trace_sha256) == self
-        )
+        """Return whether the folder holds a complete run with the same code and inputs but a different trace."""
+        stored = _read_identity(folder)
+        if stored is None or not stored.complete or stored.trace_sha256 == self.trace_sha256:
+            return False
+        return msgspec.structs.replace(stored, trace_sha256=self.trace_sha256) == self
 
-    def differs(self, passed: Sequence[Path]) -> Differs | None:
-        """How it differs from the last of these folders."""
-        return Differs(passed[-1].name, _what_differs(_identity_in(passed[-1]), self)) if passed else None
+    def differs(self, skipped_folders: Sequence[Path]) -> Differs | None:
+        """Say how this run differs from the one in the last of these folders. None if there are no folders."""
+        if not skipped_folders:
+            return None
+        folder = skipped_folders[-1]
+        return Differs(folder.name, _list_differences(_read_identity(folder), self))
 
 
 class _StoredSummary(Struct):
@@ -103,8 +117,10 @@ class _StoredSummary(Struct):
     ended: str
 
 
-def _identity_in(folder: Path) -> RunIdentity | None:
-    summary, checksums = peek(folder, SUMMARY, _StoredSummary), peek(folder, PROVENANCE, Checksums)
+def _read_identity(folder: Path) -> RunIdentity | None:
+    """Read the identity of the run in a folder. None if its summary or provenance cannot be read."""
+    summary = peek(folder, SUMMARY, _StoredSummary)
+    checksums = peek(folder, PROVENANCE, Checksums)
     if summary is None or checksums is None:
         return None
     inputs = {name: checksum for name, checksum in checksums.files_sha256.items() if name.startswith(INPUTS)}
@@ -112,19 +128,24 @@ def _identity_in(folder: Path) -> RunIdentity | None:
     return RunIdentity(summary.made_from, summary.trace_sha256, complete, checksums.code_sha256, inputs)
 
 
-def _what_differs(kept: RunIdentity | None, run: RunIdentity) -> tuple[str, ...]:
-    """The names of what differs, in a fixed order; `unreadable` for a folder that is no run of this format."""
-    if kept is None:
+def _list_differences(stored: RunIdentity | None, run: RunIdentity) -> tuple[str, ...]:
+    """Name what differs, in a fixed order. The only name is `unreadable` if the folder holds no run of this format."""
+    if stored is None:
         return ("unreadable",)
-    theirs, ours = msgspec.structs.asdict(kept.made_from), msgspec.structs.asdict(run.made_from)
-    names = [name for name, value in ours.items() if theirs[name] != value and name != "has_code"]
-    if kept.inputs != run.inputs:
+
+    stored_fields = msgspec.structs.asdict(stored.made_from)
+    new_fields = msgspec.structs.asdict(run.made_from)
+    names = [name for name, value in new_fields.items() if stored_fields[name] != value and name != "has_code"]
+    if stored.inputs != run.inputs:
         names.append("inputs")
     # Every other change also changes the resolved scenario, so it is named only when it differs alone.
     if names != ["resolved_sha256"]:
         names = [name for name in names if name != "resolved_sha256"]
-    if not names and kept.code != run.code:
+    if not names and stored.code != run.code:
         names.append("code")
-    if kept.complete != run.complete:
+    if stored.complete != run.complete:
         names.append("ended")
-    return tuple(names) or (("trace",) if run.trace_sha256 else ("live",))
+
+    if names:
+        return tuple(names)
+    return ("trace",) if run.trace_sha256 else ("live",)

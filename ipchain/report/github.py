@@ -1,7 +1,7 @@
-"""What GitHub Actions shows beside the lines of a scenario and on the page of a job.
+"""Reports to GitHub Actions: annotations on the lines of a scenario file, and the job summary.
 
-Workflow commands are lines of the log; the summary of a job is a file the runner names. Both only when the
-runner says that it is there (`GITHUB_ACTIONS`, `GITHUB_STEP_SUMMARY`). Nothing is masked: there are no secrets.
+An annotation is a workflow command printed to the log; the job summary is a file that the runner names. Both are
+written only if the runner sets `GITHUB_ACTIONS` or `GITHUB_STEP_SUMMARY`. Nothing is masked: there are no secrets.
 """
 
 from collections.abc import Iterator, Mapping
@@ -16,20 +16,21 @@ if TYPE_CHECKING:  # `ipchain check` imports this module, and needs no checkers
 
 
 def is_github(environment: Mapping[str, str]) -> bool:
-    """True inside a job of GitHub Actions."""
+    """Return whether the process runs inside a GitHub Actions job."""
     return environment.get("GITHUB_ACTIONS", "").lower() == "true"
 
 
 def annotations(summary: "Summary", path: str) -> Iterator[str]:
-    """Workflow commands: the answer, then every check that does not hold, as an error if it is a `must`.
+    """Yield workflow commands for the answer, then for each check that needs attention, then for the alerts.
 
-    The answer is a notice, and a warning if the register failed. The alerts come last.
+    The answer is a notice, or a warning if the register failed. A check is an error if it is required, else a warning.
     """
     from ipchain.report.alerts import find_run_alerts  # noqa: PLC0415 - see above
     from ipchain.report.markdown import first_lines  # noqa: PLC0415 - see above
 
     run_title = f"{summary.title} (seed {summary.made_from.seed})"
-    if (answer := summary.answer) is not None:
+    answer = summary.answer
+    if answer is not None:
         command = "notice" if answer.register == "whole" else "warning"
         lines = (*(line for _, line in first_lines(answer)), answer.expected.en)
         yield format_annotation(command, path, 1, run_title, *lines)
@@ -37,34 +38,34 @@ def annotations(summary: "Summary", path: str) -> Iterator[str]:
         if not check.needs_attention:
             continue
         command = "error" if check.severity == "must" or summary.strict else "warning"
-        word = "does not hold" if check.verdict == "does-not-hold" else "not tested"
+        verdict = "does not hold" if check.verdict == "does-not-hold" else "not tested"
         text = f"seed {summary.made_from.seed}: {check.observed} (required: {check.required})"
-        yield format_annotation(command, path, check.line, f"{check.id}: {word}", text)
+        yield format_annotation(command, path, check.line, f"{check.id}: {verdict}", text)
     for alert in find_run_alerts(summary):
         yield format_annotation("error" if alert.is_error else "warning", path, 1, run_title, alert.message)
 
 
 def format_annotation(command: str, path: str, line: int, title: str, *lines: str) -> str:
     """Format one workflow command. A check without a line in the file (0) is shown at the first."""
-    text = "%0A".join(map(_text, lines))
-    return f"::{command} file={_property(path)},line={max(1, line)},title={_property(title)}::{text}"
+    text = "%0A".join(map(_escape_message, lines))
+    return f"::{command} file={_escape_property(path)},line={max(1, line)},title={_escape_property(title)}::{text}"
 
 
 def append_job_summary(environment: Mapping[str, str], text: str) -> None:
-    """Add Markdown to the page of the job; nothing where the runner names no file. Raises ComputerError."""
-    named = environment.get("GITHUB_STEP_SUMMARY")
-    if not named:
+    """Append Markdown to the job summary, if the runner names a file for it. Raises ComputerError."""
+    path = environment.get("GITHUB_STEP_SUMMARY")
+    if not path:
         return
     try:
-        with Path(named).open("a", encoding="utf-8") as page:
-            page.write(text)
+        with Path(path).open("a", encoding="utf-8") as file:
+            file.write(text)
     except OSError as error:
-        raise ComputerError(f"cannot write the job summary {named}: {error.strerror}") from error
+        raise ComputerError(f"cannot write the job summary {path}: {error.strerror}") from error
 
 
-def _text(text: str) -> str:
+def _escape_message(text: str) -> str:
     return escape_controls(text).replace("%", "%25")
 
 
-def _property(text: str) -> str:
-    return _text(text).replace(":", "%3A").replace(",", "%2C")
+def _escape_property(text: str) -> str:
+    return _escape_message(text).replace(":", "%3A").replace(",", "%2C")

@@ -1,16 +1,16 @@
-"""`junit.xml`: the verdicts in the form build servers read.
+"""Writes `junit.xml`: the verdicts in the format that build servers read.
 
-A suite is a scenario with its seed, a case is a check. A `must` that does not hold is a failure, a `must` that
-was not tested an error, because a skip would be a silent green. A `should` that does not hold or was not tested,
-and a built-in guarantee with nothing to check, is skipped with its sentence. Seed, trace hash and reproduce
-command also stand in the text of a failure, because some viewers drop properties.
+A suite is a scenario with its seed, and a test case is a check. A required check (`must`) that does not hold is a
+failure. One that was not tested is an error, because a skip would pass unnoticed. An optional check (`should`) that
+does not hold or was not tested is skipped with its message, and so is a built-in guarantee with nothing to check. The
+text of a failure repeats the seed, the trace hash and the command to reproduce it, as some viewers drop properties.
 
-The answer of the run stands in the suite's properties and output, and begins the text of every failure. A check that
-holds because the register failed as expected has it as its own output.
+The run's answer is in the suite's properties and output, and begins the text of every failure. It is also the output
+of a check that holds because the register failed as expected.
 
 An alert (`report.alerts`) is one more case: an error if the exit code is not 0 because of it, else skipped.
 
-The copy in a run folder has no times: equal runs leave equal bytes. A copy asked for with `--junit` has them.
+The copy in a run folder has no timings, so that equal runs give equal bytes. One requested with `--junit` has them.
 """
 
 from collections import Counter
@@ -33,20 +33,21 @@ _OUTCOMES: Final = {
     (False, "does-not-hold"): ("skipped", "does not hold, should"),
     (False, "not-tested"): ("skipped", "not tested"),
 }
-"""The tag and the word for a check that does not hold or was not tested, by whether it is needed."""
+"""The XML tag and the message prefix of a check that does not hold, by whether it is required and by its verdict."""
 
-_COUNTED: Final = {
+_COUNT_PATHS: Final = {
     "tests": "testcase",
     "failures": "testcase/failure",
     "errors": "testcase/error",
     "skipped": "testcase/skipped",
 }
+"""For each count attribute of a suite, the path of the elements that it counts."""
 
 
 class Case(Struct, frozen=True, kw_only=True):
-    """One check, of a run or of a cell. `why` is shown unless it holds, `output` if it does.
+    """One check of a run, or of a comparison's cell. `why` is shown unless it holds, and `output` if it does.
 
-    The message of an alert is `observed` alone, without the word of the verdict.
+    `is_needed` means that the check is required. An alert's message is `observed` alone, without the verdict.
     """
 
     id: str
@@ -69,8 +70,8 @@ class Suite(Struct, frozen=True):
 
 
 def junit(suites: Iterable[Suite]) -> bytes:
-    """The bytes of a JUnit file over these runs, in order."""
-    return document([_suite(one) for one in suites])
+    """Return a JUnit file with one suite for each of these runs, in order."""
+    return document([_build_run_suite(suite) for suite in suites])
 
 
 def command_junit(errors: Iterable[Alert]) -> bytes:
@@ -93,13 +94,15 @@ def alert_case(alert: Alert, file: str, *details: str) -> Case:
 
 
 def merged_junit(documents: Iterable[bytes]) -> bytes:
-    """Several JUnit files as one. Build servers merge suites of equal name, so such suites are named by their paths."""
-    suites = [suite for one in documents for suite in fromstring(one)]  # noqa: S314 - our own output
-    uses = Counter(suite.get("name") for suite in suites)
+    """Merge JUnit files into one. Build servers merge suites of equal name, so such suites are renamed by path."""
+    suites = [suite for content in documents for suite in fromstring(content)]  # noqa: S314 - our own output
+    name_counts = Counter(suite.get("name") for suite in suites)
     for suite in suites:
-        name, cases = suite.get("name", ""), suite.findall("testcase")
-        if uses[name] > 1 and cases:
-            name = f"{cases[0].get('file')} {name[name.rindex('[') :]}"
+        name = suite.get("name", "")
+        cases = suite.findall("testcase")
+        if name_counts[name] > 1 and cases:
+            seed_suffix = name[name.rindex("[") :]
+            name = f"{cases[0].get('file')} {seed_suffix}"
             suite.set("name", name)
             for case in cases:
                 case.set("classname", name)
@@ -107,11 +110,12 @@ def merged_junit(documents: Iterable[bytes]) -> bytes:
 
 
 def document(suites: Sequence[Element]) -> bytes:
-    """The bytes of a JUnit file with these suites."""
+    """Serialize these suites as a JUnit file, with their totals."""
     root = Element("testsuites", name="ipchain")
     root.extend(suites)
-    for count in _COUNTED:
-        root.set(count, str(sum(int(suite.get(count, "0")) for suite in suites)))
+    for attribute in _COUNT_PATHS:
+        total = sum(int(suite.get(attribute, "0")) for suite in suites)
+        root.set(attribute, str(total))
     indent(root)
     return f'<?xml version="1.0" encoding="utf-8"?>\n{tostring(root, encoding="unicode")}\n'.encode()
 
@@ -119,28 +123,31 @@ def document(suites: Sequence[Element]) -> bytes:
 def suite_element(
     name: str, facts: Mapping[str, str], cases: Iterable[Case], output: str, took_us: int | None = None
 ) -> Element:
-    """A suite with its properties, cases and counts. Only `output` must be visible text already."""
+    """Build a suite with its properties, cases and counts. The caller escapes control characters in `output` only."""
     suite = Element("testsuite", name=escape_controls(name))
     if took_us is not None:
         suite.set("time", f"{took_us / 1_000_000:.3f}")
     properties = SubElement(suite, "properties")
     for key, value in facts.items():
         SubElement(properties, "property", name=key, value=escape_controls(value))
-    suite.extend([_case_element(name, case) for case in cases])
+    suite.extend([_build_case_element(name, case) for case in cases])
     SubElement(suite, "system-out").text = output
-    suite.attrib |= {count: str(len(suite.findall(path))) for count, path in _COUNTED.items()}
+    suite.attrib |= {attribute: str(len(suite.findall(path))) for attribute, path in _COUNT_PATHS.items()}
     return suite
 
 
-def _case_element(suite: str, case: Case) -> Element:
+def _build_case_element(suite_name: str, case: Case) -> Element:
     element = Element(
-        "testcase", classname=escape_controls(suite), name=escape_controls(case.id), file=escape_controls(case.file)
+        "testcase",
+        classname=escape_controls(suite_name),
+        name=escape_controls(case.id),
+        file=escape_controls(case.file),
     )
     if case.line:
         element.set("line", str(case.line))
     if case.verdict != "holds":
-        tag, word = _OUTCOMES[case.is_needed, case.verdict]
-        message = case.observed if case.is_alert else f"{word}: {case.observed}"
+        tag, prefix = _OUTCOMES[case.is_needed, case.verdict]
+        message = case.observed if case.is_alert else f"{prefix}: {case.observed}"
         outcome = SubElement(element, tag, message=escape_controls(message))
         if case.is_needed:
             outcome.set("type", case.verdict)
@@ -150,13 +157,13 @@ def _case_element(suite: str, case: Case) -> Element:
     return element
 
 
-def _suite(suite: Suite) -> Element:
+def _build_run_suite(suite: Suite) -> Element:
     summary = suite.summary
     origin = summary.made_from
-    facts = {
+    properties = {
         "note": summary.note,
         "title": summary.title,
-        **_answer(summary),
+        **_list_answer_properties(summary),
         "seed": str(origin.seed),
         "verdict": summary.verdict,
         "ended": summary.ended,
@@ -167,19 +174,21 @@ def _suite(suite: Suite) -> Element:
     }
     cases = [_case(check, suite) for check in summary.checks]
     for alert in find_run_alerts(summary):
-        details = (facts.get("answer", ""), f"reproduce: {reproduce_run(summary, suite.file)}")
+        details = (properties.get("answer", ""), f"reproduce: {reproduce_run(summary, suite.file)}")
         cases.append(alert_case(alert, suite.file, *details))
-    return suite_element(f"{origin.scenario} [seed={origin.seed}]", facts, cases, _output(summary), suite.took_us)
+    return suite_element(
+        f"{origin.scenario} [seed={origin.seed}]", properties, cases, _format_output(summary), suite.took_us
+    )
 
 
-def _answer(summary: Summary) -> dict[str, str]:
+def _list_answer_properties(summary: Summary) -> dict[str, str]:
     answer = summary.answer
     if answer is None:
         return {}
     return {"answer": answer.text(), "law": answer.law.en, "expected": answer.expected.en, "register": answer.register}
 
 
-def _output(summary: Summary) -> str:
+def _format_output(summary: Summary) -> str:
     return "\n".join((*answer_lines(summary), f"{headword(summary)}  {expected(summary)}"))
 
 
@@ -191,12 +200,12 @@ def _case(check: Judged, suite: Suite) -> Case:
         verdict=check.verdict,
         is_needed=is_needed(check.severity, strict=suite.summary.strict) and not check.is_idle,
         observed=check.observed,
-        why=tuple(_why(check, suite)),
-        output=_output(suite.summary) if shows_a_break(check.kind, check.verdict) else "",
+        why=tuple(_explain_check(check, suite)),
+        output=_format_output(suite.summary) if shows_a_break(check.kind, check.verdict) else "",
     )
 
 
-def _why(check: Judged, suite: Suite) -> Iterable[str]:
+def _explain_check(check: Judged, suite: Suite) -> Iterable[str]:
     summary = suite.summary
     if summary.answer is not None:
         yield summary.answer.text()

@@ -1,4 +1,4 @@
-"""What `summary.json` says of several ledgers: each ledger, and the measures of each direction of each link."""
+"""The parts of `summary.json` for a run with several ledgers: each ledger, and the metrics of their links."""
 
 from typing import Annotated
 
@@ -49,24 +49,30 @@ class LinkMeasured(Struct, frozen=True, kw_only=True):
 
 
 def links_measured(run: RunFacts) -> tuple[LinkMeasured, ...]:
-    """Both directions of every link; none for one ledger."""
-    return tuple(map(_measured, directions(run.scenario, run.journeys))) if run.scenario.links else ()
+    """Measure both directions of every link between ledgers. Empty if the scenario has no links."""
+    return tuple(map(_measure_direction, directions(run.scenario, run.journeys))) if run.scenario.links else ()
 
 
-def _measured(one: Direction) -> LinkMeasured:
-    weakest = score(one.layers)
+def _measure_direction(direction: Direction) -> LinkMeasured:
+    layer_score = score(direction.layers)
+    weakest_layer = None
+    if layer_score.link is not None and layer_score.weakest != 1:
+        weakest_layer = layer_score.link.value
     return LinkMeasured(
-        link=one.link.id,
-        sender=one.sender.name,
-        receiver=one.receiver.name,
-        sent=len(one.journeys),
-        answered=sum(journey.taken_at is not None for journey in one.journeys),
-        recognised=sum(journey.has_effect for journey in one.journeys),
-        layers=tuple(LayerPassed(layer=at.layer.value, reached=at.reached, passed=at.passed) for at in one.layers),
-        weakest_layer=weakest.link.value if weakest.link is not None and weakest.weakest != 1 else None,
-        crossing_us={part: round(mean) for part, mean in zip(PARTS, one.mean_parts_us, strict=False)},
-        fewest_to_lie=one.fewest_to_lie,
-        fewest_to_stop=one.fewest_to_stop,
-        proof=one.link.proof,
-        legal_gap=sum(journey.is_legal_gap for journey in one.journeys),
+        link=direction.link.id,
+        sender=direction.sender.name,
+        receiver=direction.receiver.name,
+        sent=len(direction.journeys),
+        answered=sum(journey.taken_at is not None for journey in direction.journeys),
+        recognised=sum(journey.has_effect for journey in direction.journeys),
+        layers=tuple(
+            LayerPassed(layer=counts.layer.value, reached=counts.reached, passed=counts.passed)
+            for counts in direction.layers
+        ),
+        weakest_layer=weakest_layer,
+        crossing_us={part: round(mean) for part, mean in zip(PARTS, direction.mean_parts_us, strict=False)},
+        fewest_to_lie=direction.fewest_to_lie,
+        fewest_to_stop=direction.fewest_to_stop,
+        proof=direction.link.proof,
+        legal_gap=sum(journey.is_legal_gap for journey in direction.journeys),
     )

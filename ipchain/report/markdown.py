@@ -1,4 +1,7 @@
-"""`summary.md`: the answer and the verdict for an e-mail, a pull request or the summary of a build."""
+"""Writes `summary.md`: a run's answer and verdict for an e-mail, a pull request or the summary of a build.
+
+The terminal and the CI reports share the plain-text lines that are built here.
+"""
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -68,79 +71,81 @@ DIFFERENCES: Final = {
     "inputs": "a file that the scenario names, such as its delay table",
     "unreadable": "everything: this version cannot read that folder",
 }
-"""What may differ from an earlier run of the same name and seed, in words."""
+"""A description of each thing that may differ from an earlier run of the same name and seed."""
 
 
 def sheet(summary: Summary, file: str, language: Language = ENGLISH) -> str:
-    """One run as Markdown. `file` is the scenario file's name, and `language` that of the answer."""
-    return as_markdown(_run(summary, file, language))
+    """Format one run as Markdown. `file` is the scenario file's name, and `language` that of the answer."""
+    return as_markdown(_build_run_blocks(summary, file, language))
 
 
 def sheets(runs: Sequence[tuple[Summary, str]], language: Language = ENGLISH) -> str:
-    """Several runs as one document: a table first, then the details of every run that failed."""
+    """Format several runs as one document: a table first, then the details of every run that failed."""
     if len(runs) == 1:
         return sheet(*runs[0], language)
-    return as_markdown(_overview(runs, language)) + "\n"
+    return as_markdown(_build_overview_blocks(runs, language)) + "\n"
 
 
-def differences(what: Iterable[str]) -> str:
-    """`differs.what` in words."""
-    return ", ".join(DIFFERENCES.get(name, name) for name in what)
+def differences(names: Iterable[str]) -> str:
+    """Describe the differences that a summary lists in `differs.what`."""
+    return ", ".join(DIFFERENCES.get(name, name) for name in names)
 
 
 def how_played(live: PlayedLive | None) -> str:
-    """`simulated`, or `live` with its speed."""
+    """Return `simulated`, or `live` with its speed."""
     if live is None:
         return "simulated"
     return "live" if live.speed == "1" else f"live at speed {live.speed}"
 
 
 def lateness(live: PlayedLive) -> str:
-    """A sentence on whether a live run kept to its schedule."""
-    late, allowed = figure(live.late_us, "us"), figure(live.late_allowed_us, "us")
+    """Say whether a live run kept to its schedule."""
+    late = figure(live.late_us, "us")
+    allowed = figure(live.late_allowed_us, "us")
     if live.was_late:
-        slower = "" if live.speed in ("1", "max") else " " + english("slower")
-        return english("too-late", late=late, allowed=allowed, advice=slower)
+        advice = "" if live.speed in ("1", "max") else " " + english("slower")
+        return english("too-late", late=late, allowed=allowed, advice=advice)
     return english("late", late=late, allowed=allowed)
 
 
 def headword(summary: Summary) -> str:
-    """The verdict in capitals. SPLIT, BROKEN or STALLED replaces any that would not read as a failure."""
+    """Return the verdict in capitals, or SPLIT, BROKEN or STALLED if it would hide that the register failed."""
     if summary.has_failed and summary.verdict != "does-not-hold":
         return "BROKEN" if summary.answer is None else summary.answer.register.upper()
     return VERDICTS[summary.verdict]
 
 
 def expected(summary: Summary, language: Language = ENGLISH) -> str:
-    """Whether the file expected what happened, with the count of expectations that hold."""
-    return (
-        how_many_hold(summary)
-        if summary.answer is None
-        else escape_controls(summary.answer.expected.in_language(language))
-    )
+    """Say whether the scenario expected what happened, and how many of its expectations hold."""
+    if summary.answer is None:
+        return how_many_hold(summary)
+    return escape_controls(summary.answer.expected.in_language(language))
 
 
 def first_lines(answer: Answer, language: Language = ENGLISH) -> Iterator[tuple[bool, str]]:
-    """A failure, then each question with its answer, each marked True; after each, what explains it."""
+    """Yield the opening lines of an answer as `(is_answer, text)`.
+
+    A failure of the register and each question with its reply count as answers. The lines that explain one follow it.
+    """
     layout = layout_of(answer)
     if layout.opening:
         yield True, as_text(layout.opening, language)
     if layout.law is not None:
-        yield False, _labelled(answer_clause("label-law").stored(), (layout.law,), language)
-    for one in layout.questions:
-        yield True, as_text((one.question, *one.answer), language)
-        yield from ((False, _labelled(label, texts, language)) for label, texts in one.lines())
+        yield False, _format_labelled(answer_clause("label-law").stored(), (layout.law,), language)
+    for question in layout.questions:
+        yield True, as_text((question.question, *question.answer), language)
+        yield from ((False, _format_labelled(label, texts, language)) for label, texts in question.lines())
     yield from ((False, omission.in_language(language)) for omission in answer.left_out)
 
 
-def _labelled(label: LocalizedText, texts: Texts, language: Language) -> str:
-    return answer_clause(
-        "labelled", label=label.in_language(language).capitalize(), text=as_text(texts, language)
-    ).text(language)
+def _format_labelled(label: LocalizedText, texts: Texts, language: Language) -> str:
+    """Format the texts as one line behind their capitalized label."""
+    label_text = label.in_language(language).capitalize()
+    return answer_clause("labelled", label=label_text, text=as_text(texts, language)).text(language)
 
 
 def answer_lines(summary: Summary, language: Language = ENGLISH) -> Iterator[str]:
-    """The first lines, refusals and remarks, as plain text that is safe to print."""
+    """Yield the opening lines, the refusals and the remarks, as plain text that is safe to print."""
     answer = summary.answer
     if answer is None:
         return
@@ -153,7 +158,7 @@ def answer_lines(summary: Summary, language: Language = ENGLISH) -> Iterator[str
 
 
 def failed_registers(runs: Sequence[Summary], language: Language = ENGLISH) -> str:
-    """A sentence on how many of these runs ended with a register that failed; empty if none did."""
+    """Say how many of these runs ended with a failed register. Empty if none did."""
     states: Counter[str] = Counter(
         "broken" if run.answer is None else run.answer.register for run in runs if run.has_failed
     )
@@ -161,41 +166,49 @@ def failed_registers(runs: Sequence[Summary], language: Language = ENGLISH) -> s
 
 
 def failures_among(states: Mapping[str, int], total: int, language: Language = ENGLISH) -> str:
-    """`Of 3 runs, the register split in 2.` from the counts by `Answer.register`; empty without a failure."""
-    found = [
+    """Turn counts by `Answer.register` into a sentence, or into an empty string if no run failed.
+
+    For example: `Of 3 runs, the register split in 2.`
+    """
+    clauses = [
         answer_clause(f"runs-{state}", count=states[state])
         for state in ("split", "broken", "stalled")
         if state in states
     ]
-    return answer_clause("runs-failed", failures=tuple(found), total=total).text(language) if found else ""
+    return answer_clause("runs-failed", failures=tuple(clauses), total=total).text(language) if clauses else ""
 
 
 def how_many_hold(summary: Summary) -> str:
-    """`8 of 9 expectations hold`, or the count of guarantees that do; and what broke where the verdict hides it."""
-    broken = "; " + english("broke", checks=", ".join(map(escape_controls, summary.broken))) if summary.broken else ""
-    failed = [check.id for check in summary.checks if check.built_in and check.verdict == "does-not-hold"]
-    if failed and not broken:
-        broken = "; " + english("built-in-broke", checks=", ".join(failed))
-    return _count(summary) + broken
+    """Count the checks that hold, as in `8 of 9 expectations hold`, and name the guarantees that broke."""
+    counts = _count_holding_checks(summary)
+    if summary.broken:
+        return counts + "; " + english("broke", checks=", ".join(map(escape_controls, summary.broken)))
+
+    failed_ids = [check.id for check in summary.checks if check.built_in and check.verdict == "does-not-hold"]
+    if failed_ids:
+        return counts + "; " + english("built-in-broke", checks=", ".join(failed_ids))
+    return counts
 
 
-def _count(summary: Summary) -> str:
+def _count_holding_checks(summary: Summary) -> str:
+    """Say how many expectations hold or, if the scenario has none, how many built-in guarantees do."""
     counts = summary.expectations
     total = counts.holds + counts.does_not_hold + counts.not_tested
-    if total:
-        said = english("expectations-hold", count=counts.holds, total=total)
-        others = total - counts.holds
-        # Only optional checks can fail in a run that holds. Say so, or the count looks wrong.
-        if not others or summary.verdict != "holds":
-            return said
-        return english("one-optional", counts=said) if others == 1 else english("several-optional", counts=said)
-    holding = sum(check.verdict == "holds" for check in summary.checks)
-    put_to_test = sum(not check.is_idle for check in summary.checks)
-    return english("guarantees-hold", count=holding, total=put_to_test)
+    if not total:
+        holding_count = sum(check.verdict == "holds" for check in summary.checks)
+        tested_count = sum(not check.is_idle for check in summary.checks)
+        return english("guarantees-hold", count=holding_count, total=tested_count)
+
+    text = english("expectations-hold", count=counts.holds, total=total)
+    unmet_count = total - counts.holds
+    if not unmet_count or summary.verdict != "holds":
+        return text
+    # Only optional checks can fail in a run that holds. Say so, or the count looks wrong.
+    return english("one-optional", counts=text) if unmet_count == 1 else english("several-optional", counts=text)
 
 
-def _run(summary: Summary, file: str, language: Language) -> Iterator[Block]:
-    origin, answer = summary.made_from, summary.answer
+def _build_run_blocks(summary: Summary, file: str, language: Language) -> Iterator[Block]:
+    answer = summary.answer
     yield Heading(translated(summary.title, language), level=1)
     if answer is not None:
         yield from (Paragraph(Strong(line)) for is_answer, line in first_lines(answer, language) if is_answer)
@@ -203,39 +216,54 @@ def _run(summary: Summary, file: str, language: Language) -> Iterator[Block]:
             yield from format_for_markdown(summary.timeline, language)
         yield from _format_grounds(answer, language)
         yield Bullets([_format_measure(line, language) for line in summary.measures])
-    yield Lines([(Strong(headword(summary)), f" · {expected(summary, language)}."), *map(Verbatim, _remarks(summary))])
-    played = (
-        f"{format_count(len(summary.offices), 'office')} ({', '.join(summary.offices)}), {summary.model}, "
-        f"seed {origin.seed}, {format_run_time(summary.ended_at_us)} of {format_run_time(summary.duration_us)} {how_played(summary.live)}."
-    )
-    yield Lines([Verbatim(text) for text in (played, summary.promise, *summary.cautions)])
+
+    verdict_line = (Strong(headword(summary)), f" · {expected(summary, language)}.")
+    yield Lines([verdict_line, *map(Verbatim, _list_remarks(summary))])
+    yield Lines([Verbatim(text) for text in (_describe_setup(summary), summary.promise, *summary.cautions)])
     yield Paragraph(AuthorText(translated(summary.description, language)))
-    lines = {line.step: line for line in answer.steps} if answer else {}
-    steps = [_step(step, lines.get(step.id), language) for step in summary.steps]
-    yield from _titled("What happened", ("Step", "What was done", "Result", "At"), steps)
-    faults = [_fault(fault, language) for fault in summary.faults]
-    yield from _titled("Planned faults", ("Fault", "What it was", "Offices", "From", "Until"), faults)
-    for title, is_built_in in (("Expectations", False), ("Built-in guarantees", True)):
-        checks = [_check(check) for check in summary.checks if check.built_in == is_built_in]
-        yield from _titled(title, ("Verdict", "Check", "Required", "Observed", "Line"), checks)
-    metrics = [_metric(metric) for metric in summary.metrics if metric.stats]
-    yield from _titled("Figures", ("Metric", "Figures", "Samples", "Definition"), metrics)
+    yield from _build_tables(summary, language)
+
+    origin = summary.made_from
     yield Heading("How to reproduce this run", level=2)
     yield Command(reproduce_run(summary, file))
     trace = [("trace ", Code(summary.trace_sha256))] if summary.trace_sha256 else []
     yield Bullets([f"ipchain {origin.ipchain}", *trace, ("scenario file ", Code(origin.scenario_sha256))])
 
 
+def _describe_setup(summary: Summary) -> str:
+    """Name the offices, the consensus model, the seed and the length of the run in one line."""
+    offices = f"{format_count(len(summary.offices), 'office')} ({', '.join(summary.offices)})"
+    length = f"{format_run_time(summary.ended_at_us)} of {format_run_time(summary.duration_us)}"
+    return f"{offices}, {summary.model}, seed {summary.made_from.seed}, {length} {how_played(summary.live)}."
+
+
+def _build_tables(summary: Summary, language: Language) -> Iterator[Block]:
+    """Yield the tables of steps, faults, checks and metrics."""
+    step_lines = {line.step: line for line in summary.answer.steps} if summary.answer else {}
+    step_rows = [_build_step_row(step, step_lines.get(step.id), language) for step in summary.steps]
+    yield from _build_titled_table("What happened", ("Step", "What was done", "Result", "At"), step_rows)
+
+    fault_rows = [_build_fault_row(fault, language) for fault in summary.faults]
+    yield from _build_titled_table("Planned faults", ("Fault", "What it was", "Offices", "From", "Until"), fault_rows)
+
+    for title, is_built_in in (("Expectations", False), ("Built-in guarantees", True)):
+        check_rows = [_build_check_row(check) for check in summary.checks if check.built_in == is_built_in]
+        yield from _build_titled_table(title, ("Verdict", "Check", "Required", "Observed", "Line"), check_rows)
+
+    metric_rows = [_build_metric_row(metric) for metric in summary.metrics if metric.stats]
+    yield from _build_titled_table("Figures", ("Metric", "Figures", "Samples", "Definition"), metric_rows)
+
+
 def _format_grounds(answer: Answer, language: Language) -> Iterator[Block]:
-    """Format the grounds and causes of each answer, then the remarks. One of several questions is repeated."""
+    """Format the grounds and causes of each answer, then the remarks. With several questions, each is repeated."""
     layout = layout_of(answer)
     if layout.law is not None:
-        yield Paragraph(_labelled(answer_clause("label-law").stored(), (layout.law,), language))
+        yield Paragraph(_format_labelled(answer_clause("label-law").stored(), (layout.law,), language))
     for question in layout.questions:
         wording = Paragraph(question.question.in_language(language))
         if len(layout.questions) > 1 and question.lines():
             yield wording
-        yield from (Paragraph(_labelled(label, texts, language)) for label, texts in question.lines())
+        yield from (Paragraph(_format_labelled(label, texts, language)) for label, texts in question.lines())
         if further := [ground.in_language(language) for ground in question.further]:
             yield Details(Verbatim(question.fold().in_language(language)), (wording, Bullets(further)))
     yield from (Paragraph(remark.in_language(language)) for remark in (*answer.left_out, *layout.remarks))
@@ -245,7 +273,7 @@ def _format_measure(line: MeasureLine, language: Language) -> str:
     return answer_clause("labelled", label=name_topic(line.topic), text=line.text).text(language)
 
 
-def _remarks(summary: Summary) -> Iterator[str]:
+def _list_remarks(summary: Summary) -> Iterator[str]:
     yield from summary.notices
     yield summary.note
     if summary.ended in ENDED:
@@ -258,13 +286,13 @@ def _remarks(summary: Summary) -> Iterator[str]:
         yield english("differs", folder=summary.differs.folder, what=differences(summary.differs.what))
 
 
-def _titled(title: str, head: Sequence[str], rows: Sequence[Sequence[Content]]) -> tuple[Block, ...]:
-    """A table under its heading; nothing without rows."""
+def _build_titled_table(title: str, head: Sequence[str], rows: Sequence[Sequence[Content]]) -> tuple[Block, ...]:
+    """Return a table under its heading, or nothing if it has no rows."""
     return (Heading(title, level=2), Table(head, rows)) if rows else ()
 
 
-def _step(step: StepTaken, line: StepLine | None, language: Language) -> Sequence[str]:
-    """The step with its outcome, and what the answer remarks on it."""
+def _build_step_row(step: StepTaken, line: StepLine | None, language: Language) -> Sequence[str]:
+    """Build the row of a step: its outcome, and the answer's remark on it if that adds anything."""
     result = step.outcome or "no result"
     if step.reason:
         result = f"{result}: {step.reason}. {OF_REGISTERS.get(step.reason, '')}".rstrip()
@@ -278,41 +306,49 @@ def _step(step: StepTaken, line: StepLine | None, language: Language) -> Sequenc
     )
 
 
-def _fault(fault: FaultStruck, language: Language) -> Sequence[str]:
-    began = format_run_time(fault.began_us) if fault.began_us is not None else "never"
-    ended = (
-        format_run_time(fault.ended_us) if fault.ended_us is not None else "" if fault.began_us is None else "the end"
-    )
+def _build_fault_row(fault: FaultStruck, language: Language) -> Sequence[str]:
+    began = "never" if fault.began_us is None else format_run_time(fault.began_us)
+    if fault.ended_us is not None:
+        ended = format_run_time(fault.ended_us)
+    elif fault.began_us is not None:
+        ended = "the end"
+    else:
+        ended = ""
     return fault.id, translated(fault.say, language), ", ".join(fault.offices), began, ended
 
 
-def _check(check: Judged) -> Sequence[str]:
-    word = VERDICTS[check.verdict] + (" (should)" if check.severity == "should" else "")
-    return word, check.id, check.required, check.observed, str(check.line or "")
+def _build_check_row(check: Judged) -> Sequence[str]:
+    verdict = VERDICTS[check.verdict] + (" (should)" if check.severity == "should" else "")
+    return verdict, check.id, check.required, check.observed, str(check.line or "")
 
 
-def _metric(metric: Measured) -> Sequence[Content]:
-    figures = ", ".join(f"{name} {figure(value, metric.unit)}" for name, value in metric.stats.items())
-    return Verbatim(metric.name), figures, str(metric.samples), metric.definition
+def _build_metric_row(metric: Measured) -> Sequence[Content]:
+    statistics = ", ".join(f"{name} {figure(value, metric.unit)}" for name, value in metric.stats.items())
+    return Verbatim(metric.name), statistics, str(metric.samples), metric.definition
 
 
-def _overview(runs: Sequence[tuple[Summary, str]], language: Language) -> Iterator[Block]:
+def _build_overview_blocks(runs: Sequence[tuple[Summary, str]], language: Language) -> Iterator[Block]:
+    """Yield a table of all runs, then a collapsed report of each run that failed or was not tested."""
     summaries = [summary for summary, _ in runs]
-    holding, failed = sum(one.verdict == "holds" for one in summaries), failed_registers(summaries, language)
+    holding_count = sum(summary.verdict == "holds" for summary in summaries)
+    failures = failed_registers(summaries, language)
     note = summaries[0].note if summaries else SIMULATED
     yield Heading("Scenarios", level=1)
-    yield Lines((failed and Strong(failed), f"{holding} of {len(runs)} runs hold.", Verbatim(note)))
+    yield Lines((failures and Strong(failures), f"{holding_count} of {len(runs)} runs hold.", Verbatim(note)))
+
     rows = [
         (
-            one.made_from.scenario,
-            str(one.made_from.seed),
-            "" if one.answer is None else one.answer.text(language),
-            headword(one),
-            expected(one, language),
+            summary.made_from.scenario,
+            str(summary.made_from.seed),
+            "" if summary.answer is None else summary.answer.text(language),
+            headword(summary),
+            expected(summary, language),
         )
-        for one in summaries
+        for summary in summaries
     ]
     yield Table(("Scenario", "Seed", "What happened", "Verdict", "Expectations"), rows)
-    for one, file in runs:
-        if one.verdict not in ("holds", "nothing-to-judge") or one.has_failed:
-            yield Details(f"{one.made_from.scenario}, seed {one.made_from.seed}", tuple(_run(one, file, language)))
+
+    for summary, file in runs:
+        if summary.verdict not in ("holds", "nothing-to-judge") or summary.has_failed:
+            title = f"{summary.made_from.scenario}, seed {summary.made_from.seed}"
+            yield Details(title, tuple(_build_run_blocks(summary, file, language)))

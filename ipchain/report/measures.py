@@ -1,4 +1,4 @@
-"""Sums a run up in three lines: consensus, interoperability and governance."""
+"""Summarises a run's main metrics in three lines of text: consensus, interoperability and governance."""
 
 from collections.abc import Callable, Mapping, Sequence
 from typing import Annotated, Final, Literal
@@ -153,12 +153,13 @@ def _describe_blockers(constitution: Constitution, names: RunNames) -> Sentence:
     electorates = dict.fromkeys(electorates_over_turns(constitution, kind) for kind in KINDS)
     blockers_by_kind = {_find_blockers(turns) for turns in electorates}
     fewest = min(count for count, _ in blockers_by_kind)
-    alone = [office for office in constitution.members if any(office in offices for _, offices in blockers_by_kind)]
+    veto_players = {office for _, offices in blockers_by_kind for office in offices}
+    sole_blockers = [office for office in constitution.members if office in veto_players]
 
-    if len(alone) == len(constitution.members) > 1:
+    if len(sole_blockers) == len(constitution.members) > 1:
         clause = say("each-blocks")
-    elif alone:
-        clause = say("blocks-alone", offices=names.offices(alone), count=len(alone))
+    elif sole_blockers:
+        clause = say("blocks-alone", offices=names.offices(sole_blockers), count=len(sole_blockers))
     else:
         clause = say("block-together", count=fewest)
     return say("blocks-some", clause=clause) if len(blockers_by_kind) > 1 else clause

@@ -1,4 +1,4 @@
-"""What `summary.json` says of one metric."""
+"""The entry of one metric in `summary.json`."""
 
 from typing import Annotated
 

@@ -1,6 +1,6 @@
-"""What each office did, second by second and over the whole run, as tables.
+"""Builds two of a run's data tables: what each office did second by second, and over the whole run.
 
-Not here: the other tables of a run (`run_tables`).
+The other tables of a run are in `run_tables`.
 """
 
 from bisect import bisect_left, insort
@@ -19,7 +19,7 @@ from ipchain.scenario.sections.metric_words import METRICS, PAID
 from ipchain.scenario.sections.steps import ENTERS_NOTHING
 from ipchain.trace import Contradicted, OfficeStopped, QuietSkipped, Requested, Sent
 
-_SECOND = (
+_SERIES_COLUMNS = (
     Column("office", "text", "the office"),
     Column("second", "whole", "seconds since the start of the run; the row ends with it"),
     Column("lag", "whole", "entries final somewhere and not here"),
@@ -29,7 +29,7 @@ _SECOND = (
     Column("messages", "whole", "messages sent during this second, one for each receiver"),
     Column("leads", "yes-no", "the office leads at the end of this second"),
 )
-_OFFICE = (
+_OFFICE_COLUMNS = (
     Column("office", "text", "code of WIPO ST.3; QM to QY are invented"),
     Column("name", "text", "name of the office"),
     Column("votes", "whole", "votes over all chambers of the default rule, before any decision"),
@@ -45,90 +45,93 @@ _OFFICE = (
 
 
 def series_table(run: RunFacts) -> Table:
-    """One row for each office and second of the run that was played, wholly or in part."""
+    """Build a table with a row for each office and each second that was simulated, wholly or in part."""
     entries = run.folded(Entries())
-    submitted: dict[OfficeId, list[Micros]] = {office: [] for office in run.profiles}
-    decided: dict[OfficeId, list[Micros]] = {office: [] for office in run.profiles}
-    for now, asked in run.events(Requested):
-        if asked.verb not in ENTERS_NOTHING:
-            submitted.setdefault(asked.office, []).append(now)
-            if (asked.office, asked.request) in run.at_home:
-                insort(decided[asked.office], run.at_home[asked.office, asked.request][0])
-    sent = Counter[tuple[OfficeId, int]]()
+    submission_times: dict[OfficeId, list[Micros]] = {office: [] for office in run.profiles}
+    decision_times: dict[OfficeId, list[Micros]] = {office: [] for office in run.profiles}
+    for now, request in run.events(Requested):
+        if request.verb not in ENTERS_NOTHING:
+            submission_times.setdefault(request.office, []).append(now)
+            if (request.office, request.request) in run.at_home:
+                insort(decision_times[request.office], run.at_home[request.office, request.request][0])
+    message_counts = Counter[tuple[OfficeId, int]]()
     for now, event in run.trace:
         if type(event) is Sent:
-            sent[event.sender, now // SECOND] += len(event.receivers)
+            message_counts[event.sender, now // SECOND] += len(event.receivers)
 
-    def row(office: OfficeId, second: int) -> tuple[Value, ...]:
-        begin, end = second * SECOND, (second + 1) * SECOND
-        own, asked = entries.moments(office), submitted[office]
-        return (
-            office,
-            second,
-            max(0, bisect_left(entries.anywhere, end) - bisect_left(own, end)),
-            bisect_left(asked, end) - bisect_left(decided[office], end),
-            bisect_left(asked, end) - bisect_left(asked, begin),
-            bisect_left(own, end) - bisect_left(own, begin),
-            sent[office, second],
-            _leads(run.leadership, office, end - 1),
-        )
+    def build_row(office: OfficeId, second: int) -> tuple[Value, ...]:
+        start_us = second * SECOND
+        end_us = start_us + SECOND
+        commit_times = entries.moments(office)
+        submitted_by_end = bisect_left(submission_times[office], end_us)
+        committed_by_end = bisect_left(commit_times, end_us)
 
-    seconds = list(_played_seconds(run))
-    rows = tuple(row(office, second) for office in run.profiles for second in seconds)
-    return Table("series", "office x second", _SECOND, rows)
+        lag = max(0, bisect_left(entries.anywhere, end_us) - committed_by_end)
+        backlog = submitted_by_end - bisect_left(decision_times[office], end_us)
+        submitted = submitted_by_end - bisect_left(submission_times[office], start_us)
+        committed = committed_by_end - bisect_left(commit_times, start_us)
+        is_leader = _is_leader(run.leadership, office, end_us - 1)
+        return office, second, lag, backlog, submitted, committed, message_counts[office, second], is_leader
+
+    seconds = list(_list_simulated_seconds(run))
+    rows = tuple(build_row(office, second) for office in run.profiles for second in seconds)
+    return Table("series", "office x second", _SERIES_COLUMNS, rows)
 
 
-def _played_seconds(run: RunFacts) -> Iterator[int]:
-    first = 0
+def _list_simulated_seconds(run: RunFacts) -> Iterator[int]:
+    """Yield the seconds of the run, except those that lie wholly within a skipped idle period."""
+    next_second = 0
     for now, skip in run.events(QuietSkipped):
-        yield from range(first, now // SECOND + 1)
-        first = max(now // SECOND + 1, skip.until // SECOND)
-    yield from range(first, run.end_us // SECOND + 1)
+        yield from range(next_second, now // SECOND + 1)
+        next_second = max(now // SECOND + 1, skip.until // SECOND)
+    yield from range(next_second, run.end_us // SECOND + 1)
 
 
 def offices_table(run: RunFacts) -> Table:
-    """One row for each office: its votes and power, what it did, and what was done to it."""
-    entries, power = run.folded(Entries()), _power(run.scenario.governance.constitution)
-    paid = paid_by_office(run.result)
-    counts = (
-        Counter(event.office for _, event in run.events(Requested)),
-        Counter(event.office for _, event in run.trace.only(OfficeStopped) if type(event) is OfficeStopped),
-        Counter(office for one in run.faults for office in one.targets),
-        Counter(event.against for _, event in run.events(Contradicted)),
-    )
+    """Build a table with a row for each office: its votes and power, its activity, its faults and its costs."""
+    entries = run.folded(Entries())
+    power = _compute_voting_power(run.scenario.governance.constitution)
+    costs = paid_by_office(run.result)
+    requests = Counter(event.office for _, event in run.events(Requested))
+    stops = Counter(event.office for _, event in run.trace.only(OfficeStopped) if type(event) is OfficeStopped)
+    faults = Counter(office for fault in run.faults for office in fault.targets)
+    equivocations = Counter(event.against for _, event in run.events(Contradicted))
     rows: tuple[tuple[Value, ...], ...] = tuple(
         (
             code,
             office.name,
             *power.get(code, (0, 0.0)),  # an office that is no member at the start has no vote
             len(entries.moments(code)),
-            *(count[code] for count in counts),
+            requests[code],
+            stops[code],
+            faults[code],
+            equivocations[code],
             run.led_us[code],
-            *map(paid[code].get, PAID),
+            *map(costs[code].get, PAID),
         )
         for code, office in run.profiles.items()
     )
-    return Table("offices", "office x run", _OFFICE, rows)
+    return Table("offices", "office x run", _OFFICE_COLUMNS, rows)
 
 
-def _leads(leadership: Leadership, office: OfficeId, moment: Micros) -> bool:
+def _is_leader(leadership: Leadership, office: OfficeId, moment: Micros) -> bool:
     return any(
-        one.office == office and one.since <= moment and (one.until is None or moment < one.until)
-        for one in leadership.reigns
+        reign.office == office and reign.since <= moment and (reign.until is None or moment < reign.until)
+        for reign in leadership.reigns
     )
 
 
-def _power(constitution: Constitution) -> dict[OfficeId, tuple[int, float]]:
-    """Votes and Shapley-Shubik share of each member under the default rule."""
-    ruled = {kind for kind, _ in constitution.rules}
-    kind = next((kind for kind in KINDS if kind not in ruled), next(iter(KINDS)))
+def _compute_voting_power(constitution: Constitution) -> dict[OfficeId, tuple[int, float]]:
+    """Return each member's votes and Shapley-Shubik index under the default rule."""
+    kinds_with_own_rule = {kind for kind, _ in constitution.rules}
+    kind = next((kind for kind in KINDS if kind not in kinds_with_own_rule), next(iter(KINDS)))
     powers = power_over_turns(constitution, kind)
     votes = dict(votes_of(constitution))
     return {office: (votes.get(office, 0), float(share)) for office, share in mean_shapley_shubik(powers)}
 
 
 def votes_of(constitution: Constitution) -> Iterator[tuple[OfficeId, int]]:
-    """Each member's votes over all chambers, at the first turn."""
+    """Yield each member's votes, summed over all chambers, at the first turn of the chair."""
     electorate = electorate_of(constitution, next(iter(KINDS)))
     for office in constitution.members:
         yield office, sum(dict(chamber.weights).get(office, 0) for chamber in electorate.chambers)

@@ -35,11 +35,11 @@ def compare_outcomes(
     unmatched = {(outcome.kind, outcome.name): outcome for outcome in _list_outcomes(repeated)}
     differences = []
     for before in _list_outcomes(stored):
-        now = unmatched.pop((before.kind, before.name), None)
-        if now is None:
+        after = unmatched.pop((before.kind, before.name), None)
+        if after is None:
             differences.append(OutcomeDifference(before.kind, before.name, before.value, _ABSENT))
-        elif not _is_equivalent(before, now):
-            differences.append(OutcomeDifference(before.kind, before.name, before.value, now.value))
+        elif not _is_equivalent(before, after):
+            differences.append(OutcomeDifference(before.kind, before.name, before.value, after.value))
 
     added = (outcome for outcome in unmatched.values() if not outcome.is_built_in)
     differences += (OutcomeDifference(outcome.kind, outcome.name, _ABSENT, outcome.value) for outcome in added)
@@ -51,9 +51,9 @@ def compare_advice(stored: Advice, repeated: Advice | None) -> tuple[OutcomeDiff
     differences = []
     for name in ("register", "decisions"):
         before = getattr(stored, name).choice or "none"
-        now = _ABSENT if repeated is None else (getattr(repeated, name).choice or "none")
-        if now != before:
-            differences.append(OutcomeDifference("advice", name, before, now))
+        after = _ABSENT if repeated is None else (getattr(repeated, name).choice or "none")
+        if after != before:
+            differences.append(OutcomeDifference("advice", name, before, after))
     return tuple(differences)
 
 
@@ -62,8 +62,10 @@ def encode_cell_verdicts(summary: ComparisonSummary) -> str:
     return " ".join(f"{cell.name}={cell.verdict}" for cell in summary.cells)
 
 
-def _is_equivalent(before: _Outcome, now: _Outcome) -> bool:
-    return before.value == now.value or all(outcome.is_idle or outcome.value == "holds" for outcome in (before, now))
+def _is_equivalent(before: _Outcome, after: _Outcome) -> bool:
+    return before.value == after.value or all(
+        outcome.is_idle or outcome.value == "holds" for outcome in (before, after)
+    )
 
 
 def _list_outcomes(summary: Summary | ComparisonSummary) -> Iterator[_Outcome]:

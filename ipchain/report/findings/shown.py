@@ -1,4 +1,7 @@
-"""The findings in one language, with their values filled in and their figures drawn. Nothing is played."""
+"""Prepares ipchain's published findings for display in one language, with values filled in and charts drawn.
+
+The values are the stored ones: no scenario is run.
+"""
 
 from importlib.resources import files
 from typing import get_args
@@ -12,7 +15,10 @@ from ipchain.sentences.catalogue import Language
 
 
 class FindingShown(Struct, frozen=True, kw_only=True):
-    """All is plain text but `figure`, which is an `svg` element. `opens` is the scenario that the figure shows."""
+    """One finding, ready to display. `figure` is an `svg` element, and all other texts are plain.
+
+    `opens` names the scenario that the figure shows.
+    """
 
     id: str
     number: int
@@ -27,7 +33,7 @@ class FindingShown(Struct, frozen=True, kw_only=True):
 
 
 class StreamShown(Struct, frozen=True, kw_only=True):
-    """One of the four streams of WIPO's Task Force."""
+    """The findings that belong to one of the four work streams of WIPO's Task Force."""
 
     id: str
     name: str
@@ -35,7 +41,7 @@ class StreamShown(Struct, frozen=True, kw_only=True):
 
 
 class Shown(Struct, frozen=True, kw_only=True):
-    """`lead` is one line for a screen; `introduction` is the paragraph of the briefing."""
+    """All findings, ready to display. `lead` is one line for a screen; `introduction` opens the briefing."""
 
     title: str
     lead: str
@@ -46,36 +52,35 @@ class Shown(Struct, frozen=True, kw_only=True):
 
 
 def shown(language: Language, findings: Findings | None = None) -> Shown:
-    """The shipped findings, or these. Their numbers are their places in the file."""
-    findings, say = findings or shipped_findings(), Localizer(language).say
-    streams = (
-        StreamShown(
-            id=stream,
-            name=say(f"scorecard.{stream}"),
-            findings=tuple(
-                _finding(one, number, language)
-                for number, one in enumerate(findings.findings, 1)
-                if one.stream == stream
-            ),
+    """Localize these findings, or by default those shipped with ipchain. They are numbered in file order."""
+    findings = findings or shipped_findings()
+    say = Localizer(language).say
+
+    streams = []
+    for stream in get_args(Stream):
+        stream_findings = tuple(
+            _localize_finding(finding, number, language)
+            for number, finding in enumerate(findings.findings, 1)
+            if finding.stream == stream
         )
-        for stream in get_args(Stream)
-    )
+        streams.append(StreamShown(id=stream, name=say(f"scorecard.{stream}"), findings=stream_findings))
+
     return Shown(
         title=say("finding.title"),
         lead=say("finding.lead", count=len(findings.findings)),
         introduction=findings.introduction.in_language(language),
         streams=tuple(streams),
         not_shown_title=say("finding.not-shown"),
-        not_shown=tuple(one.in_language(language) for one in findings.not_shown),
+        not_shown=tuple(text.in_language(language) for text in findings.not_shown),
     )
 
 
 def figure_style() -> str:
-    """The CSS of the figures. The page defines its colours: --paper, --ink, --muted, --line, --blue, --amber, --red."""
+    """Read the figures' CSS. The page defines its colours: --paper, --ink, --muted, --line, --blue, --amber, --red."""
     return (files("ipchain.report.findings") / "figures.css").read_text(encoding="utf-8")
 
 
-def _finding(finding: Finding, number: int, language: Language) -> FindingShown:
+def _localize_finding(finding: Finding, number: int, language: Language) -> FindingShown:
     return FindingShown(
         id=finding.id,
         number=number,
