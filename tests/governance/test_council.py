@@ -108,7 +108,7 @@ def test_a_changed_weight_counts_in_the_next_vote():
     ledger.adopt(Motion("more", ChangeWeight(D, 5)))
     told = ledger.block((D, Motion("alone", Upgrade("2"))), (D, Ballot("alone", "yes")))
 
-    assert kinds(told) == ["Opened", "Taken", "Decided", "Enacted"]
+    assert kinds(told) == ["Opened", "Taken", "MotionClosed", "Enacted"]
 
 
 def test_an_amendment_that_others_made_impossible_is_enacted_without_effect_and_says_so():
@@ -144,7 +144,7 @@ def test_what_is_rejected_or_lapses_is_not_enacted():
     ledger.block((A, Motion("tired", Upgrade("2"))))
     lapsed = ledger.block(after=10)
 
-    assert kinds(rejected) == ["Opened", "Taken", "Taken", "Decided", "Taken"]
+    assert kinds(rejected) == ["Opened", "Taken", "Taken", "MotionClosed", "Taken"]
     assert [one.poll.status for one in (rejected[-2], *lapsed)] == ["rejected", "lapsed"]
     assert ledger.council.is_idle
 
@@ -167,14 +167,14 @@ def test_a_closing_comes_before_the_end_of_its_block_and_is_taken():
     ledger.block((A, OUT))
 
     assert kinds(ledger.block((A, Close("out")), after=5)) == ["still-open"]
-    assert kinds(ledger.block((A, Close("out")), (B, Close("out")), after=5)) == ["Decided", "closed-before"]
+    assert kinds(ledger.block((A, Close("out")), (B, Close("out")), after=5)) == ["MotionClosed", "closed-before"]
 
 
 def test_a_ballot_in_the_block_that_ends_the_vote_is_late():
     ledger = Ledger()
     ledger.block((A, OUT))
 
-    assert kinds(ledger.block((B, Ballot("out", "yes")), after=10)) == ["too-late", "Decided"]
+    assert kinds(ledger.block((B, Ballot("out", "yes")), after=10)) == ["too-late", "MotionClosed"]
 
 
 def test_a_closing_after_an_early_decision_decides_nothing_again():
@@ -205,7 +205,7 @@ def test_a_chair_is_that_of_the_ledger_time_of_the_block():
     ledger = Ledger(Constitution(FOUR, RotatingChair(FOUR, SECOND), EQUAL.default))
     told = ledger.block((A, Motion("m", Upgrade("2"))), (A, Ballot("m", "yes")), (B, Ballot("m", "yes")))
 
-    assert kinds(told) == ["Opened", "no-vote", "Taken", "Decided", "Enacted"]
+    assert kinds(told) == ["Opened", "no-vote", "Taken", "MotionClosed", "Enacted"]
 
 
 def test_bytes_that_are_no_act_are_refused():

@@ -256,7 +256,7 @@ def test_what_was_brought_about_is_told_in_its_order(ledger):
     )
 
     assert [type(one).__name__ for one in happened] == [
-        "Opened", "Taken", "Taken", "Decided", "Taken", "Enacted",
+        "Opened", "Taken", "Taken", "MotionClosed", "Taken", "Enacted",
     ]  # fmt: skip
     assert happened[-1] == Enacted("out", SuspendOffice(C), 2)
 

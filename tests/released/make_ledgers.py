@@ -33,7 +33,8 @@ LOAD_SCENARIOS = ("scenarios/basics/", "scenarios/comparisons/", "scenarios/righ
 
 def write_schedules(release, folder):
     """Write generated schedules as files, so that their ledgers do not depend on the generator."""
-    resolved = import_module(WRITERS.get(release, "ipchain.scenario.describing.writer")).resolved
+    writer = import_module(WRITERS.get(release, "ipchain.scenario.describing.writer"))
+    resolved = getattr(writer, "dump_resolved_yaml", None) or writer.resolved  # its name up to version 0.4.0
     if release == "e59e4f6":
         generate = import_module("ipchain.experiment.fuzz.schedule").drawn
     else:
