@@ -1,6 +1,6 @@
-"""Build the edits that correct a scenario's text, in the style in which it is written.
+"""Build the text edits that correct a scenario file, in the YAML style in which it is written.
 
-Each function returns no edit where the layout leaves doubt: no corrected line is better than a wrong one.
+Each function returns no edits if the layout leaves doubt: showing no correction is better than showing a wrong one.
 """
 
 import json
@@ -12,92 +12,107 @@ from ipchain.scenario.yaml.tree import MapNode, Node, ScalarNode
 
 
 def format_scalar(text: str, node: ScalarNode) -> str:
-    """Format a text to stand in place of a node. Quotes stay, and JSON stays JSON."""
+    """Format a text to replace a node, in quotes if the node had them, the file is JSON, or YAML may need them."""
     is_plain = re.fullmatch(r"[+-]?\w[\w ./%-]*", text) and not node.quoted and not _is_json(node.spot)
     return text if is_plain else json.dumps(text, ensure_ascii=False)
 
 
 def is_editable(node: ScalarNode) -> bool:
-    """True if the node's text stands literally at its place: on one line, and without escapes."""
-    return (node.spot.marked[1:-1] if node.quoted else node.spot.marked) == node.text
+    """Return whether the source has the node's text literally: on one line, and without escapes."""
+    source_text = node.spot.marked[1:-1] if node.quoted else node.spot.marked
+    return source_text == node.text
 
 
 def replace_scalar(node: ScalarNode, text: str) -> tuple[Edit, ...]:
-    """Replace a key or a single value."""
+    """Replace a key or a scalar value."""
     return (Edit(node.spot, format_scalar(text, node)),) if is_editable(node) else ()
 
 
-def insert_before(first: Position, text: str) -> tuple[Edit, ...]:
-    """Insert a key with its value, or a list item, before the one at this place."""
-    if _is_json(first) or first.source.name == OPTION:
+def insert_before(position: Position, text: str) -> tuple[Edit, ...]:
+    """Insert a key with its value, or a list item, before the one at this position."""
+    if _is_json(position) or position.source.name == OPTION:
         return ()
-    place = replace(first, length=0)
-    if first.before.rstrip().endswith(("{", "[")):
-        return (Edit(place, f"{text}, "),)
-    if first.before.strip() in {"", "-"} and not _follows_open_bracket(first):
-        return (Edit(place, f"{text}\n{first.before}"),)
+    insertion_point = replace(position, length=0)
+    if position.before.rstrip().endswith(("{", "[")):
+        return (Edit(insertion_point, f"{text}, "),)
+    if position.before.strip() in {"", "-"} and not _follows_open_bracket(position):
+        return (Edit(insertion_point, f"{text}\n{position.before}"),)
     return ()
 
 
 def insert_key(group: MapNode, key: str, value: str) -> tuple[Edit, ...]:
-    """Add a key to a group: last in braces that close on their line, else first."""
-    # Entries of a base or of an override are in another text.
+    """Add a key to a mapping: at the end if a closing brace follows the last value, or else at the start."""
+    # Entries that come from a base file or from `--set` have another source.
     entries = [entry for entry in group.entries if entry.key.spot.source == group.spot.source]
     if not entries or _is_json(group.spot):
         return ()
-    first, last = entries[0].key.spot, entries[-1].value
-    if isinstance(last, ScalarNode) and last.text and last.spot == first:
-        return ()  # a guessed group: the text has only its value
-    if isinstance(last, ScalarNode) and last.text and is_editable(last) and group.spot.marked == "{":
-        end = replace(last.spot, column=last.spot.column + last.spot.length, length=0)
-        if replace(end, length=2).marked.lstrip().startswith("}"):
-            return (Edit(end, f", {key}: {value}"),)
-    if first.before.strip() == "-":
-        return (Edit(replace(first, length=0), f"{key}: {value}\n{' ' * len(first.before)}"),)
-    return insert_before(first, f"{key}: {value}")
+    first_key = entries[0].key.spot
+    last_value = entries[-1].value
+
+    if isinstance(last_value, ScalarNode) and last_value.text:
+        if last_value.spot == first_key:
+            return ()  # `guesses` built this mapping; the source has only its value
+        if is_editable(last_value) and group.spot.marked == "{":
+            end = replace(last_value.spot, column=last_value.spot.column + last_value.spot.length, length=0)
+            next_characters = replace(end, length=2).marked
+            if next_characters.lstrip().startswith("}"):
+                return (Edit(end, f", {key}: {value}"),)
+
+    if first_key.before.strip() == "-":
+        indent = " " * len(first_key.before)
+        return (Edit(replace(first_key, length=0), f"{key}: {value}\n{indent}"),)
+    return insert_before(first_key, f"{key}: {value}")
 
 
 def replace_item(item: Node, text: str) -> tuple[Edit, ...]:
     """Replace all lines of a list item that begins with a hyphen. An empty text deletes them."""
     start = item.spot
-    return _replace_lines(start, start.before.index("-") + 1, text) if start.before.strip() == "-" else ()
+    if start.before.strip() != "-":
+        return ()
+    return _replace_lines(start, start.before.index("-") + 1, text)
 
 
 def replace_block(group: MapNode, text: str) -> tuple[Edit, ...]:
-    """Replace all lines of a group that begins on a line of its own."""
+    """Replace all lines of a mapping that begins on a line of its own."""
     start = group.spot
     return _replace_lines(start, len(start.before), text) if start.before.isspace() else ()
 
 
 def replace_braces(group: MapNode, text: str) -> tuple[Edit, ...]:
-    """Replace a group in braces that fills the rest of its line."""
+    """Replace a mapping in braces that fills the rest of its line."""
     start = group.spot
-    rest = start.source.lines[start.line - 1][start.column - 1 :].rstrip()
-    is_whole = re.fullmatch(r"\{(?:[^{}#'\"]|\{[^{}#'\"]*\})*\}", rest)
-    if not is_whole or _is_json(start) or start.source.name == OPTION:
+    rest_of_line = start.source.lines[start.line - 1][start.column - 1 :].rstrip()
+    is_complete_mapping = re.fullmatch(r"\{(?:[^{}#'\"]|\{[^{}#'\"]*\})*\}", rest_of_line)
+    if not is_complete_mapping or _is_json(start) or start.source.name == OPTION:
         return ()
-    return (Edit(replace(start, length=len(rest)), text),)
+    return (Edit(replace(start, length=len(rest_of_line)), text),)
 
 
-def _replace_lines(start: Position, least_indent: int, text: str) -> tuple[Edit, ...]:
-    """Replace the line of this place, and those that follow with at least this indent."""
+def _replace_lines(start: Position, min_indent: int, text: str) -> tuple[Edit, ...]:
+    """Replace the line of `start`, and the following lines that are indented by at least `min_indent`."""
     lines = start.source.lines
-    last = start.line
-    for number in range(start.line + 1, len(lines) + 1):
-        content = lines[number - 1].lstrip()
+    last_line = start.line
+    for line_number in range(start.line + 1, len(lines) + 1):
+        line = lines[line_number - 1]
+        content = line.lstrip()
         if not content or content.startswith("#"):
             continue
-        if len(lines[number - 1]) - len(content) < least_indent:
+        if len(line) - len(content) < min_indent:
             break
-        last = number
-    length = len("\n".join(lines[start.line - 1 : last]))
-    return (Edit(Position(start.source, start.line, 1, length), start.before + text if text else ""),)
+        last_line = line_number
+
+    length = len("\n".join(lines[start.line - 1 : last_line]))
+    replacement = start.before + text if text else ""
+    return (Edit(Position(start.source, start.line, 1, length), replacement),)
 
 
-def _follows_open_bracket(spot: Position) -> bool:
-    above = (line.partition(" #")[0].rstrip() for line in reversed(spot.source.lines[: spot.line - 1]))
-    return next(filter(None, above), "").endswith(("{", "["))
+def _follows_open_bracket(position: Position) -> bool:
+    """Return whether the nearest line above that is not blank ends with `{` or `[`, apart from a comment."""
+    for line in reversed(position.source.lines[: position.line - 1]):
+        if content := line.partition(" #")[0].rstrip():
+            return content.endswith(("{", "["))
+    return False
 
 
-def _is_json(spot: Position) -> bool:
-    return spot.source.lines[0].startswith("{")
+def _is_json(position: Position) -> bool:
+    return position.source.lines[0].startswith("{")

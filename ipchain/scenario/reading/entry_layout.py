@@ -1,4 +1,7 @@
-"""Guess the layout of a step, fault or expectation whose keys stand on the wrong level.
+"""Guess the intended layout of a step, fault or expectation whose keys are nested on the wrong level.
+
+A valid entry has common keys, such as `at`, and one type key, such as `assign` or `crash`, with details below it.
+`Choice.words` declares the type keys. Typical mistakes, and their corrections:
 
     {action: assign, at: 5 s, right: P1}      ->  {at: 5 s, assign: {right: P1}}
     {crash: {office: US, for: 20 s}}          ->  {for: 20 s, crash: US}
@@ -20,85 +23,102 @@ from ipchain.scenario.reading.reader import NOTE_PREFIX, closed_list_of
 from ipchain.scenario.yaml.tree import Entry, MapNode, Node, ScalarNode
 from ipchain.suggestions import did_you_mean, find_synonym, nearest
 
-_KEYS_FOR_THE_WORD: Final = frozenset({"action", "type", "kind", "op", "operation", "do", "event", "fault", "check"})
-_KEYS_FOR_THE_VALUE: Final = frozenset({"is", "equals", "value", "party"})
+_KEYS_NAMING_A_TYPE: Final = frozenset({"action", "type", "kind", "op", "operation", "do", "event", "fault", "check"})
+_KEYS_NAMING_A_VALUE: Final = frozenset({"is", "equals", "value", "party"})
 
 
 class Layout(NamedTuple):
-    """The rearranged entry, and the key at which the mistake is reported."""
+    """The rearranged entry. The mistake is reported with `message` at the key `cause`."""
 
     entry: MapNode
     cause: ScalarNode
     message: str
 
 
-def guess_key(text: str, keys: Collection[str], written: Collection[str] = ()) -> str:
-    """Guess which of the free keys is meant.
+def guess_key(text: str, free_keys: Collection[str], written_keys: Collection[str] = ()) -> str:
+    """Guess which of the unused keys an unknown key stands for.
 
-    Empty if none is, if the text is nearer to a key that is `written` already, or if ipchain does not model it.
+    Return an empty string if none is close, if a key that is already written is closer, or if the text names something
+    that ipchain does not model.
     """
-    every_key = [*keys, *written]
-    meant = same_word(text, every_key) or find_synonym(text, keys)
-    if not meant and did_you_mean(text, every_key).endswith("?"):
-        meant = nearest(text, every_key)
-    return meant if meant is not None and meant in keys else ""
+    all_keys = [*free_keys, *written_keys]
+    guess = same_word(text, all_keys) or find_synonym(text, free_keys)
+    if not guess and did_you_mean(text, all_keys).endswith("?"):
+        guess = nearest(text, all_keys)
+    return guess if guess is not None and guess in free_keys else ""
 
 
-def group_of(word: Key) -> Group | None:
-    """The keys that can stand below a key, if it takes any."""
-    shape = word.shape.group if isinstance(word.shape, ByForm) else word.shape
+def group_of(key: Key) -> Group | None:
+    """Find the declaration of the keys that can be nested below this key. None if it takes no fixed subkeys."""
+    shape = key.shape.group if isinstance(key.shape, ByForm) else key.shape
     return shape if isinstance(shape, Group) else None
 
 
 def rearrange(node: MapNode, shape: Choice) -> Layout | None:
     """Guess the layout of an entry. None if its keys are on the right levels, or nothing can be guessed."""
-    unknown = [entry for entry in node.entries if _is_unknown(entry, shape)]
-    common = [key.key for key in shape.common]
-    words = [entry for entry in node.entries if entry.key.text not in common and shape.field(entry.key.text)]
-    if len(words) > 1:
+    unknown_entries = [entry for entry in node.entries if _is_unknown(entry, shape)]
+    common_keys = [key.key for key in shape.common]
+    type_entries = [
+        entry for entry in node.entries if entry.key.text not in common_keys and shape.field(entry.key.text)
+    ]
+    if len(type_entries) > 1:
         return None
-    if words:
-        return _move_between_levels(node, words[0], unknown, shape) or _move_to_other_word(node, words[0], shape)
+
+    if type_entries:
+        layout = _move_between_levels(node, type_entries[0], unknown_entries, shape)
+        return layout or _move_to_other_type(node, type_entries[0], shape)
     return (
-        _nest_under_named_word(node, unknown, shape)
-        or _nest_under_implied_word(node, unknown, shape)
-        or _nest_key_as_value(node, unknown, shape)
+        _nest_under_named_type(node, unknown_entries, shape)
+        or _nest_under_implied_type(node, unknown_entries, shape)
+        or _nest_key_as_value(node, unknown_entries, shape)
     )
 
 
-def _nest_key_as_value(node: MapNode, unknown: Sequence[Entry], shape: Choice) -> Layout | None:
-    """Rearrange an entry whose key is a value of one of the words: `adopted: reform`."""
-    if len(unknown) != 1:
+def _nest_key_as_value(node: MapNode, unknown_entries: Sequence[Entry], shape: Choice) -> Layout | None:
+    """Rearrange an entry that has a result in place of its type key: `adopted: reform`."""
+    if len(unknown_entries) != 1:
         return None
-    entry = unknown[0]
-    keys = [key.key for key in (*shape.words, *shape.common)]
-    if not isinstance(entry.value, ScalarNode) or not entry.value.text or find_synonym(entry.key.text, keys):
+    entry = unknown_entries[0]
+    known_keys = [key.key for key in (*shape.words, *shape.common)]
+    if not isinstance(entry.value, ScalarNode) or not entry.value.text or find_synonym(entry.key.text, known_keys):
         return None
-    pairs = _find_pairs(shape, entry.key.text)
-    if not pairs or (len(pairs) > 1 and pairs[0].choices == pairs[1].choices):
+
+    candidates = _find_types_with_result(shape, entry.key.text)
+    if not candidates:
         return None
-    message = f"'{entry.key.text}' is a value of '{pairs[0].result}' under '{pairs[0].word}', not a key"
-    return Layout(_replace_by_pair(node, entry, pairs[0], entry.value, entry.key), entry.key, message)
+    best = candidates[0]
+    is_ambiguous = len(candidates) > 1 and candidates[1].choices == best.choices
+    if is_ambiguous:
+        return None
+
+    message = f"'{entry.key.text}' is a value of '{best.result}' under '{best.word}', not a key"
+    rearranged = _replace_with_type(node, entry, best, subject=entry.value, result=entry.key)
+    return Layout(rearranged, entry.key, message)
 
 
-def _move_to_other_word(node: MapNode, word: Entry, shape: Choice) -> Layout | None:
-    """Rearrange an entry whose details are those of another word: `at_end: {motion: reform, status: adopted}`."""
-    group = group_of(shape.word(word.key.text))
-    if group is None or not isinstance(word.value, MapNode) or len(word.value.entries) != 2:
+def _move_to_other_type(node: MapNode, type_entry: Entry, shape: Choice) -> Layout | None:
+    """Rearrange an entry whose details belong to another type key: `at_end: {motion: reform, status: adopted}`."""
+    group = group_of(shape.word(type_entry.key.text))
+    if group is None or not isinstance(type_entry.value, MapNode) or len(type_entry.value.entries) != 2:
         return None
-    own_keys = [key.key for key in group.fields]
-    for subject, result in permutations(word.value.entries):
-        if not isinstance(result.value, ScalarNode) or guess_key(subject.key.text, own_keys):
+
+    detail_keys = [key.key for key in group.fields]
+    for subject, result in permutations(type_entry.value.entries):
+        if not isinstance(result.value, ScalarNode) or guess_key(subject.key.text, detail_keys):
             continue
-        for pair in _find_pairs(shape, result.value.text):
-            if subject.key.text == pair.subject or find_synonym(subject.key.text, [pair.subject]):
-                message = f"'{subject.key.text}' belongs under '{pair.word}', not under '{word.key.text}'"
-                return Layout(_replace_by_pair(node, word, pair, subject.value, result.value), subject.key, message)
+        for candidate in _find_types_with_result(shape, result.value.text):
+            if subject.key.text == candidate.subject or find_synonym(subject.key.text, [candidate.subject]):
+                message = f"'{subject.key.text}' belongs under '{candidate.word}', not under '{type_entry.key.text}'"
+                rearranged = _replace_with_type(node, type_entry, candidate, subject.value, result.value)
+                return Layout(rearranged, subject.key, message)
     return None
 
 
-class _Pair(NamedTuple):
-    """A word with two required keys: one names its subject, and the other has a closed list."""
+class _SubjectAndResult(NamedTuple):
+    """A type key with two required subkeys, as in `decision: {proposal: reform, is: adopted}`.
+
+    Here `word` is `decision`, `subject` is `proposal` and `result` is `is`. `choices` counts the allowed results.
+    """
 
     word: str
     subject: str
@@ -106,142 +126,197 @@ class _Pair(NamedTuple):
     choices: int
 
 
-def _find_pairs(shape: Choice, value: str) -> list[_Pair]:
-    """Find the words whose closed list has this value, those with the shortest and so most specific list first."""
-    pairs = []
-    for word in shape.words:
-        group = group_of(word)
-        required = [key for key in group.fields if key.required] if group else []
-        if len(required) == 2 and isinstance(required[0].shape, Scalar) and value in closed_list_of(required[1]):
-            pairs.append(_Pair(word.key, required[0].key, required[1].key, len(closed_list_of(required[1]))))
-    return sorted(pairs, key=lambda pair: pair.choices)
+def _find_types_with_result(shape: Choice, result: str) -> list[_SubjectAndResult]:
+    """Find the type keys that allow this result. The most specific, with the fewest allowed results, comes first."""
+    candidates = []
+    for type_key in shape.words:
+        group = group_of(type_key)
+        required_keys = [key for key in group.fields if key.required] if group else []
+        if len(required_keys) != 2:
+            continue
+        subject_key, result_key = required_keys
+        allowed_results = closed_list_of(result_key)
+        if isinstance(subject_key.shape, Scalar) and result in allowed_results:
+            candidates.append(_SubjectAndResult(type_key.key, subject_key.key, result_key.key, len(allowed_results)))
+    return sorted(candidates, key=lambda candidate: candidate.choices)
 
 
-def _replace_by_pair(node: MapNode, old: Entry, pair: _Pair, subject: Node, result: Node) -> MapNode:
-    details = Entry(replace(old.key, text=pair.subject), subject), Entry(replace(old.key, text=pair.result), result)
-    new = Entry(replace(old.key, text=pair.word), MapNode(old.key.spot, details))
-    return MapNode(node.spot, tuple(new if entry is old else entry for entry in node.entries))
+def _replace_with_type(
+    node: MapNode, old_entry: Entry, keys: _SubjectAndResult, subject: Node, result: Node
+) -> MapNode:
+    """Replace `old_entry` with a type key that has the subject and the result below it."""
+    subject_entry = Entry(replace(old_entry.key, text=keys.subject), subject)
+    result_entry = Entry(replace(old_entry.key, text=keys.result), result)
+    details = MapNode(old_entry.key.spot, (subject_entry, result_entry))
+    new_entry = Entry(replace(old_entry.key, text=keys.word), details)
+    return MapNode(node.spot, tuple(new_entry if entry is old_entry else entry for entry in node.entries))
 
 
-def _move_between_levels(node: MapNode, word: Entry, unknown: Sequence[Entry], shape: Choice) -> Layout | None:
-    """Move details that stand beside the word below it, and common keys that stand below it beside it."""
-    key = shape.word(word.key.text)
-    group = group_of(key)
-    is_empty = isinstance(word.value, ScalarNode) and not word.value.text
-    if group is None or not (isinstance(word.value, MapNode) or is_empty):
+def _move_between_levels(
+    node: MapNode, type_entry: Entry, unknown_entries: Sequence[Entry], shape: Choice
+) -> Layout | None:
+    """Move misplaced details down below the type key, and misplaced common keys up beside it."""
+    type_key = shape.word(type_entry.key.text)
+    group = group_of(type_key)
+    is_empty = isinstance(type_entry.value, ScalarNode) and not type_entry.value.text
+    if group is None or not (isinstance(type_entry.value, MapNode) or is_empty):
         return None
-    details = word.value.entries if isinstance(word.value, MapNode) else ()
-    strays = [entry for entry in details if _is_unknown(entry, group)]
-    if not unknown and not strays:
+    details = type_entry.value.entries if isinstance(type_entry.value, MapNode) else ()
+    unknown_details = [entry for entry in details if _is_unknown(entry, group)]
+    if not unknown_entries and not unknown_details:
         return None
 
-    free_inside = [field.key for field in group.fields if all(entry.key.text != field.key for entry in details)]
-    free_outside = [field.key for field in shape.common if node.entry(field.key) is None]
-    inward = [entry for entry in unknown if _belongs(entry, free_inside, rather_than=free_outside)]
-    inward = [entry for entry in inward if not same_word(entry.key.text, free_outside)]
-    outward = [entry for entry in strays if is_time(entry) and _belongs(entry, free_outside, rather_than=())]
-    outward = [entry for entry in outward if entry.key.text == "at" or not find_synonym(entry.key.text, free_inside)]
-    if not inward and not outward:
-        # `crash: {node: US}`: with the key corrected, the group would still lack another.
+    written_details = {entry.key.text for entry in details}
+    free_details = [field.key for field in group.fields if field.key not in written_details]
+    free_common = [field.key for field in shape.common if node.entry(field.key) is None]
+    moved_down = [entry for entry in unknown_entries if _should_move_down(entry, free_details, free_common)]
+    moved_up = [entry for entry in unknown_details if _should_move_up(entry, free_details, free_common)]
+    outer_entries = [entry for entry in node.entries if entry is not type_entry and entry not in moved_down]
+
+    if not moved_down and not moved_up:
+        # `crash: {node: US}` becomes `crash: US`: with its key corrected, the mapping would still lack another.
         is_incomplete = len(details) == 1 and sum(field.required for field in group.fields) > 1
-        if unknown or not is_incomplete or not _takes_single_value(key):
+        if unknown_entries or not is_incomplete or not _takes_single_value(type_key):
             return None
-        outer = [entry for entry in node.entries if entry is not word]
-        return Layout(_build(node, shape, outer, word.key, details), word.key, f"'{key.key}' needs no keys for that")
+        rearranged = _build_entry(node, shape, outer_entries, type_entry.key, details)
+        return Layout(rearranged, type_entry.key, f"'{type_key.key}' needs no keys for that")
 
-    cause = (inward or outward)[0].key
-    message = f"'{truncate(cause.text)}' belongs {'under' if inward else 'beside'} '{key.key}'"
-    outer = [entry for entry in node.entries if entry is not word and entry not in inward]
-    inner = [entry for entry in details if entry not in outward]
-    return Layout(_build(node, shape, [*outer, *outward], word.key, [*inner, *inward]), cause, message)
+    misplaced_key = (moved_down or moved_up)[0].key
+    preposition = "under" if moved_down else "beside"
+    message = f"'{truncate(misplaced_key.text)}' belongs {preposition} '{type_key.key}'"
+    inner_entries = [entry for entry in details if entry not in moved_up]
+    rearranged = _build_entry(node, shape, [*outer_entries, *moved_up], type_entry.key, [*inner_entries, *moved_down])
+    return Layout(rearranged, misplaced_key, message)
 
 
-def _nest_under_named_word(node: MapNode, unknown: Sequence[Entry], shape: Choice) -> Layout | None:
-    """Rearrange a flat entry that names its word as a value: `action: register`."""
-    words = [word.key for word in shape.words]
-    for naming in unknown:
-        if naming.key.text not in _KEYS_FOR_THE_WORD or not isinstance(naming.value, ScalarNode):
+def _should_move_down(entry: Entry, free_details: Collection[str], free_common: Collection[str]) -> bool:
+    """Return whether an unknown key beside the type key is one of its details."""
+    return _belongs_to(entry, free_details, rather_than=free_common) and not same_word(entry.key.text, free_common)
+
+
+def _should_move_up(entry: Entry, free_details: Collection[str], free_common: Collection[str]) -> bool:
+    """Return whether an unknown key below the type key is a common key that gives a time."""
+    if not is_time(entry) or not _belongs_to(entry, free_common, rather_than=()):
+        return False
+    return entry.key.text == "at" or not find_synonym(entry.key.text, free_details)
+
+
+def _nest_under_named_type(node: MapNode, unknown_entries: Sequence[Entry], shape: Choice) -> Layout | None:
+    """Rearrange a flat entry that gives its type as a value: `action: register`."""
+    type_keys = [word.key for word in shape.words]
+    for naming_entry in unknown_entries:
+        if naming_entry.key.text not in _KEYS_NAMING_A_TYPE or not isinstance(naming_entry.value, ScalarNode):
             continue
-        word = same_word(naming.value.text, words) or find_synonym(naming.value.text, words)
-        if word:
-            outer, inner = _split([entry for entry in node.entries if entry is not naming], shape, word)
-            message = f"'{word}' is written as a key, not as the value of '{naming.key.text}'"
-            return Layout(_build(node, shape, outer, replace(naming.value, text=word), inner), naming.key, message)
+        type_key = same_word(naming_entry.value.text, type_keys) or find_synonym(naming_entry.value.text, type_keys)
+        if not type_key:
+            continue
+
+        other_entries = [entry for entry in node.entries if entry is not naming_entry]
+        outer_entries, inner_entries = _split_levels(other_entries, shape, type_key)
+        type_node = replace(naming_entry.value, text=type_key)
+        message = f"'{type_key}' is written as a key, not as the value of '{naming_entry.key.text}'"
+        return Layout(_build_entry(node, shape, outer_entries, type_node, inner_entries), naming_entry.key, message)
     return None
 
 
-def _nest_under_implied_word(node: MapNode, unknown: Sequence[Entry], shape: Choice) -> Layout | None:
-    """Rearrange an entry without a word, if one of its keys exists under exactly one word: `owner`, of `at_end`."""
-    words = [word.key for word in shape.words]
-    if any(find_synonym(entry.key.text, words) for entry in unknown):
+def _nest_under_implied_type(node: MapNode, unknown_entries: Sequence[Entry], shape: Choice) -> Layout | None:
+    """Rearrange an entry without a type key, if one of its keys is a detail of only one type: `owner`, of `at_end`."""
+    type_keys = [word.key for word in shape.words]
+    if any(find_synonym(entry.key.text, type_keys) for entry in unknown_entries):
         return None
-    for detail in unknown:
-        parents = [word.key for word in shape.words if (group := group_of(word)) and group.field(detail.key.text)]
-        if len(parents) != 1 or guess_key(detail.key.text, [key.key for key in shape.common]):
+
+    common_keys = [key.key for key in shape.common]
+    for detail in unknown_entries:
+        candidates = [word.key for word in shape.words if _has_subkey(word, detail.key.text)]
+        if len(candidates) != 1 or guess_key(detail.key.text, common_keys):
             continue
-        flat = [part for entry in node.entries for part in (_unfold(entry) if entry is detail else (entry,))]
-        outer, inner = _split(flat, shape, parents[0])
-        message = f"'{detail.key.text}' belongs under '{parents[0]}'"
-        return Layout(_build(node, shape, outer, replace(detail.key, text=parents[0]), inner), detail.key, message)
+        type_key = candidates[0]
+
+        flat_entries: list[Entry] = []
+        for entry in node.entries:
+            flat_entries.extend(_flatten(entry) if entry is detail else (entry,))
+        outer_entries, inner_entries = _split_levels(flat_entries, shape, type_key)
+        type_node = replace(detail.key, text=type_key)
+        message = f"'{detail.key.text}' belongs under '{type_key}'"
+        return Layout(_build_entry(node, shape, outer_entries, type_node, inner_entries), detail.key, message)
     return None
 
 
-def _unfold(detail: Entry) -> Sequence[Entry]:
+def _has_subkey(key: Key, name: str) -> bool:
+    group = group_of(key)
+    return group is not None and group.field(name) is not None
+
+
+def _flatten(detail: Entry) -> Sequence[Entry]:
     """Flatten `owner: {P1: Bob}` and `owner: {right: P1, is: Bob}` to `right: P1, owner: Bob`."""
     if not isinstance(detail.value, MapNode):
         return (detail,)
     entries = detail.value.entries
     if len(entries) == 1:
-        right = entries[0].key
-        return Entry(replace(right, text="right"), right), Entry(detail.key, entries[0].value)
-    value = next((entry for entry in entries if entry.key.text in {*_KEYS_FOR_THE_VALUE, detail.key.text}), None)
-    if value is None:
+        right_id = entries[0].key
+        return Entry(replace(right_id, text="right"), right_id), Entry(detail.key, entries[0].value)
+
+    value_keys = {*_KEYS_NAMING_A_VALUE, detail.key.text}
+    value_entry = next((entry for entry in entries if entry.key.text in value_keys), None)
+    if value_entry is None:
         return (detail,)
-    return [Entry(detail.key, entry.value) if entry is value else entry for entry in entries]
+    return [Entry(detail.key, entry.value) if entry is value_entry else entry for entry in entries]
 
 
-def _split(entries: Sequence[Entry], shape: Choice, word: str) -> tuple[list[Entry], list[Entry]]:
-    """Divide the keys of a flat entry into the common ones and the details of the word."""
-    group = group_of(shape.word(word))
-    written = {entry.key.text for entry in entries}
-    common = [key.key for key in shape.common]
-    details = [key.key for key in group.fields] if group else []
-    # A flat `id` names the right, unless another key does.
-    has_right = any(key != "id" and (key == "right" or find_synonym(key, ["right"])) for key in written - {"name"})
-    if "right" in details and "id" in common and not has_right:
-        common.remove("id")
-    outer = [
+def _split_levels(entries: Sequence[Entry], shape: Choice, type_key: str) -> tuple[list[Entry], list[Entry]]:
+    """Divide the keys of a flat entry into the common ones and the details of the type key."""
+    group = group_of(shape.word(type_key))
+    common_keys = [key.key for key in shape.common]
+    detail_keys = [key.key for key in group.fields] if group else []
+
+    # In a flat entry `id` names the IP right, unless another key does.
+    other_keys = {entry.key.text for entry in entries} - {"id", "name"}
+    names_right = any(key == "right" or find_synonym(key, ["right"]) for key in other_keys)
+    if "right" in detail_keys and "id" in common_keys and not names_right:
+        common_keys.remove("id")
+
+    outer_entries = [
         entry
         for entry in entries
-        if entry.key.text.startswith(NOTE_PREFIX) or _belongs(entry, common, rather_than=details)
+        if entry.key.text.startswith(NOTE_PREFIX) or _belongs_to(entry, common_keys, rather_than=detail_keys)
     ]
-    return outer, [entry for entry in entries if entry not in outer]
+    inner_entries = [entry for entry in entries if entry not in outer_entries]
+    return outer_entries, inner_entries
 
 
-def _belongs(entry: Entry, keys: Collection[str], *, rather_than: Collection[str]) -> bool:
-    """True if the entry's key is one of the keys, or means one of them and none of the others."""
+def _belongs_to(entry: Entry, keys: Collection[str], *, rather_than: Collection[str]) -> bool:
+    """Return whether the entry's key is one of `keys`, or a synonym of one of them that fits none of `rather_than`."""
     text = entry.key.text
-    if same_word(text, keys) or (find_synonym(text, keys) == "at" and is_time(entry)):
+    if same_word(text, keys):
         return True
-    return bool(find_synonym(text, keys)) and not (same_word(text, rather_than) or find_synonym(text, rather_than))
+    synonym = find_synonym(text, keys)
+    if not synonym:
+        return False
+    if synonym == "at" and is_time(entry):
+        return True
+    return not (same_word(text, rather_than) or find_synonym(text, rather_than))
 
 
-def _build(node: MapNode, shape: Choice, outer: Sequence[Entry], word: ScalarNode, inner: Sequence[Entry]) -> MapNode:
-    """Build the entry from its two levels. A word that takes a single value gets its only detail as that value."""
+def _build_entry(
+    node: MapNode, shape: Choice, outer_entries: Sequence[Entry], type_node: ScalarNode, inner_entries: Sequence[Entry]
+) -> MapNode:
+    """Build the entry from its two levels. A type key that takes a scalar gets its only detail as that scalar."""
     entries: dict[str, Entry] = {}
-    for entry in outer:
-        free = [key.key for key in shape.common if key.key not in entries and node.entry(key.key) is None]
-        name = (_is_unknown(entry, shape) and guess_key(entry.key.text, free)) or entry.key.text
+    for entry in outer_entries:
+        name = entry.key.text
+        if _is_unknown(entry, shape):
+            free_keys = [key.key for key in shape.common if key.key not in entries and node.entry(key.key) is None]
+            name = guess_key(name, free_keys) or name
         entries[name] = Entry(replace(entry.key, text=name), entry.value)
 
-    value: Node = MapNode(word.spot, tuple(inner))
-    if len(inner) == 1 and _takes_single_value(shape.word(word.text)):
-        value = inner[0].value
-    return MapNode(node.spot, (*entries.values(), Entry(word, value)))
+    details: Node = MapNode(type_node.spot, tuple(inner_entries))
+    if len(inner_entries) == 1 and _takes_single_value(shape.word(type_node.text)):
+        details = inner_entries[0].value
+    return MapNode(node.spot, (*entries.values(), Entry(type_node, details)))
 
 
-def _takes_single_value(word: Key) -> bool:
-    return group_of(word) is None or (isinstance(word.shape, ByForm) and word.shape.single is not None)
+def _takes_single_value(key: Key) -> bool:
+    return group_of(key) is None or (isinstance(key.shape, ByForm) and key.shape.single is not None)
 
 
 def _is_unknown(entry: Entry, shape: Group | Choice) -> bool:
@@ -249,5 +324,8 @@ def _is_unknown(entry: Entry, shape: Group | Choice) -> bool:
 
 
 def is_time(entry: Entry) -> bool:
-    """True for a value such as `20 s`. Other common keys, such as `id` and `at`, also pass for details."""
+    """Return whether the value looks like a time, such as `20 s`.
+
+    The key alone does not tell: common keys such as `id` and `at` can also be meant as details.
+    """
     return isinstance(entry.value, ScalarNode) and entry.value.text[:1].isdigit() and entry.key.text != "id"

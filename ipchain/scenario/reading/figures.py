@@ -1,6 +1,6 @@
-"""Values back into the words of scenario files, exactly: what is written here reads as the same value again.
+"""Format durations, terms, shares, rates and sizes as scenario files write them, so that they parse to the same value.
 
-Used by sentences, captions and the resolved scenario, so that a figure looks the same everywhere.
+Sentences, captions and the resolved scenario all use these functions, so a value looks the same everywhere.
 """
 
 from collections.abc import Sequence
@@ -19,91 +19,101 @@ COST_UNITS: Final = {"s": SECOND * PICOS_PER_MICRO, "ms": 1_000 * PICOS_PER_MICR
 
 
 def cost_text(picos: int) -> str:
-    """A time of the processor: `25 us`, `0.8 ns`."""
+    """Format a processor time given in picoseconds: `25 us`, `0.8 ns`."""
     unit = next((unit for unit, size in COST_UNITS.items() if picos >= size), "ns")
     return f"{decimal_text(Fraction(picos, COST_UNITS[unit]))} {unit}"
 
 
 def format_duration(us: Micros) -> str:
-    """A length of time: `2 min 30 s`; below a minute with decimals where they are short: `1.5 s`."""
-    if SECOND <= us < MINUTE and us % SECOND and us % (100 * MILLISECOND) == 0:
+    """Format a duration as `2 min 30 s`. Below a minute, use one decimal if that is exact: `1.5 s`."""
+    needs_one_decimal = us % SECOND != 0 and us % (100 * MILLISECOND) == 0
+    if SECOND <= us < MINUTE and needs_one_decimal:
         return f"{decimal_text(Fraction(us, SECOND))} s"
+
     parts = []
-    for size, unit in _TIME_UNITS:
-        count, us = divmod(us, size)
+    for unit_us, unit in _TIME_UNITS:
+        count, us = divmod(us, unit_us)
         if count:
             parts.append(f"{count} {unit}")
     return " ".join(parts) or "0 s"
 
 
 def clock_text(us: Micros) -> str:
-    """A moment of a run, for people: `2:30`, `1:02:30`, `0:00.040`; not a value of scenario files."""
-    seconds, rest = divmod(us, SECOND)
+    """Format a time in a run as `2:30`, `1:02:30` or `0:00.040`. This is for display, not for scenario files."""
+    seconds, remainder_us = divmod(us, SECOND)
     minutes, seconds = divmod(seconds, 60)
     hours, minutes = divmod(minutes, 60)
-    fraction = f".{rest // MILLISECOND:03d}" if rest else ""
-    return f"{hours}:{minutes:02d}:{seconds:02d}{fraction}" if hours else f"{minutes}:{seconds:02d}{fraction}"
+    fraction = f".{remainder_us // MILLISECOND:03d}" if remainder_us else ""
+    if hours:
+        return f"{hours}:{minutes:02d}:{seconds:02d}{fraction}"
+    return f"{minutes}:{seconds:02d}{fraction}"
 
 
 def term_text(term: Term) -> str:
-    """A legal term: `1 year 6 months`."""
+    """Format a legal term: `1 year 6 months`."""
     parts = ((term.years, "year"), (term.months, "month"), (term.days, "day"))
     return " ".join(format_count(count, unit) for count, unit in parts if count) or "0 days"
 
 
 def share_text(share: Fraction) -> str:
-    """A share: a percentage where that is short, else a fraction."""
-    per_cent = share * 100
-    return (
-        f"{decimal_text(per_cent)} %" if 1000 % per_cent.denominator == 0 else f"{share.numerator}/{share.denominator}"
-    )
+    """Format a share as a percentage if three decimals are exact, or else as a fraction: `75 %`, `2/3`."""
+    percent = share * 100
+    if 1000 % percent.denominator == 0:
+        return f"{decimal_text(percent)} %"
+    return f"{share.numerator}/{share.denominator}"
 
 
 def rate_text(rate: Fraction) -> str:
-    """A rate, per second, minute, hour, day or year: the first that needs no fraction, else the first with decimals."""
-    whole = [(rate * size, unit) for size, unit in _RATE_UNITS if (rate * size).denominator == 1]
-    short = [(rate * size, unit) for size, unit in _RATE_UNITS if _terminates(rate * size)]
-    count, unit = (whole or short or [(rate, "s")])[0]
+    """Format a rate per second in the shortest unit of time that gives a whole number: `20 / min`.
+
+    If no unit up to a year does, use the shortest that gives finite decimals, or else seconds.
+    """
+    candidates = [(rate * seconds, unit) for seconds, unit in _RATE_UNITS]
+    whole_counts = [(count, unit) for count, unit in candidates if count.denominator == 1]
+    finite_counts = [(count, unit) for count, unit in candidates if _has_finite_decimals(count)]
+    count, unit = (whole_counts or finite_counts or [(rate, "s")])[0]
     return f"{decimal_text(count)} / {unit}"
 
 
 def size_text(size: Fraction) -> str:
-    """A size: `2000 B`, and `1.5 GB` where three decimals are enough."""
-    for each, unit in LARGE_SIZES:
-        if size >= each and size * 1_000 % each == 0:
-            return f"{decimal_text(size / each)} {unit}"
+    """Format a size in bytes: `2000 B`, or `1.5 GB` if three decimals of a large unit are exact."""
+    for unit_bytes, unit in LARGE_SIZES:
+        if size >= unit_bytes and size * 1_000 % unit_bytes == 0:
+            return f"{decimal_text(size / unit_bytes)} {unit}"
     return f"{decimal_text(size)} B"
 
 
 def decimal_text(value: Fraction) -> str:
-    """A number in digits, exact if its decimals end; else six of them."""
+    """Format a number in decimal notation, truncated after 18 decimals, or after six if they never end."""
     if value < 0:
         return f"-{decimal_text(-value)}"
     if value.denominator == 1:
         return str(value.numerator)
-    digits = 0
+
+    max_decimals = 18 if _has_finite_decimals(value) else 6
+    decimals = 0
     scaled = value
-    while scaled.denominator != 1 and digits < (18 if _terminates(value) else 6):
+    while scaled.denominator != 1 and decimals < max_decimals:
         scaled *= 10
-        digits += 1
-    text = f"{int(scaled):0{digits + 1}d}"
-    return f"{text[:-digits]}.{text[-digits:]}".rstrip("0")
+        decimals += 1
+    digits = f"{int(scaled):0{decimals + 1}d}"
+    return f"{digits[:-decimals]}.{digits[-decimals:]}".rstrip("0")
 
 
 def joined(words: Sequence[str]) -> str:
-    """`a, b and c`."""
+    """Join words as in an English sentence: `a, b and c`."""
     return f"{', '.join(words[:-1])} and {words[-1]}" if len(words) > 1 else "".join(words)
 
 
 def number_word(count: int) -> str:
-    """Numbers up to twelve as words."""
+    """Spell out a count up to twelve, with `no` for zero. Write larger counts in digits."""
     words = ["no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten", "eleven", "twelve"]
     return words[count] if count < len(words) else str(count)
 
 
-def _terminates(value: Fraction) -> bool:
-    rest = value.denominator
+def _has_finite_decimals(value: Fraction) -> bool:
+    denominator = value.denominator
     for prime in (2, 5):
-        while rest % prime == 0:
-            rest //= prime
-    return rest == 1
+        while denominator % prime == 0:
+            denominator //= prime
+    return denominator == 1

@@ -1,10 +1,10 @@
-"""Report keys that are wrong, misplaced or missing, and go on with what was probably meant.
+"""Report wrong, misplaced or missing keys in a scenario file, and continue with what the author probably meant.
 
     register: {id: P1, type: patent}          ->  register: {right: P1, kind: patent}
     - {action: crash, node: US, at: 5 s}      ->  - {at: 5 s, crash: US}
 
-Each guess is an error with its corrected line, so nothing runs on a guess. The later passes read the guessed tree:
-they neither repeat the mistake as a missing key, nor skip the mistakes below it.
+Each guess is an error that shows the corrected line, so nothing runs on a guess. The later passes read the corrected
+tree, so they neither report the mistake again as a missing key, nor skip the mistakes nested below it.
 
 Not here: spellings that are accepted (`corrections`), and mistakes without a guess (`reader`).
 """
@@ -52,31 +52,36 @@ from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNod
 from ipchain.scenario.yaml.writing import Data, one_line
 from ipchain.suggestions import find_synonym
 
-_MOST_GUESSES: Final = 5 * MOST_PROBLEMS
-"""A guess compares with every key, which is too slow for thousands of errors."""
+_MAX_GUESSES: Final = 5 * MOST_PROBLEMS
+"""Each guess is compared with every known key, which is too slow for thousands of errors."""
 
-_NAMES: Final = (Scalar("party"), Scalar("right"), Scalar("new-right"))
-_QUANTITIES: Final = frozenset({"share", "duration", "rate", "size", "speed", "date", "slowing"})
-"""Kinds of values that their unit or notation tells apart."""
+_NAME_SHAPES: Final = (Scalar("party"), Scalar("right"), Scalar("new-right"))
+_QUANTITY_KINDS: Final = frozenset({"share", "duration", "rate", "size", "speed", "date", "slowing"})
+"""Scalar kinds that can be recognised by their unit or notation."""
 
 
 def with_guesses(top: MapNode, report: ProblemReport) -> Node:
-    """Return the tree of a scenario with the guesses made. A tree without such mistakes is returned as it is."""
-    guesses = ProblemReport()
-    guesser = _Guesser(guesses)
+    """Report each guess, and return the tree with the guesses applied. A tree that needs none is returned as it is."""
+    guess_report = ProblemReport()
+    guesser = _Guesser(guess_report)
     tree: Node = guesser.guess_sections(top)
-    if guesses.problems:
+    if guess_report.problems:
         tree = corrected(tree, report)
     assert isinstance(tree, MapNode), tree
+
     tree = guesser.guess_below_sections(tree)
-    if not guesses.problems:
+    if not guess_report.problems:
         return top
-    report.problems.extend(guesses.problems)
+    report.problems.extend(guess_report.problems)
     return corrected(tree, report)
 
 
 class _Guesser:
-    """Walks a tree along the shapes of the format, in the order of the file."""
+    """Walks a tree in file order, following the shapes of the format, and corrects what it can guess.
+
+    It remembers the parties, and the owner and filing office of each IP right, to guess later keys from their values.
+    In its methods, `label` and `position` are the name and the position of a node's key, for error messages.
+    """
 
     def __init__(self, report: ProblemReport) -> None:
         self._report = report
@@ -87,45 +92,57 @@ class _Guesser:
         self._faults_among_steps: list[tuple[MapNode, str]] = []
 
     def guess_sections(self, top: MapNode) -> MapNode:
-        """Guess the keys at the top. They come first, because they say which offices and parties there are."""
+        """Correct the top-level keys. They come first, because they define the offices and parties."""
         return self._guess_keys(top, TOP, "", top.spot)
 
     def guess_below_sections(self, top: MapNode) -> MapNode:
-        """Guess everything else."""
-        if isinstance(parties := top.get("parties"), MapNode):
-            self._parties = {*parties.keys(), *(_text_of(party.value, "name") for party in parties.entries)} - {""}
-        guessed = self._guess_values(top, TOP)
-        for fault, word in self._faults_among_steps:
-            self._report_fault_among_steps(guessed, fault, word)
-        return guessed
+        """Correct everything below the top-level keys."""
+        parties = top.get("parties")
+        if isinstance(parties, MapNode):
+            full_names = (_get_text(party.value, "name") for party in parties.entries)
+            self._parties = {*parties.keys(), *full_names} - {""}
 
-    def _guess_value(self, node: Node, shape: Shape | None, what: str, spot: Position) -> Node:
-        if len(self._report.problems) > _MOST_GUESSES:
+        guessed_top = self._guess_values(top, TOP)
+        for fault, fault_type in self._faults_among_steps:
+            self._report_fault_among_steps(guessed_top, fault, fault_type)
+        return guessed_top
+
+    def _guess_value(self, node: Node, shape: Shape | None, label: str, position: Position) -> Node:
+        if len(self._report.problems) > _MAX_GUESSES:
             return node
         if isinstance(node, ScalarNode):
-            return self._guess_scalar(node, shape, what, spot)
+            return self._guess_scalar(node, shape, label, position)
         if isinstance(shape, ByForm):
             shape = shape.items if isinstance(node, ListNode) else shape.group
+
         match node, shape:
-            case ListNode(), ListOf(of=of):
-                name = of.name if isinstance(of, Choice | Group) else what
-                items = (item for item in node.items if not (of is STEP and self._set_aside_if_fault(item)))
-                return ListNode(node.spot, tuple(self._guess_value(item, of, name, item.spot) for item in items))
-            case MapNode(), ListOf(of=Choice() | Group() as of) if _looks_like_one_item(node, of):
-                return self._guess_list(node, of, what)
-            case MapNode(), MappingOf(value=of):
-                return MapNode(node.spot, tuple(self._guess_below(entry, of) for entry in node.entries))
+            case ListNode(), ListOf(of=item_shape):
+                return self._guess_items(node, item_shape, label)
+            case MapNode(), ListOf(of=Choice() | Group() as item_shape) if _looks_like_one_item(node, item_shape):
+                return self._wrap_in_list(node, item_shape, label)
+            case MapNode(), MappingOf(value=value_shape):
+                return MapNode(node.spot, tuple(self._guess_entry(entry, value_shape) for entry in node.entries))
             case MapNode(), Variants():
                 return self._guess_values(node, VARIANTS)
             case MapNode(), Group() as group:
-                guessed = self._guess_keys(node, group, what, spot)
-                self._remember_right(guessed, group)
-                return self._guess_values(guessed, group)
+                guessed_node = self._guess_keys(node, group, label, position)
+                self._remember_right(guessed_node, group)
+                return self._guess_values(guessed_node, group)
             case MapNode(), Choice() as choice:
                 return self._guess_choice(node, choice)
         return node
 
-    def _guess_below(self, entry: Entry, shape: Shape) -> Entry:
+    def _guess_items(self, node: ListNode, item_shape: Shape, label: str) -> ListNode:
+        """Correct each item of a list. A fault that is listed under `steps` is left out."""
+        item_label = item_shape.name if isinstance(item_shape, Choice | Group) else label
+        items = []
+        for item in node.items:
+            if item_shape is STEP and self._set_aside_if_fault(item):
+                continue
+            items.append(self._guess_value(item, item_shape, item_label, item.spot))
+        return ListNode(node.spot, tuple(items))
+
+    def _guess_entry(self, entry: Entry, shape: Shape) -> Entry:
         if entry.key.text.startswith(NOTE_PREFIX):
             return entry
         return Entry(entry.key, self._guess_value(entry.value, shape, entry.key.text, entry.key.spot))
@@ -134,129 +151,137 @@ class _Guesser:
         entries = []
         for entry in node.entries:
             key = shape.field(entry.key.text)
-            entries.append(self._guess_below(entry, key.shape) if key else entry)
+            entries.append(self._guess_entry(entry, key.shape) if key else entry)
         return MapNode(node.spot, tuple(entries))
 
     # ---- forms and names -------------------------------------------------------------------------
 
-    def _guess_scalar(self, node: ScalarNode, shape: Shape | None, what: str, spot: Position) -> Node:
+    def _guess_scalar(self, node: ScalarNode, shape: Shape | None, label: str, position: Position) -> Node:
+        """Correct a scalar that is written in place of a list or a mapping, or that is an invalid id."""
         if not node.text:
             return node
         if shape is PARTIES:
-            return self._guess_form(node, what, PARTIES, [name.strip() for name in re.split(r",| and ", node.text)])
+            names: list[Data] = [name.strip() for name in re.split(r",| and ", node.text)]
+            return self._correct_form(node, label, PARTIES, names)
         if shape is PARTY:
-            return self._guess_form(node, what, PARTY, {"home" if _names_an_office(node.text) else "name": node.text})
+            party_key = "home" if _names_an_office(node.text) else "name"
+            return self._correct_form(node, label, PARTY, {party_key: node.text})
         if isinstance(shape, Group) and (key := self._find_key_for(node, shape)):
-            return self._guess_value(self._guess_form(node, what, shape, {key: node.text}), shape, what, spot)
-        single = shape.single if isinstance(shape, ByForm) else shape
-        return self._guess_name(node, single) if isinstance(single, Scalar) else node
+            mapping = self._correct_form(node, label, shape, {key: node.text})
+            return self._guess_value(mapping, shape, label, position)
+
+        scalar_shape = shape.single if isinstance(shape, ByForm) else shape
+        return self._correct_id(node, scalar_shape) if isinstance(scalar_shape, Scalar) else node
 
     def _find_key_for(self, value: ScalarNode, group: Group) -> str:
-        """Find the only key of a group that a single value fits, preferring the required keys; else empty."""
-        fitting = [key for key in group.fields if not key.unavailable and self._fits(value, key.shape)]
-        fitting = [key for key in fitting if key.required] or fitting
-        return fitting[0].key if len(fitting) == 1 else ""
+        """Find the only key of a group that a scalar fits, preferring required keys. Empty unless there is just one."""
+        candidates = [key for key in group.fields if not key.unavailable and self._fits(value, key.shape)]
+        candidates = [key for key in candidates if key.required] or candidates
+        return candidates[0].key if len(candidates) == 1 else ""
 
     def _fits(self, value: ScalarNode, shape: Shape) -> bool:
-        single = shape.single if isinstance(shape, ByForm) else shape
-        if single == Scalar("selection"):
+        scalar_shape = shape.single if isinstance(shape, ByForm) else shape
+        if scalar_shape == Scalar("selection"):
             return _names_an_office(value.text) or value.text in {"leader", "minority", "all"}
-        if isinstance(single, Scalar) and single.kind in _QUANTITIES:
-            return not isinstance(SCALARS[single.kind].read(value.text), InvalidValue)
-        return isinstance(single, Scalar | OneOf) and self._is_typical(value, single)
+        if isinstance(scalar_shape, Scalar) and scalar_shape.kind in _QUANTITY_KINDS:
+            return not isinstance(SCALARS[scalar_shape.kind].read(value.text), InvalidValue)
+        return isinstance(scalar_shape, Scalar | OneOf) and self._is_typical(value, scalar_shape)
 
-    def _guess_form(self, node: ScalarNode, what: str, shape: Shape, meant: Data) -> Node:
-        text = one_line(meant)
+    def _correct_form(self, node: ScalarNode, label: str, shape: Shape, replacement: Data) -> Node:
+        """Report a scalar that must be a list or a mapping, and return the node of its replacement."""
+        text = one_line(replacement)
         edits = [Edit(node.spot, text)] if is_editable(node) else []
-        self._report.add(
-            "E206", node.spot, describe_wrong_form(node, what, shape), f"write '{truncate(text)}'", edits=edits
-        )
-        return _build_node(meant, node.spot)
+        message = describe_wrong_form(node, label, shape)
+        self._report.add("E206", node.spot, message, f"write '{truncate(text)}'", edits=edits)
+        return _build_node(replacement, node.spot)
 
-    def _guess_name(self, node: ScalarNode, shape: Scalar) -> ScalarNode:
-        """Correct an id such as `my_mark` where it is given, and wherever it is used after that."""
-        is_given = shape.kind in {"name", "new-right"}
-        is_used = shape.kind in {"right", "step", "fault"} and node.text in self._invalid_ids
-        invalid = values.name(node.text) if is_given or is_used else None
-        if not isinstance(invalid, InvalidValue) or not node.text.isascii():
+    def _correct_id(self, node: ScalarNode, shape: Scalar) -> ScalarNode:
+        """Correct an invalid id, such as `my_mark`, where it is defined and wherever it is used after that."""
+        is_definition = shape.kind in {"name", "new-right"}
+        is_reference = shape.kind in {"right", "step", "fault"} and node.text in self._invalid_ids
+        if not is_definition and not is_reference:
             return node
-        meant = values.hyphenate(node.text)
-        if isinstance(values.name(meant), InvalidValue):
+        error = values.name(node.text)
+        if not isinstance(error, InvalidValue) or not node.text.isascii():
             return node
+        corrected_id = values.hyphenate(node.text)
+        if isinstance(values.name(corrected_id), InvalidValue):
+            return node
+
         self._invalid_ids.add(node.text)
-        edits = replace_scalar(node, meant)
-        self._report.add(invalid.code, node.spot, invalid.message, invalid.note, *invalid.advice, edits=edits)
-        return replace(node, text=meant)
+        edits = replace_scalar(node, corrected_id)
+        self._report.add(error.code, node.spot, error.message, error.note, *error.advice, edits=edits)
+        return replace(node, text=corrected_id)
 
-    def _guess_list(self, node: MapNode, of: Shape, what: str) -> ListNode:
-        """Report a single list item that lacks its hyphen."""
-        with self._silently():
-            item = self._guess_value(node, of, what, node.spot)
+    def _wrap_in_list(self, node: MapNode, item_shape: Shape, label: str) -> ListNode:
+        """Report a single list item that lacks its hyphen, and return it as a list."""
+        with self._suppress_problems():
+            item = self._guess_value(node, item_shape, label, node.spot)
         text = one_line(data_of(item))
         edits = replace_block(node, f"- {text}") or replace_braces(node, f"[{text}]")
-        self._report.add(
-            "E206",
-            node.spot,
-            describe_wrong_form(node, what, ListOf(of)),
-            "write a list, with '- ' before each entry",
-            edits=edits,
-        )
+        message = describe_wrong_form(node, label, ListOf(item_shape))
+        self._report.add("E206", node.spot, message, "write a list, with '- ' before each entry", edits=edits)
         return ListNode(node.spot, (item,))
 
     @contextmanager
-    def _silently(self) -> Iterator[None]:
+    def _suppress_problems(self) -> Iterator[None]:
         """Drop the errors inside an entry that is rewritten as a whole: its new text corrects them all."""
-        count = len(self._report.problems)
+        earlier_problem_count = len(self._report.problems)
         yield
-        del self._report.problems[count:]
+        del self._report.problems[earlier_problem_count:]
 
     # ---- groups ----------------------------------------------------------------------------------
 
-    def _guess_keys(self, node: MapNode, shape: Group, what: str, spot: Position) -> MapNode:
-        where = f"at the top of a {shape.name}" if shape is TOP else f"in '{what}'"
-        for entry in _find_unknown(node, shape)[:_MOST_GUESSES]:
-            message = f"unknown key '{truncate(entry.key.text)}' {where}"
-            is_section = shape is not TOP or find_synonym(entry.key.text, _free_keys(node, shape.fields))
-            if not is_section and (path := _find_setting(entry.key.text)):
-                self._report.add("E201", entry.key.spot, message, f"write it under '{path[0]}', as '{path[1]}'")
-                node = _rename(node, entry, NOTE_PREFIX + entry.key.text)
-            elif meant := self._guess_key(entry, node, shape):
-                edits = replace_scalar(entry.key, meant)
-                self._report.add("E201", entry.key.spot, message, f"did you mean '{meant}'?", edits=edits)
-                node = _rename(node, entry, meant)
-        return self._add_missing_keys(node, shape, what, spot)
+    def _guess_keys(self, node: MapNode, shape: Group, label: str, position: Position) -> MapNode:
+        """Rename the unknown keys of a mapping, and add the missing ones, as far as they can be guessed."""
+        location = f"at the top of a {shape.name}" if shape is TOP else f"in '{label}'"
+        for entry in _find_unknown_entries(node, shape)[:_MAX_GUESSES]:
+            message = f"unknown key '{truncate(entry.key.text)}' {location}"
+            may_be_setting = shape is TOP and not find_synonym(entry.key.text, _list_free_keys(node, shape.fields))
+            if may_be_setting and (setting_path := _find_setting(entry.key.text)):
+                section, setting = setting_path
+                self._report.add("E201", entry.key.spot, message, f"write it under '{section}', as '{setting}'")
+                # As an author's note, the key is skipped by the later passes.
+                node = _rename_key(node, entry, NOTE_PREFIX + entry.key.text)
+            elif guess := self._guess_key(entry, node, shape):
+                edits = replace_scalar(entry.key, guess)
+                self._report.add("E201", entry.key.spot, message, f"did you mean '{guess}'?", edits=edits)
+                node = _rename_key(node, entry, guess)
+        return self._add_missing_keys(node, shape, label, position)
 
     def _guess_key(self, entry: Entry, node: MapNode, shape: Group) -> str:
-        """Guess by the key's meaning or spelling, or else by its value, if that fits only one of the missing keys."""
+        """Guess which key an unknown one stands for, from its meaning, its spelling or its value; else empty."""
         text = entry.key.text
-        free = _free_keys(node, shape.fields)
-        missing = [key for key in shape.fields if key.required and key.key in free]
-        others = [other.key.text for other in _find_unknown(node, shape)[:_MOST_GUESSES] if other is not entry]
-        # `name` is the right, unless another key stands for that; then it is the words of the mark.
-        meant = find_synonym(text, [key.key for key in missing])
-        if meant and all(find_synonym(other, free) != meant for other in others):
-            return meant
-        if meant := guess_key(text, free, _written_keys(node, shape)):
-            return meant
+        free_keys = _list_free_keys(node, shape.fields)
+        missing_keys = [key for key in shape.fields if key.required and key.key in free_keys]
+        unknown_entries = _find_unknown_entries(node, shape)[:_MAX_GUESSES]
+        other_unknown_keys = [unknown.key.text for unknown in unknown_entries if unknown is not entry]
 
-        fitting = [key.key for key in missing if self._is_typical(entry.value, key.shape)]
-        if len(fitting) == 1:
-            return fitting[0]
+        # `name` means the IP right, unless another key stands for that; then it means the words of the mark.
+        guess = find_synonym(text, [key.key for key in missing_keys])
+        if guess and all(find_synonym(other_key, free_keys) != guess for other_key in other_unknown_keys):
+            return guess
+        if guess := guess_key(text, free_keys, _list_written_keys(node, shape)):
+            return guess
+
+        fitting_keys = [key.key for key in missing_keys if self._is_typical(entry.value, key.shape)]
+        if len(fitting_keys) == 1:
+            return fitting_keys[0]
+        if other_unknown_keys or len(missing_keys) != 1:
+            return ""
         is_name = isinstance(entry.value, ScalarNode) and entry.value.text[:1].isalpha()
-        if is_name and not others and len(missing) == 1 and missing[0].shape in _NAMES:
-            return missing[0].key
-        return ""
+        return missing_keys[0].key if is_name and missing_keys[0].shape in _NAME_SHAPES else ""
 
     def _is_typical(self, value: Node, shape: Shape | None) -> bool:
-        """True if the value can hardly be meant for a key of another shape: a word of its list, or a known name."""
+        """Return whether the value clearly belongs to this shape: as a word of its list, or as a known name."""
         if isinstance(shape, ByForm):
             return self._is_typical(value, shape.single) or self._is_typical(value, shape.items)
         if isinstance(shape, ListOf):
             items = value.items if isinstance(value, ListNode) else (value,)
             return bool(items) and all(self._is_typical(item, shape.of) for item in items)
         match value, shape:
-            case ScalarNode(), Group(fields=(only,)):
-                return self._is_typical(value, only.shape)
+            case ScalarNode(), Group(fields=(only_key,)):
+                return self._is_typical(value, only_key.shape)
             case ScalarNode(text=text), OneOf(words=words):
                 return bool(same_word(text, words))
             case ScalarNode(text=text), Scalar(kind="office"):
@@ -267,137 +292,168 @@ class _Guesser:
                 return text in self._owners
         return False
 
-    def _add_missing_keys(self, node: MapNode, shape: Group, what: str, spot: Position) -> MapNode:
+    def _add_missing_keys(self, node: MapNode, shape: Group, label: str, position: Position) -> MapNode:
         """Report and add the required keys for which the file suggests a value. The reader reports the others."""
-        added = []
+        added_entries = []
         for key in shape.fields:
             if not key.required or node.entry(key.key) is not None:
                 continue
             value = self._propose_value(key, node, shape)
             if not value:
                 continue
-            subject = f"a {shape.name}" if shape is TOP else f"'{what}'"
+
+            subject = f"a {shape.name}" if shape is TOP else f"'{label}'"
             message = f"{subject} needs the key '{key.key}': {key.meaning}"
-            note = f"write '{key.key}: {truncate(one_line(value))}'"
-            self._report.add("E203", spot, message, note, edits=insert_key(node, key.key, one_line(value)))
-            added.append(Entry(ScalarNode(spot, key.key), _build_node(value, spot)))
-        return MapNode(node.spot, (*node.entries, *added))
+            text = one_line(value)
+            note = f"write '{key.key}: {truncate(text)}'"
+            self._report.add("E203", position, message, note, edits=insert_key(node, key.key, text))
+            added_entries.append(Entry(ScalarNode(position, key.key), _build_node(value, position)))
+        return MapNode(node.spot, (*node.entries, *added_entries))
 
     def _propose_value(self, key: Key, node: MapNode, shape: Group) -> Data:
+        """Propose a value for a missing key. Empty if the file suggests none."""
         if shape is TOP:
             return {"ipchain": "1", "title": "My scenario"}.get(key.key, "")
-        right = _text_of(node, "right")
+        right = _get_text(node, "right")
         office = self._filing_offices.get(right, "")
         if key.key == "territory":
             return [office] if office else ""
-        return {"at_office": office, "from": self._owners.get(right, "")}.get(key.key, "")
+        if key.key == "at_office":
+            return office
+        if key.key == "from":
+            return self._owners.get(right, "")
+        return ""
 
     def _remember_right(self, node: MapNode, shape: Group) -> None:
-        if shape.name not in {"register", "assign"} or not (right := _text_of(node, "right")):
+        """Remember the owner of a right that a step registers or assigns, and the office that registers it."""
+        if shape.name not in {"register", "assign"}:
             return
-        self._owners[right] = _text_of(node, "owner") or _text_of(node, "to")
-        if shape.name == "register" and _names_an_office(office := _text_of(node, "at_office")):
+        right = _get_text(node, "right")
+        if not right:
+            return
+        self._owners[right] = _get_text(node, "owner") or _get_text(node, "to")
+        office = _get_text(node, "at_office")
+        if shape.name == "register" and _names_an_office(office):
             self._filing_offices[right] = office
 
     # ---- steps, faults and expectations ----------------------------------------------------------
 
     def _guess_choice(self, node: MapNode, shape: Choice) -> MapNode:
+        """Correct a step, fault or expectation: its layout as a whole, or else its unknown keys one by one."""
         if layout := rearrange(node, shape):
-            with self._silently():
-                entry = self._guess_values(layout.entry, shape)
-            text = one_line(data_of(entry))
+            with self._suppress_problems():
+                rearranged = self._guess_values(layout.entry, shape)
+            text = one_line(data_of(rearranged))
             edits = replace_item(node, text)
             note = "" if edits else f"write '{truncate(text, 200)}'"
             self._report.add("E202", layout.cause.spot, layout.message, note, edits=edits)
-            return entry
+            return rearranged
 
         article = "an" if shape.name[0] in "aeiou" else "a"
-        for unknown in _find_unknown(node, shape)[:_MOST_GUESSES]:
-            keys = shape.common if _find_word(node, shape) else (*shape.words, *shape.common)
-            if not is_time(unknown):
-                keys = tuple(key for key in keys if key.key != "until")  # `restart: US` gives no time
-            meant = guess_key(unknown.key.text, _free_keys(node, keys), _written_keys(node, shape))
-            if meant and self._can_take(shape.field(meant), unknown.value):
-                message = f"unknown word '{truncate(unknown.key.text)}' in {article} {shape.name}"
-                edits = replace_scalar(unknown.key, meant)
-                self._report.add("E202", unknown.key.spot, message, f"did you mean '{meant}'?", edits=edits)
-                node = _rename(node, unknown, meant)
+        for entry in _find_unknown_entries(node, shape)[:_MAX_GUESSES]:
+            candidates = shape.common if _find_type_key(node, shape) else (*shape.words, *shape.common)
+            if not is_time(entry):
+                candidates = tuple(key for key in candidates if key.key != "until")  # `restart: US` gives no time
+            guess = guess_key(entry.key.text, _list_free_keys(node, candidates), _list_written_keys(node, shape))
+            if guess and self._can_take(shape.field(guess), entry.value):
+                message = f"unknown word '{truncate(entry.key.text)}' in {article} {shape.name}"
+                edits = replace_scalar(entry.key, guess)
+                self._report.add("E202", entry.key.spot, message, f"did you mean '{guess}'?", edits=edits)
+                node = _rename_key(node, entry, guess)
         return self._guess_values(node, shape)
 
     def _can_take(self, key: Key | None, value: Node) -> bool:
-        """False for a single value that fits none of the key's own keys: the corrected line would be rejected."""
-        if key is not None and isinstance(key.shape, Group) and isinstance(value, ScalarNode) and value.text:
-            return bool(self._find_key_for(value, key.shape))
-        return True
+        """Return False for a scalar that fits none of the key's subkeys: the corrected line would be rejected."""
+        if key is None or not isinstance(key.shape, Group):
+            return True
+        if not isinstance(value, ScalarNode) or not value.text:
+            return True
+        return bool(self._find_key_for(value, key.shape))
 
     def _set_aside_if_fault(self, item: Node) -> bool:
-        """Remember a list item under `steps` that is a fault. True if it is one."""
-        if not isinstance(item, MapNode) or _find_word(item, STEP) or rearrange(item, STEP):
+        """Return whether an item under `steps` is really a fault, and if so remember it for a later error."""
+        if not isinstance(item, MapNode) or _find_type_key(item, STEP) or rearrange(item, STEP):
             return False
-        step_words = [word.key for word in STEP.words]
-        could_be_step = any(guess_key(entry.key.text, step_words) for entry in _find_unknown(item, STEP))
-        if could_be_step and not _find_word(item, FAULT) and not rearrange(item, FAULT):
+        actions = [word.key for word in STEP.words]
+        could_be_step = any(guess_key(entry.key.text, actions) for entry in _find_unknown_entries(item, STEP))
+        if could_be_step and not _find_type_key(item, FAULT) and not rearrange(item, FAULT):
             return False
-        with self._silently():
-            fault = self._guess_choice(item, FAULT)
-        if word := _find_word(fault, FAULT):
-            self._faults_among_steps.append((fault, word))
-        return bool(word)
 
-    def _report_fault_among_steps(self, top: MapNode, fault: MapNode, word: str) -> None:
-        """Report the fault, with the edits that move it. All such errors share the edit that adds the lines."""
-        lines = [one_line(data_of(moved)) for moved, _ in self._faults_among_steps]
-        faults, steps = top.get("faults"), top.entry("steps")
-        insertion: tuple[Edit, ...] = ()
-        if faults is None and steps is not None:
-            insertion = insert_before(steps.key.spot, "\n  - ".join(("faults:", *lines)))
-        elif isinstance(faults, ListNode) and faults.items and faults.items[0].spot.before.strip() == "-":
-            first = faults.items[0].spot
-            insertion = insert_before(replace(first, column=1), "\n".join(first.before + line for line in lines))
+        with self._suppress_problems():
+            fault = self._guess_choice(item, FAULT)
+        fault_type = _find_type_key(fault, FAULT)
+        if not fault_type:
+            return False
+        self._faults_among_steps.append((fault, fault_type))
+        return True
+
+    def _report_fault_among_steps(self, top: MapNode, fault: MapNode, fault_type: str) -> None:
+        """Report a fault under `steps`, with edits that move it. All such errors share one insertion under `faults`."""
+        lines = [one_line(data_of(misplaced_fault)) for misplaced_fault, _ in self._faults_among_steps]
+        insertion = _insert_faults(top, lines)
         deletion = replace_item(fault, "")
         edits = (*deletion, *insertion) if deletion and insertion else ()
-        spot = next(entry.key.spot for entry in fault.entries if entry.key.text == word)
-        self._report.add("E202", spot, f"'{word}' is a fault, not a step", "move it under 'faults'", edits=edits)
+
+        position = next(entry.key.spot for entry in fault.entries if entry.key.text == fault_type)
+        message = f"'{fault_type}' is a fault, not a step"
+        self._report.add("E202", position, message, "move it under 'faults'", edits=edits)
 
 
-def _find_unknown(node: MapNode, shape: Group | Choice) -> list[Entry]:
-    """Find the unknown keys, except those that the reader explains better: cut texts and typographic damage."""
-    return [
-        entry
-        for before, entry in zip((None, *node.entries), node.entries, strict=False)
-        if shape.field(entry.key.text) is None and not entry.key.text.startswith(NOTE_PREFIX)
-        if not find_cut_text(before, entry, shape) and not values.damaged(entry.key.text)
-    ]
+def _insert_faults(top: MapNode, lines: Sequence[str]) -> tuple[Edit, ...]:
+    """Build the edit that adds these items to `faults`, creating that key if needed. Empty if the layout is unclear."""
+    faults = top.get("faults")
+    steps = top.entry("steps")
+    if faults is None and steps is not None:
+        return insert_before(steps.key.spot, "\n  - ".join(("faults:", *lines)))
+    if not isinstance(faults, ListNode) or not faults.items:
+        return ()
+    first_fault = faults.items[0].spot
+    if first_fault.before.strip() != "-":
+        return ()
+    return insert_before(replace(first_fault, column=1), "\n".join(first_fault.before + line for line in lines))
+
+
+def _find_unknown_entries(node: MapNode, shape: Group | Choice) -> list[Entry]:
+    """Find the unknown keys, except those the reader explains better: text cut by a comma, and typographic damage."""
+    unknown_entries = []
+    for previous_entry, entry in zip((None, *node.entries), node.entries, strict=False):
+        if shape.field(entry.key.text) is not None or entry.key.text.startswith(NOTE_PREFIX):
+            continue
+        if not find_cut_text(previous_entry, entry, shape) and not values.damaged(entry.key.text):
+            unknown_entries.append(entry)
+    return unknown_entries
 
 
 def _looks_like_one_item(node: MapNode, shape: Group | Choice) -> bool:
-    """False for items by name, such as `{first: {...}, second: {...}}`."""
+    """Return whether a mapping is one list item, and not several by name, as in `{first: {...}, second: {...}}`."""
     if isinstance(shape, Choice) and rearrange(node, shape) is not None:
         return True
     return any(shape.field(entry.key.text) for entry in node.entries)
 
 
-def _find_word(node: MapNode, shape: Choice) -> str:
-    written = set(node.keys())
-    return next((word.key for word in shape.words if word.key in written), "")
+def _find_type_key(node: MapNode, shape: Choice) -> str:
+    """Find the key that gives a step, fault or expectation its type, such as `crash`. Empty if there is none."""
+    written_keys = set(node.keys())
+    return next((word.key for word in shape.words if word.key in written_keys), "")
 
 
-def _find_setting(word: str) -> tuple[str, str] | None:
-    """Find the section and the key of a setting that is written at the top, such as `latency`."""
+def _find_setting(text: str) -> tuple[str, str] | None:
+    """Find the section and the key of a setting that is written at the top level, such as `latency`."""
     for section in TOP.fields:
         group = group_of(section) if section.key in {"network", "consensus", "governance"} else None
         keys = [key.key for key in group.fields] if group else []
-        if meant := same_word(word, keys) or find_synonym(word, keys):
-            return section.key, meant
+        if setting := same_word(text, keys) or find_synonym(text, keys):
+            return section.key, setting
     return None
 
 
-def _free_keys(node: MapNode, keys: Sequence[Key]) -> Collection[str]:
-    written = set(node.keys())
-    return [key.key for key in keys if key.key not in written and not key.unavailable]
+def _list_free_keys(node: MapNode, keys: Sequence[Key]) -> Collection[str]:
+    """List the available keys that the mapping does not use yet."""
+    written_keys = set(node.keys())
+    return [key.key for key in keys if key.key not in written_keys and not key.unavailable]
 
 
-def _written_keys(node: MapNode, shape: Group | Choice) -> list[str]:
+def _list_written_keys(node: MapNode, shape: Group | Choice) -> list[str]:
     return [entry.key.text for entry in node.entries if shape.field(entry.key.text)]
 
 
@@ -405,23 +461,21 @@ def _names_an_office(text: str) -> bool:
     return is_office_code(text) or len(offices_called(text)) == 1
 
 
-def _rename(node: MapNode, renamed: Entry, key: str) -> MapNode:
-    entries = (
-        Entry(replace(entry.key, text=key), entry.value) if entry is renamed else entry for entry in node.entries
-    )
-    return MapNode(node.spot, tuple(entries))
+def _rename_key(node: MapNode, old_entry: Entry, new_key: str) -> MapNode:
+    new_entry = Entry(replace(old_entry.key, text=new_key), old_entry.value)
+    return MapNode(node.spot, tuple(new_entry if entry is old_entry else entry for entry in node.entries))
 
 
-def _text_of(node: Node, key: str) -> str:
+def _get_text(node: Node, key: str) -> str:
     value = node.get(key) if isinstance(node, MapNode) else None
     return value.text if isinstance(value, ScalarNode) else ""
 
 
-def _build_node(value: Data, spot: Position) -> Node:
+def _build_node(value: Data, position: Position) -> Node:
+    """Convert plain data to a tree whose nodes all have this position."""
     if isinstance(value, str):
-        return ScalarNode(spot, value)
+        return ScalarNode(position, value)
     if isinstance(value, dict):
-        return MapNode(
-            spot, tuple(Entry(ScalarNode(spot, key), _build_node(part, spot)) for key, part in value.items())
-        )
-    return ListNode(spot, tuple(_build_node(item, spot) for item in value))
+        entries = (Entry(ScalarNode(position, key), _build_node(child, position)) for key, child in value.items())
+        return MapNode(position, tuple(entries))
+    return ListNode(position, tuple(_build_node(item, position) for item in value))

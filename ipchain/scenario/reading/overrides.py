@@ -1,9 +1,9 @@
-"""Change a file's tree before it is read: `extends` and `--set path=value`.
+"""Apply `extends` and `--set path=value` to the YAML tree of a scenario file, before the tree is validated.
 
-A path is keys joined by dots; list entries go by id or index: `faults.cable-cut.for=3 min`. The value is one line of
-YAML with its own `Source`, so that errors show the option as typed. Setting `consensus.model` or `governance.model`
-drops the settings of other models. With several ledgers, a path that begins with one of these two keys changes every
-ledger.
+A path is keys joined by dots, with list entries named by id or index: `faults.cable-cut.for=3 min`. The value is one
+line of YAML with its own `Source`, so that errors show the option as typed. Setting `consensus.model` or
+`governance.model` drops the settings of other models. With several ledgers, a path that begins with one of these two
+keys changes every ledger.
 """
 
 from collections.abc import Mapping
@@ -22,229 +22,290 @@ from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNod
 
 ONLY_OF_THE_FILE = frozenset({"extends"})
 
+_SECTIONS_WITH_MODEL: Final[Mapping[str, Group]] = {"consensus": CONSENSUS, "governance": GOVERNANCE}
 
-def extended(base: MapNode, own: MapNode, report: ProblemReport | None = None) -> MapNode:
-    """Merge a file over its base: groups by key, and lists by id if all entries have one. Other values are replaced."""
-    kept = tuple(entry for entry in own.entries if entry.key.text not in ONLY_OF_THE_FILE)
-    own = with_expanded_parties(MapNode(own.spot, kept), report or ProblemReport())
-    base = with_expanded_parties(base, report or ProblemReport())
-    if own.entry("ask"):
-        return _joined(_without(base, "ask"), own)  # merged, two questions would be one with two kinds
-    if _names_a_check(own.get("answers")):
-        return _replace_question(_joined(base, own), report or ProblemReport())
-    return _joined(base, own)
+
+# ---- `extends` ----------------------------------------------------------------------------------
+
+
+def extended(base: MapNode, derived: MapNode, report: ProblemReport | None = None) -> MapNode:
+    """Merge a file over the base file that it extends.
+
+    Mappings are merged by key, and lists by id if all the derived file's entries have one. Other values are replaced.
+    """
+    report = report or ProblemReport()
+    entries = tuple(entry for entry in derived.entries if entry.key.text not in ONLY_OF_THE_FILE)
+    derived = with_expanded_parties(MapNode(derived.spot, entries), report)
+    base = with_expanded_parties(base, report)
+
+    if derived.entry("ask"):
+        # Merging two questions by key would give one question of two kinds.
+        return _merge_mappings(_remove_key(base, "ask"), derived)
+    if _names_a_check(derived.get("answers")):
+        return _replace_question(_merge_mappings(base, derived), report)
+    return _merge_mappings(base, derived)
+
+
+def _merge_mappings(base: MapNode, derived: MapNode) -> MapNode:
+    """Merge by key, also where one file uses an alias. Keys that the base lacks come last."""
+    unmerged_entries = {entry.key.text: entry for entry in derived.entries}
+    entries = []
+    for base_entry in base.entries:
+        override = find_entry(derived, base_entry.key.text)
+        if override is not None:
+            # If the base has both a key and its alias, the override belongs to the one that is spelt the same.
+            is_alias = override.key.text != base_entry.key.text
+            is_for_another_entry = is_alias and base.entry(override.key.text) is not None
+            override = None if is_for_another_entry else unmerged_entries.pop(override.key.text, None)
+
+        if override is None:
+            entries.append(base_entry)
+        else:
+            entries.append(Entry(override.key, _merge_values(base_entry.value, override.value)))
+    return MapNode(derived.spot, (*entries, *unmerged_entries.values()))
+
+
+def _merge_values(base: Node, derived: Node) -> Node:
+    if isinstance(base, MapNode) and isinstance(derived, MapNode):
+        return _merge_mappings(base, derived)
+    if not isinstance(base, ListNode) or not isinstance(derived, ListNode):
+        return derived
+    if not derived.items or not all(_get_id(item) for item in derived.items):
+        return derived
+
+    unmerged_items = {_get_id(item): item for item in derived.items}
+    items = [unmerged_items.pop(_get_id(item), item) for item in base.items]
+    return ListNode(derived.spot, (*items, *unmerged_items.values()))
+
+
+# ---- `answers` in place of `ask` ----------------------------------------------------------------
 
 
 def _names_a_check(answers: Node | None) -> bool:
-    return answers.get("check") is not None if isinstance(answers, MapNode) else answers is not None
-
-
-def _without(tree: MapNode, key: str) -> MapNode:
-    return MapNode(tree.spot, tuple(entry for entry in tree.entries if entry.key.text != key))
+    """Return whether the value of `answers` names an expectation, directly or under `check`."""
+    if isinstance(answers, MapNode):
+        return answers.get("check") is not None
+    return answers is not None
 
 
 def _replace_question(tree: MapNode, report: ProblemReport) -> MapNode:
     """Remove `ask`, which would take precedence over the check that `answers` now names.
 
-    The central database of the first question moves to `answers.central`. What else is lost is reported.
+    The first question's change `central=` moves to `answers.central`. Whatever else is lost is reported.
     """
     ask = tree.entry("ask")
     answers = tree.entry("answers")
     if ask is None or answers is None:
         return tree
-    tree = _without(tree, "ask")
-    questions = _as_items(ask.value)
-    if questions[1:] or ask.value.spot.source.name == OPTION:
+    tree = _remove_key(tree, "ask")
+    questions = _list_items(ask.value)
+    if len(questions) > 1 or ask.value.spot.source.name == OPTION:
         report.add(IGNORED, ask.key.spot, "nothing under 'ask' is asked: 'answers' now gives the question")
 
     group = answers.value
     if not isinstance(group, MapNode):
         group = MapNode(group.spot, (Entry(ScalarNode(group.spot, "check"), group),))
-    for change in _changes_of(questions[0]) if questions else ():
+    changes = _list_changes(questions[0]) if questions else []
+    for change in changes:
         key, _, office = (part.strip() for part in change.text.partition("="))
+        central = group.get("central")
         if key != "central":
             message = f"the change '{truncate(change.text)}' is not run: 'answers' replaces its question"
             report.add(IGNORED, change.spot, message, "", "To keep it, write the new question under 'ask'.")
-        elif (central := group.get("central")) is None:
-            moved = Entry(ScalarNode(change.spot, "central"), replace(change, text=office))
-            group = MapNode(group.spot, (*group.entries, moved))
+        elif central is None:
+            central_entry = Entry(ScalarNode(change.spot, "central"), replace(change, text=office))
+            group = MapNode(group.spot, (*group.entries, central_entry))
         elif isinstance(central, ScalarNode) and central.text != office:
             message = f"the change '{truncate(change.text)}' is not run: 'answers' names another central database"
             report.add(IGNORED, change.spot, message)
-    return MapNode(tree.spot, tuple(Entry(entry.key, group) if entry is answers else entry for entry in tree.entries))
+    return _replace_entry(tree, answers, Entry(answers.key, group))
 
 
-def _as_items(node: Node) -> tuple[Node, ...]:
-    return node.items if isinstance(node, ListNode) else (node,)
+def _list_changes(question: Node) -> list[ScalarNode]:
+    """List the counterfactual changes under a question's `but_for`."""
+    changes = _get_at_path(question, ["but_for"])
+    if changes is None:
+        return []
+    return [change for change in _list_items(changes) if isinstance(change, ScalarNode)]
 
 
-def _changes_of(question: Node) -> list[ScalarNode]:
-    changes = _at(question, ["but_for"])
-    return [] if changes is None else [change for change in _as_items(changes) if isinstance(change, ScalarNode)]
-
-
-def _joined(base: MapNode, own: MapNode) -> MapNode:
-    written = {entry.key.text: entry for entry in own.entries}
-    entries = []
-    for entry in base.entries:
-        over = find_entry(own, entry.key.text)
-        if over is not None:
-            is_for_another = over.key.text != entry.key.text and base.entry(over.key.text) is not None
-            over = None if is_for_another else written.pop(over.key.text, None)
-        entries.append(entry if over is None else Entry(over.key, _over(entry.value, over.value)))
-    return MapNode(own.spot, (*entries, *written.values()))
-
-
-def _over(base: Node, own: Node) -> Node:
-    if isinstance(base, MapNode) and isinstance(own, MapNode):
-        return _joined(base, own)
-    if isinstance(base, ListNode) and isinstance(own, ListNode) and own.items and all(_id(item) for item in own.items):
-        by_id = {_id(item): item for item in own.items}
-        items = [by_id.pop(_id(item), item) if _id(item) else item for item in base.items]
-        return ListNode(own.spot, (*items, *by_id.values()))
-    return own
-
-
-def _id(node: Node) -> str | None:
-    name = node.get("id") if isinstance(node, MapNode) else None
-    return name.text if isinstance(name, ScalarNode) else None
-
-
-_OF_MODELS: Final[Mapping[str, Group]] = {"consensus": CONSENSUS, "governance": GOVERNANCE}
+# ---- `--set` ------------------------------------------------------------------------------------
 
 
 def overridden(tree: Node, overrides: tuple[str, ...], report: ProblemReport) -> Node:
-    """The tree with the overrides applied in order; wrong ones are reported and left out."""
-    for text in overrides:
-        tree = _one(tree, text, report)
+    """Apply overrides of the form `path=value` in order. Invalid ones are reported and skipped."""
+    for override in overrides:
+        tree = _apply_override(tree, override, report)
     return tree
 
 
-def _one(tree: Node, text: str, report: ProblemReport) -> Node:
-    source = Source(OPTION, (text,))
-    path, equals, written = text.partition("=")
+def _apply_override(tree: Node, override: str, report: ProblemReport) -> Node:
+    source = Source(OPTION, (override,))
+    path, equals_sign, value_text = override.partition("=")
     keys = path.strip().split(".")
-    if not equals or not all(keys):
-        said = f"'{truncate(text)}' is not an override"
-        report.add("E209", Position(source, 1, 1, max(1, len(text))), said, "write it like 'consensus.model=pbft'")
+    path_position = Position(source, 1, 1, len(path))
+    if not equals_sign or not all(keys):
+        position = Position(source, 1, 1, max(1, len(override)))
+        message = f"'{truncate(override)}' is not an override"
+        report.add("E209", position, message, "write it like 'consensus.model=pbft'")
         return tree
     if keys == ["extends"]:
-        said = "the file is put together before it is changed, so this would change nothing"
-        report.add("E209", Position(source, 1, 1, len(path)), said, "write 'extends' in a file of its own")
+        message = "the file is put together before it is changed, so this would change nothing"
+        report.add("E209", path_position, message, "write 'extends' in a file of its own")
         return tree
-    value = _value(written, source, len(path) + 1, report)
+    value = _parse_value(value_text, source, len(path) + 1, report)
     if value is None:
         return tree
-    if keys[0] == "parties" and keys[1:] and isinstance(tree, MapNode):
+
+    if keys[0] == "parties" and len(keys) > 1 and isinstance(tree, MapNode):
         tree = with_expanded_parties(tree, report)
-    place = ScalarNode(Position(source, 1, 1, len(path)), path)
-    for meant in _paths(tree, keys):
-        tree = _set(tree, meant, value, place, report)
-        ledger = meant[:2] if meant[0] == "ledgers" else []
-        key, *below = meant[len(ledger) :] or [""]
-        if key in _OF_MODELS and below == ["model"] and (owner := _at(tree, ledger)) is not None:
-            tree = _set(tree, ledger, _without_foreign_settings(owner, key, value, report), place, report)
-    if isinstance(tree, MapNode) and (keys == ["answers", "check"] or (keys == ["answers"] and _names_a_check(value))):
+    for full_path in _expand_path(tree, keys):
+        tree = _set_at_path(tree, full_path, value, path_position, report)
+        tree = _clean_up_model_change(tree, full_path, value, path_position, report)
+
+    sets_check = keys == ["answers", "check"] or (keys == ["answers"] and _names_a_check(value))
+    if sets_check and isinstance(tree, MapNode):
         return _replace_question(tree, report)
     return tree
 
 
-def _paths(tree: Node, keys: list[str]) -> list[list[str]]:
-    """The paths that an override sets: that of each ledger with its own key, and its own if it is used."""
-    ledgers = _at(tree, ["ledgers"])
-    if keys[0] not in _OF_MODELS or not isinstance(ledgers, MapNode):
+def _expand_path(tree: Node, keys: list[str]) -> list[list[str]]:
+    """List the paths that an override sets.
+
+    An override of `consensus` or `governance` applies to each ledger that has its own such section. It applies to the
+    top-level section too, unless every ledger has its own.
+    """
+    ledgers = _get_at_path(tree, ["ledgers"])
+    section = keys[0]
+    if section not in _SECTIONS_WITH_MODEL or not isinstance(ledgers, MapNode):
         return [keys]
+
     names = [name for name in ledgers.keys() if not name.startswith(NOTE_PREFIX)]  # noqa: SIM118 - no dict
-    own = [["ledgers", name, *keys] for name in names if _at(ledgers, [name, keys[0]]) is not None]
-    return own if own and len(own) == len(names) else [*own, keys]
+    ledger_paths = [["ledgers", name, *keys] for name in names if _get_at_path(ledgers, [name, section]) is not None]
+    if ledger_paths and len(ledger_paths) == len(names):
+        return ledger_paths
+    return [*ledger_paths, keys]
 
 
-def _at(node: Node | None, keys: list[str]) -> Node | None:
+def _parse_value(text: str, source: Source, offset: int, report: ProblemReport) -> Node | None:
+    """Parse the value of an override, which begins `offset` characters into the option. None if it is invalid."""
+    if not text.strip() or "\n" in text:
+        report.add("E206", Position(source, 1, 1, offset), "the override has no value", "write it like 'seed=7'")
+        return None
+
+    node, problems = tree_and_problems(text, OPTION)
+    for problem in problems:
+        report.problems.append(replace(problem, spot=_shift_position(problem.spot, source, offset)))
+    if node is None or problems:
+        return None
+    return _shift_node(node, source, offset)
+
+
+def _shift_node(node: Node, source: Source, offset: int) -> Node:
+    """Move all positions in a parsed value to where the value appears in the option."""
+    position = _shift_position(node.spot, source, offset)
+    match node:
+        case ScalarNode():
+            return replace(node, spot=position)
+        case ListNode():
+            return ListNode(position, tuple(_shift_node(item, source, offset) for item in node.items))
+        case MapNode():
+            entries = []
+            for entry in node.entries:
+                key = replace(entry.key, spot=_shift_position(entry.key.spot, source, offset))
+                entries.append(Entry(key, _shift_node(entry.value, source, offset)))
+            return MapNode(position, tuple(entries))
+
+
+def _shift_position(position: Position, source: Source, offset: int) -> Position:
+    return Position(source, 1, position.column + offset, position.length)
+
+
+def _set_at_path(node: Node, keys: list[str], value: Node, position: Position, report: ProblemReport) -> Node:
+    """Return the node with the value set at the path `keys` below it. New keys and errors get `position`."""
+    if not keys:
+        return value
+    first_key, *other_keys = keys
+    key_node = ScalarNode(position, first_key)
+
+    match node:
+        case MapNode():
+            entry = find_entry(node, first_key)
+            if entry is None:
+                child = _set_at_path(MapNode(position, ()), other_keys, value, position, report)
+                return MapNode(node.spot, (*node.entries, Entry(key_node, child)))
+            child = _set_at_path(entry.value, other_keys, value, position, report)
+            return _replace_entry(node, entry, Entry(entry.key if other_keys else key_node, child))
+        case ListNode():
+            for index, item in enumerate(node.items):
+                if first_key in {str(index), _get_id(item)}:
+                    items = list(node.items)
+                    items[index] = _set_at_path(item, other_keys, value, position, report)
+                    return ListNode(node.spot, tuple(items))
+            message = f"the list has no entry '{truncate(first_key)}'"
+            report.add("E404", position, message, "name an entry by its id, or by its number from 0")
+            return node
+        case ScalarNode():
+            # `consensus: raft` is short for `consensus: {model: raft}`.
+            model = Entry(ScalarNode(node.spot, "model"), node)
+            return _set_at_path(MapNode(node.spot, (model,)), keys, value, position, report)
+
+
+def _clean_up_model_change(tree: Node, keys: list[str], value: Node, position: Position, report: ProblemReport) -> Node:
+    """Drop the settings of other models if the path set a consensus or governance model, at the top or in a ledger."""
+    ledger_path = keys[:2] if keys[0] == "ledgers" else []
+    local_path = keys[len(ledger_path) :]
+    if local_path[1:] != ["model"] or local_path[0] not in _SECTIONS_WITH_MODEL:
+        return tree
+    parent = _get_at_path(tree, ledger_path)
+    if parent is None:
+        return tree
+    parent = _drop_foreign_settings(parent, local_path[0], value, report)
+    return _set_at_path(tree, ledger_path, parent, position, report)
+
+
+def _drop_foreign_settings(parent: Node, section_key: str, model: Node, report: ProblemReport) -> Node:
+    """Remove the settings of a section that the new model lacks. Report those that earlier overrides had set."""
+    if not isinstance(parent, MapNode) or not isinstance(model, ScalarNode):
+        return parent
+    section = parent.entry(section_key)
+    if section is None or not isinstance(section.value, MapNode):
+        return parent
+    if section_key == "consensus" and not same_word(model.text, MODEL_WORDS.words):
+        return parent
+
+    fields = _SECTIONS_WITH_MODEL[section_key].fields
+    foreign_keys = {field.key for field in fields if field.models and not same_word(model.text, field.models)}
+    for entry in section.value.entries:
+        if entry.key.text in foreign_keys and entry.value.spot.source.name == OPTION:
+            message = f"'{section_key}.{entry.key.text}' has no effect: {truncate(model.text)} has no such setting"
+            report.add(IGNORED, entry.value.spot, message)
+
+    remaining_entries = tuple(entry for entry in section.value.entries if entry.key.text not in foreign_keys)
+    return _replace_entry(parent, section, Entry(section.key, MapNode(section.value.spot, remaining_entries)))
+
+
+# ---- trees --------------------------------------------------------------------------------------
+
+
+def _get_at_path(node: Node | None, keys: list[str]) -> Node | None:
     for key in keys:
         node = node.get(key) if isinstance(node, MapNode) else None
     return node
 
 
-def _value(written: str, source: Source, shift: int, report: ProblemReport) -> Node | None:
-    """The node of a value; its places are moved to where the value stands in the option."""
-    if not written.strip() or "\n" in written:
-        report.add("E206", Position(source, 1, 1, shift), "the override has no value", "write it like 'seed=7'")
-        return None
-    node, problems = tree_and_problems(written, OPTION)
-    for problem in problems:
-        report.problems.append(replace(problem, spot=_moved(problem.spot, source, shift)))
-    return _shifted(node, source, shift) if node is not None and not problems else None
+def _get_id(node: Node) -> str | None:
+    id_node = node.get("id") if isinstance(node, MapNode) else None
+    return id_node.text if isinstance(id_node, ScalarNode) else None
 
 
-def _shifted(node: Node, source: Source, shift: int) -> Node:
-    spot = _moved(node.spot, source, shift)
-    match node:
-        case ScalarNode():
-            return replace(node, spot=spot)
-        case ListNode():
-            return ListNode(spot, tuple(_shifted(item, source, shift) for item in node.items))
-        case MapNode():
-            entries = []
-            for entry in node.entries:
-                key = replace(entry.key, spot=_moved(entry.key.spot, source, shift))
-                entries.append(Entry(key, _shifted(entry.value, source, shift)))
-            return MapNode(spot, tuple(entries))
+def _list_items(node: Node) -> tuple[Node, ...]:
+    return node.items if isinstance(node, ListNode) else (node,)
 
 
-def _moved(spot: Position, source: Source, shift: int) -> Position:
-    return Position(source, 1, spot.column + shift, spot.length)
+def _remove_key(node: MapNode, key: str) -> MapNode:
+    return MapNode(node.spot, tuple(entry for entry in node.entries if entry.key.text != key))
 
 
-def _set(node: Node, keys: list[str], value: Node, path: ScalarNode, report: ProblemReport) -> Node:
-    """The node with the value at the path below it. `path` carries the place for messages and new keys."""
-    if not keys:
-        return value
-    first, rest = keys[0], keys[1:]
-    key = ScalarNode(path.spot, first)
-    match node:
-        case MapNode():
-            entry = find_entry(node, first)
-            if entry is None:
-                below = _set(MapNode(path.spot, ()), rest, value, path, report)
-                return MapNode(node.spot, (*node.entries, Entry(key, below)))
-            changed = Entry(key if not rest else entry.key, _set(entry.value, rest, value, path, report))
-            return MapNode(node.spot, tuple(changed if one is entry else one for one in node.entries))
-        case ListNode():
-            for number, item in enumerate(node.items):
-                if _is_meant(item, number, first):
-                    items = list(node.items)
-                    items[number] = _set(item, rest, value, path, report)
-                    return ListNode(node.spot, tuple(items))
-            said = f"the list has no entry '{truncate(first)}'"
-            report.add("E404", path.spot, said, "name an entry by its id, or by its number from 0")
-            return node
-        case ScalarNode():
-            # `consensus: raft` is short for a group with a model.
-            model = Entry(ScalarNode(node.spot, "model"), node)
-            return _set(MapNode(node.spot, (model,)), keys, value, path, report)
-
-
-def _is_meant(item: Node, number: int, wanted: str) -> bool:
-    if wanted == str(number):
-        return True
-    name = item.get("id") if isinstance(item, MapNode) else None
-    return isinstance(name, ScalarNode) and name.text == wanted
-
-
-def _without_foreign_settings(tree: Node, key: str, model: Node, report: ProblemReport) -> Node:
-    """Remove the settings under a key that the new model does not have, and report those of earlier overrides."""
-    chosen = tree.entry(key) if isinstance(tree, MapNode) else None
-    if not isinstance(tree, MapNode) or chosen is None or not isinstance(chosen.value, MapNode):
-        return tree
-    if not isinstance(model, ScalarNode) or (key == "consensus" and not same_word(model.text, MODEL_WORDS.words)):
-        return tree
-    foreign = {
-        field.key for field in _OF_MODELS[key].fields if field.models and not same_word(model.text, field.models)
-    }
-    for entry in chosen.value.entries:
-        if entry.key.text in foreign and entry.value.spot.source.name == OPTION:
-            message = f"'{key}.{entry.key.text}' has no effect: {truncate(model.text)} has no such setting"
-            report.add(IGNORED, entry.value.spot, message)
-    kept = tuple(entry for entry in chosen.value.entries if entry.key.text not in foreign)
-    group = Entry(chosen.key, MapNode(chosen.value.spot, kept))
-    return MapNode(tree.spot, tuple(group if one is chosen else one for one in tree.entries))
+def _replace_entry(node: MapNode, old_entry: Entry, new_entry: Entry) -> MapNode:
+    return MapNode(node.spot, tuple(new_entry if entry is old_entry else entry for entry in node.entries))

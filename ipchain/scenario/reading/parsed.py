@@ -1,4 +1,7 @@
-"""Typed values with their positions, as `reader` returns them, and the report that collects problems."""
+"""The typed values that `reader` makes of a scenario file, and the report that collects the file's problems.
+
+Each value keeps its position in the file as `spot`, for error messages.
+"""
 
 import re
 from collections.abc import Iterable, Iterator, Mapping
@@ -20,7 +23,7 @@ _SUGGESTED_VALUE: Final = re.compile(r"write '([\w+][\w ./%-]*)'")
 
 @replaceable
 class Leaf(Struct, frozen=True):
-    """One value with its place. `kind` is the scalar kind, or `word` for a word of a closed list."""
+    """A scalar: its `text` as written, and the parsed `value`. `kind` is `word` for a word from a closed list."""
 
     spot: Position
     text: str
@@ -37,7 +40,7 @@ class PluginNode(ScalarNode):
 
 
 class ParsedList(Struct, frozen=True):
-    """A list with its place. `unread` is how many items are wrong, and left out."""
+    """A list of the valid items. `unread` counts the invalid items, which are left out."""
 
     spot: Position
     items: tuple["Value", ...]
@@ -46,10 +49,10 @@ class ParsedList(Struct, frozen=True):
 
 @replaceable
 class ParsedMapping(Struct, frozen=True):
-    """A group of keys.
+    """A mapping of keys to typed values.
 
-    `key_positions` has the position of every written key, and `fields` the valid values. `word` is the verb of a step,
-    fault or check, and empty otherwise. Messages about the whole group point at `spot`.
+    `key_positions` has the position of every written key, and `fields` the valid values. `word` is the key that gives
+    a step, fault or expectation its type, and empty otherwise. Errors about the whole mapping point at `spot`.
     """
 
     spot: Position
@@ -58,39 +61,41 @@ class ParsedMapping(Struct, frozen=True):
     word: str = ""
 
     def get(self, key: str, kind: type[Wanted]) -> Wanted | None:
-        """The single value under a key, if it is there and of this Python type."""
-        found = self.fields.get(key)
-        return found.value if isinstance(found, Leaf) and isinstance(found.value, kind) else None
+        """Return the scalar value of a key, or None if it is absent or not of this Python type."""
+        field = self.fields.get(key)
+        return field.value if isinstance(field, Leaf) and isinstance(field.value, kind) else None
 
     def leaf(self, key: str) -> Leaf | None:
-        """The single value under a key, with its place."""
-        found = self.fields.get(key)
-        return found if isinstance(found, Leaf) else None
+        """Return the scalar under a key with its position, or None if the key has no valid scalar."""
+        field = self.fields.get(key)
+        return field if isinstance(field, Leaf) else None
 
     def block(self, key: str) -> "ParsedMapping | None":
-        """The group under a key."""
-        found = self.fields.get(key)
-        return found if isinstance(found, ParsedMapping) else None
+        """Return the mapping nested under a key, or None if the key has no valid mapping."""
+        field = self.fields.get(key)
+        return field if isinstance(field, ParsedMapping) else None
 
     def items(self, key: str) -> tuple["Value", ...]:
-        """The entries of the list under a key; a single value counts as a list of one."""
-        found = self.fields.get(key)
-        return found.items if isinstance(found, ParsedList) else (found,) if isinstance(found, Leaf) else ()
+        """Return the items of the list under a key. A scalar counts as a list of one."""
+        field = self.fields.get(key)
+        if isinstance(field, ParsedList):
+            return field.items
+        return (field,) if isinstance(field, Leaf) else ()
 
     def blocks(self, key: str) -> list["ParsedMapping"]:
-        """The groups in the list under a key."""
+        """Return the mappings in the list under a key."""
         return [item for item in self.items(key) if isinstance(item, ParsedMapping)]
 
     def values(self, key: str, kind: type[Wanted]) -> tuple[Wanted, ...]:
-        """The single values of this Python type in the list under a key."""
-        return tuple(one.value for one in self.items(key) if isinstance(one, Leaf) and isinstance(one.value, kind))
+        """Return the scalar values of this Python type in the list under a key."""
+        return tuple(item.value for item in self.items(key) if isinstance(item, Leaf) and isinstance(item.value, kind))
 
     def is_whole(self) -> bool:
-        """True when every key that is written could be read."""
+        """Return whether every written key has a valid value."""
         return set(self.key_positions) <= set(self.fields)
 
     def position_of(self, key: str) -> Position:
-        """Where the key stands, or the group if it is not written."""
+        """Return the position of a key, or that of the mapping if the key is not written."""
         return self.key_positions.get(key, self.spot)
 
 
@@ -98,7 +103,7 @@ Value = Leaf | ParsedList | ParsedMapping
 
 
 def leaves(value: Value) -> Iterator[Leaf]:
-    """All single values below, in the order of the file."""
+    """Yield all scalars in a value, at any depth, in file order."""
     match value:
         case Leaf():
             yield value
@@ -106,8 +111,8 @@ def leaves(value: Value) -> Iterator[Leaf]:
             for item in value.items:
                 yield from leaves(item)
         case ParsedMapping():
-            for one in value.fields.values():
-                yield from leaves(one)
+            for field in value.fields.values():
+                yield from leaves(field)
         case _:
             assert_never(value)
 
@@ -120,13 +125,17 @@ class ProblemReport(Struct):
     def add(
         self, code: str, spot: Position, message: str, note: str = "", *advice: str, edits: Iterable[Edit] = ()
     ) -> None:
-        """Note one problem. Without a correction, words (E1 and E2) are shown with the lines around them."""
+        """Add a problem. `note` is the suggestion beside the marker, and `advice` the sentences below it.
+
+        Syntax and structure errors (E1xx, E2xx) that have no correction are shown with the surrounding lines.
+        """
         edits = tuple(edits)
-        # A suggested key may be in the group already, so whoever reports a key decides on its edit.
-        if not edits and code.startswith("E") and code not in {"E201", "E202"}:
+        # The mapping may already have a suggested key, so the caller decides on the edit for an unknown key.
+        is_unknown_key = code in {"E201", "E202"}
+        if not edits and code.startswith("E") and not is_unknown_key:
             edits = _derive_edits(spot, message, _SUGGESTED_WORD.fullmatch(note))
-        wide = code.startswith(("E1", "E2")) and not edits
-        self.problems.append(Problem(code, spot, message, note, advice, wide, edits))
+        shows_context = code.startswith(("E1", "E2")) and not edits
+        self.problems.append(Problem(code, spot, message, note, advice, shows_context, edits))
 
     def add_invalid(self, invalid: InvalidValue, spot: Position) -> None:
         """Report an invalid value, or the part of it that the error marks."""
@@ -134,8 +143,10 @@ class ProblemReport(Struct):
             spot = Position(spot.source, spot.line, spot.column + invalid.start, invalid.length)
         suggestion = _SUGGESTED_WORD.fullmatch(invalid.note) or _SUGGESTED_VALUE.fullmatch(invalid.note)
         edits = _derive_edits(spot, invalid.message, suggestion)
-        wide = invalid.code.startswith("E2") and not edits
-        self.problems.append(Problem(invalid.code, spot, invalid.message, invalid.note, invalid.advice, wide, edits))
+        shows_context = invalid.code.startswith("E2") and not edits
+        self.problems.append(
+            Problem(invalid.code, spot, invalid.message, invalid.note, invalid.advice, shows_context, edits)
+        )
 
 
 def _derive_edits(spot: Position, message: str, suggestion: re.Match[str] | None) -> tuple[Edit, ...]:

@@ -1,4 +1,4 @@
-"""Turn the short ways to write `parties` into the one form that the loader reads: ids with details.
+"""Expand the short forms of `parties` into the one form that the loader reads: a mapping of ids to details.
 
 [Alice, Acme Ltd]             ->  {Alice: {}, Acme-Ltd: {name: Acme Ltd}}
 [{name: Alice, home: US}]     ->  {Alice: {name: Alice, home: US}}
@@ -17,7 +17,7 @@ from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNod
 
 
 def with_expanded_parties(top: MapNode, report: ProblemReport) -> MapNode:
-    """Expand the parties of a whole file, so that a path or an extending file can name one."""
+    """Expand the parties of a whole file, so that `--set` or an extending file can refer to one by id."""
     entries = (
         Entry(entry.key, expand_parties(entry.value, report)) if entry.key.text == "parties" else entry
         for entry in top.entries
@@ -26,20 +26,21 @@ def with_expanded_parties(top: MapNode, report: ProblemReport) -> MapNode:
 
 
 def expand_parties(node: Node, report: ProblemReport) -> Node:
-    """Return the parties as a group by id. A single value is left for the reader to report."""
+    """Return the parties as a mapping by id. A scalar is left for the reader to report."""
     if isinstance(node, ScalarNode):
         return node
-    written = node.entries if isinstance(node, MapNode) else _list_entries(node, report)
-    taken = {entry.key.text for entry in written}
+    written_entries = node.entries if isinstance(node, MapNode) else _list_entries(node, report)
+    used_ids = {entry.key.text for entry in written_entries}
     entries = []
-    for entry in written:
-        party = _with_valid_id(entry, taken)
-        taken.add(party.key.text)
+    for entry in written_entries:
+        party = _ensure_valid_id(entry, used_ids)
+        used_ids.add(party.key.text)
         entries.append(party)
     return MapNode(node.spot, tuple(entries))
 
 
 def _list_entries(parties: ListNode, report: ProblemReport) -> tuple[Entry, ...]:
+    """Convert the items of a list to entries of a mapping. Report and skip unnamed and duplicate parties."""
     entries: dict[str, Entry] = {}
     for item in parties.items:
         entry = _parse_item(item)
@@ -66,23 +67,29 @@ def _parse_item(item: Node) -> Entry | None:
     return item.entries[0] if len(item.entries) == 1 else None
 
 
-def _with_valid_id(party: Entry, taken: Collection[str]) -> Entry:
-    """Derive an id from a name that cannot be one, and keep the name."""
-    name = party.key
-    if not name.text or name.text.startswith(NOTE_PREFIX) or isinstance(values.name(name.text), str):
+def _ensure_valid_id(party: Entry, used_ids: Collection[str]) -> Entry:
+    """Derive an id for a party whose key is not a valid one, and keep that key as the party's name."""
+    key = party.key
+    if not key.text or key.text.startswith(NOTE_PREFIX) or _is_valid_id(key.text):
         return party
     details = party.value
     if isinstance(details, ScalarNode) and not details.text:
         details = MapNode(details.spot, ())
     if not isinstance(details, MapNode):
         return party
-    if details.get("name") is None:
-        details = MapNode(details.spot, (*details.entries, Entry(ScalarNode(name.spot, "name"), name)))
-    elif getattr(details.get("name"), "text", "") != name.text:
+
+    name = details.get("name")
+    if name is None:
+        details = MapNode(details.spot, (*details.entries, Entry(ScalarNode(key.spot, "name"), key)))
+    elif not isinstance(name, ScalarNode) or name.text != key.text:
         return party  # the key is meant as an id, so the reader reports it
 
-    party_id = values.hyphenate(name.text)
-    is_usable = name.text.isascii() and isinstance(values.name(party_id), str) and not party_id.startswith(NOTE_PREFIX)
-    if not is_usable or party_id in taken:
-        party_id = next(f"party-{number}" for number in count(1) if f"party-{number}" not in taken)
-    return Entry(replace(name, text=party_id), details)
+    party_id = values.hyphenate(key.text)
+    is_usable = key.text.isascii() and _is_valid_id(party_id) and not party_id.startswith(NOTE_PREFIX)
+    if not is_usable or party_id in used_ids:
+        party_id = next(f"party-{number}" for number in count(1) if f"party-{number}" not in used_ids)
+    return Entry(replace(key, text=party_id), details)
+
+
+def _is_valid_id(text: str) -> bool:
+    return isinstance(values.name(text), str)

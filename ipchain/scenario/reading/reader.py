@@ -1,7 +1,7 @@
-"""Check a YAML tree against the shapes of the format, and return typed values with their positions.
+"""Validate the YAML tree of a scenario file against the format, and convert it to typed values with positions.
 
-The reader reports an invalid value, leaves it out and goes on, so one pass finds all problems. Later passes skip
-missing values silently.
+The format declares a `Shape` for each key (`binding`). The reader reports an invalid value, leaves it out and goes on,
+so one pass finds all problems. Later passes skip missing values silently.
 
 Not here: checking that names exist (`references`).
 """
@@ -40,125 +40,144 @@ NOTE_PREFIX: Final = "x-"
 NOT_VARIED: Final = frozenset(
     {"ipchain", "title", "ask", "language", "extends", "plugins", "seed", "variants", "compare", "measure", "budget"}
 )
-"""Keys without variants: they say what the whole file is, or hold for a comparison as a whole."""
+"""Top-level keys that cannot vary in a comparison: they describe the whole file, or the comparison itself."""
+
+_UNAVAILABLE_WORD_CODES: Final = {"metric": "E693"}
+"""The error code for a word that is not available yet, by the noun of its list. The default is E690."""
+
+_UNAVAILABLE_KEY_CODES: Final = {"step": "E691", "expectation": "E693"}
+"""The error code for a key that is not available yet, by the name of its `Choice`."""
+
+
+def read(tree: Node, top: Group, report: ProblemReport) -> ParsedMapping | None:
+    """Read a whole file, whose top-level keys `top` declares. Return None if the file is not a mapping."""
+    if not isinstance(tree, MapNode):
+        report.add("E206", tree.spot, f"a {top.name} is a group of keys", "begin with 'ipchain: 1'")
+        return None
+    start = Position(tree.spot.source, tree.spot.line, tree.spot.column)
+    value = Reader(report, top).value(tree, top, f"a {top.name}", start)
+    return value if isinstance(value, ParsedMapping) else None
 
 
 def trial_of(top: Group) -> Group:
-    """The shape of one variant of `trial`: any of the keys that can vary."""
+    """Build the shape of a variant on the axis `trial`, which may set any top-level key that can vary."""
     return Group(TRIAL, tuple(replace(key, required=False) for key in top.fields if key.key not in NOT_VARIED))
 
 
 class Reader:
-    """One pass over one tree."""
+    """Reads the nodes of one tree and adds their problems to a report. `top` declares the file's top-level keys."""
 
     def __init__(self, report: ProblemReport, top: Group) -> None:
         self._report = report
         self._top = top
 
-    def value(self, node: Node, shape: Shape, what: str, spot: Position) -> Value | None:
-        """Read a node as a shape. `what` and `spot` are the name and position of its key."""
+    def value(self, node: Node, shape: Shape, label: str, position: Position) -> Value | None:
+        """Read a node as a value of this shape. Return None if it is invalid.
+
+        `label` and `position` are the name and the position of the node's key, for error messages.
+        """
         match shape:
             case Scalar() | OneOf():
-                return self._single(node, shape, what)
+                return self._read_scalar(node, shape, label)
             case ListOf():
-                return self._items(node, shape, what, spot)
+                return self._read_list(node, shape, label, position)
             case Pair():
-                return self._pair(node, shape, what, spot)
+                return self._read_pair(node, shape, label)
             case MappingOf():
-                return self._keyed(node, shape, what, spot)
+                return self._read_mapping(node, shape, label, position)
             case ByForm():
-                return self._by_form(node, shape, what, spot)
+                return self._read_by_form(node, shape, label, position)
             case Group():
-                return self._group(node, shape, what, spot)
+                return self._read_group(node, shape, label, position)
             case Choice():
-                return self._choice(node, shape, what, spot)
+                return self._read_choice(node, shape, label)
             case Variants():
-                return self._variants(node, what, spot)
+                return self._read_variants(node, label, position)
             case _:
                 assert_never(shape)
 
-    # ---- single values ---------------------------------------------------------------------------
+    # ---- scalars ---------------------------------------------------------------------------------
 
-    def _single(self, node: Node, shape: Scalar | OneOf, what: str) -> Leaf | None:
+    def _read_scalar(self, node: Node, shape: Scalar | OneOf, label: str) -> Leaf | None:
         if isinstance(node, PluginNode):
             return Leaf(node.spot, node.text, "word", node.text, node.plugin)
         if not isinstance(node, ScalarNode):
-            self._wrong_form(node, what, shape)
+            self._report_wrong_form(node, label, shape)
             return None
-        if not node.text and not node.quoted:
-            self._report.add("E206", node.spot, f"'{what}' has no value", f"write {_wanted(shape)}")
+        if _is_empty(node):
+            self._report.add("E206", node.spot, f"'{label}' has no value", f"write {_describe_expected(shape)}")
             return None
-        prose = isinstance(shape, Scalar) and SCALARS[shape.kind].prose
-        if not prose and (invalid := damaged(node.text)):
-            shift = 1 if node.quoted else 0
-            at = InvalidValue(invalid.code, invalid.message, invalid.note, (), invalid.start + shift, 1)
-            self._report.add_invalid(at, node.spot)
+
+        # Only free text may contain typographic characters, such as the curly quotes of a word processor.
+        if not _is_prose(shape) and (damage := damaged(node.text)):
+            quote_width = 1 if node.quoted else 0
+            invalid = InvalidValue(damage.code, damage.message, damage.note, start=damage.start + quote_width, length=1)
+            self._report.add_invalid(invalid, node.spot)
             return None
         if isinstance(shape, OneOf):
-            return self._word(node, shape)
-        read = SCALARS[shape.kind].read(node.text)
-        if isinstance(read, InvalidValue):
-            self._report.add_invalid(read, node.spot)
-            return None
-        return Leaf(node.spot, node.text, shape.kind, read)
+            return self._read_word(node, shape)
 
-    def _word(self, node: ScalarNode, shape: OneOf) -> Leaf | None:
+        value = SCALARS[shape.kind].read(node.text)
+        if isinstance(value, InvalidValue):
+            self._report.add_invalid(value, node.spot)
+            return None
+        return Leaf(node.spot, node.text, shape.kind, value)
+
+    def _read_word(self, node: ScalarNode, shape: OneOf) -> Leaf | None:
+        """Read a word from a closed list. A word that is not available yet is reported, but still returned."""
         if node.text not in shape.words:
             note = shape.remedies.get(node.text.lower()) or did_you_mean(node.text, shape.words)
-            known = f"Known here: {format_short_list(shape.words)}."
+            advice = f"Known here: {format_short_list(shape.words)}."
             if len(shape.words) > MOST_LISTED:
-                known += f" All of them: ipchain explain '{shape.noun}'."
-            article = "an" if shape.noun[0] in "aeiou" else "a"
-            said = f"'{truncate(node.text)}' is not {article} {shape.noun}"
-            self._report.add(shape.code, node.spot, said, note, known)
+                advice += f" All of them: ipchain explain '{shape.noun}'."
+            message = f"'{truncate(node.text)}' is not {_add_article(shape.noun)}"
+            self._report.add(shape.code, node.spot, message, note, advice)
             return None
+
         if node.text in shape.unavailable:
-            self._report.add(
-                _CODES_OF_LATER.get(shape.noun, "E690"),
-                node.spot,
-                f"the {shape.noun} '{node.text}' is not available yet",
-            )
+            code = _UNAVAILABLE_WORD_CODES.get(shape.noun, "E690")
+            self._report.add(code, node.spot, f"the {shape.noun} '{node.text}' is not available yet")
         return Leaf(node.spot, node.text, "word", node.text)
 
     # ---- lists -----------------------------------------------------------------------------------
 
-    def _items(self, node: Node, shape: ListOf, what: str, spot: Position) -> ParsedList | None:
+    def _read_list(self, node: Node, shape: ListOf, label: str, position: Position) -> ParsedList | None:
         if not isinstance(node, ListNode):
-            if isinstance(node, ScalarNode) and node.text.lower() in {"none", "nobody", "no"} and not shape.least:
-                self._wrong_form(node, what, shape, "an empty list: []")
-            elif isinstance(node, ScalarNode) and node.text and isinstance(shape.of, Scalar) and shape.least <= 1:
-                self._wrong_form(node, what, shape, f"a list: [{truncate(node.text)}]")
-            else:
-                self._wrong_form(node, what, shape)
+            self._report_wrong_form(node, label, shape, _suggest_list(node, shape))
             return None
         if len(node.items) < shape.least:
-            count = f"at least {shape.least} entries" if shape.least > 1 else "at least one entry"
-            self._report.add("E206", spot, f"'{what}' needs {count}", "fill the list, or take the key away")
+            minimum = f"at least {shape.least} entries" if shape.least > 1 else "at least one entry"
+            self._report.add("E206", position, f"'{label}' needs {minimum}", "fill the list, or take the key away")
             return None
-        read = [self.value(item, shape.of, _entry_of(what, shape.of), item.spot) for item in node.items]
-        return ParsedList(node.spot, tuple(one for one in read if one is not None), read.count(None))
 
-    def _pair(self, node: Node, shape: Pair, what: str, spot: Position) -> ParsedList | None:
+        item_label = shape.of.name if isinstance(shape.of, Choice | Group) else label
+        values = [self.value(item, shape.of, item_label, item.spot) for item in node.items]
+        valid_values = tuple(value for value in values if value is not None)
+        return ParsedList(node.spot, valid_values, unread=values.count(None))
+
+    def _read_pair(self, node: Node, shape: Pair, label: str) -> ParsedList | None:
         if not isinstance(node, ListNode) or len(node.items) != 2:
-            self._report.add(
-                "E206", node.spot, f"'{what}' must be a list of two values", "write the lower first: [1 s, 2 s]"
-            )
+            message = f"'{label}' must be a list of two values"
+            self._report.add("E206", node.spot, message, "write the lower first: [1 s, 2 s]")
             return None
-        both = [self.value(item, shape.of, what, item.spot) for item in node.items]
-        low, high = both
+
+        low, high = (self.value(item, shape.of, label, item.spot) for item in node.items)
         if not isinstance(low, Leaf) or not isinstance(high, Leaf):
             return None
         if isinstance(low.value, int) and isinstance(high.value, int) and low.value > high.value:
-            self._report.add("E309", node.spot, f"'{what}' runs backwards", f"write '[{high.text}, {low.text}]'")
+            self._report.add("E309", node.spot, f"'{label}' runs backwards", f"write '[{high.text}, {low.text}]'")
             return None
         return ParsedList(node.spot, (low, high))
 
-    # ---- groups ----------------------------------------------------------------------------------
+    # ---- mappings --------------------------------------------------------------------------------
 
-    def _keyed(self, node: Node, shape: MappingOf, what: str, spot: Position) -> ParsedMapping | None:
+    def _read_mapping(self, node: Node, shape: MappingOf, label: str, position: Position) -> ParsedMapping | None:
+        """Read a mapping whose keys the author chooses."""
         if not isinstance(node, MapNode):
-            self._wrong_form(node, what, shape, f"names with values: {{name: {_wanted(shape.value)}}}")
+            expected = f"names with values: {{name: {_describe_expected(shape.value)}}}"
+            self._report_wrong_form(node, label, shape, expected)
             return None
+
         key_positions: dict[str, Position] = {}
         fields: dict[str, Value] = {}
         for entry in node.entries:
@@ -166,308 +185,327 @@ class Reader:
             if name.startswith(NOTE_PREFIX):
                 continue
             key_positions[name] = entry.key.spot
-            key = self._single(entry.key, shape.key, what)
-            value = entry.value
-            if _is_nothing(value) and isinstance(shape.value, Group):
-                value = MapNode(value.spot, ())  # "EM:" on a line of its own says no more than "EM: {}"
-            read = self.value(value, shape.value, name, entry.key.spot)
-            if key is not None and read is not None:
-                fields[name] = read
-        return ParsedMapping(spot, key_positions, fields)
+            key = self._read_scalar(entry.key, shape.key, label)
 
-    def _by_form(self, node: Node, shape: ByForm, what: str, spot: Position) -> Value | None:
-        if keyed := _only_with_key(node, shape):
-            self._report.add("E206", node.spot, f"'{what}' needs a key for a single value", f"write '{what}: {keyed}'")
+            value_node = entry.value
+            if _is_empty(value_node) and isinstance(shape.value, Group):
+                value_node = MapNode(value_node.spot, ())  # "EM:" on a line of its own means "EM: {}"
+            value = self.value(value_node, shape.value, name, entry.key.spot)
+            if key is not None and value is not None:
+                fields[name] = value
+        return ParsedMapping(position, key_positions, fields)
+
+    def _read_by_form(self, node: Node, shape: ByForm, label: str, position: Position) -> Value | None:
+        """Read a node as the alternative that matches its YAML form: scalar, list or mapping."""
+        if keyed_form := _suggest_keyed_form(node, shape):
+            message = f"'{label}' needs a key for a single value"
+            self._report.add("E206", node.spot, message, f"write '{label}: {keyed_form}'")
             return None
+
+        alternative: Shape | None
         match node:
             case ScalarNode():
-                fitting: Shape | None = shape.group if node.text and isinstance(shape.group, Choice) else None
-                fitting = shape.single or fitting
+                alternative = shape.single
+                if alternative is None and node.text and isinstance(shape.group, Choice):
+                    alternative = shape.group  # a `Choice` has its own error for free text
             case ListNode():
-                fitting = shape.items
-                detailed = next((item for item in node.items if isinstance(item, MapNode) and item.entries), None)
-                if detailed is not None and isinstance(shape.group, MappingOf) and _is_of_words(shape.items):
-                    self._group_for_list(node, detailed, what)
+                alternative = shape.items
+                nested_mapping = next((item for item in node.items if isinstance(item, MapNode) and item.entries), None)
+                details_need_mapping = isinstance(shape.group, MappingOf) and _is_scalar_list(shape.items)
+                if nested_mapping is not None and details_need_mapping:
+                    self._report_details_in_list(node, nested_mapping, label)
                     return None
             case MapNode():
-                fitting = shape.group
-                if plain := _plain_in(node, shape):
-                    self._report.add(
-                        "E206", spot, f"'{what}' needs no keys for that", f"write '{what}: {truncate(plain)}'"
-                    )
+                alternative = shape.group
+                if bare_value := _suggest_bare_value(node, shape):
+                    note = f"write '{label}: {truncate(bare_value)}'"
+                    self._report.add("E206", position, f"'{label}' needs no keys for that", note)
                     return None
             case _:
                 assert_never(node)
-        if fitting is not None:
-            return self.value(node, fitting, what, spot)
-        if isinstance(node, ScalarNode) and not node.text and not node.quoted:
-            self._report.add("E206", spot, f"'{what}' has no value", f"write {_wanted(shape)}")
+
+        if alternative is not None:
+            return self.value(node, alternative, label, position)
+        if _is_empty(node):
+            self._report.add("E206", position, f"'{label}' has no value", f"write {_describe_expected(shape)}")
         else:
-            self._wrong_form(node, what, shape)
+            self._report_wrong_form(node, label, shape)
         return None
 
-    def _group(self, node: Node, shape: Group, what: str, spot: Position) -> ParsedMapping | None:
+    def _read_group(self, node: Node, shape: Group, label: str, position: Position) -> ParsedMapping | None:
+        """Read a mapping with a fixed set of keys, and report the required keys that it lacks."""
         if not isinstance(node, MapNode):
-            self._wrong_form(node, what, shape)
+            self._report_wrong_form(node, label, shape)
             return None
-        before = len(self._report.problems)
-        key_positions, fields = self._fields(node, shape, what)
-        written = {**_varied(fields), **key_positions} if shape is self._top else key_positions
-        missing = [key for key in shape.fields if key.required and key.key not in written]
-        if missing and not self._mention_at_unknown_key(missing, node, before):
-            subject = f"'{what}'" if shape is not self._top else f"a {shape.name}"
-            for key in missing:
+        first_problem = len(self._report.problems)
+        key_positions, fields = self._read_fields(node, shape, label)
+
+        written_keys = set(key_positions)
+        if shape is self._top:
+            written_keys |= _find_varied_keys(fields)
+        missing_keys = [key for key in shape.fields if key.required and key.key not in written_keys]
+        if missing_keys and not self._mention_at_unknown_key(missing_keys, node, first_problem):
+            subject = f"a {shape.name}" if shape is self._top else f"'{label}'"
+            for key in missing_keys:
                 message = f"{subject} needs the key '{key.key}': {key.meaning}"
+                advice = _describe_allowed_words(key)
                 edits = insert_key(node, key.key, "...")
-                self._report.add("E203", spot, message, f"write '{key.key}: ...'", *_list_values(key), edits=edits)
-        self._exclusive(shape.exclusive, key_positions)
-        return ParsedMapping(spot, key_positions, fields)
+                self._report.add("E203", position, message, f"write '{key.key}: ...'", *advice, edits=edits)
 
-    def _choice(self, node: Node, shape: Choice, what: str, spot: Position) -> ParsedMapping | None:
+        self._check_exclusive_keys(shape.exclusive, key_positions)
+        return ParsedMapping(position, key_positions, fields)
+
+    def _read_choice(self, node: Node, shape: Choice, label: str) -> ParsedMapping | None:
+        """Read a step, fault or expectation. Exactly one of its keys must give its type, such as `crash`."""
         if isinstance(node, ScalarNode) and node.text and shape.instead_of_text:
-            known = f"Known here: {format_short_list((one.key for one in shape.words), 40)}."
-            self._report.add("E206", node.spot, f"a {shape.name} is not free text", shape.instead_of_text, known)
+            advice = f"Known here: {format_short_list((word.key for word in shape.words), 40)}."
+            self._report.add("E206", node.spot, f"a {shape.name} is not free text", shape.instead_of_text, advice)
             return None
         if not isinstance(node, MapNode):
-            self._wrong_form(node, what, shape)
+            self._report_wrong_form(node, label, shape)
             return None
-        before = len(self._report.problems)
-        key_positions, fields = self._fields(node, shape, what)
-        unknown = any(problem.code == "E202" for problem in self._report.problems[before:])
-        chosen = [word.key for word in shape.words if word.key in key_positions]
-        article = "an" if shape.name[0] in "aeiou" else "a"
-        if not chosen and not unknown:
-            place = node.entries[0].key.spot if node.entries else node.spot
-            self._report.add("E203", place, f"this {shape.name} has no {shape.noun}", "", shape.hint)
-        first, *more = sorted(chosen, key=lambda key: (key_positions[key].line, key_positions[key].column)) or ("",)
-        for second in more:
-            said = f"{article} {shape.name} with two {shape.noun}s: '{first}' and '{second}'"
-            note = f"make it {article} {shape.name} of its own"
-            self._report.add("E204", key_positions[second], said, note, shape.hint)
-        self._exclusive(shape.exclusive, key_positions)
-        if len(chosen) != 1:
-            # Keep the other keys, so that references to its id still resolve.
-            return ParsedMapping(node.entries[0].key.spot if node.entries else node.spot, key_positions, fields)
-        return ParsedMapping(key_positions[chosen[0]], key_positions, fields, chosen[0])
 
-    def _fields(self, node: MapNode, shape: Group | Choice, what: str) -> tuple[dict[str, Position], dict[str, Value]]:
+        first_problem = len(self._report.problems)
+        key_positions, fields = self._read_fields(node, shape, label)
+        has_unknown_key = any(problem.code == "E202" for problem in self._report.problems[first_problem:])
+        start = node.entries[0].key.spot if node.entries else node.spot
+
+        type_keys = [word.key for word in shape.words if word.key in key_positions]
+        type_keys.sort(key=lambda key: (key_positions[key].line, key_positions[key].column))
+        if not type_keys and not has_unknown_key:
+            self._report.add("E203", start, f"this {shape.name} has no {shape.noun}", "", shape.hint)
+        for extra_key in type_keys[1:]:
+            subject = _add_article(shape.name)
+            message = f"{subject} with two {shape.noun}s: '{type_keys[0]}' and '{extra_key}'"
+            self._report.add("E204", key_positions[extra_key], message, f"make it {subject} of its own", shape.hint)
+        self._check_exclusive_keys(shape.exclusive, key_positions)
+
+        if len(type_keys) != 1:
+            # Keep the other keys, so that references to the entry's id still resolve.
+            return ParsedMapping(start, key_positions, fields)
+        return ParsedMapping(key_positions[type_keys[0]], key_positions, fields, word=type_keys[0])
+
+    def _read_fields(
+        self, node: MapNode, shape: Group | Choice, label: str
+    ) -> tuple[dict[str, Position], dict[str, Value]]:
+        """Return the position of each known key that is written, and the value of each that is valid."""
         key_positions: dict[str, Position] = {}
         fields: dict[str, Value] = {}
-        for before, entry in zip((None, *node.entries), node.entries, strict=False):
+        for previous_entry, entry in zip((None, *node.entries), node.entries, strict=False):
             key = entry.key.text
             if key.startswith(NOTE_PREFIX):
                 continue
-            known = shape.field(key)
-            if known is None:
-                if whole := find_cut_text(before, entry, shape):
-                    said = f"a comma ends the text, so '{truncate(key)}' is read as a key"
-                    self._report.add("E201", entry.key.spot, said, f'put the text in quotes: "{truncate(whole)}"')
+
+            declaration = shape.field(key)
+            if declaration is None:
+                if full_text := find_cut_text(previous_entry, entry, shape):
+                    message = f"a comma ends the text, so '{truncate(key)}' is read as a key"
+                    note = f'put the text in quotes: "{truncate(full_text)}"'
+                    self._report.add("E201", entry.key.spot, message, note)
                 else:
-                    self._unknown_key(entry.key, shape, what)
+                    self._report_unknown_key(entry.key, shape, label)
                 continue
+
             key_positions[key] = entry.key.spot
-            if known.unavailable:
-                said = f"'{key}' is understood, and not available yet"
-                self._report.add(_code_of_later(shape), entry.key.spot, said, known.meaning)
-            read = self.value(entry.value, known.shape, key, entry.key.spot)
-            if read is not None:
-                fields[key] = read
+            if declaration.unavailable:
+                message = f"'{key}' is understood, and not available yet"
+                self._report.add(_choose_unavailable_code(shape), entry.key.spot, message, declaration.meaning)
+            value = self.value(entry.value, declaration.shape, key, entry.key.spot)
+            if value is not None:
+                fields[key] = value
         return key_positions, fields
 
-    def _unknown_key(self, key: ScalarNode, shape: Group | Choice, what: str) -> None:
-        if invalid := damaged(key.text):
-            self._report.add_invalid(invalid, key.spot)
-            return
-        if isinstance(shape, Choice):
-            words = [one.key for one in (*shape.words, *shape.common)]
-            article = "an" if shape.name[0] in "aeiou" else "a"
-            said = f"unknown word '{truncate(key.text)}' in {article} {shape.name}"
-            guess = did_you_mean(key.text, words)
-            hints = [shape.hint] if guess.endswith("?") else []
-            self._report.add("E202", key.spot, said, guess, *hints, _list_kinds(shape))
-            return
-        words = [one.key for one in shape.fields]
-        where = f"at the top of a {shape.name}" if shape is self._top else f"in '{what}'"
-        said = f"unknown key '{truncate(key.text)}' {where}"
-        self._report.add(
-            "E201", key.spot, said, did_you_mean(key.text, words), f"Known here: {format_short_list(words, 24)}."
-        )
-
-    def _mention_at_unknown_key(self, missing: Sequence[Key], group: MapNode, first_problem: int) -> bool:
-        """Name the missing keys in the error of an unknown key, which may be one of them. False without such a key."""
-        places = {entry.key.spot for entry in group.entries}
-        problems = self._report.problems
-        for index in range(first_problem, len(problems)):
-            if problems[index].code == "E201" and problems[index].spot in places:
-                needs = (f"The key '{key.key}' is missing: {key.meaning}." for key in missing)
-                choices = (line for key in missing for line in _list_values(key))
-                problems[index] = replace(problems[index], advice=(*needs, *choices, *problems[index].advice))
-                return True
-        return False
-
-    def _exclusive(self, groups: tuple[tuple[str, ...], ...], key_positions: Mapping[str, Position]) -> None:
-        for group in groups:
-            written = sorted(
-                (key_positions[key].line, key_positions[key].column, key) for key in group if key in key_positions
-            )
-            for _, _, second in written[1:]:
-                said = f"'{written[0][2]}' and '{second}' exclude each other"
-                self._report.add("E208", key_positions[second], said, "take one of the two away")
-
-    def _variants(self, node: Node, what: str, spot: Position) -> ParsedMapping | None:
+    def _read_variants(self, node: Node, label: str, position: Position) -> ParsedMapping | None:
+        """Read `variants`, which gives named alternative values for top-level keys."""
         if not isinstance(node, MapNode):
-            self._wrong_form(node, what, Variants(), "a key of the scenario, then names with replacements")
+            self._report_wrong_form(node, label, Variants(), "a key of the scenario, then names with replacements")
             return None
+
         key_positions: dict[str, Position] = {}
         fields: dict[str, Value] = {}
         for entry in node.entries:
             key = entry.key.text
-            known = Key(TRIAL, trial_of(self._top), "") if key == TRIAL else self._top.field(key)
             if key.startswith(NOTE_PREFIX):
                 continue
-            if known is not None and key in NOT_VARIED:
-                said = f"'{key}' belongs to the whole comparison and cannot vary"
-                self._report.add("E209", entry.key.spot, said, "take it away")
+
+            declaration = Key(TRIAL, trial_of(self._top), "") if key == TRIAL else self._top.field(key)
+            if declaration is None:
+                self._report_unknown_key(entry.key, self._top, label)
                 continue
-            if known is None:
-                self._unknown_key(entry.key, self._top, what)
+            if key in NOT_VARIED:
+                message = f"'{key}' belongs to the whole comparison and cannot vary"
+                self._report.add("E209", entry.key.spot, message, "take it away")
                 continue
+
             key_positions[key] = entry.key.spot
-            read = self._keyed(entry.value, MappingOf(Scalar("name"), known.shape), key, entry.key.spot)
-            if read is not None:
-                fields[key] = read
-        return ParsedMapping(spot, key_positions, fields)
+            variants_shape = MappingOf(Scalar("name"), declaration.shape)
+            variants = self._read_mapping(entry.value, variants_shape, key, entry.key.spot)
+            if variants is not None:
+                fields[key] = variants
+        return ParsedMapping(position, key_positions, fields)
 
-    def _group_for_list(self, node: ListNode, detailed: MapNode, what: str) -> None:
-        """Report a list entry with details, and suggest the group form, or the bare names if that is all there is."""
-        names = [
-            item.get("code") or item.get("id") or item.get("name") for item in node.items if isinstance(item, MapNode)
-        ]
-        if texts := [name.text for name in names if isinstance(name, ScalarNode)]:
-            note = f"write '{what}: {truncate(format_inline_list(texts))}'"
-            self._report.add("E206", detailed.spot, f"'{what}' is a list of names, without keys", note)
+    # ---- reporting -------------------------------------------------------------------------------
+
+    def _report_unknown_key(self, key: ScalarNode, shape: Group | Choice, label: str) -> None:
+        if damage := damaged(key.text):
+            self._report.add_invalid(damage, key.spot)
             return
-        parts = [
-            f"{truncate(entry.key.text)}: {{...}}"
-            for item in node.items
-            if isinstance(item, MapNode)
-            for entry in item.entries
-        ]
-        parts += [f"{truncate(item.text)}: {{}}" for item in node.items if isinstance(item, ScalarNode)]
-        said = f"details of '{what}' stand in a group, not in a list"
-        self._report.add("E206", detailed.spot, said, f"write '{what}: {{{', '.join(parts[:3])}}}'")
 
-    def _wrong_form(self, node: Node, what: str, shape: Shape, wanted: str = "") -> None:
-        advice = [_list_kinds(shape)] if isinstance(shape, Choice) else []
-        message = describe_wrong_form(node, what, shape)
-        self._report.add("E206", node.spot, message, f"write {wanted or _wanted(shape)}", *advice)
+        if isinstance(shape, Choice):
+            known_keys = [field.key for field in (*shape.words, *shape.common)]
+            message = f"unknown word '{truncate(key.text)}' in {_add_article(shape.name)}"
+            suggestion = did_you_mean(key.text, known_keys)
+            hints = [shape.hint] if suggestion.endswith("?") else []
+            self._report.add("E202", key.spot, message, suggestion, *hints, _describe_type_keys(shape))
+            return
+
+        known_keys = [field.key for field in shape.fields]
+        location = f"at the top of a {shape.name}" if shape is self._top else f"in '{label}'"
+        message = f"unknown key '{truncate(key.text)}' {location}"
+        advice = f"Known here: {format_short_list(known_keys, 24)}."
+        self._report.add("E201", key.spot, message, did_you_mean(key.text, known_keys), advice)
+
+    def _mention_at_unknown_key(self, missing_keys: Sequence[Key], group: MapNode, first_problem: int) -> bool:
+        """Add the missing keys to the error about an unknown key of the group, which may be meant as one of them.
+
+        Return False if there is no such error from the index `first_problem` on.
+        """
+        positions = {entry.key.spot for entry in group.entries}
+        problems = self._report.problems
+        for index in range(first_problem, len(problems)):
+            problem = problems[index]
+            if problem.code != "E201" or problem.spot not in positions:
+                continue
+            advice = [f"The key '{key.key}' is missing: {key.meaning}." for key in missing_keys]
+            for key in missing_keys:
+                advice.extend(_describe_allowed_words(key))
+            problems[index] = replace(problem, advice=(*advice, *problem.advice))
+            return True
+        return False
+
+    def _check_exclusive_keys(
+        self, exclusive_sets: tuple[tuple[str, ...], ...], key_positions: Mapping[str, Position]
+    ) -> None:
+        """Report each key that follows another of the same mutually exclusive set."""
+        for exclusive_keys in exclusive_sets:
+            written_keys = [key for key in exclusive_keys if key in key_positions]
+            written_keys.sort(key=lambda key: (key_positions[key].line, key_positions[key].column, key))
+            for extra_key in written_keys[1:]:
+                message = f"'{written_keys[0]}' and '{extra_key}' exclude each other"
+                self._report.add("E208", key_positions[extra_key], message, "take one of the two away")
+
+    def _report_details_in_list(self, node: ListNode, nested_mapping: MapNode, label: str) -> None:
+        """Report a mapping in a list of names. Suggest the bare names if the items state any, or else one mapping."""
+        mappings = [item for item in node.items if isinstance(item, MapNode)]
+        name_nodes = [item.get("code") or item.get("id") or item.get("name") for item in mappings]
+        if names := [name.text for name in name_nodes if isinstance(name, ScalarNode)]:
+            note = f"write '{label}: {truncate(format_inline_list(names))}'"
+            self._report.add("E206", nested_mapping.spot, f"'{label}' is a list of names, without keys", note)
+            return
+
+        examples = [f"{truncate(entry.key.text)}: {{...}}" for item in mappings for entry in item.entries]
+        examples += [f"{truncate(item.text)}: {{}}" for item in node.items if isinstance(item, ScalarNode)]
+        message = f"details of '{label}' stand in a group, not in a list"
+        self._report.add("E206", nested_mapping.spot, message, f"write '{label}: {{{', '.join(examples[:3])}}}'")
+
+    def _report_wrong_form(self, node: Node, label: str, shape: Shape, expected: str = "") -> None:
+        """Report a node of the wrong YAML form. `expected` replaces the usual description of what to write."""
+        advice = [_describe_type_keys(shape)] if isinstance(shape, Choice) else []
+        message = describe_wrong_form(node, label, shape)
+        self._report.add("E206", node.spot, message, f"write {expected or _describe_expected(shape)}", *advice)
 
 
-def describe_wrong_form(node: Node, what: str, shape: Shape) -> str:
-    """Say which form a value must have, and which it has."""
-    form = {ScalarNode: "a single value", ListNode: "a list", MapNode: "a group of keys"}[type(node)]
-    return f"'{what}' must be {_name_form(shape)}, but is {'empty' if _is_nothing(node) else form}"
-
-
-def _name_form(shape: Shape) -> str:
-    if isinstance(shape, ByForm):
-        return " or ".join(_name_form(form) for form in (shape.single, shape.items, shape.group) if form is not None)
-    if isinstance(shape, Scalar | OneOf):
-        return "a single value"
-    return "a list" if isinstance(shape, ListOf | Pair) else "a group of keys"
-
-
-def _list_kinds(shape: Choice) -> str:
-    return f"Known here: {', '.join(word.key for word in shape.words if not word.unavailable)}."
-
-
-def _list_values(key: Key) -> tuple[str, ...]:
-    """The advice for a missing key whose value comes from a closed list; else nothing."""
-    words = closed_list_of(key)
-    return (f"'{key.key}' is one of {format_short_list(words)}.",) if words else ()
+# ---- nodes and shapes ---------------------------------------------------------------------------
 
 
 def closed_list_of(key: Key) -> list[str]:
-    """The words that a key takes as its single value; empty if it has no closed list."""
+    """List the available words that a key takes as its scalar value. Empty if it has no closed list."""
     shape = key.shape.single if isinstance(key.shape, ByForm) else key.shape
-    return [word for word in shape.words if word not in shape.unavailable] if isinstance(shape, OneOf) else []
+    if not isinstance(shape, OneOf):
+        return []
+    return [word for word in shape.words if word not in shape.unavailable]
 
 
-def read(tree: Node, top: Group, report: ProblemReport) -> ParsedMapping | None:
-    """The typed values of a whole file; None if it is no group of keys at all."""
-    if not isinstance(tree, MapNode):
-        report.add("E206", tree.spot, f"a {top.name} is a group of keys", "begin with 'ipchain: 1'")
-        return None
-    value = Reader(report, top).value(
-        tree, top, f"a {top.name}", Position(tree.spot.source, tree.spot.line, tree.spot.column)
-    )
-    return value if isinstance(value, ParsedMapping) else None
+def _find_varied_keys(top_fields: Mapping[str, Value]) -> set[str]:
+    """Find the top-level keys that the variants of a comparison supply.
+
+    The file itself may omit them. A cell that lacks a required one is reported when that cell is read.
+    """
+    variants = top_fields.get("variants")
+    if "compare" not in top_fields or not isinstance(variants, ParsedMapping):
+        return set()
+
+    keys = set(variants.key_positions)
+    trials = variants.block(TRIAL) or ParsedMapping(variants.spot)
+    for trial in trials.fields.values():
+        if isinstance(trial, ParsedMapping):
+            keys.update(trial.key_positions)
+    return keys
 
 
-_CODES_OF_LATER: Final = {"metric": "E693"}
-"""Which code says that a word is not available yet, where it is not E690."""
-
-_LATER_FAMILY: Final = {"step": "E691", "expectation": "E693"}
-
-
-def _varied(fields: Mapping[str, Value]) -> dict[str, Position]:
-    """The keys that a comparison leaves to its variants. A cell that lacks one is reported when it is read."""
-    variants = fields.get("variants")
-    if "compare" not in fields or not isinstance(variants, ParsedMapping):
-        return {}
-    trials = (variants.block(TRIAL) or ParsedMapping(variants.spot)).fields.values()
-    groups = (variants, *(one for one in trials if isinstance(one, ParsedMapping)))
-    return {key: spot for group in groups for key, spot in group.key_positions.items()}
-
-
-def _code_of_later(shape: Group | Choice) -> str:
-    """Which code says that a part is not available yet."""
-    if isinstance(shape, Choice):
-        return _LATER_FAMILY[shape.name]
-    return "E693" if shape.name == "eventually" else "E695"
-
-
-def _is_of_words(shape: ListOf | Pair | None) -> bool:
+def _is_scalar_list(shape: ListOf | Pair | None) -> bool:
     return isinstance(shape, ListOf) and isinstance(shape.of, Scalar)
 
 
-def _entry_of(what: str, shape: Shape) -> str:
-    return shape.name if isinstance(shape, Choice | Group) else what
+def _is_prose(shape: Shape) -> bool:
+    return isinstance(shape, Scalar) and SCALARS[shape.kind].prose
 
 
-def _is_nothing(node: Node) -> bool:
-    """True for a key with nothing behind its colon."""
+def _is_empty(node: Node) -> bool:
+    """Return whether this is the value of a key with nothing after its colon."""
     return isinstance(node, ScalarNode) and not node.text and not node.quoted
 
 
-def _plain_in(node: MapNode, shape: ByForm) -> str:
-    """The value of an incomplete group that could be written as this value alone; else empty."""
-    only = node.entries[0] if len(node.entries) == 1 else None
-    if (
-        only is None
-        or shape.single is None
-        or not isinstance(shape.group, Group)
-        or not isinstance(only.value, ScalarNode)
-    ):
+# ---- corrections for common mistakes ------------------------------------------------------------
+
+
+def find_cut_text(previous_entry: Entry | None, entry: Entry, shape: Group | Choice) -> str:
+    """Rejoin free text that a comma cut in two. Return an empty string if that is not what happened.
+
+    YAML reads `{name: Acme, Inc.}` as the name `Acme`, followed by a key `Inc.` without a value.
+    """
+    if previous_entry is None or not isinstance(previous_entry.value, ScalarNode):
         return ""
-    asked = {field.key for field in shape.group.fields if field.required}
-    return only.value.text if only.key.text in asked and len(asked) > 1 else ""
-
-
-def find_cut_text(before: Entry | None, entry: Entry, shape: Group | Choice) -> str:
-    """Find the free text that a comma cut in two, as in `{name: Acme, Inc.}`; else empty."""
-    if before is None or not isinstance(before.value, ScalarNode) or getattr(entry.value, "text", None) != "":
+    if not isinstance(entry.value, ScalarNode) or entry.value.text:
         return ""
-    known, spot = shape.field(before.key.text), entry.key.spot
-    is_prose = known is not None and isinstance(known.shape, Scalar) and SCALARS[known.shape.kind].prose
-    has_colon = spot.source.lines[spot.line - 1][spot.column - 1 + spot.length :].startswith(":")
-    is_plain = not before.value.quoted and not damaged(entry.key.text)
-    is_cut = is_prose and is_plain and not has_colon and before.value.spot.line == spot.line
-    return f"{before.value.text}, {entry.key.text}" if is_cut else ""
+    first_part = previous_entry.value
+    position = entry.key.spot
+
+    declaration = shape.field(previous_entry.key.text)
+    is_prose = declaration is not None and _is_prose(declaration.shape)
+    text_after_key = position.source.lines[position.line - 1][position.column - 1 + position.length :]
+    if not is_prose or text_after_key.startswith(":"):
+        return ""
+    if first_part.quoted or damaged(entry.key.text) or first_part.spot.line != position.line:
+        return ""
+    return f"{first_part.text}, {entry.key.text}"
 
 
-def _only_with_key(node: Node, shape: ByForm) -> str:
-    """`{isolate: DE}` for `DE`, `[DE]` and `[[DE]]`, where a list needs several entries; else empty."""
+def _suggest_list(node: Node, shape: ListOf) -> str:
+    """Suggest the list that a scalar probably stands for. Empty if there is no suggestion."""
+    if not isinstance(node, ScalarNode):
+        return ""
+    if node.text.lower() in {"none", "nobody", "no"} and not shape.least:
+        return "an empty list: []"
+    if node.text and isinstance(shape.of, Scalar) and shape.least <= 1:
+        return f"a list: [{truncate(node.text)}]"
+    return ""
+
+
+def _suggest_bare_value(node: MapNode, shape: ByForm) -> str:
+    """Suggest `US` for `{office: US}`, where that mapping lacks a required key and a scalar is allowed; else empty."""
+    if len(node.entries) != 1 or shape.single is None or not isinstance(shape.group, Group):
+        return ""
+    entry = node.entries[0]
+    if not isinstance(entry.value, ScalarNode):
+        return ""
+    required_keys = {field.key for field in shape.group.fields if field.required}
+    is_incomplete = entry.key.text in required_keys and len(required_keys) > 1
+    return entry.value.text if is_incomplete else ""
+
+
+def _suggest_keyed_form(node: Node, shape: ByForm) -> str:
+    """Suggest `{isolate: DE}` for `DE`, `[DE]` or `[[DE]]`, where a list needs several entries; else empty."""
     if shape.single or not isinstance(shape.items, ListOf) or shape.items.least < 2:
         return ""
     while isinstance(node, ListNode) and len(node.items) == 1:
@@ -477,29 +515,72 @@ def _only_with_key(node: Node, shape: ByForm) -> str:
     return ""
 
 
-def _wanted(shape: Shape) -> str:
-    """What may stand here, in a few words."""
+# ---- parts of error messages --------------------------------------------------------------------
+
+
+def describe_wrong_form(node: Node, label: str, shape: Shape) -> str:
+    """Say which YAML form the value of the key `label` must have, and which it has."""
+    form_names = {ScalarNode: "a single value", ListNode: "a list", MapNode: "a group of keys"}
+    actual_form = "empty" if _is_empty(node) else form_names[type(node)]
+    return f"'{label}' must be {_describe_form(shape)}, but is {actual_form}"
+
+
+def _describe_form(shape: Shape) -> str:
+    if isinstance(shape, ByForm):
+        return " or ".join(_describe_form(alternative) for alternative in _list_alternatives(shape))
+    if isinstance(shape, Scalar | OneOf):
+        return "a single value"
+    return "a list" if isinstance(shape, ListOf | Pair) else "a group of keys"
+
+
+def _describe_expected(shape: Shape) -> str:
+    """Describe in a few words what a value of this shape looks like."""
     match shape:
         case Scalar():
             return SCALARS[shape.kind].description
         case OneOf():
             return f"one of {format_short_list(shape.words, 6)}"
-        case ListOf(of=ListOf() as inner):
-            return f"a list of lists: [[{_wanted(inner.of)}]]"
+        case ListOf(of=ListOf() as inner_list):
+            return f"a list of lists: [[{_describe_expected(inner_list.of)}]]"
         case ListOf():
-            return f"a list: [{_wanted(shape.of)}]"
+            return f"a list: [{_describe_expected(shape.of)}]"
         case Pair():
             return "two values: [1 s, 2 s]"
         case ByForm():
-            forms = [one for one in (shape.single, shape.items, shape.group) if one is not None]
-            return " or ".join(_wanted(one) for one in forms)
+            return " or ".join(_describe_expected(alternative) for alternative in _list_alternatives(shape))
         case MappingOf() | Variants():
             return "names with values"
         case Group():
-            if required := [f"{key.key}: ..." for key in shape.fields if key.required]:
-                return f"{{{', '.join(required)}}}"
+            if required_keys := [f"{key.key}: ..." for key in shape.fields if key.required]:
+                return f"{{{', '.join(required_keys)}}}"
             return f"keys with values, out of {format_short_list((key.key for key in shape.fields), 6)}"
         case Choice():
             return f"keys such as '{shape.words[0].key}: ...'"
         case _:
             assert_never(shape)
+
+
+def _list_alternatives(shape: ByForm) -> list[Shape]:
+    return [alternative for alternative in (shape.single, shape.items, shape.group) if alternative is not None]
+
+
+def _describe_type_keys(shape: Choice) -> str:
+    return f"Known here: {', '.join(word.key for word in shape.words if not word.unavailable)}."
+
+
+def _describe_allowed_words(key: Key) -> tuple[str, ...]:
+    """Return a sentence that lists the words that a key takes, or no sentence if it has no closed list."""
+    words = closed_list_of(key)
+    return (f"'{key.key}' is one of {format_short_list(words)}.",) if words else ()
+
+
+def _choose_unavailable_code(shape: Group | Choice) -> str:
+    """Choose the error code for a key of this shape that is not available yet."""
+    if isinstance(shape, Choice):
+        return _UNAVAILABLE_KEY_CODES[shape.name]
+    return "E693" if shape.name == "eventually" else "E695"
+
+
+def _add_article(noun: str) -> str:
+    article = "an" if noun[0] in "aeiou" else "a"
+    return f"{article} {noun}"

@@ -18,14 +18,14 @@ from ipchain.scenario.yaml.guard import encoding_of
 from ipchain.scenario.yaml.tree import ListNode, MapNode, Node, scenario_tree
 
 _TAB_WIDTHS: Final = (2, 4, 6, 8)
-_MOST_PASSES: Final = 20
-"""The parser stops at the first syntax error, so each such pair of quotes costs one pass over the file."""
+_MAX_QUOTE_PASSES: Final = 20
+"""The parser stops at the first syntax error, so each pair of curly quotes costs one pass over the file."""
 
-# A whole value in quotes. Word processors mix them with straight ones.
-_DOUBLE: Final = r'"\u201c-\u201e\u00ab\u00bb\uff02'
-_QUOTED: Final = re.compile(
+# A whole value in quotes. Word processors mix curly quotes with straight ones.
+_DOUBLE_QUOTES: Final = r'"\u201c-\u201e\u00ab\u00bb\uff02'
+_QUOTED_VALUE: Final = re.compile(
     r"(?:: +|- +|[\[,] *)"
-    rf'(?:[{_DOUBLE}]([^{_DOUBLE}\\]*)[{_DOUBLE}]|[\u2018-\u201a]([^"\\\u2018]{{0,2000}}?)[\u2018\u2019])'
+    rf'(?:[{_DOUBLE_QUOTES}]([^{_DOUBLE_QUOTES}\\]*)[{_DOUBLE_QUOTES}]|[\u2018-\u201a]([^"\\\u2018]{{0,2000}}?)[\u2018\u2019])'
     r"(?= *(?:$|[,\]}#]))"
 )
 
@@ -52,132 +52,202 @@ class Repaired(NamedTuple):
 
 
 def repaired_tree(raw: bytes, name: str, *, allow_large: bool) -> Repaired:
-    """Parse a scenario. A tab remains an error, but the rest of the file is still read."""
+    """Parse a scenario file, repairing it where needed. A tab remains an error, but the rest of the file is read."""
     parse = partial(scenario_tree, name=name, allow_large=allow_large)
-    first = _with_plain_characters(raw, parse)
-    if first.tree is not None or first.problems[0].code != "E109":
-        return first
-    tab = first.problems[0]
-    lines = tab.spot.source.lines
-    texts = dict.fromkeys("\n".join(_without_tabs(line, width) for line in lines) for width in _TAB_WIDTHS)
-    attempts = [_with_plain_characters(f"{text}\n".encode(), parse) for text in texts]
-    # Prefer the tree with the fewest errors, or else the syntax error that is furthest down.
-    ranks = [(1, -one.problems[-1].line) if one.tree is None else (0, len(_errors(one))) for one in attempts]
-    best, *equal = (one for one, rank in zip(attempts, ranks, strict=True) if rank == min(ranks))
-    is_certain = best.tree is not None and all(_content(one.tree) == _content(best.tree) for one in equal)
-    count = sum("\t" in line for line in lines)
-    advice: tuple[str, ...] = (f"{count:,} lines have tabs.",) if count > 1 else ()
-    advice += ("'ipchain check --fix' writes the spaces.",) if is_certain else ()
-    return best._replace(repairs=(replace(tab, advice=advice), *best.repairs), is_certain=is_certain)
+    result = _parse_with_plain_characters(raw, parse)
+    if result.tree is not None or result.problems[0].code != "E109":
+        return result
+
+    # The file has tabs, of a width that is unknown. Try each usual width.
+    tab_error = result.problems[0]
+    lines = tab_error.spot.source.lines
+    distinct_texts = dict.fromkeys(_expand_tabs(lines, width) for width in _TAB_WIDTHS)
+    attempts = [_parse_with_plain_characters(f"{text}\n".encode(), parse) for text in distinct_texts]
+    ranks = [_rank_attempt(attempt) for attempt in attempts]
+    best, *ties = (attempt for attempt, rank in zip(attempts, ranks, strict=True) if rank == min(ranks))
+    is_certain = best.tree is not None and all(
+        _extract_content(tie.tree) == _extract_content(best.tree) for tie in ties
+    )
+
+    advice = []
+    tab_line_count = sum("\t" in line for line in lines)
+    if tab_line_count > 1:
+        advice.append(f"{tab_line_count:,} lines have tabs.")
+    if is_certain:
+        advice.append("'ipchain check --fix' writes the spaces.")
+    tab_error = replace(tab_error, advice=tuple(advice))
+    return best._replace(repairs=(tab_error, *best.repairs), is_certain=is_certain)
 
 
-def _without_tabs(line: str, width: int) -> str:
-    indent = len(line) - len(line.lstrip(" \t-"))
-    return line[:indent].expandtabs(width) + line[indent:].replace("\t", " ")
+def _expand_tabs(lines: Sequence[str], width: int) -> str:
+    """Join the lines, with tab stops of this width in their indentation, and one space for any other tab."""
+    expanded_lines = []
+    for line in lines:
+        indent = len(line) - len(line.lstrip(" \t-"))
+        expanded_lines.append(line[:indent].expandtabs(width) + line[indent:].replace("\t", " "))
+    return "\n".join(expanded_lines)
 
 
-def _with_plain_characters(raw: bytes, parse: _Parse) -> Repaired:
-    """Undo what a word processor did to the beginnings of lines and to quotes. A valid file stays as it is."""
-    found = Repaired(*parse(raw))
-    source = (found.tree or found.problems[0]).spot.source
-    # Text that is too large, unreadable or has tabs was not parsed at all.
-    is_text = not any(one.code in {"E107", "E108", "E109"} for one in found.problems)
-    if is_text and (repairs := tuple(_odd_line_starts(source))) and _errors(found):
-        edited = "\n".join((*_edited(source.lines, repairs), "")).encode()
-        more = (f"{len(repairs):,} lines begin with such characters.",) if repairs[1:] else ()
-        found = Repaired(*parse(edited), (replace(repairs[0], advice=more),))
-    return _with_straight_quotes(found, parse)
+def _rank_attempt(attempt: Repaired) -> tuple[int, int]:
+    """Rank lowest the tree with the fewest errors, or else the attempt whose syntax error is furthest down."""
+    if attempt.tree is None:
+        return 1, -attempt.problems[-1].line
+    return 0, len(_list_errors(attempt))
 
 
-def _odd_line_starts(source: Source) -> Iterable[Problem]:
-    """Bullets, dashes and unusual spaces at the beginning of a line, unless the line continues a text."""
-    text_below = None
-    for number, line in enumerate(source.lines, 1):
-        if not line.strip(" ") or (text_below is not None and len(line) - len(line.lstrip(" ")) > text_below):
+def _parse_with_plain_characters(raw: bytes, parse: _Parse) -> Repaired:
+    """Parse a file, undoing what a word processor did to line starts and quotes. A valid file is not changed."""
+    result = Repaired(*parse(raw))
+    source = _get_source(result)
+    # Text that is too large, is unreadable or has tabs was not parsed at all.
+    was_parsed = not any(problem.code in {"E107", "E108", "E109"} for problem in result.problems)
+    repairs = tuple(_find_odd_line_starts(source)) if was_parsed else ()
+
+    if repairs and _list_errors(result):
+        tree, problems = parse(_encode_lines(_apply_edits(source.lines, repairs)))
+        advice = (f"{len(repairs):,} lines begin with such characters.",) if len(repairs) > 1 else ()
+        result = Repaired(tree, problems, repairs=(replace(repairs[0], advice=advice),))
+    return _straighten_quotes(result, parse)
+
+
+def _find_odd_line_starts(source: Source) -> Iterable[Problem]:
+    """Yield a repair for each line that begins with a bullet, a dash or an unusual space.
+
+    A line that continues the text of a key keeps its bullet or dash, which is part of that text.
+    """
+    text_key_indent = None  # the indentation of the last key, if a text follows it that deeper lines may continue
+    for line_number, line in enumerate(source.lines, 1):
+        if not line.strip(" "):
             continue
-        start = _LINE_START.match(line)
-        if start is None:
+        leading_spaces = len(line) - len(line.lstrip(" "))
+        if text_key_indent is not None and leading_spaces > text_key_indent:
             continue
-        indent, gap = ((part or "").translate(str.maketrans(_ODD_SPACES)) for part in (start[1], start[3]))
-        plain = f"{indent}-{gap or ' '}" if start[2] else indent
-        if text_below is None or len(indent) <= text_below:
-            text_below = len(plain) if _KEY_WITH_TEXT.match(line, start.end()) else None
-        elif start[2]:
-            plain = indent + start[2] + gap
-        if plain != start[0]:
-            if start[2] and start[2] not in plain:
-                what, how = f"'{start[2]}' is understood as the beginning of a list entry", "write a plain hyphen (-)"
-            else:
-                what, how = "a non-breaking or other special space is understood", "indent with ordinary spaces"
-            spot = Position(source, number, 1, start.end())
-            yield Problem("W607", spot, f"{what}; {how}", how, edits=(Edit(spot, plain),))
+        match = _LINE_START.match(line)
+        if match is None:
+            continue
+
+        indent = _replace_odd_spaces(match[1])
+        bullet = match[2]
+        gap = _replace_odd_spaces(match[3] or "")
+        plain_start = f"{indent}-{gap or ' '}" if bullet else indent
+        if text_key_indent is None or len(indent) <= text_key_indent:
+            text_key_indent = len(plain_start) if _KEY_WITH_TEXT.match(line, match.end()) else None
+        elif bullet:
+            plain_start = indent + bullet + gap
+        if plain_start == match[0]:
+            continue
+
+        if bullet and bullet not in plain_start:
+            finding = f"'{bullet}' is understood as the beginning of a list entry"
+            note = "write a plain hyphen (-)"
+        else:
+            finding = "a non-breaking or other special space is understood"
+            note = "indent with ordinary spaces"
+        position = Position(source, line_number, 1, match.end())
+        yield Problem("W607", position, f"{finding}; {note}", note, edits=(Edit(position, plain_start),))
 
 
-def _with_straight_quotes(found: Repaired, parse: _Parse) -> Repaired:
+def _replace_odd_spaces(text: str) -> str:
+    return text.translate(str.maketrans(_ODD_SPACES))
+
+
+def _straighten_quotes(result: Repaired, parse: _Parse) -> Repaired:
     """Straighten the quotes on lines where curly ones cause an error. In valid free text they are part of the text."""
-    source = (found.tree or found.problems[0]).spot.source
-    for _ in range(_MOST_PASSES):
-        candidates = [advice for number in range(len(source.lines)) for advice in _curly_values(source, number + 1)]
+    source = _get_source(result)
+    for _ in range(_MAX_QUOTE_PASSES):
+        candidates = list(_find_curly_quotes(source))
         if not candidates:
             break
-        damaged = {error.line for error in _errors(found) if error.code in {"E110", "E206"}}
-        repairs = [advice for advice in candidates if advice.line in damaged]
+        error_lines = {error.line for error in _list_errors(result) if error.code in {"E110", "E206"}}
+        repairs = [repair for repair in candidates if repair.line in error_lines]
         if not repairs:
             break
-        source = replace(source, lines=_edited(source.lines, repairs))
-        found = Repaired(*parse("\n".join((*source.lines, "")).encode()), (*found.repairs, *repairs))
-    return found
+
+        source = replace(source, lines=_apply_edits(source.lines, repairs))
+        tree, problems = parse(_encode_lines(source.lines))
+        result = Repaired(tree, problems, repairs=(*result.repairs, *repairs))
+    return result
 
 
-def _curly_values(source: Source, number: int) -> Iterable[Problem]:
-    line = source.lines[number - 1]
-    for match in () if line.isascii() else _QUOTED.finditer(re.split(r"(?:^| )#", line)[0]):
-        start, end = match.span(match.lastindex or 0)
-        written, straight = line[start - 1 : end + 1], f'"{line[start:end]}"'
-        if written != straight:
-            spot, how = Position(source, number, start, len(written)), "write straight quotes"
-            yield Problem("W607", spot, f"these quotes are understood; {how}", how, edits=(Edit(spot, straight),))
+def _find_curly_quotes(source: Source) -> Iterable[Problem]:
+    """Yield a repair for each value in curly quotes, outside comments."""
+    for line_number, line in enumerate(source.lines, 1):
+        if line.isascii():
+            continue
+        before_comment = re.split(r"(?:^| )#", line)[0]
+        for match in _QUOTED_VALUE.finditer(before_comment):
+            start, end = match.span(match.lastindex or 0)
+            original = line[start - 1 : end + 1]
+            straightened = f'"{line[start:end]}"'
+            if original == straightened:
+                continue
+            position = Position(source, line_number, start, len(original))
+            note = "write straight quotes"
+            message = f"these quotes are understood; {note}"
+            yield Problem("W607", position, message, note, edits=(Edit(position, straightened),))
 
 
-def _errors(found: Repaired) -> list[Problem]:
-    report = ProblemReport(list(found.problems))
-    if found.tree is not None:
-        read(corrected(found.tree, report), TOP, report)
+def _list_errors(result: Repaired) -> list[Problem]:
+    """List the syntax errors, and the errors from validating the tree against the format."""
+    report = ProblemReport(list(result.problems))
+    if result.tree is not None:
+        read(corrected(result.tree, report), TOP, report)
     return [problem for problem in report.problems if problem.severity == "error"]
 
 
 def rewritten(raw: bytes, name: str, problems: Sequence[Problem]) -> bytes:
-    """The file with its repairs, and with the edits of the advice that the loader found in it.
+    """Rewrite a file with its repairs, and with the edits of the advice that the loader gave on it.
 
-    It is returned unchanged if it cannot be parsed with certainty, before or after the edits.
+    Return it unchanged if it cannot be parsed with certainty, before or after the edits.
     """
-    found = repaired_tree(raw, name, allow_large=True)
-    if found.tree is None or not found.is_certain:
+    result = repaired_tree(raw, name, allow_large=True)
+    if result.tree is None or not result.is_certain:
         return raw
-    source = found.tree.spot.source
-    own = [one for one in problems if one.severity == "advice" and one.edits and one.spot.source == source]
-    mark, encoding = encoding_of(raw)
-    ends = [*re.findall(r"\r?\n", raw.decode(encoding)), ""]
-    lines = zip(_edited(source.lines, own), ends, strict=False)
-    fixed = mark + "".join(line.replace("\n", ends[0] or "\n") + end for line, end in lines).encode(encoding)
-    tree, remaining = scenario_tree(fixed, name, allow_large=True)
-    return fixed if tree is not None and len(remaining) <= len(found.problems) else raw
+    source = result.tree.spot.source
+    fixable_problems = [
+        problem
+        for problem in problems
+        if problem.severity == "advice" and problem.edits and problem.spot.source == source
+    ]
+
+    byte_order_mark, encoding = encoding_of(raw)
+    line_ends = [*re.findall(r"\r?\n", raw.decode(encoding)), ""]
+    inserted_line_end = line_ends[0] or "\n"
+    lines = zip(_apply_edits(source.lines, fixable_problems), line_ends, strict=False)
+    fixed_text = "".join(line.replace("\n", inserted_line_end) + line_end for line, line_end in lines)
+    fixed_bytes = byte_order_mark + fixed_text.encode(encoding)
+
+    tree, remaining_problems = scenario_tree(fixed_bytes, name, allow_large=True)
+    if tree is None or len(remaining_problems) > len(result.problems):
+        return raw
+    return fixed_bytes
 
 
-def _edited(lines: Sequence[str], problems: Iterable[Problem]) -> tuple[str, ...]:
-    edited = list(lines)
+def _apply_edits(lines: Sequence[str], problems: Iterable[Problem]) -> tuple[str, ...]:
+    edited_lines = list(lines)
     edits = (edit for problem in problems for edit in problem.edits)
     # From right to left, so that the columns of the remaining edits stay valid.
     for edit in sorted(edits, key=lambda edit: (edit.spot.column, edit.spot.length), reverse=True):
-        line, start = edited[edit.spot.line - 1], edit.spot.column - 1
-        edited[edit.spot.line - 1] = line[:start] + edit.text + line[start + edit.spot.length :]
-    return tuple(edited)
+        line = edited_lines[edit.spot.line - 1]
+        start = edit.spot.column - 1
+        edited_lines[edit.spot.line - 1] = line[:start] + edit.text + line[start + edit.spot.length :]
+    return tuple(edited_lines)
 
 
-def _content(node: Node | None) -> object:
-    """A tree without its positions, and without the amount of space in its texts."""
+def _get_source(result: Repaired) -> Source:
+    return (result.tree or result.problems[0]).spot.source
+
+
+def _encode_lines(lines: Sequence[str]) -> bytes:
+    return "\n".join((*lines, "")).encode()
+
+
+def _extract_content(node: Node | None) -> object:
+    """Convert a tree to plain data for comparison, dropping positions and normalising whitespace."""
+    if node is None:
+        return None
     if isinstance(node, MapNode):
-        return {entry.key.text: _content(entry.value) for entry in node.entries}
+        return {entry.key.text: _extract_content(entry.value) for entry in node.entries}
     if isinstance(node, ListNode):
-        return [_content(item) for item in node.items]
-    return node and " ".join(node.text.split())
+        return [_extract_content(item) for item in node.items]
+    return " ".join(node.text.split())

@@ -1,6 +1,7 @@
-"""The kinds of scalar: how each is parsed, written and described.
+"""The kinds of scalar value in a scenario file: how each is parsed, written and described.
 
-A schema pattern accepts at least everything that the parser accepts.
+A parser returns `InvalidValue` for bad input. The pattern that a kind gives to the JSON Schema accepts at least
+everything that its parser accepts.
 """
 
 import re
@@ -39,14 +40,17 @@ ScalarName = Literal[
     "party-or-office", "yearly-size", "latitude", "longitude", "day-or-term", "day-or-unknown", "change", "switch",
     "axis",
 ]  # fmt: skip
-"""The kinds of single value."""
+"""The names of the kinds of scalar."""
 
 
 FORMAT_VERSION: Final = 1
 
 
 class ScalarKind(Struct, frozen=True):
-    """One kind of single value. `prose` values are for people and may contain any character."""
+    """One kind of scalar: its parser, its description in errors, its JSON Schema pattern and its formatter.
+
+    `prose` values are for people and may contain any character.
+    """
 
     read: Callable[[str], object]
     description: str
@@ -59,32 +63,32 @@ FASTEST_CLOCK_PPM: Final = 9_999_990_000
 
 
 class Slowing(NamedTuple):
-    """How much slower: delay x `times` + `plus_us`."""
+    """A slowdown of messages. The new delay is the usual delay x `times` + `plus_us`."""
 
     plus_us: Micros = 0
     times: Fraction = Fraction(1)
 
 
 class Moment(NamedTuple):
-    """The start or the end of a fault or step, by its name."""
+    """The start or the end of the fault or step `name`. `edge` is `starts` or `ends`."""
 
     name: str
     edge: str
 
 
 class Random(Struct, frozen=True):
-    """So many offices, drawn when the fault begins."""
+    """A number of offices that are drawn at random when a fault begins."""
 
     count: int
 
 
 def as_written(text: str) -> str:
-    """A reference or word that a later pass checks."""
+    """Accept any text, without its surrounding spaces. This is for references and words that a later pass checks."""
     return text.strip()
 
 
 def nice_class(text: str) -> int | InvalidValue:
-    """A class of the Nice classification, 1 to 45."""
+    """Parse a class of the Nice Classification, 1 to 45."""
     number = values.parse_whole_number(text)
     if isinstance(number, int) and not 1 <= number <= 45:
         return InvalidValue("E302", f"there is no Nice class {number}", "classes go from 1 to 45")
@@ -95,50 +99,54 @@ MOST_COUNTED_OFFICES: Final = 256
 
 
 def office_count(text: str) -> int | InvalidValue:
-    """How many invented offices take part."""
+    """Parse the number of invented offices that take part."""
     number = values.parse_whole_number(text)
     if isinstance(number, InvalidValue):
-        said = f"'{truncate(text)}' is neither a list of offices nor their number"
-        return InvalidValue("E206", said, "write 'offices: [EM, JP]' or 'offices: 4'")
+        message = f"'{truncate(text)}' is neither a list of offices nor their number"
+        return InvalidValue("E206", message, "write 'offices: [EM, JP]' or 'offices: 4'")
     if not 1 <= number <= MOST_COUNTED_OFFICES:
         return InvalidValue("E302", f"there cannot be {number:,} offices", f"write 1 to {MOST_COUNTED_OFFICES}")
     return number
 
 
 def format_version(text: str) -> int | InvalidValue:
-    """The version of the file format; this program reads one."""
+    """Parse the version of the file format. Only `FORMAT_VERSION` is accepted."""
     number = values.parse_whole_number(text)
     if isinstance(number, int) and number != FORMAT_VERSION:
-        said = f"this file says version {number}; this program reads {FORMAT_VERSION}"
-        return InvalidValue(
-            "E102", said, "get a newer ipchain" if number > FORMAT_VERSION else f"write {FORMAT_VERSION}"
-        )
+        message = f"this file says version {number}; this program reads {FORMAT_VERSION}"
+        note = "get a newer ipchain" if number > FORMAT_VERSION else f"write {FORMAT_VERSION}"
+        return InvalidValue("E102", message, note)
     return number
 
 
 def spread(text: str) -> Fraction | Micros | InvalidValue:
-    """A jitter: a share of the delay (Fraction), or a length of time (whole microseconds)."""
+    """Parse a jitter, as a share of the delay (a `Fraction`) or as a duration (whole microseconds)."""
     if re.search(r"%|/|cent|pct", text):
         return values.share(text)
-    value = values.duration(text)
-    if isinstance(value, InvalidValue) and value.code == "E303" and ":" not in text:
-        valid = [
-            f"'{one}'"
-            for one in (f"{text.strip()} %", f"{text.strip()} ms")
-            if not isinstance(spread(one), InvalidValue)
-        ]
-        return replace(value, note=f"write {' or '.join(valid)}" if valid else "write it like '10 %' or '20 ms'")
-    return value
+    duration = values.duration(text)
+    if not isinstance(duration, InvalidValue):
+        return duration
+    lacks_unit = duration.code == "E303" and ":" not in text
+    if not lacks_unit:
+        return duration
+
+    candidates = (f"{text.strip()} %", f"{text.strip()} ms")
+    suggestions = [f"'{candidate}'" for candidate in candidates if not isinstance(spread(candidate), InvalidValue)]
+    note = f"write {' or '.join(suggestions)}" if suggestions else "write it like '10 %' or '20 ms'"
+    return replace(duration, note=note)
 
 
 def cost(text: str) -> int | InvalidValue:
-    """A time of the processor in whole picoseconds, up to a minute: `25 us`, `0.8 ns`."""
-    plain = re.sub("[\u00b5\u03bc]", "u", text.strip())
-    found = re.fullmatch(r"([0-9]{1,12}(?:\.[0-9]{1,12})?)\s*(ns|us|ms|s)", "0 s" if plain == "0" else plain)
-    if found is None:
-        said = f"'{truncate(text)}' is not a time of the processor"
-        return InvalidValue("E305", said, "write it like '25 us' or '0.8 ns'; the units are ns, us, ms and s")
-    picos = Fraction(found[1]) * COST_UNITS[found[2]]
+    """Parse a processor time of up to a minute into whole picoseconds: `25 us`, `0.8 ns`."""
+    normalised = re.sub("[\u00b5\u03bc]", "u", text.strip())
+    if normalised == "0":
+        normalised = "0 s"
+    match = re.fullmatch(r"([0-9]{1,12}(?:\.[0-9]{1,12})?)\s*(ns|us|ms|s)", normalised)
+    if match is None:
+        message = f"'{truncate(text)}' is not a time of the processor"
+        return InvalidValue("E305", message, "write it like '25 us' or '0.8 ns'; the units are ns, us, ms and s")
+
+    picos = Fraction(match[1]) * COST_UNITS[match[2]]
     if picos.denominator != 1:
         return InvalidValue("E305", f"'{truncate(text)}' is finer than 0.001 ns", "write fewer digits")
     if picos > 60 * COST_UNITS["s"]:
@@ -147,85 +155,88 @@ def cost(text: str) -> int | InvalidValue:
 
 
 def yearly_size(text: str) -> int | InvalidValue:
-    """An amount of data in a year: `2 GB`, or `2 GB / year`."""
-    return values.size(re.sub(r"\s*(/|\ba|\bper)\s*(year|yr)\s*\Z", "", text), "'2 GB' or '500 MB / year'")
+    """Parse an amount of data per year into bytes: `2 GB`, or `2 GB / year`."""
+    size_text = re.sub(r"\s*(/|\ba|\bper)\s*(year|yr)\s*\Z", "", text)
+    return values.size(size_text, "'2 GB' or '500 MB / year'")
 
 
 def slowing(text: str) -> Slowing | InvalidValue:
-    """`+200 ms` on top, or `x 5` times as long."""
-    plain = text.strip()
-    if found := re.fullmatch(r"[x\u00d7*]\s*(\d{1,6}(?:\.\d{1,6})?)", plain, re.ASCII):
-        times = Fraction(found[1])
-        return (
-            Slowing(times=times) if times >= 1 else InvalidValue("E302", "this would be faster", "write 'x 2' or more")
-        )
-    if found := re.fullmatch(r"([1-9]\d{0,5}(?:\.\d{1,6})?) ?(?:[x\u00d7]|times)", plain, re.ASCII):
-        return InvalidValue("E305", "the factor stands after the 'x'", f"write 'x {found[1]}'", meant=f"x {found[1]}")
-    value = values.duration(plain.removeprefix("+"))
-    if isinstance(value, InvalidValue):
-        if not value.note.startswith("write '"):
-            return replace(value, note="write it like '+200 ms' or 'x 5'")
-        return replace(value, note=value.note.replace("'", "'+", 1), meant=value.meant and f"+{value.meant}")
-    return Slowing(plus_us=value)
+    """Parse a slowdown: an added delay such as `+200 ms`, or a factor such as `x 5`."""
+    stripped = text.strip()
+    if match := re.fullmatch(r"[x\u00d7*]\s*(\d{1,6}(?:\.\d{1,6})?)", stripped, re.ASCII):
+        factor = Fraction(match[1])
+        if factor < 1:
+            return InvalidValue("E302", "this would be faster", "write 'x 2' or more")
+        return Slowing(times=factor)
+    if match := re.fullmatch(r"([1-9]\d{0,5}(?:\.\d{1,6})?) ?(?:[x\u00d7]|times)", stripped, re.ASCII):
+        return InvalidValue("E305", "the factor stands after the 'x'", f"write 'x {match[1]}'", meant=f"x {match[1]}")
+
+    delay = values.duration(stripped.removeprefix("+"))
+    if not isinstance(delay, InvalidValue):
+        return Slowing(plus_us=delay)
+    if not delay.note.startswith("write '"):
+        return replace(delay, note="write it like '+200 ms' or 'x 5'")
+    # Put the plus sign before the duration that the error suggests.
+    correction = f"+{delay.meant}" if delay.meant else ""
+    return replace(delay, note=delay.note.replace("'", "'+", 1), meant=correction)
 
 
-def _slowing_text(delay: tuple[Micros, Fraction]) -> str:
+def _format_slowdown(delay: tuple[Micros, Fraction]) -> str:
     plus_us, times = delay
     return f"x {decimal_text(times)}" if times != 1 else f"+{format_duration(plus_us)}"
 
 
 def moment_name(text: str) -> Moment | InvalidValue:
-    """`cable-cut ends`: a name, and `starts` or `ends`."""
+    """Parse the name of a fault or step, followed by `starts` or `ends`: `cable-cut ends`."""
     match text.split():
         case [name, "starts" | "ends" as edge]:
             return Moment(name, edge)
         case [name]:
             return InvalidValue("E205", f"is it the start or the end of '{truncate(name)}'?", f"write '{name} ends'")
         case _:
-            said = f"'{truncate(text)}' names no moment"
-            return InvalidValue("E205", said, "write it like 'cable-cut ends'")
+            message = f"'{truncate(text)}' names no moment"
+            return InvalidValue("E205", message, "write it like 'cable-cut ends'")
 
 
 def how_often(text: str) -> str | InvalidValue:
-    """`all`, `at least 1`, `at least 95 %`: in how many runs."""
+    """Validate the number of runs in which a check must hold: `all`, `at least 1`, `at least 95 %`."""
     if re.fullmatch(r"all|at least \d{1,6}|at least \d{1,3}(\.\d+)? ?%", text.strip(), re.ASCII):
         return text.strip()
     return InvalidValue("E205", f"'{truncate(text)}' does not say in how many runs", "write 'all' or 'at least 1'")
 
 
 def wanted_offices(text: str) -> str | InvalidValue:
-    """`all` or `at least 5 offices`."""
+    """Validate a required number of offices: `all`, or `at least 5 offices`."""
     if re.fullmatch(r"all|at least \d{1,4} offices?", text.strip(), re.ASCII):
         return text.strip()
     return InvalidValue("E205", f"'{truncate(text)}' does not say how many offices", "write 'at least 3 offices'")
 
 
 def seeds(text: str) -> range | InvalidValue:
-    """`1-30`, both included, or one whole number."""
-    found = re.fullmatch(r"(\d{1,18})\s*-\s*(\d{1,18})", text.strip(), re.ASCII)
-    if found is None:
-        number = values.parse_whole_number(text)
-        note = "write it like '1-30'"
-        ends = re.fullmatch(r"(\d{1,18}) ?(?:to|\.\.) ?(\d{1,18})", text.strip(), re.ASCII)
-        meant = f"{ends[1]}-{ends[2]}" if ends and int(ends[1]) <= int(ends[2]) else ""
-        return (
-            range(number, number + 1)
-            if isinstance(number, int)
-            else InvalidValue("E301", number.message, note, meant=meant)
-        )
-    first, last = int(found[1]), int(found[2])
-    if first > last:
-        return InvalidValue("E309", f"'{truncate(text)}' runs backwards", f"write '{last}-{first}'")
-    return range(first, last + 1)
+    """Parse an inclusive range of seeds, such as `1-30`, or a single seed."""
+    if match := re.fullmatch(r"(\d{1,18})\s*-\s*(\d{1,18})", text.strip(), re.ASCII):
+        first, last = int(match[1]), int(match[2])
+        if first > last:
+            return InvalidValue("E309", f"'{truncate(text)}' runs backwards", f"write '{last}-{first}'")
+        return range(first, last + 1)
+
+    seed = values.parse_whole_number(text)
+    if isinstance(seed, int):
+        return range(seed, seed + 1)
+
+    # `1 to 30` and `1..30` are invalid, but their meaning is clear.
+    match = re.fullmatch(r"(\d{1,18}) ?(?:to|\.\.) ?(\d{1,18})", text.strip(), re.ASCII)
+    correction = f"{match[1]}-{match[2]}" if match and int(match[1]) <= int(match[2]) else ""
+    return InvalidValue("E301", seed.message, "write it like '1-30'", meant=correction)
 
 
 def selection(text: str) -> str | Random | InvalidValue:
-    """An office code, `leader`, `minority`, `all`, or `random 2`."""
-    plain = text.strip()
-    if found := re.fullmatch(r"random(?:\s+(\d{1,3}))?", plain, re.ASCII):
-        count = int(found[1] or 1)
+    """Parse a selection of offices such as `random 2`. Keep an office code, `leader`, `minority` or `all` as text."""
+    stripped = text.strip()
+    if match := re.fullmatch(r"random(?:\s+(\d{1,3}))?", stripped, re.ASCII):
+        count = int(match[1] or 1)
         return Random(count) if count else InvalidValue("E302", "no office at all is drawn", "write 'random 1'")
-    return plain
+    return stripped
 
 
 FARTHEST_CLOCK_US: Final[Micros] = 20 * 366 * DAY
@@ -233,34 +244,37 @@ FARTHEST_CLOCK_US: Final[Micros] = 20 * 366 * DAY
 
 
 def shift(text: str) -> Micros | InvalidValue:
-    """How wrong a clock is: `+3 s`, `-3 s`."""
-    plain = text.strip()
-    value = values.duration(plain.lstrip("+-"), FARTHEST_CLOCK_US)
-    if isinstance(value, InvalidValue):
-        meant = value.meant and f"{'-' if plain.startswith('-') else '+'}{value.meant}"
-        return InvalidValue(
-            value.code, value.message, f"write '{meant}'" if meant else "write it like '+3 s'", meant=meant
-        )
-    return -value if plain.startswith("-") else value
+    """Parse a clock offset with its sign: `+3 s`, `-3 s`."""
+    stripped = text.strip()
+    sign = "-" if stripped.startswith("-") else "+"
+    offset = values.duration(stripped.lstrip("+-"), FARTHEST_CLOCK_US)
+    if isinstance(offset, InvalidValue):
+        correction = f"{sign}{offset.meant}" if offset.meant else ""
+        note = f"write '{correction}'" if correction else "write it like '+3 s'"
+        return InvalidValue(offset.code, offset.message, note, meant=correction)
+    return -offset if sign == "-" else offset
 
 
-def _shift_text(by_us: Micros) -> str:
-    return f"{'+' if by_us > 0 else '-'}{format_duration(abs(by_us))}"
+def _format_clock_offset(offset_us: Micros) -> str:
+    sign = "+" if offset_us > 0 else "-"
+    return f"{sign}{format_duration(abs(offset_us))}"
 
 
 def drift(text: str) -> int | InvalidValue:
-    """How wrong a clock runs: `100 ppm`, or `-10 %`."""
-    found = re.fullmatch(r"([+-]?\d{1,18}) ?(ppm|%)", text.strip(), re.ASCII)
-    if found is None:
+    """Parse a clock drift into parts per million: `100 ppm`, or `-10 %`."""
+    match = re.fullmatch(r"([+-]?\d{1,18}) ?(ppm|%)", text.strip(), re.ASCII)
+    if match is None:
         return InvalidValue("E303", f"'{truncate(text)}' has no unit", "write it like '100 ppm'")
-    wrong_ppm = int(found[1]) * (1 if found[2] == "ppm" else 10_000)
-    if wrong_ppm <= -1_000_000:
-        said = f"with '{truncate(text)}' a clock would stand still or run backwards"
-        return InvalidValue("E302", said, "write more than '-100 %', or 'frozen: yes'")
-    if wrong_ppm > FASTEST_CLOCK_PPM:
-        said = f"'{truncate(text)}' is more than a clock can be wrong here"
-        return InvalidValue("E302", said, f"write at most '{FASTEST_CLOCK_PPM // 10_000} %'")
-    return wrong_ppm
+
+    ppm_per_unit = 1 if match[2] == "ppm" else 10_000
+    drift_ppm = int(match[1]) * ppm_per_unit
+    if drift_ppm <= -1_000_000:
+        message = f"with '{truncate(text)}' a clock would stand still or run backwards"
+        return InvalidValue("E302", message, "write more than '-100 %', or 'frozen: yes'")
+    if drift_ppm > FASTEST_CLOCK_PPM:
+        message = f"'{truncate(text)}' is more than a clock can be wrong here"
+        return InvalidValue("E302", message, f"write at most '{FASTEST_CLOCK_PPM // 10_000} %'")
+    return drift_ppm
 
 
 IDENTIFIER: Final = r"^[A-Za-z_][A-Za-z0-9_-]{0,63}$"
@@ -268,46 +282,47 @@ CODE: Final = r"^(([^:]+\.py|ipchain[a-z_.]+):[A-Za-z_][A-Za-z0-9_]{0,63}|instal
 
 
 def identifier(text: str) -> str | InvalidValue:
-    """The name of a plugin or of its parameter."""
+    """Validate an identifier, such as the name of a plugin or of its parameter."""
     if re.fullmatch(IDENTIFIER, text):
         return text
     return InvalidValue("E308", f"'{truncate(text)}' is not a name", "write letters, digits, '-' and '_'")
 
 
 def code_reference(text: str) -> str | InvalidValue:
-    """`my_protocol.py:PrimaryBackup`, or `installed:name` for an entry point."""
-    plain = text.strip().removeprefix("./").replace(".py::", ".py:")
-    if re.fullmatch(CODE, plain):
-        return plain
-    said = f"'{truncate(text)}' does not name a Python file and a class or function in it"
-    return InvalidValue("E121", said, "write it like 'my_protocol.py:PrimaryBackup'")
+    """Parse a reference to a plugin's code: `my_protocol.py:PrimaryBackup`, or `installed:name` for an entry point."""
+    reference = text.strip().removeprefix("./").replace(".py::", ".py:")
+    if re.fullmatch(CODE, reference):
+        return reference
+    message = f"'{truncate(text)}' does not name a Python file and a class or function in it"
+    return InvalidValue("E121", message, "write it like 'my_protocol.py:PrimaryBackup'")
 
 
 def metric_name(text: str) -> str | InvalidValue:
-    """`throughput`, or with a statistic: `time_to_final.p95`."""
-    metric, dot, stat = text.strip().partition(".")
-    for word, known, noun in ((metric, ANY_METRIC, "metric"), (stat, STATS, "statistic")):
-        if word not in known and (dot or noun == "metric"):
-            return InvalidValue("E205", f"'{truncate(word)}' is not a {noun}", did_you_mean(word, known))
+    """Validate the name of a metric, with or without a statistic: `throughput`, `time_to_final.p95`."""
+    metric, dot, statistic = text.strip().partition(".")
+    if metric not in ANY_METRIC:
+        return InvalidValue("E205", f"'{truncate(metric)}' is not a metric", did_you_mean(metric, ANY_METRIC))
+    if dot and statistic not in STATS:
+        return InvalidValue("E205", f"'{truncate(statistic)}' is not a statistic", did_you_mean(statistic, STATS))
     return text.strip()
 
 
-_TIME: Final = r"^\s*(\d+(\.\d+)?\s*(us|ms|s|min|h|days?)\s*)+$"
-_TERM: Final = r"^\s*(\d+\s*(days?|months?|years?)\s*)+$"
-_DATE: Final = r"^\d{4}-\d{2}-\d{2}$"
-_NAME: Final = r"^[A-Za-z0-9][A-Za-z0-9-]{0,63}$"
-_CODE: Final = r"^[A-Z][A-Z0-9]$"
+_DURATION_PATTERN: Final = r"^\s*(\d+(\.\d+)?\s*(us|ms|s|min|h|days?)\s*)+$"
+_TERM_PATTERN: Final = r"^\s*(\d+\s*(days?|months?|years?)\s*)+$"
+_DATE_PATTERN: Final = r"^\d{4}-\d{2}-\d{2}$"
+_NAME_PATTERN: Final = r"^[A-Za-z0-9][A-Za-z0-9-]{0,63}$"
+_OFFICE_CODE_PATTERN: Final = r"^[A-Z][A-Z0-9]$"
 
 SCALARS: Final[Mapping[ScalarName, ScalarKind]] = MappingProxyType(
     {
         "text": ScalarKind(values.free_text, "some words", prose=True, write=quoted),
-        "name": ScalarKind(values.name, "letters, digits and hyphens, such as cable-cut", _NAME, write=quoted),
+        "name": ScalarKind(values.name, "letters, digits and hyphens, such as cable-cut", _NAME_PATTERN, write=quoted),
         "duration": ScalarKind(
-            values.duration, "a length of time, such as 250 ms or 2 min 30 s", _TIME, write=format_duration
+            values.duration, "a length of time, such as 250 ms or 2 min 30 s", _DURATION_PATTERN, write=format_duration
         ),
         "cost": ScalarKind(cost, "a time of the processor, such as 25 us or 0.8 ns", write=cost_text),
         "legal-term": ScalarKind(
-            values.legal_term, "a legal term, such as 5 years or 18 months", _TERM, write=term_text
+            values.legal_term, "a legal term, such as 5 years or 18 months", _TERM_PATTERN, write=term_text
         ),
         "rate": ScalarKind(
             values.positive_rate, "a rate, such as 20 / min", r"^\s*\d+(\.\d+)?\s*/\s*[a-z]+\s*$", write=rate_text
@@ -335,41 +350,49 @@ SCALARS: Final[Mapping[ScalarName, ScalarKind]] = MappingProxyType(
             lambda text: values.degrees(text, 180), "degrees east, such as 39.67", write=degrees_text
         ),
         "money": ScalarKind(money, "an amount of money, such as 1000 USD", prose=True),
-        "date": ScalarKind(values.calendar_date, "a date, such as 2026-01-31", _DATE),
+        "date": ScalarKind(values.calendar_date, "a date, such as 2026-01-31", _DATE_PATTERN),
         "day-or-term": ScalarKind(
-            values.day_or_term, "a legal term or a date, such as 1 year or 2027-03-01", f"{_DATE}|{_TERM}"
+            values.day_or_term,
+            "a legal term or a date, such as 1 year or 2027-03-01",
+            f"{_DATE_PATTERN}|{_TERM_PATTERN}",
         ),
         "day-or-unknown": ScalarKind(
             lambda text: "unknown" if text.strip() == "unknown" else values.calendar_date(text),
             "unknown, or a date, such as 2026-01-31",
-            f"^unknown$|{_DATE}",
+            f"^unknown$|{_DATE_PATTERN}",
         ),
         "law": ScalarKind(as_written, "an edition, such as 2026-11", prose=True, write=quoted),
         "format-version": ScalarKind(format_version, "1", r"^1$"),
         "nice-class": ScalarKind(nice_class, "a Nice class, 1 to 45", r"^([1-9]|[1-3]\d|4[0-5])$"),
-        "office": ScalarKind(as_written, "the code or usual name of an office, such as EM or EUIPO", _CODE),
+        "office": ScalarKind(
+            as_written, "the code or usual name of an office, such as EM or EUIPO", _OFFICE_CODE_PATTERN
+        ),
         "office-count": ScalarKind(office_count, "a number of invented offices, such as 100", r"^\d+$"),
         "office-or-all": ScalarKind(as_written, "all, or the code of an office", r"^(all|[A-Z][A-Z0-9])$"),
         "office-or-any": ScalarKind(as_written, "any, or the code of an office", r"^(any|[A-Z][A-Z0-9])$"),
-        "home-office": ScalarKind(as_written, "the code or usual name of an office, such as EM or EUIPO", _CODE),
-        "concerned-office": ScalarKind(as_written, "the code or usual name of an office, such as EM or EUIPO", _CODE),
-        "party": ScalarKind(as_written, "the name of a party of this file", _NAME),
-        "party-or-office": ScalarKind(as_written, "a party of this file, or the code of an office", _NAME),
-        "right": ScalarKind(as_written, "the name of a right of this file", _NAME.replace("$", "(/[0-9]+)*$")),
-        "new-right": ScalarKind(values.name, "a new name for the right, such as aurora-mark", _NAME),
-        "step": ScalarKind(as_written, "the id of a step", _NAME, write=quoted),
-        "fault": ScalarKind(as_written, "the id of a fault", _NAME, write=quoted),
+        "home-office": ScalarKind(
+            as_written, "the code or usual name of an office, such as EM or EUIPO", _OFFICE_CODE_PATTERN
+        ),
+        "concerned-office": ScalarKind(
+            as_written, "the code or usual name of an office, such as EM or EUIPO", _OFFICE_CODE_PATTERN
+        ),
+        "party": ScalarKind(as_written, "the name of a party of this file", _NAME_PATTERN),
+        "party-or-office": ScalarKind(as_written, "a party of this file, or the code of an office", _NAME_PATTERN),
+        "right": ScalarKind(as_written, "the name of a right of this file", _NAME_PATTERN.replace("$", "(/[0-9]+)*$")),
+        "new-right": ScalarKind(values.name, "a new name for the right, such as aurora-mark", _NAME_PATTERN),
+        "step": ScalarKind(as_written, "the id of a step", _NAME_PATTERN, write=quoted),
+        "fault": ScalarKind(as_written, "the id of a fault", _NAME_PATTERN, write=quoted),
         "switch": ScalarKind(as_written, "an id or a setting, such as cable-cut or dated_by", prose=True, write=quoted),
         "change": ScalarKind(as_written, "a change, such as cable-cut or dated_by=receipt", prose=True, write=quoted),
-        "ledger": ScalarKind(as_written, "the name of a ledger of this file", _NAME, write=quoted),
-        "link": ScalarKind(as_written, "the id of a link between ledgers", _NAME, write=quoted),
+        "ledger": ScalarKind(as_written, "the name of a ledger of this file", _NAME_PATTERN, write=quoted),
+        "link": ScalarKind(as_written, "the id of a link between ledgers", _NAME_PATTERN, write=quoted),
         "moment-name": ScalarKind(moment_name, "a moment, such as cable-cut ends", r"^\S+ (starts|ends)$"),
         "spread": ScalarKind(spread, "a share or a length of time, such as 10 % or 20 ms"),
-        "slowing": ScalarKind(slowing, "how much slower: +200 ms or x 5", write=_slowing_text),
+        "slowing": ScalarKind(slowing, "how much slower: +200 ms or x 5", write=_format_slowdown),
         "bound": ScalarKind(as_written, "a figure with the unit of the metric, such as 3 s"),
         "how-often": ScalarKind(how_often, "all, at least 1, or at least 95 %", r"^(all|at least .+)$"),
         "axis": ScalarKind(identifier, "a key under 'variants', such as consensus", IDENTIFIER),
-        "axis-cell": ScalarKind(as_written, "the name of a variant", _NAME),
+        "axis-cell": ScalarKind(as_written, "the name of a variant", _NAME_PATTERN),
         "metric-name": ScalarKind(metric_name, "a metric, if need be with a statistic: time_to_final.p95"),
         "identifier": ScalarKind(identifier, "letters, digits, hyphens and underscores", IDENTIFIER),
         "code": ScalarKind(code_reference, "a class or function: my_protocol.py:PrimaryBackup", CODE),
@@ -379,8 +402,8 @@ SCALARS: Final[Mapping[ScalarName, ScalarKind]] = MappingProxyType(
         "seeds": ScalarKind(seeds, "seeds, such as 1-30", r"^\d+(\s*-\s*\d+)?$"),
         "selection": ScalarKind(selection, "an office code, leader, minority, all, or random 2"),
         "drift": ScalarKind(drift, "parts per million or per cent, such as 100 ppm", write="{} ppm".format),
-        "shift": ScalarKind(shift, "a length of time with its sign, such as +3 s", write=_shift_text),
+        "shift": ScalarKind(shift, "a length of time with its sign, such as +3 s", write=_format_clock_offset),
         "wanted-offices": ScalarKind(wanted_offices, "at least 5 offices"),
     }
 )
-"""Kind to grammar."""
+"""Every kind of scalar, by name."""
