@@ -1,6 +1,6 @@
-"""The key `answers`: which expectation gives the question of a file without `ask`.
+"""The key `answers` of a scenario file. In a file without `ask`, it names the expectation that gives the question.
 
-The mark is kept on that expectation, so a scenario that loses the expectation loses the key too.
+The key is stored as a mark on that expectation, so a scenario that loses the expectation loses the key too.
 `if_holds` has no effect on a run. It keeps its released default, because the resolved file states it, and the hash of
 that file is part of every summary and of a consortium's fingerprint.
 """
@@ -63,49 +63,74 @@ def named_check(top: ParsedMapping) -> Leaf | None:
     return top.leaf("answers") if block is None else block.leaf("check")
 
 
-def with_answer(expect: Sequence[Expectation], top: ParsedMapping) -> tuple[Expectation, ...]:
-    """The expectations, with the mark on the one that `answers` names."""
-    named, block = named_check(top), top.block("answers")
-    usual = "neither" if _OPEN_QUESTION.search(top.get("title", str) or "") else "yes"
-    meaning = cast("Meaning", (block and block.get("if_holds", str)) or usual)
-    central = (block and block.get("central", str)) or ""
+def with_answer(expectations: Sequence[Expectation], top: ParsedMapping) -> tuple[Expectation, ...]:
+    """Return the expectations with a mark on the one that `answers` names."""
+    check_id = named_check(top)
+    if check_id is None:
+        return tuple(expectations)
+
+    answers = top.block("answers") or ParsedMapping(top.spot)
+    title = top.get("title", str) or ""
+    default_if_holds = "neither" if _OPEN_QUESTION.search(title) else "yes"
+    if_holds = cast("Meaning", answers.get("if_holds", str) or default_if_holds)
+    central = answers.get("central", str) or ""
     return tuple(
-        replace(one, answers=meaning, central=central) if named and one.id == named.text else one for one in expect
+        replace(expectation, answers=if_holds, central=central) if expectation.id == check_id.text else expectation
+        for expectation in expectations
     )
 
 
 def with_central(questions: tuple[Question, ...], top: ParsedMapping) -> tuple[Question, ...]:
-    """The questions under `ask`, the first with the central database that `answers` names."""
-    block = top.block("answers")
-    if not (questions and block and (office := block.get("central", str))):
+    """Give the first question under `ask` the central database that `answers` names, in place of its own."""
+    answers = top.block("answers")
+    office = answers.get("central", str) if answers else None
+    if not questions or not office:
         return questions
-    others = (change for change in questions[0].but_for if not change.startswith("central="))
-    return structs.replace(questions[0], but_for=(*others, f"central={office}")), *questions[1:]
+    other_changes = (change for change in questions[0].but_for if not change.startswith("central="))
+    first_question = structs.replace(questions[0], but_for=(*other_changes, f"central={office}"))
+    return first_question, *questions[1:]
 
 
 def check_answers(top: ParsedMapping, report: ProblemReport) -> None:
-    """Report a name that no expectation has, unless an override or an extending file replaced the expectations."""
-    named, written, variants = named_check(top), top.fields.get("expect"), top.block("variants")
-    if (block := top.block("answers")) and "check" not in block.key_positions and "ask" not in top.key_positions:
-        report.add(
-            "E203", block.spot, "'answers' needs the key 'check': the id of an expectation", "write 'check: ...'"
-        )
-    if named is None or (variants is not None and "expect" in variants.key_positions):
+    """Report an `answers` that lacks its check, or that names an unknown expectation.
+
+    The name is not checked if a variant, an override or an extending file replaces the expectations.
+    """
+    answers = top.block("answers")
+    if answers and "check" not in answers.key_positions and "ask" not in top.key_positions:
+        message = "'answers' needs the key 'check': the id of an expectation"
+        report.add("E203", answers.spot, message, "write 'check: ...'")
+
+    check_id = named_check(top)
+    if check_id is None or _are_expectations_replaced(top, check_id):
         return
-    source = named.spot.source
-    if isinstance(written, ParsedList) and source.name != "--set" and source != written.spot.source:
+    known_ids = [expectation_id for expectation_id, _ in with_ids(top.blocks("expect"), "check")]
+    if check_id.text in known_ids:
         return
-    ids = [name for name, _ in with_ids(top.blocks("expect"), "check")]
-    if named.text not in ids:
-        known = (
-            f"Known here: {format_short_list(ids)}." if ids else "Write the check under 'expect', and give it this id."
-        )
-        said = f"there is no expectation '{truncate(named.text)}'"
-        report.add("E404", named.spot, said, did_you_mean(named.text, ids), known)
+
+    if known_ids:
+        advice = f"Known here: {format_short_list(known_ids)}."
+    else:
+        advice = "Write the check under 'expect', and give it this id."
+    message = f"there is no expectation '{truncate(check_id.text)}'"
+    report.add("E404", check_id.spot, message, did_you_mean(check_id.text, known_ids), advice)
 
 
-def answers_lines(expect: Sequence[Expectation]) -> Iterator[Line]:
-    """The key as a line of a scenario file; nothing if no expectation has the mark."""
-    for one in [one for one in expect if one.answers][:1]:
-        central = f", central: {one.central}" if one.central else ""
-        yield Line(f"answers: {{check: {quoted(one.id, in_flow=True)}, if_holds: {one.answers}{central}}}", "answers")
+def _are_expectations_replaced(top: ParsedMapping, check_id: Leaf) -> bool:
+    """Return whether `expect` has variants, or comes from another source than the file that names the check."""
+    variants = top.block("variants")
+    if variants is not None and "expect" in variants.key_positions:
+        return True
+    expectations = top.fields.get("expect")
+    source = check_id.spot.source
+    return isinstance(expectations, ParsedList) and source.name != "--set" and source != expectations.spot.source
+
+
+def answers_lines(expectations: Sequence[Expectation]) -> Iterator[Line]:
+    """Write `answers` as a line of a scenario file. Write nothing if no expectation has the mark."""
+    marked = next((expectation for expectation in expectations if expectation.answers), None)
+    if marked is None:
+        return
+    check_id = quoted(marked.id, in_flow=True)
+    central = f", central: {marked.central}" if marked.central else ""
+    yield Line(f"answers: {{check: {check_id}, if_holds: {marked.answers}{central}}}", "answers")

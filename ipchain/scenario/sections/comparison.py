@@ -1,9 +1,11 @@
-"""Comparisons: the keys under `compare`, the cells they define, and the tree of each cell.
+"""The `compare` and `measure` sections of a scenario file: their keys, and the `ComparisonPlan` that they define.
 
-A cell takes one variant of every axis: `raft+equal` uses `raft` for the consensus and `equal` for the governance. All
-cells run with the same seeds. A variant of the axis `trial` replaces several keys.
+A comparison varies top-level keys, its axes. A cell takes one variant of every axis: `raft+equal` uses `raft` for the
+consensus and `equal` for the governance. All cells run with the same seeds. A variant on the axis `trial` replaces
+several keys.
 
-Not here: checking the names of variants (`references`), and running the cells (`ipchain.experiment`).
+Not here: the YAML tree of a cell (`cells`), checking the names of variants (`references`), and running the cells
+(`ipchain.experiment`).
 """
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -15,27 +17,27 @@ from typing import Final
 from msgspec import Struct
 
 from ipchain.names import Micros
-from ipchain.problems import truncate
+from ipchain.problems import Position, truncate
 from ipchain.scenario.reading.binding import TRIAL, ByForm, Group, Key, ListOf, MappingOf, Scalar
 from ipchain.scenario.reading.figures import format_duration, joined, share_text
 from ipchain.scenario.reading.parsed import Leaf, ParsedList, ParsedMapping, ProblemReport, Value
+from ipchain.scenario.sections.cells import CellCoordinates as CellCoordinates  # noqa: PLC0414 - moved
+from ipchain.scenario.sections.cells import applies as applies  # noqa: PLC0414 - moved
+from ipchain.scenario.sections.cells import cell_tree as cell_tree  # noqa: PLC0414 - moved
+from ipchain.scenario.sections.cells import probes as probes  # noqa: PLC0414 - moved
 from ipchain.scenario.sections.metric_words import ANY_METRIC, WITH_FRAMES
-from ipchain.scenario.sections.steps import generated_id
-from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNode
 from ipchain.scenario.yaml.writing import Line, format_inline_list, in_braces, quoted
 from ipchain.sentences.amounts import format_count
 from ipchain.structs import replaceable
 from ipchain.suggestions import format_short_list
 
-CellCoordinates = tuple[tuple[str, str], ...]
-"""One variant for each axis, in the order of the axes."""
-
 
 @replaceable
 class Axis(Struct, frozen=True):
-    """What varies: a key of the scenario, and the names of the variants that are compared.
+    """A top-level key that varies, and the names of its variants that are compared.
 
-    `sets` are the keys that variants of `trial` replace. `labels` are what answers call variants, by name.
+    `sets` lists the keys that variants on the axis `trial` replace. `labels` pairs the name of a variant with the words
+    that answers use for it.
     """
 
     key: str
@@ -52,26 +54,29 @@ class Cell(Struct, frozen=True):
 
     @property
     def name(self) -> str:
-        """The variants with `+` between them: `raft+equal`."""
+        """The names of the variants, joined by `+`: `raft+equal`."""
         return "+".join(variant for _, variant in self.choice)
 
 
 @replaceable
 class Compared(Struct, frozen=True):
-    """One figure of every run that is compared: a metric and a statistic of it."""
+    """A metric and the statistic of it that is compared across runs."""
 
     metric: str
     stat: str
 
     @property
     def name(self) -> str:
-        """As files write it: `time_to_final.p95`."""
+        """The name as scenario files write it: `time_to_final.p95`."""
         return f"{self.metric}.{self.stat}"
 
 
 @replaceable
 class Plot(Struct, frozen=True):
-    """One figure against another. The variants of the axis `along` are joined; empty: the first with numbers."""
+    """A plot of one metric against another. With `log`, y is logarithmic.
+
+    A line joins the variants of the axis `along`. If that is empty, the first axis with numeric variants is used.
+    """
 
     x: Compared
     y: Compared
@@ -83,9 +88,10 @@ class Plot(Struct, frozen=True):
 class ComparisonPlan(Struct, frozen=True):
     """A comparison as its file states it.
 
-    `warm_up_us` None: found in every run by itself (MSER-5). `wall_time_us` is real time for the whole, None without
-    limit. 0 < confidence < 1. `more_seeds` are played in single cells, by name. `needs` is the file beside it from
-    which its trials were derived.
+    `figures` are the metrics that are compared. `confidence`, between 0 and 1, and `resamples` define their bootstrap
+    intervals. If `warm_up_us` is None, the warm-up is detected in each run (MSER-5). `wall_time_us` limits the real
+    time of the whole comparison; None means no limit. `more_seeds` gives extra seeds to single cells, by name. `needs`
+    names the needs file, beside the scenario, from which the trials were derived.
     """
 
     axes: tuple[Axis, ...]
@@ -102,94 +108,9 @@ class ComparisonPlan(Struct, frozen=True):
     needs: str = ""
 
     def seeds_of(self, cell: str, common: Sequence[int]) -> tuple[int, ...]:
-        """The seeds of one cell: those of every cell, then its further ones."""
-        return tuple(dict.fromkeys((*common, *dict(self.more_seeds).get(cell, ()))))
-
-
-def applies(where: Mapping[str, Sequence[str]], cell: CellCoordinates) -> bool:
-    """True when the cell takes one of the named variants on every axis that is named."""
-    return all(variant in where[axis] for axis, variant in cell if axis in where)
-
-
-_OF_THE_WHOLE: Final = frozenset({"compare", "variants"})
-
-
-def cell_tree(tree: MapNode, choice: CellCoordinates) -> MapNode:
-    """The file's tree with the cell's variants in place of their keys. An unknown variant leaves its key unchanged.
-
-    Nodes keep their positions, so an error in a variant points at the variant. Expectations for other cells are
-    dropped; the others keep their ids.
-    """
-    chosen = {axis: node for axis, variant in choice if (node := _variant(tree, axis, variant)) is not None}
-    if (trial := chosen.pop(TRIAL, None)) is not None and isinstance(trial.value, MapNode):
-        chosen |= {entry.key.text: entry for entry in trial.value.entries}
-    ledgers = chosen["ledgers"].value if "ledgers" in chosen else None
-    is_shared = isinstance(ledgers, MapNode) and not ledgers.entries
-    entries: list[Entry] = []
-    for entry in tree.entries:
-        key = entry.key.text
-        if key in _OF_THE_WHOLE:
-            continue
-        entries.append(Entry(entry.key, chosen.pop(key).value) if key in chosen else entry)
-    entries += [Entry(ScalarNode(entry.key.spot, axis), entry.value) for axis, entry in chosen.items()]
-    # The variant `{}` of `ledgers` is the one shared ledger of a file without that key.
-    kept = (entry for entry in entries if not (is_shared and entry.key.text == "ledgers"))
-    return MapNode(tree.spot, tuple(_for_cell(entry, choice) for entry in kept))
-
-
-def probes(tree: MapNode, baseline: CellCoordinates, seen: Iterable[CellCoordinates]) -> tuple[CellCoordinates, ...]:
-    """One extra cell for each unused variant, so that its errors are reported too."""
-    used = {pair for choice in seen for pair in choice}
-    variants = tree.get("variants")
-    found: list[CellCoordinates] = []
-    for group in variants.entries if isinstance(variants, MapNode) else ():
-        for entry in group.value.entries if isinstance(group.value, MapNode) else ():
-            pair = (group.key.text, entry.key.text)
-            if pair not in used:
-                found.append((*(one for one in baseline if one[0] != pair[0]), pair))
-    return tuple(found)
-
-
-def _variant(tree: MapNode, axis: str, variant: str) -> Entry | None:
-    variants = tree.get("variants")
-    group = variants.get(axis) if isinstance(variants, MapNode) else None
-    return group.entry(variant) if isinstance(group, MapNode) else None
-
-
-def _for_cell(entry: Entry, choice: CellCoordinates) -> Entry:
-    if entry.key.text != "expect" or not isinstance(entry.value, ListNode):
-        return entry
-    items = tuple(item for item in _with_ids(entry.value.items) if _applies(item, choice))
-    return Entry(entry.key, ListNode(entry.value.spot, items))
-
-
-def _applies(item: Node, choice: CellCoordinates) -> bool:
-    where = item.get("where") if isinstance(item, MapNode) else None
-    if not isinstance(where, MapNode):
-        return True
-    return applies({one.key.text: _words(one.value) for one in where.entries}, choice)
-
-
-def _words(node: Node) -> tuple[str, ...]:
-    items = node.items if isinstance(node, ListNode) else (node,)
-    return tuple(item.text for item in items if isinstance(item, ScalarNode))
-
-
-def _with_ids(items: Iterable[Node]) -> list[Node]:
-    """Give each expectation without an id the one that follows from its position in the full list."""
-    items = tuple(items)
-    taken = {
-        node.text for item in items if isinstance(item, MapNode) and isinstance(node := item.get("id"), ScalarNode)
-    }
-    named: list[Node] = []
-    for number, item in enumerate(items, 1):
-        if not isinstance(item, MapNode) or item.get("id") is not None:
-            named.append(item)
-            continue
-        name = generated_id("check", number, taken)
-        spot = item.entries[0].key.spot if item.entries else item.spot
-        named.append(MapNode(item.spot, (*item.entries, Entry(ScalarNode(spot, "id"), ScalarNode(spot, name)))))
-    return named
+        """Return the seeds of one cell: the `common` ones, then its extra ones, without duplicates."""
+        extra_seeds = dict(self.more_seeds).get(cell, ())
+        return tuple(dict.fromkeys((*common, *extra_seeds)))
 
 
 MOST_CELLS: Final = 64
@@ -197,7 +118,7 @@ MOST_TRIALS: Final = 1_000
 MOST_RUNS: Final = 10_000
 MOST_COMBINATIONS: Final = 10_000
 MOST_SEEDS: Final = 1_000_000
-"""These two hold even with `--allow-large`: combinations and seeds are listed in memory."""
+"""This limit and the one above hold even with `--allow-large`, because combinations and seeds are listed in memory."""
 
 DEFAULT_SEEDS: Final = tuple(range(1, 31))
 DEFAULT_FIGURES: Final = ("time_to_final", "throughput", "availability", "messages_per_final")
@@ -206,11 +127,11 @@ RESAMPLES: Final = 10_000
 FEWEST_RESAMPLES: Final = 100
 MOST_RESAMPLES: Final = 100_000
 
-_Known = Mapping[str, Sequence[str]]
-"""The variants that are given, by the key they are for."""
+_DefinedVariants = Mapping[str, Sequence[str]]
+"""The names of the variants that the file defines, by the top-level key that they replace."""
 
 
-_CELLS: Final = MappingOf(Scalar("axis"), ByForm(single=Scalar("axis-cell"), items=ListOf(Scalar("axis-cell"))))
+_CELL_FILTER: Final = MappingOf(Scalar("axis"), ByForm(single=Scalar("axis-cell"), items=ListOf(Scalar("axis-cell"))))
 
 _PLOT: Final = Group(
     "plot",
@@ -239,7 +160,7 @@ COMPARE: Final = Group(
             default="the axis and the name",
         ),
         Key("include", ListOf(MappingOf(Scalar("axis"), Scalar("axis-cell"))), "further cells", default="none"),
-        Key("exclude", ListOf(_CELLS), "cells left out", default="none"),
+        Key("exclude", ListOf(_CELL_FILTER), "cells left out", default="none"),
         Key("seeds", _SEEDS, "the seeds of every cell", default=f"{DEFAULT_SEEDS[0]}-{DEFAULT_SEEDS[-1]}"),
         Key("more_seeds", MappingOf(Scalar("text"), _SEEDS), "further seeds, by the name of a cell", default="none"),
         Key("needs", Scalar("path"), "the needs file that its trials answer; 'ipchain advise' writes it"),
@@ -275,324 +196,412 @@ MEASURE: Final = Group(
 )
 
 
-def where_of(block: ParsedMapping) -> dict[str, tuple[str, ...]]:
-    """The variants that a group selects, by axis."""
-    return {axis: _names(value) for axis, value in block.fields.items()}
+# ---- parsing ------------------------------------------------------------------------------------
 
 
 def parse_comparison(top: ParsedMapping, report: ProblemReport) -> ComparisonPlan | None:
-    """The comparison of a file; None if it has none or an invalid one.
+    """Parse the comparison of a file. Return None if it has none, or an invalid one.
 
-    Unknown axes and variants are skipped here and reported by `references`.
+    Unknown axes and variants are skipped here, and reported by `references`.
     """
-    block = top.block("compare")
-    if block is None:
+    compare = top.block("compare")
+    if compare is None:
         return None
-    known = _variants_of(top)
-    written = block.block("axes") or ParsedMapping(block.spot)
-    axes = tuple(
-        Axis(key, tuple(dict.fromkeys(name for name in _names(value) if name in known[key])))
-        for key, value in written.fields.items()
-        if key in known
-    )
+
+    defined_variants = _list_defined_variants(top)
+    axes = _parse_axes(compare, defined_variants)
     if not axes or not all(axis.variants for axis in axes):
         return None
-    axes = tuple(_with_keys(axis, axes, top, report) if axis.key == TRIAL else axis for axis in axes)
-    _repeated(block, report)
-    if (count := prod(len(axis.variants) for axis in axes)) > MOST_COMBINATIONS:
-        said = f"{count:,} combinations of variants are more than {MOST_COMBINATIONS:,}"
-        report.add("E604", block.position_of("axes"), said, "compare less")
-        return None
-    cells = tuple(dict.fromkeys((*_kept(block, axes, known, report), *_included(block, axes, known, report))))
+    axes = tuple(_add_trial_keys(axis, axes, top, report) if axis.key == TRIAL else axis for axis in axes)
+    _check_duplicate_variants(compare, report)
+
+    cells = _parse_cells(compare, axes, defined_variants, report)
     if not cells:
-        said = "nothing is left to compare: every cell is excluded"
-        report.add("E411", block.position_of("exclude"), said, "take one of the entries away")
         return None
-    axes = tuple(_with_labels(axis, cells, block.block("labels"), report) for axis in axes)
-    seeds = _seeds(block, "seeds", report) or DEFAULT_SEEDS
+    axes = tuple(_add_labels(axis, cells, compare.block("labels"), report) for axis in axes)
+
+    seeds = _parse_seeds(compare, "seeds", report) or DEFAULT_SEEDS
+    plots = tuple(_parse_plots(compare, axes, report))
+    baseline = _find_baseline(compare, cells, defined_variants, report)
+    listed_metrics = _parse_metrics(compare, report)
+    plotted_metrics = [metric for plot in plots for metric in (plot.x, plot.y)]
+
     measure = top.block("measure") or ParsedMapping(top.spot)
     budget = top.block("budget") or ParsedMapping(top.spot)
-    plots = tuple(_plots(block, axes, report))
-    plotted = (figure for plot in plots for figure in (plot.x, plot.y))
     return ComparisonPlan(
         axes=axes,
         cells=cells,
         seeds=seeds,
-        baseline=_baseline(block, cells, known, report),
-        figures=tuple(dict.fromkeys((*_figures(block, report), *plotted))),
+        baseline=baseline,
+        figures=tuple(dict.fromkeys((*listed_metrics, *plotted_metrics))),
         warm_up_us=measure.get("warm_up", int),
-        confidence=_confidence(measure, report),
-        resamples=_resamples(measure, report),
+        confidence=_parse_confidence(measure, report),
+        resamples=_parse_resamples(measure, report),
         wall_time_us=budget.get("wall_time", int),
         plots=plots,
-        more_seeds=tuple(_more_seeds(block.block("more_seeds") or ParsedMapping(block.spot), cells, report)),
-        needs=block.get("needs", str) or "",
+        more_seeds=tuple(_parse_extra_seeds(compare, cells, report)),
+        needs=compare.get("needs", str) or "",
     )
 
 
 def check_where(top: ParsedMapping, plan: ComparisonPlan, report: ProblemReport) -> None:
-    """Report expectations that apply to no cell (E410)."""
-    known = _variants_of(top)
-    for item in top.items("expect"):
-        where = item.block("where") if isinstance(item, ParsedMapping) else None
-        if where is None or not isinstance(item, ParsedMapping) or not _is_understood(where, known):
+    """Report each expectation whose `where` matches no cell (E410)."""
+    defined_variants = _list_defined_variants(top)
+    for expectation in top.blocks("expect"):
+        where = expectation.block("where")
+        if where is None or not _names_defined_variants(where, defined_variants):
             continue
-        meant = where_of(where)
-        if not any(applies(meant, cell.choice) for cell in plan.cells) or not set(meant) <= _keys(plan.axes):
-            said = "this expectation applies to no cell of the comparison"
-            report.add("E410", item.key_positions["where"], said, "", f"The cells are {_cells(plan.cells)}.")
+        if not _select_cells(where, plan.cells):
+            message = "this expectation applies to no cell of the comparison"
+            report.add("E410", expectation.key_positions["where"], message, "", _describe_cells(plan.cells))
 
 
 def check_without(top: ParsedMapping, report: ProblemReport) -> None:
-    """Report keys that need `compare` in a file without it (E209, E410, W608)."""
+    """Report the keys that need `compare`, in a file that has no comparison (E209, E410, W608)."""
+    note = "take it away, or write 'compare'"
     measure = top.block("measure")
     for key in ("confidence", "bootstrap"):
         if measure is not None and key in measure.key_positions:
-            said = f"'{key}' is about intervals over the runs of a comparison, and this file has none"
-            report.add("E209", measure.key_positions[key], said, "take it away, or write 'compare'")
-    variants = top.block("variants")
-    if variants is not None:
-        said = "variants are given, and there is no 'compare' that uses them"
-        report.add("W608", top.key_positions["variants"], said, "", "Write 'compare: {axes: ...}', or take them away.")
-    for item in top.items("expect"):
-        if not isinstance(item, ParsedMapping):
-            continue
-        if "where" in item.key_positions:
-            said = "'where' names cells of a comparison, and this file has none"
-            report.add("E410", item.key_positions["where"], said, "take it away, or write 'compare'")
-        if item.get("runs", str) not in {None, "all"}:
-            said = "'runs' counts the runs of a comparison, and this file has none"
-            report.add("E209", item.key_positions["runs"], said, "take it away, or write 'compare'")
+            message = f"'{key}' is about intervals over the runs of a comparison, and this file has none"
+            report.add("E209", measure.key_positions[key], message, note)
+
+    if top.block("variants") is not None:
+        message = "variants are given, and there is no 'compare' that uses them"
+        advice = "Write 'compare: {axes: ...}', or take them away."
+        report.add("W608", top.key_positions["variants"], message, "", advice)
+
+    for expectation in top.blocks("expect"):
+        if "where" in expectation.key_positions:
+            message = "'where' names cells of a comparison, and this file has none"
+            report.add("E410", expectation.key_positions["where"], message, note)
+        if expectation.get("runs", str) not in {None, "all"}:
+            message = "'runs' counts the runs of a comparison, and this file has none"
+            report.add("E209", expectation.key_positions["runs"], message, note)
 
 
-def check_amount(plan: ComparisonPlan, block: ParsedMapping, report: ProblemReport) -> None:
-    """Report more cells or runs than are allowed without `--allow-large` (E604)."""
-    cells, runs = len(plan.cells), sum(len(plan.seeds_of(cell.name, plan.seeds)) for cell in plan.cells[:MOST_TRIALS])
-    if cells > most_cells(plan):
-        said = f"{cells:,} cells are more than {most_cells(plan):,}"
-        report.add("E604", block.position_of("axes"), said, "compare less, or run it with '--allow-large'")
-    elif runs > MOST_RUNS:
-        said = f"so many seeds for {format_count(cells, 'cell')} are more than {MOST_RUNS:,} runs"
-        report.add("E604", block.position_of("seeds"), said, "compare less, or run it with '--allow-large'")
+def check_amount(plan: ComparisonPlan, compare: ParsedMapping, report: ProblemReport) -> None:
+    """Report a comparison with more cells or runs than are allowed without `--allow-large` (E604)."""
+    cell_count = len(plan.cells)
+    run_count = sum(len(plan.seeds_of(cell.name, plan.seeds)) for cell in plan.cells[:MOST_TRIALS])
+    note = "compare less, or run it with '--allow-large'"
+    if cell_count > most_cells(plan):
+        message = f"{cell_count:,} cells are more than {most_cells(plan):,}"
+        report.add("E604", compare.position_of("axes"), message, note)
+    elif run_count > MOST_RUNS:
+        message = f"so many seeds for {format_count(cell_count, 'cell')} are more than {MOST_RUNS:,} runs"
+        report.add("E604", compare.position_of("seeds"), message, note)
 
 
 def most_cells(plan: ComparisonPlan) -> int:
-    """How many cells are allowed without `--allow-large`. Trials alone do not multiply, so there may be more."""
-    return MOST_TRIALS if _keys(plan.axes) == {TRIAL} else MOST_CELLS
+    """Return how many cells are allowed without `--allow-large`. Trials alone do not multiply, so more are allowed."""
+    return MOST_TRIALS if _collect_axis_keys(plan.axes) == {TRIAL} else MOST_CELLS
+
+
+# ---- axes ---------------------------------------------------------------------------------------
+
+
+def _list_defined_variants(top: ParsedMapping) -> _DefinedVariants:
+    variants = top.block("variants") or ParsedMapping(top.spot)
+    return {
+        key: tuple(group.key_positions) for key, group in variants.fields.items() if isinstance(group, ParsedMapping)
+    }
+
+
+def _parse_axes(compare: ParsedMapping, defined_variants: _DefinedVariants) -> tuple[Axis, ...]:
+    """Parse `axes`, skipping duplicates and whatever `variants` does not define."""
+    axes_block = compare.block("axes") or ParsedMapping(compare.spot)
+    axes = []
+    for key, value in axes_block.fields.items():
+        if key in defined_variants:
+            variants = [name for name in _list_names(value) if name in defined_variants[key]]
+            axes.append(Axis(key, tuple(dict.fromkeys(variants))))
+    return tuple(axes)
+
+
+def _add_trial_keys(axis: Axis, axes: Sequence[Axis], top: ParsedMapping, report: ProblemReport) -> Axis:
+    """Return the axis `trial` with the keys that its variants set. Report those that are axes too (E208)."""
+    variants = top.block("variants") or ParsedMapping(top.spot)
+    trials = variants.block(TRIAL) or ParsedMapping(top.spot)
+    key_positions: dict[str, Position] = {}
+    for trial in trials.fields.values():
+        if isinstance(trial, ParsedMapping):
+            key_positions.update(trial.key_positions)
+
+    for key in sorted(key_positions.keys() & _collect_axis_keys(axes)):
+        message = f"'{key}' is an axis, and a trial sets it too"
+        report.add("E208", key_positions[key], message, "take one of the two away")
+    return Axis(axis.key, axis.variants, tuple(key_positions))
+
+
+def _add_labels(axis: Axis, cells: Sequence[Cell], all_labels: ParsedMapping | None, report: ProblemReport) -> Axis:
+    """Return the axis with the labels of the variants that some cell uses. Report a duplicate label (E408)."""
+    used_variants = {dict(cell.choice)[axis.key] for cell in cells}
+    axis_labels = all_labels.block(axis.key) if all_labels else None
+    label_values = axis_labels.fields if axis_labels else {}
+
+    labels: dict[str, str] = {}
+    for variant, value in label_values.items():
+        if variant not in used_variants or not isinstance(value, Leaf):
+            continue
+        label = " ".join(value.text.split())
+        if not label:
+            continue
+        if label in labels.values():
+            report.add("E408", value.spot, f"'{truncate(label)}' stands twice in this axis", "name it once")
+        labels[variant] = label
+    return Axis(axis.key, axis.variants, axis.sets, tuple(labels.items()))
+
+
+def _check_duplicate_variants(compare: ParsedMapping, report: ProblemReport) -> None:
+    axes_block = compare.block("axes") or ParsedMapping(compare.spot)
+    for key in axes_block.fields:
+        earlier_names: set[str] = set()
+        for variant in axes_block.items(key):
+            if not isinstance(variant, Leaf):
+                continue
+            if variant.text in earlier_names:
+                report.add(
+                    "E408", variant.spot, f"'{truncate(variant.text)}' stands twice in this axis", "name it once"
+                )
+            earlier_names.add(variant.text)
+
+
+def _collect_axis_keys(axes: Iterable[Axis]) -> set[str]:
+    return {axis.key for axis in axes}
+
+
+def _list_names(value: Value) -> tuple[str, ...]:
+    items = value.items if isinstance(value, ParsedList) else (value,)
+    return tuple(item.text for item in items if isinstance(item, Leaf))
 
 
 # ---- cells --------------------------------------------------------------------------------------
 
 
-def _variants_of(top: ParsedMapping) -> dict[str, tuple[str, ...]]:
-    variants = top.block("variants")
-    found = variants.fields.items() if variants else ()
-    return {key: tuple(group.key_positions) for key, group in found if isinstance(group, ParsedMapping)}
+def _parse_cells(
+    compare: ParsedMapping, axes: Sequence[Axis], defined_variants: _DefinedVariants, report: ProblemReport
+) -> tuple[Cell, ...]:
+    """List all combinations of variants, minus `exclude`, plus `include`. Empty after an error (E604, E411)."""
+    combination_count = prod(len(axis.variants) for axis in axes)
+    if combination_count > MOST_COMBINATIONS:
+        message = f"{combination_count:,} combinations of variants are more than {MOST_COMBINATIONS:,}"
+        report.add("E604", compare.position_of("axes"), message, "compare less")
+        return ()
+
+    combinations = _list_combinations(axes)
+    excluded_cells = _find_excluded_cells(compare, combinations, defined_variants, report)
+    cells = [cell for cell in combinations if cell not in excluded_cells]
+    cells.extend(_parse_included_cells(compare, axes, defined_variants, report))
+    if not cells:
+        message = "nothing is left to compare: every cell is excluded"
+        report.add("E411", compare.position_of("exclude"), message, "take one of the entries away")
+    return tuple(dict.fromkeys(cells))
 
 
-def _with_keys(axis: Axis, axes: Sequence[Axis], top: ParsedMapping, report: ProblemReport) -> Axis:
-    """The axis `trial` with the keys that it sets. Reports those that another axis sets too (E208)."""
-    variants = top.block("variants")
-    trials = variants.block(TRIAL) if variants else None
-    written = [one for one in (trials.fields.values() if trials else ()) if isinstance(one, ParsedMapping)]
-    spots = {key: spot for one in written for key, spot in one.key_positions.items()}
-    for key in sorted(spots.keys() & _keys(axes)):
-        report.add("E208", spots[key], f"'{key}' is an axis, and a trial sets it too", "take one of the two away")
-    return Axis(axis.key, axis.variants, tuple(spots))
+def _list_combinations(axes: Sequence[Axis]) -> list[Cell]:
+    keys = [axis.key for axis in axes]
+    combinations = product(*(axis.variants for axis in axes))
+    return [Cell(tuple(zip(keys, variants, strict=True))) for variants in combinations]
 
 
-def _with_labels(axis: Axis, cells: Sequence[Cell], written: ParsedMapping | None, report: ProblemReport) -> Axis:
-    """The axis with the labels of those variants that a cell takes. Reports a label that two of them have (E408)."""
-    block, taken = written and written.block(axis.key), {dict(cell.choice)[axis.key] for cell in cells}
-    labels: dict[str, str] = {}
-    for name, value in block.fields.items() if block else ():
-        if name in taken and isinstance(value, Leaf) and (label := " ".join(value.text.split())):
-            if label in labels.values():
-                report.add("E408", value.spot, f"'{truncate(label)}' stands twice in this axis", "name it once")
-            labels[name] = label
-    return Axis(axis.key, axis.variants, axis.sets, tuple(labels.items()))
-
-
-def _is_understood(cells: ParsedMapping, known: _Known) -> bool:
-    """True when every axis and variant that is named is there; others are reported by `references`."""
-    named = where_of(cells)
-    return cells.is_whole() and all(set(names) <= set(known.get(axis, ())) for axis, names in named.items())
-
-
-def _names(value: Value) -> tuple[str, ...]:
-    items = value.items if isinstance(value, ParsedList) else (value,)
-    return tuple(item.text for item in items if isinstance(item, Leaf))
-
-
-def _keys(axes: Iterable[Axis]) -> set[str]:
-    return {axis.key for axis in axes}
-
-
-def _cells(cells: Sequence[Cell]) -> str:
-    return format_short_list([cell.name for cell in cells])
-
-
-def _repeated(block: ParsedMapping, report: ProblemReport) -> None:
-    axes = block.block("axes")
-    for value in axes.fields.values() if axes else ():
-        seen: set[str] = set()
-        for item in value.items if isinstance(value, ParsedList) else ():
-            if isinstance(item, Leaf) and item.text in seen:
-                report.add("E408", item.spot, f"'{truncate(item.text)}' stands twice in this axis", "name it once")
-            elif isinstance(item, Leaf):
-                seen.add(item.text)
-
-
-def _kept(block: ParsedMapping, axes: Sequence[Axis], known: _Known, report: ProblemReport) -> Iterator[Cell]:
-    """All combinations that are not excluded. Reports an `exclude` entry that matches no cell."""
-    every = [
-        Cell(tuple(zip((axis.key for axis in axes), variants, strict=True)))
-        for variants in product(*(axis.variants for axis in axes))
-    ]
-    excluded: set[Cell] = set()
-    for item in block.items("exclude"):
-        if not isinstance(item, ParsedMapping) or not _is_understood(item, known):
+def _find_excluded_cells(
+    compare: ParsedMapping, combinations: Sequence[Cell], defined_variants: _DefinedVariants, report: ProblemReport
+) -> set[Cell]:
+    """Find the cells that `exclude` matches. Report an entry that matches none (E410)."""
+    excluded_cells: set[Cell] = set()
+    for exclusion in compare.blocks("exclude"):
+        if not _names_defined_variants(exclusion, defined_variants):
             continue
-        meant = where_of(item)
-        hit = {cell for cell in every if set(meant) <= _keys(axes) and applies(meant, cell.choice)}
-        if not hit:
-            report.add("E410", item.spot, "this excludes no cell", "", f"The cells are {_cells(every)}.")
-        excluded |= hit
-    return (cell for cell in every if cell not in excluded)
+        matching_cells = _select_cells(exclusion, combinations)
+        if not matching_cells:
+            report.add("E410", exclusion.spot, "this excludes no cell", "", _describe_cells(combinations))
+        excluded_cells.update(matching_cells)
+    return excluded_cells
 
 
-def _included(block: ParsedMapping, axes: Sequence[Axis], known: _Known, report: ProblemReport) -> Iterator[Cell]:
-    for item in block.items("include"):
-        if not isinstance(item, ParsedMapping) or not _is_understood(item, known):
+def _parse_included_cells(
+    compare: ParsedMapping, axes: Sequence[Axis], defined_variants: _DefinedVariants, report: ProblemReport
+) -> Iterator[Cell]:
+    """Yield the extra cells under `include`. Report an entry that leaves out an axis (E410)."""
+    for inclusion in compare.blocks("include"):
+        if not _names_defined_variants(inclusion, defined_variants):
             continue
-        named = {axis: names[0] for axis, names in where_of(item).items() if names}
-        if missing := [axis.key for axis in axes if axis.key not in named]:
-            said = f"a further cell takes a variant of every axis; {joined(missing)} is missing"
-            report.add("E410", item.spot, said, f"write '{missing[0]}: {known[missing[0]][0]}' too")
+        variant_by_axis = {axis: names[0] for axis, names in where_of(inclusion).items() if names}
+        if missing_axes := [axis.key for axis in axes if axis.key not in variant_by_axis]:
+            message = f"a further cell takes a variant of every axis; {joined(missing_axes)} is missing"
+            example_variant = defined_variants[missing_axes[0]][0]
+            report.add("E410", inclusion.spot, message, f"write '{missing_axes[0]}: {example_variant}' too")
         else:
-            yield Cell(tuple((axis.key, named[axis.key]) for axis in axes))
+            yield Cell(tuple((axis.key, variant_by_axis[axis.key]) for axis in axes))
 
 
-def _baseline(block: ParsedMapping, cells: Sequence[Cell], known: _Known, report: ProblemReport) -> Cell:
-    """The written one, which must be one cell; else the first."""
-    written = block.block("baseline")
-    if written is None or not _is_understood(written, known):
+def _find_baseline(
+    compare: ParsedMapping, cells: Sequence[Cell], defined_variants: _DefinedVariants, report: ProblemReport
+) -> Cell:
+    """Find the cell that `baseline` names, by default the first. Report unless it matches exactly one (E410)."""
+    baseline = compare.block("baseline")
+    if baseline is None or not _names_defined_variants(baseline, defined_variants):
         return cells[0]
-    meant = where_of(written)
-    found = [cell for cell in cells if set(meant) <= {axis for axis, _ in cell.choice} and applies(meant, cell.choice)]
-    if len(found) != 1:
-        said = "the baseline is no cell of this comparison" if not found else "the baseline is more than one cell"
-        report.add("E410", block.key_positions["baseline"], said, "", f"The cells are {_cells(found or cells)}.")
-    return found[0] if found else cells[0]
+
+    matching_cells = _select_cells(baseline, cells)
+    position = compare.key_positions["baseline"]
+    if not matching_cells:
+        report.add("E410", position, "the baseline is no cell of this comparison", "", _describe_cells(cells))
+        return cells[0]
+    if len(matching_cells) > 1:
+        report.add("E410", position, "the baseline is more than one cell", "", _describe_cells(matching_cells))
+    return matching_cells[0]
 
 
-# ---- seeds and figures --------------------------------------------------------------------------
+def where_of(cell_filter: ParsedMapping) -> dict[str, tuple[str, ...]]:
+    """Return the variants that a filter on cells, such as the value of `where` or `baseline`, names for each axis."""
+    return {axis: _list_names(value) for axis, value in cell_filter.fields.items()}
 
 
-def _more_seeds(
-    block: ParsedMapping, cells: Sequence[Cell], report: ProblemReport
+def _names_defined_variants(cell_filter: ParsedMapping, defined_variants: _DefinedVariants) -> bool:
+    """Return whether a filter is valid and names only defined variants. `references` reports undefined ones."""
+    if not cell_filter.is_whole():
+        return False
+    return all(set(names) <= set(defined_variants.get(axis, ())) for axis, names in where_of(cell_filter).items())
+
+
+def _select_cells(cell_filter: ParsedMapping, cells: Iterable[Cell]) -> list[Cell]:
+    """List the cells that a filter matches. It matches none if it names a key that is not an axis."""
+    variants_by_axis = where_of(cell_filter)
+    return [
+        cell
+        for cell in cells
+        if variants_by_axis.keys() <= dict(cell.choice).keys() and applies(variants_by_axis, cell.choice)
+    ]
+
+
+def _describe_cells(cells: Sequence[Cell]) -> str:
+    return f"The cells are {format_short_list([cell.name for cell in cells])}."
+
+
+# ---- seeds, metrics and intervals ---------------------------------------------------------------
+
+
+def _parse_extra_seeds(
+    compare: ParsedMapping, cells: Sequence[Cell], report: ProblemReport
 ) -> Iterator[tuple[str, tuple[int, ...]]]:
-    names = {cell.name for cell in cells}
-    for name in block.fields:
-        if name in names:
-            yield name, _seeds(block, name, report)
+    """Yield the name of each cell under `more_seeds`, with its extra seeds."""
+    more_seeds = compare.block("more_seeds") or ParsedMapping(compare.spot)
+    cell_names = {cell.name for cell in cells}
+    for name in more_seeds.fields:
+        if name in cell_names:
+            yield name, _parse_seeds(more_seeds, name, report)
         else:
-            said = f"'{truncate(name)}' is no cell of this comparison"
-            report.add("E410", block.key_positions[name], said, "", f"The cells are {_cells(cells)}.")
+            message = f"'{truncate(name)}' is no cell of this comparison"
+            report.add("E410", more_seeds.key_positions[name], message, "", _describe_cells(cells))
 
 
-def _seeds(block: ParsedMapping, key: str, report: ProblemReport) -> tuple[int, ...]:
-    seeds: dict[int, None] = {}
+def _parse_seeds(block: ParsedMapping, key: str, report: ProblemReport) -> tuple[int, ...]:
+    """Parse a range or a list of seeds. Report too large a range (E604) and duplicates (E408)."""
+    seeds: dict[int, None] = {}  # an ordered set
     for item in block.items(key):
-        value = item.value if isinstance(item, Leaf) else None
-        these = value if isinstance(value, range) else (value,) if isinstance(value, int) else ()
-        if len(these) > MOST_SEEDS:
-            report.add(
-                "E604", block.position_of(key), f"{len(these):,} seeds are more than {MOST_SEEDS:,}", "compare less"
-            )
+        if not isinstance(item, Leaf) or not isinstance(item.value, range | int):
+            continue
+        new_seeds = item.value if isinstance(item.value, range) else (item.value,)
+        if len(new_seeds) > MOST_SEEDS:
+            message = f"{len(new_seeds):,} seeds are more than {MOST_SEEDS:,}"
+            report.add("E604", block.position_of(key), message, "compare less")
             break
-        for seed in these:
-            if seed in seeds and isinstance(item, Leaf):
+
+        for seed in new_seeds:
+            if seed in seeds:
                 report.add("E408", item.spot, f"the seed {seed} stands twice", "name it once")
                 break
             seeds[seed] = None
     return tuple(seeds)
 
 
-def _figures(block: ParsedMapping, report: ProblemReport) -> tuple[Compared, ...]:
-    if "metrics" not in block.fields:
+def _parse_metrics(compare: ParsedMapping, report: ProblemReport) -> tuple[Compared, ...]:
+    if "metrics" not in compare.fields:
         return tuple(Compared(name, ANY_METRIC[name].stat) for name in DEFAULT_FIGURES)
-    named = [figure for item in block.items("metrics") if (figure := _figure(item, report))]
-    # The answer tells of the bytes that travel, also where the file names only their payloads.
-    return (*named, *(Compared(WITH_FRAMES[one.metric], one.stat) for one in named if one.metric in WITH_FRAMES))
+
+    parsed_metrics = [_parse_metric(item, report) for item in compare.items("metrics")]
+    listed_metrics = [metric for metric in parsed_metrics if metric is not None]
+    # The answer reports the bytes on the wire, even if the file lists only the payload bytes.
+    wire_metrics = [
+        Compared(WITH_FRAMES[listed.metric], listed.stat) for listed in listed_metrics if listed.metric in WITH_FRAMES
+    ]
+    return (*listed_metrics, *wire_metrics)
 
 
-def _figure(item: Value | None, report: ProblemReport) -> Compared | None:
+def _parse_metric(item: Value | None, report: ProblemReport) -> Compared | None:
+    """Parse `metric` or `metric.statistic`. Report a statistic that the metric lacks. None if absent or invalid."""
     if not isinstance(item, Leaf) or not isinstance(item.value, str):
         return None
-    metric, _, stat = item.value.partition(".")
-    own = ANY_METRIC[metric].stat
-    if ANY_METRIC[metric].unavailable:
-        report.add("E693", item.spot, f"the metric '{metric}' is not available yet")
-    elif stat and stat != own and ANY_METRIC[metric].is_one_figure:
-        said = f"'{metric}' is one figure for each run and has no '{stat}'"
-        report.add("E205", item.spot, said, f"write '{metric}' or '{metric}.{own}'")
-    elif stat and ANY_METRIC[metric].is_whole_run and stat not in ANY_METRIC[metric].stats:
-        known = " or ".join(f"'{metric}.{name}'" for name in ANY_METRIC[metric].stats)
-        report.add("E205", item.spot, f"'{metric}' has no statistic '{stat}'", f"write {known}")
-    return Compared(metric, stat or own)
+    name, _, statistic = item.value.partition(".")
+    metric = ANY_METRIC[name]
+
+    if metric.unavailable:
+        report.add("E693", item.spot, f"the metric '{name}' is not available yet")
+    elif statistic and statistic != metric.stat and metric.is_one_figure:
+        message = f"'{name}' is one figure for each run and has no '{statistic}'"
+        report.add("E205", item.spot, message, f"write '{name}' or '{name}.{metric.stat}'")
+    elif statistic and metric.is_whole_run and statistic not in metric.stats:
+        alternatives = " or ".join(f"'{name}.{valid_statistic}'" for valid_statistic in metric.stats)
+        report.add("E205", item.spot, f"'{name}' has no statistic '{statistic}'", f"write {alternatives}")
+    return Compared(name, statistic or metric.stat)
 
 
-def _plots(block: ParsedMapping, axes: Sequence[Axis], report: ProblemReport) -> Iterator[Plot]:
-    for item in block.items("plots"):
-        if not isinstance(item, ParsedMapping):
-            continue
-        x, y = (_figure(item.fields.get(key), report) for key in ("x", "y"))
-        along = item.get("along", str) or ""
-        if along and along not in _keys(axes):
-            said = f"'{truncate(along)}' is no axis of this comparison"
-            report.add(
-                "E410",
-                item.fields["along"].spot,
-                said,
-                f"write one of {format_short_list([axis.key for axis in axes])}",
-            )
+def _parse_plots(compare: ParsedMapping, axes: Sequence[Axis], report: ProblemReport) -> Iterator[Plot]:
+    for plot in compare.blocks("plots"):
+        x = _parse_metric(plot.fields.get("x"), report)
+        y = _parse_metric(plot.fields.get("y"), report)
+        along = plot.get("along", str) or ""
+        if along and along not in _collect_axis_keys(axes):
+            message = f"'{truncate(along)}' is no axis of this comparison"
+            note = f"write one of {format_short_list([axis.key for axis in axes])}"
+            report.add("E410", plot.fields["along"].spot, message, note)
         if x and y:
-            yield Plot(x, y, along, bool(item.get("log", bool)))
+            yield Plot(x, y, along, bool(plot.get("log", bool)))
 
 
-def _confidence(measure: ParsedMapping, report: ProblemReport) -> Fraction:
-    stated = measure.get("confidence", Fraction)
-    if stated is not None and not Fraction(1, 2) <= stated <= Fraction(999, 1000):
+def _parse_confidence(measure: ParsedMapping, report: ProblemReport) -> Fraction:
+    confidence = measure.get("confidence", Fraction)
+    if confidence is None:
+        return CONFIDENCE
+    if not Fraction(1, 2) <= confidence <= Fraction(999, 1000):
         note = "write a share from 50 % to 99.9 %, such as '95 %'"
         report.add("E302", measure.fields["confidence"].spot, "no useful interval has this confidence", note)
         return CONFIDENCE
-    return CONFIDENCE if stated is None else stated
+    return confidence
 
 
-def _resamples(measure: ParsedMapping, report: ProblemReport) -> int:
-    stated = measure.get("bootstrap", int)
-    if stated is not None and not FEWEST_RESAMPLES <= stated <= MOST_RESAMPLES:
-        said = f"{stated:,} draws are too {'few' if stated < FEWEST_RESAMPLES else 'many'} for an interval"
-        note = f"write a number from {FEWEST_RESAMPLES} to {MOST_RESAMPLES}, such as '10000'"
-        report.add("E302", measure.fields["bootstrap"].spot, said, note)
+def _parse_resamples(measure: ParsedMapping, report: ProblemReport) -> int:
+    resamples = measure.get("bootstrap", int)
+    if resamples is None:
         return RESAMPLES
-    return RESAMPLES if stated is None else stated
+    if not FEWEST_RESAMPLES <= resamples <= MOST_RESAMPLES:
+        message = f"{resamples:,} draws are too {'few' if resamples < FEWEST_RESAMPLES else 'many'} for an interval"
+        note = f"write a number from {FEWEST_RESAMPLES} to {MOST_RESAMPLES}, such as '10000'"
+        report.add("E302", measure.fields["bootstrap"].spot, message, note)
+        return RESAMPLES
+    return resamples
+
+
+# ---- describing and writing ---------------------------------------------------------------------
 
 
 def describe_comparison(plan: ComparisonPlan) -> Iterator[str]:
-    """One sentence for each of: cells, seeds, baseline, figures, warm-up."""
+    """Yield sentences on the comparison's cells, seeds, baseline, metrics, warm-up and time limit."""
+    cell_count = len(plan.cells)
     axes = " by ".join(f"{axis.key} ({', '.join(axis.variants)})" for axis in plan.axes)
-    cells, seeds = len(plan.cells), len(plan.seeds)
-    yield f"Compares {format_count(cells, 'cell')}: {axes}."
-    same = f"the same {format_count(seeds, 'seed')} ({_seeds_text(plan.seeds)})"
-    yield f"Each is played with {same}: {format_count(cells * seeds, 'run')}."
-    for name, more in plan.more_seeds:
-        yield f"{name} is also played with {_seeds_text(more)}."
-    if cells > 1:
+    yield f"Compares {format_count(cell_count, 'cell')}: {axes}."
+
+    seed_count = len(plan.seeds)
+    common_seeds = f"the same {format_count(seed_count, 'seed')} ({_describe_seeds(plan.seeds)})"
+    yield f"Each is played with {common_seeds}: {format_count(cell_count * seed_count, 'run')}."
+    for cell_name, extra_seeds in plan.more_seeds:
+        yield f"{cell_name} is also played with {_describe_seeds(extra_seeds)}."
+    if cell_count > 1:
         yield f"The others are compared with {plan.baseline.name}."
-    figures = joined([figure.name for figure in plan.figures])
-    yield f"Figures: {figures}, with {share_text(plan.confidence)} intervals over the runs."
+
+    metrics = joined([metric.name for metric in plan.figures])
+    yield f"Figures: {metrics}, with {share_text(plan.confidence)} intervals over the runs."
     if plan.warm_up_us is None:
         yield "The start of every run is left out of the figures as far as the run itself shows (MSER-5)."
     elif plan.warm_up_us:
@@ -601,56 +610,73 @@ def describe_comparison(plan: ComparisonPlan) -> Iterator[str]:
         yield f"After {format_duration(plan.wall_time_us)} of real time no run begins; what is left over is not tested."
 
 
-def _seeds_text(seeds: Sequence[int]) -> str:
-    if len(seeds) > 2 and list(seeds) == list(range(seeds[0], seeds[-1] + 1)):
+def _describe_seeds(seeds: Sequence[int]) -> str:
+    if len(seeds) > 2 and _are_consecutive(seeds):
         return f"{seeds[0]} to {seeds[-1]}"
-    return joined([str(seed) for seed in seeds[:6]]) if len(seeds) <= 6 else f"{seeds[0]}, {seeds[1]}, ... {seeds[-1]}"
+    if len(seeds) <= 6:
+        return joined([str(seed) for seed in seeds])
+    return f"{seeds[0]}, {seeds[1]}, ... {seeds[-1]}"
 
 
 def compare_lines(plan: ComparisonPlan) -> Iterator[Line]:
-    """The group `compare` as lines of a scenario file."""
+    """Write the section `compare` as lines of a scenario file."""
     yield Line("compare:", "compare")
-    yield Line("  axes:", "compare.axes")
-    for axis in plan.axes:
-        yield Line(f"    {axis.key}: {format_inline_list(axis.variants)}", f"compare.axes.{axis.key}")
-    if labelled := [axis for axis in plan.axes if axis.labels]:
-        yield Line("  labels:", "compare.labels")
-    for axis in labelled:
-        yield Line(f"    {axis.key}:", f"compare.labels.{axis.key}")
-        for name, label in axis.labels:
-            yield Line(f"      {name}: {quoted(label)}", f"compare.labels.{axis.key}.{name}")
-    keys = [axis.key for axis in plan.axes]
-    every = [
-        Cell(tuple(zip(keys, variants, strict=True))) for variants in product(*(axis.variants for axis in plan.axes))
-    ]
-    for key, cells in (
-        ("include", [cell for cell in plan.cells if cell not in every]),
-        ("exclude", [cell for cell in every if cell not in plan.cells]),
-    ):
-        if cells:
-            yield Line(f"  {key}:", f"compare.{key}")
-        for cell in cells:
-            yield Line(f"    - {_write_cell(cell)}")
-    yield Line(f"  seeds: {_write_seeds(plan.seeds)}", "compare.seeds")
+    yield from _write_axes(plan.axes)
+    yield from _write_cell_changes(plan)
+
+    yield Line(f"  seeds: {_format_seeds(plan.seeds)}", "compare.seeds")
     if plan.more_seeds:
-        more = {quoted(name, in_flow=True): _write_seeds(seeds) for name, seeds in plan.more_seeds}
-        yield Line(f"  more_seeds: {in_braces(more)}", "compare.more_seeds")
+        seeds_by_cell = {quoted(name, in_flow=True): _format_seeds(seeds) for name, seeds in plan.more_seeds}
+        yield Line(f"  more_seeds: {in_braces(seeds_by_cell)}", "compare.more_seeds")
     if plan.needs:
         yield Line(f"  needs: {quoted(plan.needs)}", "compare.needs")
-    yield Line(f"  baseline: {_write_cell(plan.baseline)}", "compare.baseline")
-    yield Line(f"  metrics: {format_inline_list([figure.name for figure in plan.figures])}", "compare.metrics")
+    yield Line(f"  baseline: {_format_cell(plan.baseline)}", "compare.baseline")
+    yield Line(f"  metrics: {format_inline_list([metric.name for metric in plan.figures])}", "compare.metrics")
+
     if plan.plots:
         yield Line("  plots:", "compare.plots")
     for plot in plan.plots:
         along = f", along: {plot.along}" if plot.along else ""
-        yield Line(f"    - {{x: {plot.x.name}, y: {plot.y.name}{along}{', log: yes' * plot.log}}}")
+        log = ", log: yes" if plot.log else ""
+        yield Line(f"    - {{x: {plot.x.name}, y: {plot.y.name}{along}{log}}}")
 
 
-def _write_cell(cell: Cell) -> str:
-    return f"{{{', '.join(f'{axis}: {variant}' for axis, variant in cell.choice)}}}"
+def _write_axes(axes: Sequence[Axis]) -> Iterator[Line]:
+    yield Line("  axes:", "compare.axes")
+    for axis in axes:
+        yield Line(f"    {axis.key}: {format_inline_list(axis.variants)}", f"compare.axes.{axis.key}")
+
+    labelled_axes = [axis for axis in axes if axis.labels]
+    if labelled_axes:
+        yield Line("  labels:", "compare.labels")
+    for axis in labelled_axes:
+        yield Line(f"    {axis.key}:", f"compare.labels.{axis.key}")
+        for variant, label in axis.labels:
+            yield Line(f"      {variant}: {quoted(label)}", f"compare.labels.{axis.key}.{variant}")
 
 
-def _write_seeds(seeds: Sequence[int]) -> str:
-    if len(seeds) > 1 and list(seeds) == list(range(seeds[0], seeds[-1] + 1)):
+def _write_cell_changes(plan: ComparisonPlan) -> Iterator[Line]:
+    """Write `include` and `exclude`: how the plan's cells differ from all combinations of its variants."""
+    combinations = _list_combinations(plan.axes)
+    included_cells = [cell for cell in plan.cells if cell not in combinations]
+    excluded_cells = [cell for cell in combinations if cell not in plan.cells]
+    for key, cells in (("include", included_cells), ("exclude", excluded_cells)):
+        if cells:
+            yield Line(f"  {key}:", f"compare.{key}")
+        for cell in cells:
+            yield Line(f"    - {_format_cell(cell)}")
+
+
+def _format_cell(cell: Cell) -> str:
+    pairs = ", ".join(f"{axis}: {variant}" for axis, variant in cell.choice)
+    return f"{{{pairs}}}"
+
+
+def _format_seeds(seeds: Sequence[int]) -> str:
+    if len(seeds) > 1 and _are_consecutive(seeds):
         return f"{seeds[0]}-{seeds[-1]}"
     return format_inline_list(seeds)
+
+
+def _are_consecutive(seeds: Sequence[int]) -> bool:
+    return list(seeds) == list(range(seeds[0], seeds[-1] + 1))

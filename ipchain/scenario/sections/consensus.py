@@ -1,4 +1,4 @@
-"""The keys under `consensus`: the protocol, its members and its settings.
+"""The `consensus` section of a scenario file: the protocol, its members and its settings.
 
 Each default lives in the settings class of its protocol. A new setting needs a field there and a row in `_PROTOCOLS`.
 
@@ -54,14 +54,14 @@ class Consensus(Struct, frozen=True):
     """The protocol and its settings. `members` order the ledger; the constitution says who files and votes.
 
     The `relay` fields are settings of the offices, under every protocol (`ipchain.office.relay`).
-    The `model` of a plugin that is a variant of a built-in protocol is that protocol.
+    For a plugin that is a variant of a built-in protocol, `model` names that protocol.
     """
 
     model: str
     settings: Settings
     members: tuple[OfficeId, ...]
     alone_among: tuple[OfficeProfile, ...] = ()
-    """For a lone server, all offices of the file."""
+    """All offices of the file, if only the hub runs as a lone server (`alone: yes`); else empty."""
     relay_window_us: Micros = RELAY_WINDOW_US
     plugin: Plugin | None = None
     relay_to: str = "all"
@@ -69,14 +69,14 @@ class Consensus(Struct, frozen=True):
 
     @property
     def name(self) -> str:
-        """What the scenario and reports call the protocol."""
+        """The name of the protocol in the scenario and in reports."""
         return self.plugin.name if self.plugin else self.model
 
     def power_of(self, office: "OfficeProfile") -> int:
-        """The office's voting power on blocks: its weight under weighted Tendermint, else 1."""
+        """Return the office's voting power on blocks: its weight under weighted Tendermint, else 1."""
         settings = self.settings
-        by_weight = isinstance(settings, TendermintSettings) and settings.voting_power == "weights"
-        return office.weight if by_weight else 1
+        is_weighted = isinstance(settings, TendermintSettings) and settings.voting_power == "weights"
+        return office.weight if is_weighted else 1
 
 
 MODEL_WORDS: Final = OneOf(
@@ -93,64 +93,72 @@ MODEL_WORDS: Final = OneOf(
 )
 
 
-def _timer(key: str, meaning: str) -> Key:
-    """A repeating timer. Below a millisecond, its events would swamp the run."""
-    above = ExclusiveMinimum(MILLISECOND - 1, f"'{key}' is at least 1 ms", "write '250 ms'")
-    return Key(key, Scalar("duration"), meaning, always=True, above=above)
+def _declare_timer(key: str, meaning: str) -> Key:
+    """Declare the interval of a repeating timer. Below a millisecond, its events would swamp the run."""
+    minimum = ExclusiveMinimum(MILLISECOND - 1, f"'{key}' is at least 1 ms", "write '250 ms'")
+    return Key(key, Scalar("duration"), meaning, always=True, above=minimum)
 
 
-def _positive(key: str) -> ExclusiveMinimum:
+def _require_positive(key: str) -> ExclusiveMinimum:
     return ExclusiveMinimum(0, f"'{key}' is above 0", "write a larger value, or take the key away")
 
 
-def _capped(defaults: Settings, key: str) -> Check:
-    """The check for a timeout that backs off up to a cap. The default cap rises to a longer first timeout."""
-    first, cap = f"{key}_us", f"{key}_cap_us"
+def _build_cap_check(defaults: Settings, key: str) -> Check:
+    """Build the check for a timeout that backs off up to a cap. The default cap rises to a longer initial timeout."""
+    timeout_field = f"{key}_us"
+    cap_field = f"{key}_cap_us"
 
     def check(fields: Fields, block: ParsedMapping, context: Context) -> None:
-        first_us = fields.get(first, getattr(defaults, first))
-        if fields.setdefault(cap, max(first_us, getattr(defaults, cap))) < first_us:
-            said = "the longest wait is shorter than the first one"
-            context.report.add("E603", block.position_of(f"{key}_cap"), said, "write a longer time")
+        timeout_us = fields.get(timeout_field, getattr(defaults, timeout_field))
+        default_cap_us = max(timeout_us, getattr(defaults, cap_field))
+        cap_us = fields.setdefault(cap_field, default_cap_us)
+        if cap_us < timeout_us:
+            message = "the longest wait is shorter than the first one"
+            context.report.add("E603", block.position_of(f"{key}_cap"), message, "write a longer time")
 
     return check
 
 
 def _check_raft(fields: Fields, block: ParsedMapping, context: Context) -> None:
-    report, defaults = context.report, RaftSettings()
     if fields.get("leader_returns") and "first_leader" not in block.key_positions:
-        said = "nobody is named to whom the lead could return"
-        report.add("E603", block.position_of("leader_returns"), said, "add 'first_leader', or take the key away")
-    shortest_us, _ = fields.get("election_timeout_us", defaults.election_timeout_us)
-    if fields.get("heartbeat_us", defaults.heartbeat_us) >= shortest_us:
+        message = "nobody is named to whom the lead could return"
+        note = "add 'first_leader', or take the key away"
+        context.report.add("E603", block.position_of("leader_returns"), message, note)
+
+    defaults = RaftSettings()
+    min_election_timeout_us, _ = fields.get("election_timeout_us", defaults.election_timeout_us)
+    if fields.get("heartbeat_us", defaults.heartbeat_us) >= min_election_timeout_us:
         key = "election_timeout" if "election_timeout" in block.key_positions else "heartbeat"
-        said = "the heartbeat is not shorter than the election timeout, so every leader would be unseated"
-        report.add("E603", block.position_of(key), said, "write 'heartbeat: 250 ms' and 'election_timeout: [1 s, 2 s]'")
+        message = "the heartbeat is not shorter than the election timeout, so every leader would be unseated"
+        note = "write 'heartbeat: 250 ms' and 'election_timeout: [1 s, 2 s]'"
+        context.report.add("E603", block.position_of(key), message, note)
 
 
 def _check_hotstuff(fields: Fields, block: ParsedMapping, context: Context) -> None:
-    _capped(HotStuffSettings(), "pacemaker_timeout")(fields, block, context)
+    _build_cap_check(HotStuffSettings(), "pacemaker_timeout")(fields, block, context)
     if fields.get("leader_window", LEAST_WINDOW) < LEAST_WINDOW:
-        said = "no leader would have time for a whole chain, and one silent office could stop the ledger"
-        context.report.add("E302", block.position_of("leader_window"), said, f"write {LEAST_WINDOW} or more")
+        message = "no leader would have time for a whole chain, and one silent office could stop the ledger"
+        context.report.add("E302", block.position_of("leader_window"), message, f"write {LEAST_WINDOW} or more")
 
 
-_BLOCKS: Final = (
+_BLOCK_KEYS: Final = (
     Key("block_interval", Scalar("duration"), "the least time between two blocks", always=True),
-    Key("block_size", Scalar("whole"), "the most entries in a block", always=True, above=_positive("block_size")),
+    Key(
+        "block_size", Scalar("whole"), "the most entries in a block", always=True, above=_require_positive("block_size")
+    ),
 )
 _FIRST_LEADER: Final = Key("first_leader", Scalar("office"), "who leads first", default="by the model's own rule")
-_STATUS_INTERVAL: Final = _timer("status_interval", "how often status is exchanged")
+_STATUS_INTERVAL: Final = _declare_timer("status_interval", "how often status is exchanged")
 
 
-def _protocol(settings: type[Settings], *keys: Key, check: Check | None = None) -> Group:
-    return Group("consensus", with_defaults(settings, *_BLOCKS, _FIRST_LEADER, *keys), value=settings, check=check)
+def _declare_protocol(settings: type[Settings], *keys: Key, check: Check | None = None) -> Group:
+    return Group("consensus", with_defaults(settings, *_BLOCK_KEYS, _FIRST_LEADER, *keys), value=settings, check=check)
 
 
 _PROTOCOLS: Final[Mapping[str, Group]] = {
-    "raft": _protocol(
+    "raft": _declare_protocol(
         RaftSettings,
-        _timer("heartbeat", "the time between a leader's heartbeats"),
+        _declare_timer("heartbeat", "the time between a leader's heartbeats"),
         Key(
             "election_timeout",
             Pair(Scalar("duration")),
@@ -176,31 +184,31 @@ _PROTOCOLS: Final[Mapping[str, Group]] = {
             Scalar("size"),
             "how much a leader puts into one message, but at least one entry",
             attribute="max_append_bytes",
-            above=_positive("append_size"),
+            above=_require_positive("append_size"),
         ),
         Key(
             "in_flight",
             Scalar("whole"),
             "entries sent to an office before it answers",
             attribute="max_in_flight_entries",
-            above=_positive("in_flight"),
+            above=_require_positive("in_flight"),
         ),
         Key("kept_entries", Scalar("whole"), "entries kept in memory; older ones are read from the ledger"),
         check=_check_raft,
     ),
-    "pbft": _protocol(
+    "pbft": _declare_protocol(
         PbftSettings,
-        _timer("view_change_timeout", "how long a silent primary is waited for; doubles with every failure"),
-        _timer("view_change_timeout_cap", "the longest such wait"),
+        _declare_timer("view_change_timeout", "how long a silent primary is waited for; doubles with every failure"),
+        _declare_timer("view_change_timeout_cap", "the longest such wait"),
         Key(
             "checkpoint_interval",
             Scalar("whole"),
             "entries between checkpoints",
             always=True,
-            above=_positive("checkpoint_interval"),
+            above=_require_positive("checkpoint_interval"),
         ),
         _STATUS_INTERVAL,
-        _timer(
+        _declare_timer(
             "request_age_limit", "how long an entry may wait while others are served, before the primary is replaced"
         ),
         Key(
@@ -208,16 +216,16 @@ _PROTOCOLS: Final[Mapping[str, Group]] = {
             Scalar("whole"),
             "the primary changes after so many blocks",
             default="only when it fails",
-            above=_positive("rotate_after"),
+            above=_require_positive("rotate_after"),
         ),
-        check=_capped(PbftSettings(), "view_change_timeout"),
+        check=_build_cap_check(PbftSettings(), "view_change_timeout"),
     ),
-    "hotstuff": _protocol(
+    "hotstuff": _declare_protocol(
         HotStuffSettings,
-        _timer(
+        _declare_timer(
             "pacemaker_timeout", "how long a leader without progress is waited for; grows by half with every failure"
         ),
-        _timer("pacemaker_timeout_cap", "the longest such wait"),
+        _declare_timer("pacemaker_timeout_cap", "the longest such wait"),
         Key(
             "variant",
             OneOf(
@@ -234,11 +242,11 @@ _PROTOCOLS: Final[Mapping[str, Group]] = {
         _STATUS_INTERVAL,
         check=_check_hotstuff,
     ),
-    "tendermint": _protocol(
+    "tendermint": _declare_protocol(
         TendermintSettings,
-        _timer("propose_timeout", "how long the first proposer of a block is waited for"),
-        _timer("vote_timeout", "how long late votes are waited for, once two thirds have voted"),
-        _timer("timeout_step", "by how much both grow with every round that fails"),
+        _declare_timer("propose_timeout", "how long the first proposer of a block is waited for"),
+        _declare_timer("vote_timeout", "how long late votes are waited for, once two thirds have voted"),
+        _declare_timer("timeout_step", "by how much both grow with every round that fails"),
         _STATUS_INTERVAL,
         Key(
             "voting_power",
@@ -247,7 +255,7 @@ _PROTOCOLS: Final[Mapping[str, Group]] = {
             always=True,
         ),
     ),
-    "authority": _protocol(
+    "authority": _declare_protocol(
         AuthoritySettings,
         Key(
             "spacing",
@@ -255,25 +263,29 @@ _PROTOCOLS: Final[Mapping[str, Group]] = {
             "the share of offices that sign before one signs again; over a half, fewer may be away",
             always=True,
         ),
-        _timer("turn_timeout", "how long a silent office is waited for; grows by half with every failure"),
-        _timer("turn_timeout_cap", "the longest such wait"),
+        _declare_timer("turn_timeout", "how long a silent office is waited for; grows by half with every failure"),
+        _declare_timer("turn_timeout_cap", "the longest such wait"),
         _STATUS_INTERVAL,
-        check=_capped(AuthoritySettings(), "turn_timeout"),
+        check=_build_cap_check(AuthoritySettings(), "turn_timeout"),
     ),
-    "hub": _protocol(HubSettings, _timer("reminder", "how long the hub waits for an answer before it asks again")),
+    "hub": _declare_protocol(
+        HubSettings, _declare_timer("reminder", "how long the hub waits for an answer before it asks again")
+    ),
 }
 """The settings of each protocol, in the order in which they are written."""
 
-_OF_PLUGIN: Final = _protocol(PluginSettings)
+_PLUGIN_PROTOCOL: Final = _declare_protocol(PluginSettings)
 
 
-def _all_settings() -> Iterator[Key]:
-    for name, key in {key.key: key for group in _PROTOCOLS.values() for key in group.fields}.items():
+def _merge_protocol_keys() -> Iterator[Key]:
+    """Yield each setting of any protocol once, marked with the models that have it unless all do."""
+    keys_by_name = {key.key: key for group in _PROTOCOLS.values() for key in group.fields}
+    for name, key in keys_by_name.items():
         models = tuple(model for model, group in _PROTOCOLS.items() if group.field(name))
         yield key if len(models) == len(_PROTOCOLS) else replace(key, models=models)
 
 
-_RELAY: Final = with_defaults(
+_RELAY_KEYS: Final = with_defaults(
     Consensus,
     Key(
         "relay_window",
@@ -304,8 +316,8 @@ CONSENSUS: Final = Group(
             "who orders the ledger; the others only read, unless 'governance.members' has them",
             default="all",
         ),
-        *_RELAY,
-        *_all_settings(),
+        *_RELAY_KEYS,
+        *_merge_protocol_keys(),
         Key(
             "alone",
             Scalar("yes-no"),
@@ -318,92 +330,121 @@ CONSENSUS: Final = Group(
 
 
 def members_of(top: ParsedMapping, offices: tuple[OfficeId, ...]) -> tuple[OfficeId, ...]:
-    """The initial members in file order: all `offices`, unless `members` lists some."""
+    """List the initial members in file order: all `offices`, unless `consensus.members` lists some."""
     block = top.block("consensus")
-    stated = block.values("members", str) if block else ()
-    return tuple(office for office in offices if office in stated) or offices
+    listed_members = block.values("members", str) if block else ()
+    return tuple(office for office in offices if office in listed_members) or offices
 
 
 def parse_consensus(
     value: Value | None,
-    spot: Position,
+    position: Position,
     members: tuple[OfficeId, ...],
     report: ProblemReport,
-    everyone: tuple[OfficeId, ...] = (),
+    all_offices: tuple[OfficeId, ...] = (),
 ) -> Consensus:
-    """The model and its settings. Raft replaces an invalid model, so that checking can go on.
+    """Parse the model and its settings. Raft replaces an invalid model, so that checking can go on.
 
-    `value` is the value of `consensus`, and `spot` the position of that key. `everyone` has all offices if
-    `governance.members` names them all. They then follow a hub, by default the first of the `members`.
+    `value` and `position` are those of the key `consensus`. `all_offices` is given only if `governance.members` names
+    every office. Under `hub` they then all follow the hub, by default the alphabetically first of the `members`.
     """
-    block = value if isinstance(value, ParsedMapping) else ParsedMapping(spot)
-    chosen = value if isinstance(value, Leaf) else block.leaf("model")
-    plugin = chosen.plugin if chosen else None
-    model = (plugin and plugin.description.variant_of) or (chosen.text if chosen else "raft")
+    block = value if isinstance(value, ParsedMapping) else ParsedMapping(position)
+    model_leaf = value if isinstance(value, Leaf) else block.leaf("model")
+    plugin = model_leaf.plugin if model_leaf else None
+    model = model_leaf.text if model_leaf else "raft"
+    if plugin and plugin.description.variant_of:
+        model = plugin.description.variant_of
     if model not in MODELS and plugin is None:
         return Consensus("raft", RaftSettings(), members)
-    smallest = MODELS[model].smallest
-    if members and len(members) < smallest:
-        count = "1 takes part" if len(members) == 1 else f"{len(members)} take part"
-        more = smallest - len(members)
-        note = f"add {format_count(more, 'office')}, or write 'raft'"
-        where = chosen.spot if chosen else spot
-        report.add("E601", where, f"{model} needs at least {smallest} offices, and {count}", note)
-    for key, head in block.key_positions.items():
-        field = CONSENSUS.field(key)
+
+    _check_member_count(model, members, model_leaf.spot if model_leaf else position, report)
+    _check_foreign_settings(block, model, model_leaf, report)
+    others_follow_hub = model == "hub" and len(all_offices) > len(members)
+    if "members" in block.key_positions:
+        _check_members_key(block, model, all_offices, report)
+        if not others_follow_hub:
+            _check_first_leader(block, members, report)
+
+    protocol = _PROTOCOLS.get(model, _PLUGIN_PROTOCOL)
+    extra_arguments = {} if model in _PROTOCOLS else {"plugin": plugin}
+    settings: Any = build(protocol, block, Context(report), **extra_arguments) or protocol.value(**extra_arguments)
+    if others_follow_hub:
+        settings = replace(settings, first_leader=settings.first_leader or min(members))
+        members = all_offices
+    relay_settings = read_fields(_RELAY_KEYS, block, Context(report))
+    return Consensus(model, settings, members, **relay_settings, plugin=plugin)
+
+
+def _check_member_count(model: str, members: tuple[OfficeId, ...], position: Position, report: ProblemReport) -> None:
+    min_members = MODELS[model].smallest
+    if members and len(members) < min_members:
+        actual_count = "1 takes part" if len(members) == 1 else f"{len(members)} take part"
+        note = f"add {format_count(min_members - len(members), 'office')}, or write 'raft'"
+        report.add("E601", position, f"{model} needs at least {min_members} offices, and {actual_count}", note)
+
+
+def _check_foreign_settings(block: ParsedMapping, model: str, model_leaf: Leaf | None, report: ProblemReport) -> None:
+    """Report settings that belong to other models."""
+    is_model_overridden = model_leaf is not None and model_leaf.spot.source.name == OPTION
+    for key, position in block.key_positions.items():
         # `--set` drops the settings of the file's model; which ones a plugin keeps is known only here.
-        is_replaced = chosen is not None and chosen.spot.source.name == OPTION != head.source.name
-        if field and field.models and model not in field.models and not is_replaced:
-            said = f"'{key}' is a setting of {' and '.join(field.models)}, not of {model}"
-            report.add("E201", head, said, "take it away")
-    follow_hub = model == "hub" and len(everyone) > len(members)
-    if "members" in block.key_positions and MODELS[model].next_epoch is None and not (model == "hub" and everyone):
-        said = f"under {model} all offices are members, as long as the network runs"
-        note = "take 'members' away, or write " + (
-            "'governance: {members: all}'" if model == "hub" else "'model: raft'"
-        )
-        report.add("E608", block.key_positions["members"], said, note)
-    leads = block.leaf("first_leader")
-    if leads and members and "members" in block.key_positions and leads.text not in members and not follow_hub:
-        said = f"{leads.text} is no member of the consensus, and cannot lead"
-        report.add("E401", leads.spot, said, f"members: {format_short_list(members)}")
-    protocol, given = (_PROTOCOLS[model], {}) if model in _PROTOCOLS else (_OF_PLUGIN, {"plugin": plugin})
-    settings: Any = build(protocol, block, Context(report), **given) or protocol.value(**given)
-    if follow_hub:
-        settings, members = replace(settings, first_leader=settings.first_leader or min(members)), everyone
-    return Consensus(model, settings, members, **read_fields(_RELAY, block, Context(report)), plugin=plugin)
+        if is_model_overridden and position.source.name != OPTION:
+            continue
+        declaration = CONSENSUS.field(key)
+        if declaration and declaration.models and model not in declaration.models:
+            message = f"'{key}' is a setting of {' and '.join(declaration.models)}, not of {model}"
+            report.add("E201", position, message, "take it away")
+
+
+def _check_members_key(
+    block: ParsedMapping, model: str, all_offices: tuple[OfficeId, ...], report: ProblemReport
+) -> None:
+    """Report `members` under a model without epochs, unless it is `hub` and every office takes part in governance."""
+    if MODELS[model].next_epoch is not None or (model == "hub" and all_offices):
+        return
+    message = f"under {model} all offices are members, as long as the network runs"
+    alternative = "'governance: {members: all}'" if model == "hub" else "'model: raft'"
+    report.add("E608", block.key_positions["members"], message, f"take 'members' away, or write {alternative}")
+
+
+def _check_first_leader(block: ParsedMapping, members: tuple[OfficeId, ...], report: ProblemReport) -> None:
+    leader = block.leaf("first_leader")
+    if leader and members and leader.text not in members:
+        message = f"{leader.text} is no member of the consensus, and cannot lead"
+        report.add("E401", leader.spot, message, f"members: {format_short_list(members)}")
 
 
 def check_keys(top: ParsedMapping, model: str, report: ProblemReport) -> None:
     """Report changes of consensus keys under a model without epochs: such keys change only between epochs."""
     if MODELS[model].next_epoch is not None:
         return
-    steps = [item.block("rotate-key") for item in top.items("steps") if isinstance(item, ParsedMapping)]
-    faults = [item.block("key") for item in top.items("faults") if isinstance(item, ParsedMapping)]
-    for changing in (*steps, *faults):
-        if changing is not None and changing.get("role", str) == KeyRole.CONSENSUS.value:
-            said = f"under {model} consensus keys stay as long as the network runs"
-            report.add("E608", changing.key_positions["role"], said, "take 'role' away, or write 'consensus: raft'")
+    rotations = [step.block("rotate-key") for step in top.blocks("steps")]
+    key_faults = [fault.block("key") for fault in top.blocks("faults")]
+    for key_change in (*rotations, *key_faults):
+        if key_change is not None and key_change.get("role", str) == KeyRole.CONSENSUS.value:
+            message = f"under {model} consensus keys stay as long as the network runs"
+            note = "take 'role' away, or write 'consensus: raft'"
+            report.add("E608", key_change.key_positions["role"], message, note)
 
 
 def check_queries(top: ParsedMapping, model: str, report: ProblemReport) -> None:
     """Report `latest: yes` under a model without linearizable reads."""
-    for item in top.items("steps"):
-        query = item.block("query") if isinstance(item, ParsedMapping) else None
+    for step in top.blocks("steps"):
+        query = step.block("query")
         if query is not None and query.get("latest", bool) and not MODELS[model].confirms:
-            said = f"under {model} an office cannot find out yet whether its copy is the latest"
-            report.add("E690", query.key_positions["latest"], said, "take 'latest' away, or write 'consensus: raft'")
+            message = f"under {model} an office cannot find out yet whether its copy is the latest"
+            report.add("E690", query.key_positions["latest"], message, "take 'latest' away, or write 'consensus: raft'")
 
 
-def consensus_lines(consensus: Consensus, offices: int) -> Iterator[Line]:
-    """The model with all its settings, and the members if they are fewer than the `offices`."""
-    texts = {"model": consensus.name} | write_fields(_BLOCKS, consensus.settings)
-    if len(consensus.members) < offices:
+def consensus_lines(consensus: Consensus, office_count: int) -> Iterator[Line]:
+    """Write the section as lines of a scenario file. `members` is written only if some office is not a member."""
+    texts = {"model": consensus.name} | write_fields(_BLOCK_KEYS, consensus.settings)
+    if len(consensus.members) < office_count:
         texts["members"] = format_inline_list(consensus.members)
-    texts |= write_fields(_PROTOCOLS.get(consensus.model, _OF_PLUGIN).fields, consensus.settings)
+    texts |= write_fields(_PROTOCOLS.get(consensus.model, _PLUGIN_PROTOCOL).fields, consensus.settings)
     if consensus.alone_among:
         texts["alone"] = "yes"
-    texts |= write_fields(_RELAY, consensus)
+    texts |= write_fields(_RELAY_KEYS, consensus)
     yield Line("consensus:")
     for key, text in texts.items():
         yield Line(f"  {key}: {text}", f"consensus.{key}")

@@ -1,9 +1,10 @@
-"""The keys under `costs` and `clients`: an office's processor, the size of signatures, and the line to its clients.
+"""The `costs` and `clients` sections of a scenario file: processor time, signature sizes, and the link to clients.
 
-Costs are whole picoseconds, so that a byte can cost less than a nanosecond. Of two values for one thing, the more
-specific counts: an office's before the general one, a kind of message's before both, the scenario's before its file's.
+Costs are processor times in whole picoseconds, so that a byte can cost less than a nanosecond. The more specific cost
+wins: an office's over the general one, and that of a kind of message over both. The scenario's own costs win over
+those of the costs file that it names.
 
-Not here: spending them (`ipchain.simulation.processor`, `ipchain.scenario_driver.client_lines`).
+Not here: applying them (`ipchain.simulation.processor`, `ipchain.scenario_driver.client_lines`).
 """
 
 from collections.abc import Iterator, Mapping
@@ -29,7 +30,7 @@ from ipchain.suggestions import did_you_mean, format_short_list
 
 Picos = int
 Prices = Mapping[str, Picos]
-"""The costs that are stated, by their key."""
+"""Processor times by operation, such as `send` or `verify`."""
 
 REQUEST: Final = "Request"
 REPLY: Final = "Reply"
@@ -55,12 +56,15 @@ MESSAGE_KINDS: Final[Mapping[str, tuple[str, ...]]] = {
 """The messages of each protocol, as traces name them. A test compares them with the kinds on the wire."""
 
 MOST_REQUEST_BYTES: Final = 30_000
-"""An entry with such a request still fits the mempool's limit."""
+"""An entry with a request of this size still fits the mempool's limit."""
 
 
 @replaceable
 class Costs(Struct, frozen=True):
-    """What the work of an office costs. With `multicast`, a broadcast costs its sender as much as one copy."""
+    """The processor time that an office's work takes: in general, by kind of message, and by office.
+
+    With `multicast`, a broadcast costs its sender as much as one copy.
+    """
 
     general: Prices = {}
     messages: Mapping[str, Prices] = {}
@@ -68,14 +72,14 @@ class Costs(Struct, frozen=True):
     multicast: bool = False
 
     def of(self, office: OfficeId, kind: str = "") -> Prices:
-        """Every cost at this office, for this kind of message."""
-        free = dict.fromkeys((key.key for key in _OF_WORK), 0)
-        return {**free, **self.general, **self.offices.get(office, {}), **self.messages.get(kind, {})}
+        """Return the cost of every operation at this office, for this kind of message. Unstated costs are zero."""
+        zero_costs = dict.fromkeys((key.key for key in _COST_KEYS), 0)
+        return {**zero_costs, **self.general, **self.offices.get(office, {}), **self.messages.get(kind, {})}
 
 
 @replaceable
 class SignatureSizes(Struct, frozen=True):
-    """The bytes of an ideal signature: on entries, votes and proofs; and on the frame around each message."""
+    """The size in bytes of an ideal signature: on entries, votes and proofs, and on the frame around each message."""
 
     signature: int = SIGNATURE_BYTES
     frame_signature: int = SIGNATURE_BYTES
@@ -83,7 +87,10 @@ class SignatureSizes(Struct, frozen=True):
 
 @replaceable
 class ClientLine(Struct, frozen=True):
-    """The line between an office and the clients of its load. A request is never smaller than its act."""
+    """The network link between an office and the clients that generate its load.
+
+    `request_bytes` is a minimum: a request is never smaller than the act that it carries.
+    """
 
     delay_us: Micros = 0
     bandwidth_bps: int | None = None
@@ -91,55 +98,55 @@ class ClientLine(Struct, frozen=True):
     reply_bytes: int = 0
 
 
-def _cost(key: str, meaning: str) -> Key:
+def _declare_cost(key: str, meaning: str) -> Key:
     return Key(key, Scalar("cost"), meaning)
 
 
-_OF_MESSAGE: Final = (
-    _cost("send", "to send one copy of a message"),
-    _cost("receive", "to receive a message"),
-    _cost("send_byte", "more for each byte that is sent"),
-    _cost("receive_byte", "more for each byte that is received"),
+_MESSAGE_COST_KEYS: Final = (
+    _declare_cost("send", "to send one copy of a message"),
+    _declare_cost("receive", "to receive a message"),
+    _declare_cost("send_byte", "more for each byte that is sent"),
+    _declare_cost("receive_byte", "more for each byte that is received"),
 )
-_OF_WORK: Final = (
-    *_OF_MESSAGE,
-    _cost("sign", "to make a signature"),
-    _cost("verify", "to check a signature"),
-    _cost("execute", "to execute an entry"),
+_COST_KEYS: Final = (
+    *_MESSAGE_COST_KEYS,
+    _declare_cost("sign", "to make a signature"),
+    _declare_cost("verify", "to check a signature"),
+    _declare_cost("execute", "to execute an entry"),
 )
-_IN_FILE: Final = Group(
+_COSTS_FILE: Final = Group(
     "costs",
     (
-        *_OF_WORK,
+        *_COST_KEYS,
         Key("multicast", Scalar("yes-no"), "a broadcast costs as much as one copy", default="no"),
         Key(
             "messages",
-            MappingOf(Scalar("identifier"), Group("costs of a message", _OF_MESSAGE)),
+            MappingOf(Scalar("identifier"), Group("costs of a message", _MESSAGE_COST_KEYS)),
             "other costs for kinds of message, such as Prepare, Request or Reply",
             default="none",
         ),
     ),
 )
 
-_SIZES: Final = (
+_SIZE_KEYS: Final = (
     Key("signature", Scalar("size"), "the size of a signature, such as 2420 B for ML-DSA-44", default="64 B"),
     Key("frame_signature", Scalar("size"), "the size of the signature on each message", default="as 'signature'"),
 )
-_SIGNATURE_BYTES: Final = range(48, 50_001)
+_VALID_SIGNATURE_SIZES: Final = range(48, 50_001)
 """An ideal signature needs 32 bytes for its statement, and 16 for its signer."""
 
 COSTS: Final = Group(
     "costs",
     (
         Key("file", Scalar("path"), "a file with times of work, as 'ipchain calibrate --costs' writes it"),
-        *_IN_FILE.fields,
+        *_COSTS_FILE.fields,
         Key(
             "offices",
-            MappingOf(Scalar("office"), Group("costs of an office", _OF_WORK)),
+            MappingOf(Scalar("office"), Group("costs of an office", _COST_KEYS)),
             "other costs for single offices",
             default="none",
         ),
-        *_SIZES,
+        *_SIZE_KEYS,
     ),
 )
 
@@ -169,119 +176,156 @@ CLIENTS: Final = Group(
 
 
 def parse_clients(top: ParsedMapping, context: Context) -> ClientLine | None:
-    """None where the scenario has no such key: its clients then stand at their office."""
+    """Parse `clients`. Return None if the scenario has no such key: clients are then located at their office."""
     block = top.block("clients")
     if block is None:
         return None
-    line = cast("ClientLine", build(CLIENTS, block, context))
-    if line.request_bytes > MOST_REQUEST_BYTES:
-        said, note = "such a request does not fit into an entry", f"write at most '{MOST_REQUEST_BYTES} B'"
-        context.report.add("E302", block.position_of("request"), said, note)
-    return line
+    client_link = cast("ClientLine", build(CLIENTS, block, context))
+    if client_link.request_bytes > MOST_REQUEST_BYTES:
+        message = "such a request does not fit into an entry"
+        context.report.add("E302", block.position_of("request"), message, f"write at most '{MOST_REQUEST_BYTES} B'")
+    return client_link
 
 
 def parse_signature_sizes(top: ParsedMapping, report: ProblemReport) -> SignatureSizes | None:
-    """None where `costs` states no size."""
+    """Parse the signature sizes under `costs`. Return None if it states none."""
     block = top.block("costs") or ParsedMapping(top.spot)
-    stated = {key.key: size for key in _SIZES if (size := block.get(key.key, int)) is not None}
-    for key, size in stated.items():
-        if size not in _SIGNATURE_BYTES:
-            note = f"write a size from '{_SIGNATURE_BYTES[0]} B' to '{_SIGNATURE_BYTES[-1]} B'"
+    sizes = _read_numbers(block, _SIZE_KEYS)
+    if not sizes:
+        return None
+
+    for key, size in sizes.items():
+        if size not in _VALID_SIGNATURE_SIZES:
+            note = f"write a size from '{_VALID_SIGNATURE_SIZES[0]} B' to '{_VALID_SIGNATURE_SIZES[-1]} B'"
             report.add("E302", block.fields[key].spot, f"a signature of {size:,} bytes cannot be played", note)
-    signature = stated.get("signature", SIGNATURE_BYTES)
-    return SignatureSizes(signature, stated.get("frame_signature", signature)) if stated else None
+    signature = sizes.get("signature", SIGNATURE_BYTES)
+    return SignatureSizes(signature, sizes.get("frame_signature", signature))
 
 
 def parse_costs(
     top: ParsedMapping, fetch: Fetch, model: str, plugins: tuple[Plugin, ...], report: ProblemReport
 ) -> Costs | None:
-    """None where the scenario has no such key, or only sizes under it. `fetch` reads the file that it names."""
+    """Parse `costs`, on top of the costs file that it names, which `fetch` reads.
+
+    Return None if the scenario has no such key, or only signature sizes under it.
+    """
     block = top.block("costs")
-    if block is None or (block.fields and block.fields.keys() <= {key.key for key in _SIZES}):
+    if block is None:
         return None
+    has_only_sizes = block.fields and block.fields.keys() <= {key.key for key in _SIZE_KEYS}
+    if has_only_sizes:
+        return None
+
+    file_block = _read_costs_file(block, fetch, report)
+    layers = (block,) if file_block is None else (file_block, block)
     costs = Costs()
-    for one in (*_of_file(block, fetch, report), block):
-        _check_kinds(one, model, plugins, report)
-        multicast = one.get("multicast", bool)
+    for layer in layers:
+        _check_message_kinds(layer, model, plugins, report)
+        multicast = layer.get("multicast", bool)
         costs = replace(
             costs,
-            general={**costs.general, **_prices(one)},
-            messages=_merged(costs.messages, one.block("messages")),
-            offices=_merged(costs.offices, one.block("offices")),
+            general={**costs.general, **_read_prices(layer)},
+            messages=_merge_prices(costs.messages, layer.block("messages")),
+            offices=_merge_prices(costs.offices, layer.block("offices")),
             multicast=costs.multicast if multicast is None else multicast,
         )
     return costs
 
 
-def _of_file(block: ParsedMapping, fetch: Fetch, report: ProblemReport) -> Iterator[ParsedMapping]:
-    leaf = block.leaf("file")
-    raw = None if leaf is None else fetch(leaf)
-    if leaf is None or raw is None:
-        return
-    tree, problems = tree_and_problems(raw, leaf.text)
+def _read_costs_file(block: ParsedMapping, fetch: Fetch, report: ProblemReport) -> ParsedMapping | None:
+    """Read the file that `costs.file` names. None if there is none, or it cannot be parsed."""
+    path = block.leaf("file")
+    if path is None:
+        return None
+    content = fetch(path)
+    if content is None:
+        return None
+
+    tree, problems = tree_and_problems(content, path.text)
     report.problems.extend(problems)
-    if tree is not None and not has_errors(problems):
-        read = Reader(report, COSTS).value(tree, _IN_FILE, leaf.text, tree.spot)
-        if isinstance(read, ParsedMapping):
-            yield read
+    if tree is None or has_errors(problems):
+        return None
+    value = Reader(report, COSTS).value(tree, _COSTS_FILE, path.text, tree.spot)
+    return value if isinstance(value, ParsedMapping) else None
 
 
-def _prices(block: ParsedMapping | None) -> Prices:
-    stated = ((key.key, block.get(key.key, int)) for key in _OF_WORK) if block else ()
-    return {key: cost for key, cost in stated if cost is not None}
+def _read_prices(block: ParsedMapping | None) -> Prices:
+    return _read_numbers(block, _COST_KEYS) if block else {}
 
 
-def _merged(before: Mapping[str, Prices], block: ParsedMapping | None) -> Mapping[str, Prices]:
-    stated = {name: _prices(block.block(name)) for name in block.fields} if block else {}
-    return {name: {**before.get(name, {}), **stated.get(name, {})} for name in sorted({*before, *stated})}
+def _read_numbers(block: ParsedMapping, keys: tuple[Key, ...]) -> dict[str, int]:
+    """Read those of the keys that have a valid value."""
+    numbers = {key.key: block.get(key.key, int) for key in keys}
+    return {name: number for name, number in numbers.items() if number is not None}
 
 
-def _check_kinds(block: ParsedMapping, model: str, plugins: tuple[Plugin, ...], report: ProblemReport) -> None:
-    """Report a kind that no protocol has. Those of other protocols are valid, so that one table serves a comparison."""
-    messages, protocols = block.block("messages"), [one for one in plugins if one.kind == "protocol"]
-    if messages is None or not all(one.is_allowed for one in protocols):
+def _merge_prices(base: Mapping[str, Prices], block: ParsedMapping | None) -> Mapping[str, Prices]:
+    """Merge the block's prices for offices or kinds of message over earlier ones, sorted by name."""
+    overrides = {name: _read_prices(block.block(name)) for name in block.fields} if block else {}
+    return {name: {**base.get(name, {}), **overrides.get(name, {})} for name in sorted({*base, *overrides})}
+
+
+def _check_message_kinds(block: ParsedMapping, model: str, plugins: tuple[Plugin, ...], report: ProblemReport) -> None:
+    """Report a kind of message that no protocol has.
+
+    The kinds of other protocols than `model` are valid, so that one table serves a comparison.
+    """
+    messages = block.block("messages")
+    protocol_plugins = [plugin for plugin in plugins if plugin.kind == "protocol"]
+    if messages is None or not all(plugin.is_allowed for plugin in protocol_plugins):
         return  # a stored run was checked when it ran
-    kinds = {**MESSAGE_KINDS, **{one.name: tuple(kind.__name__ for kind in wire_types(one)) for one in protocols}}
-    known, own = set(_COMMON_KINDS).union(*kinds.values()), (*_COMMON_KINDS, *kinds.get(model, ()))
+
+    kinds_by_model = dict(MESSAGE_KINDS)
+    for plugin in protocol_plugins:
+        kinds_by_model[plugin.name] = tuple(message_type.__name__ for message_type in wire_types(plugin))
+    all_kinds = set(_COMMON_KINDS).union(*kinds_by_model.values())
+    model_kinds = (*_COMMON_KINDS, *kinds_by_model.get(model, ()))
+
     for name in messages.fields:
-        if name not in known:
-            note = did_you_mean(name, own) or did_you_mean(name, sorted(known))
-            said = f"'{truncate(name)}' is not a kind of message"
-            report.add(
-                "E205", messages.position_of(name), said, note, f"Known under {model}: {format_short_list(own, 110)}."
-            )
+        if name not in all_kinds:
+            message = f"'{truncate(name)}' is not a kind of message"
+            note = did_you_mean(name, model_kinds) or did_you_mean(name, sorted(all_kinds))
+            advice = f"Known under {model}: {format_short_list(model_kinds, 110)}."
+            report.add("E205", messages.position_of(name), message, note, advice)
 
 
 def prices_text(prices: Prices) -> dict[str, str]:
-    """The stated costs as a scenario writes them, by key."""
-    return {key.key: cost_text(prices[key.key]) for key in _OF_WORK if key.key in prices}
+    """Format the stated costs as a scenario file writes them, by key."""
+    return {key.key: cost_text(prices[key.key]) for key in _COST_KEYS if key.key in prices}
 
 
 def costs_text(costs: Costs) -> str:
-    """All stated costs on one line."""
-    tables = {**costs.messages, **costs.offices}
-    special = {name: in_braces(prices_text(prices)) for name, prices in tables.items()}
-    return in_braces({**prices_text(costs.general), **({"multicast": "yes"} if costs.multicast else {}), **special})
+    """Format all stated costs on one line."""
+    texts = prices_text(costs.general)
+    if costs.multicast:
+        texts["multicast"] = "yes"
+    for name, prices in {**costs.messages, **costs.offices}.items():
+        texts[name] = in_braces(prices_text(prices))
+    return in_braces(texts)
 
 
 def clients_text(clients: ClientLine) -> str:
-    """The clients' line as a scenario writes it."""
+    """Format the link to clients as a scenario file writes it."""
     return in_braces(write_fields(CLIENTS.fields, clients))
 
 
 def cost_lines(costs: Costs | None, clients: ClientLine | None, sizes: SignatureSizes | None = None) -> Iterator[Line]:
-    """Both sections. The values of a file are written out, so that the text needs no file."""
+    """Write `costs` and `clients` as lines of a scenario file. A costs file is inlined, so the text needs no file."""
     if costs is not None or sizes is not None:
         yield Line("costs:", "costs")
-    for size in _SIZES if sizes else ():
-        yield Line(f"  {size.key}: {getattr(sizes, size.key)} B")
+    if sizes is not None:
+        for size_key in _SIZE_KEYS:
+            yield Line(f"  {size_key.key}: {getattr(sizes, size_key.key)} B")
+
     if costs is not None:
-        for key, text in {**prices_text(costs.general), "multicast": yes_no(value=costs.multicast)}.items():
+        for key, text in prices_text(costs.general).items():
             yield Line(f"  {key}: {text}")
+        yield Line(f"  multicast: {yes_no(value=costs.multicast)}")
         for key, table in (("messages", costs.messages), ("offices", costs.offices)):
             if table:
                 yield Line(f"  {key}:")
             for name, prices in table.items():
                 yield Line(f"    {name}: {in_braces(prices_text(prices))}")
+
     if clients is not None:
         yield Line(f"clients: {clients_text(clients)}", "clients")

@@ -1,4 +1,4 @@
-"""The key `dated_by`: from which day an act counts."""
+"""The key `dated_by` of a scenario file: whether an act counts from its receipt, or from its ordering on the ledger."""
 
 from typing import Final
 
@@ -18,10 +18,10 @@ _MODELS: Final = OneOf(
 )
 
 
-def _check(fields: Fields, details: ParsedMapping, context: Context) -> None:
+def _check_at_most(fields: Fields, details: ParsedMapping, context: Context) -> None:
     if fields.get("model") == "order" and "at_most" in details.key_positions:
-        said = "under 'order' no act counts from an earlier day"
-        context.report.add("E209", details.key_positions["at_most"], said, "take it away, or write 'model: receipt'")
+        message = "under 'order' no act counts from an earlier day"
+        context.report.add("E209", details.key_positions["at_most"], message, "take it away, or write 'model: receipt'")
 
 
 _GROUP: Final = Group(
@@ -36,18 +36,18 @@ _GROUP: Final = Group(
         ),
     ),
     value=DatedBy,
-    check=_check,
+    check=_check_at_most,
 )
 
 
-def _read(parsed: Leaf | ParsedMapping, context: Context) -> DatedBy | None:
+def _read_dated_by(parsed: Leaf | ParsedMapping, context: Context) -> DatedBy | None:
     if isinstance(parsed, Leaf):
         return DatedBy("order" if parsed.text == "order" else "receipt")
     dated_by: DatedBy | None = build(_GROUP, parsed, context)
     return dated_by
 
 
-def _write(dated_by: DatedBy) -> str:
+def _write_dated_by(dated_by: DatedBy) -> str:
     limit = dated_by.at_most
     return dated_by.model if limit is None else in_braces({"model": dated_by.model, "at_most": term_text(limit)})
 
@@ -57,7 +57,7 @@ DATED_BY: Final = Key(
     ByForm(single=_MODELS, group=_GROUP),
     "from which day an act counts",
     default="receipt",
-    read=_read,
-    write=_write,
+    read=_read_dated_by,
+    write=_write_dated_by,
     since=EDITION_2027,
 )

@@ -1,11 +1,12 @@
-"""The entries under `expect`: checks and their modifiers.
+"""The `expect` section of a scenario file: the checks that a run must pass, and how each is read and written.
 
-A bound has the unit of its metric: microseconds, entries, exact shares, entries per second or bytes.
+An `Expectation` is one check, such as `Always`, `Outcome` or `Limit`, with modifiers such as a deadline or a severity.
+`CHECK` declares the keys of them all.
 
-Not here: checks on the law (`law_expectations`), and judging a run (`ipchain.checkers`).
+Not here: the names of guarantees (`guarantee_words`), checks on the law (`law_expectations`), and evaluating the checks
+on a run (`ipchain.checkers`).
 """
 
-import dataclasses
 import re
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
@@ -20,8 +21,7 @@ from msgspec import Struct
 from ipchain.governance.constitution import DecisionKind
 from ipchain.governance.tally import Outcome as Result
 from ipchain.names import Micros, OfficeId, PartyId, RightId
-from ipchain.plugins.plugin import catalogue
-from ipchain.problems import InvalidValue, truncate
+from ipchain.problems import InvalidValue
 from ipchain.rights.certificates import OUTDATED
 from ipchain.rights.clauses import EDITION_2027, EDITION_2027_02
 from ipchain.rights.lifecycle import State
@@ -45,34 +45,38 @@ from ipchain.scenario.reading.binding import (
     write_fields,
     write_value,
 )
-from ipchain.scenario.reading.figures import decimal_text, format_duration, rate_text, share_text, size_text
+from ipchain.scenario.reading.figures import decimal_text, share_text
 from ipchain.scenario.reading.parsed import Leaf, ParsedMapping, ProblemReport
 from ipchain.scenario.sections.comparison import where_of
 from ipchain.scenario.sections.following import FITS, Fits
 from ipchain.scenario.sections.governance import DECISIONS, OFFICES_OR_NONE, distinct_offices
+from ipchain.scenario.sections.guarantee_words import AGREE_AFTER_FAULTS as AGREE_AFTER_FAULTS  # noqa: PLC0414 - moved
+from ipchain.scenario.sections.guarantee_words import ANY_GUARANTEE as ANY_GUARANTEE  # noqa: PLC0414 - moved
+from ipchain.scenario.sections.guarantee_words import BREACHES as BREACHES  # noqa: PLC0414 - moved
+from ipchain.scenario.sections.guarantee_words import BUILT_IN as BUILT_IN  # noqa: PLC0414 - moved
+from ipchain.scenario.sections.guarantee_words import GUARANTEES as GUARANTEES  # noqa: PLC0414 - moved
+from ipchain.scenario.sections.guarantee_words import LINK_GUARANTEES as LINK_GUARANTEES  # noqa: PLC0414 - moved
+from ipchain.scenario.sections.guarantee_words import NEVER as NEVER  # noqa: PLC0414 - moved
 from ipchain.scenario.sections.law_expectations import LAW_CHECKS, LawCheck
-from ipchain.scenario.sections.metric_words import ANY_METRIC, PAID, PER_YEAR, STATS
+from ipchain.scenario.sections.metric_bounds import bound_for as bound_for  # noqa: PLC0414 - moved
+from ipchain.scenario.sections.metric_bounds import format_metric_bound, is_amount_per_period
+from ipchain.scenario.sections.metric_words import ANY_METRIC, PER_YEAR, STATS
 from ipchain.scenario.sections.steps import ON_LEDGER, OUTCOME_WORDS, OUTCOMES, RESULTS, STEP, with_ids
-from ipchain.scenario.yaml import values
 from ipchain.scenario.yaml.writing import Line, entry_lines, format_inline_list, in_braces, quoted
-from ipchain.sentences.amounts import Unit
 from ipchain.sentences.reasons import OF_REGISTERS, OF_REQUESTS, OF_VOTES, UNREAD
-from ipchain.sentences.sentence import Section
 from ipchain.structs import replaceable
-
-AGREE_AFTER_FAULTS: Final = "registers-agree-after-faults"
 
 
 @replaceable
 class Always(Struct, frozen=True):
-    """A named guarantee holds at every moment at every honest office. `never` and `violates` name one too."""
+    """Checks that a named guarantee holds at all times at every honest office. `never` and `violates` use it too."""
 
     guarantee: str
 
 
 @replaceable
 class Outcome(Struct, frozen=True):
-    """A step ends as: `final`, `refused` (with a reason code), `pending`, `accepted`, `valid`, ..."""
+    """Checks how a step ends: `final`, `refused`, `pending`, `accepted`, `valid`, ... `because` is a reason code."""
 
     step: str
     outcome: str
@@ -81,10 +85,11 @@ class Outcome(Struct, frozen=True):
 
 @replaceable
 class Eventually(Struct, frozen=True):
-    """A condition that must become true: `same_ledger`, a `leader`, a final `entry` (step id), or `evidence`.
+    """Checks that a condition becomes true. `what` says which.
 
-    Evidence is a proof of `offence` `against` an office, held by at least `least` offices. Any offence counts as
-    equivocation.
+    `same_ledger`: the `offices` hold the same ledger. `leader`: one of them leads. `entry`: the entry of the step
+    `entry` is final at them. `evidence`: at least `least` of them hold proof of `offence` by the office `against`; any
+    offence counts as equivocation.
     """
 
     what: Literal["same_ledger", "leader", "entry", "evidence"]
@@ -97,7 +102,10 @@ class Eventually(Struct, frozen=True):
 
 @replaceable
 class AtEnd(Struct, frozen=True):
-    """At the end, at these offices: what the copy of the ledger says of a right, or the state of an office."""
+    """Checks the end of the run: what the ledger at `at_offices` says of a `right`, or the `state` of an `office`.
+
+    A field that is None is not checked.
+    """
 
     at_offices: tuple[OfficeId, ...]
     right: RightId | None = None
@@ -114,16 +122,16 @@ class AtEnd(Struct, frozen=True):
 
     @property
     def asks_for_items(self) -> bool:
-        """True if it looks beyond owners, licensees and states."""
+        """Whether it checks the owner in law, classes, pledgees or `lost_from`, beyond the basic facts of a right."""
         return (self.owner_in_law, self.classes, self.pledgees, self.lost_from) != (None, None, None, None)
 
 
 @replaceable
 class Limit(Struct, frozen=True):
-    """A statistic of a metric lies within bounds (metric's own unit: us, entries, share as exact fraction).
+    """Checks that a statistic of a metric lies between `low` and `high`, which are in the metric's unit.
 
-    `of` limits it to one verb, `at_office` to one office. Bounds are inclusive where `low_included` or
-    `high_included`. `of_before`: the bound is this share of the same figure before the window of `during`.
+    `of` restricts it to requests with one action, and `at_office` to one office. `low_included` and `high_included`
+    make a bound inclusive. With `of_before`, the bound is a share of the same statistic before the window of `during`.
     """
 
     metric: str
@@ -139,7 +147,7 @@ class Limit(Struct, frozen=True):
 
 @replaceable
 class Decision(Struct, frozen=True):
-    """The motion of the step `proposal` ends as adopted, rejected or lapsed."""
+    """Checks that the motion of the step `proposal` is adopted, is rejected or lapses."""
 
     proposal: str
     outcome: Result
@@ -147,12 +155,12 @@ class Decision(Struct, frozen=True):
 
 @replaceable
 class Power(Struct, frozen=True):
-    """Bounds on voting power under the constitution in force at the end of the run.
+    """Checks voting power under the constitution in force at the end of the run. A field that is None is not checked.
 
-    `veto_players` lists exactly the offices that can block alone. `max_share` bounds each Shapley-Shubik index.
-    Blocking needs at least `min_to_block` offices, and deciding `min_to_decide`. A field that is None is not checked;
-    `decision` None means every kind of decision. Every winning coalition has `min_behind` of the `filings`. The
-    consensus model tolerates `min_liars`.
+    `decision` restricts the check to one kind of decision. `veto_players` lists exactly the offices that can block
+    alone. `min_share` and `max_share` bound each office's Shapley-Shubik index. Blocking needs at least `min_to_block`
+    offices, and deciding `min_to_decide`. Every winning coalition has at least the share `min_behind` of the `filings`.
+    The consensus model tolerates at least `min_liars` Byzantine offices.
     """
 
     veto_players: tuple[OfficeId, ...] | None = None
@@ -174,18 +182,18 @@ CheckKind = Literal[
 
 @replaceable
 class Runs(Struct, frozen=True):
-    """In how many of the runs of a comparison a check must hold: at least `least`, or at least this `share`."""
+    """The runs of a comparison in which a check must hold: at least `least` of them, or else at least this `share`."""
 
     least: int | None = None
     share: Fraction = Fraction(1)
 
     @property
     def is_all(self) -> bool:
-        """True when it must hold in every run."""
+        """Whether the check must hold in every run."""
         return self.least is None and self.share == 1
 
     def needed(self, runs: int) -> int:
-        """The number of runs in which the check must hold. It can exceed `runs`."""
+        """Return in how many of so many `runs` the check must hold. The result can exceed `runs`."""
         return ceil(self.share * runs) if self.least is None else self.least
 
 
@@ -193,16 +201,17 @@ ALL_RUNS: Final = Runs()
 
 
 def is_needed(severity: str, *, strict: bool = False) -> bool:
-    """True if a check of this severity decides the verdict: `must` always does, `should` only under `strict`."""
+    """Return whether a check of this severity decides the verdict: `must` always does, `should` only if `strict`."""
     return strict or severity == "must"
 
 
 @replaceable
 class Expectation(Struct, frozen=True):
-    """One check with its modifiers.
+    """One entry under `expect`: a check with its modifiers.
 
-    `within_us` counts from the step, or from `after`. `after` and `during` name a fault or step; `after_edge`
-    says whether its start or its end is meant. `required` is the generated sentence, or the writer's own.
+    `during` and `after` name a fault or step, and `after_edge` says whether its start or its end is meant. The deadline
+    `within_us` counts from the step, or from `after`. `say` is the author's sentence for reports, if any; `required` is
+    that sentence or a generated one. `line` is the line in the scenario file.
     """
 
     id: str
@@ -220,91 +229,17 @@ class Expectation(Struct, frozen=True):
     outside_faults: bool = False
     required: str = ""
     where: tuple[tuple[str, tuple[str, ...]], ...] = ()
-    """The cells of a comparison it applies to, as axes with their variants; empty: all of them."""
+    """The cells of a comparison to which it applies, as axes with their variants. Empty means all cells."""
     runs: Runs = ALL_RUNS
     answers: Literal["", "yes", "no", "neither"] = ""
-    """Not empty for the check that the answer speaks of. The word is that of `if_holds`, and has no effect."""
+    """Non-empty on the expectation that the key `answers` names. The word comes from `if_holds`, and has no effect."""
     ledger: str = ""
-    """Empty with one ledger, and for a check over all ledgers."""
+    """The ledger that it checks. Empty if there is only one, and for a check across all ledgers."""
     central: str = ""
-    """Beside `answers`: the office at which the story is played again with a central database."""
+    """From `answers.central`: the office that keeps a central database when the scenario is rerun with one."""
 
 
-GUARANTEES: Final = (
-    "one-owner",
-    "same-ledger",
-    "nothing-lost",
-    "signed-by-its-office",
-    "no-final-without-quorum",
-    "votes-once",
-    "one-leader",
-    "protocol-rules",
-    "life-cycle",
-    "certificates-verify",
-    "decisions-follow-from-ballots",
-    "only-liars-accused",
-    "one-order",
-    "faults-strike",
-    "keys-end-in-time",
-    "registers-agree-after-faults",
-    "steady-leader",
-    "honest-proofs-hold",
-    "messages-keep-rules",
-    "due-dates",
-    "register-rules",
-    "schema-understood",
-    "endorsed-as-required",
-    "refounded-by-clause",
-    "witness-agrees",
-    "true-dates",
-)
-"""The named guarantees of one ledger."""
-
-_ON_REQUEST: Final = frozenset(("steady-leader", "honest-proofs-hold", "messages-keep-rules", "due-dates"))
-
-BUILT_IN: Final = tuple(name for name in GUARANTEES if name not in _ON_REQUEST)
-"""The guarantees that are checked unless the file says `built_in: off`."""
-
-LINK_GUARANTEES: Final = (
-    "one-title",
-    "nothing-lost-between",
-    "taken-once",
-    "expiry-kept",
-    "members-vouch",
-    "follows-by-its-test",
-    "revoked-everywhere",
-    "one-identifier",
-    "same-record",
-)
-"""The guarantees over several ledgers. They are built in where a scenario has `ledgers`, and what they are about."""
-
-ANY_GUARANTEE: Final[Mapping[str, str]] = catalogue(
-    "check",
-    {name: Section("guarantees")[name] for name in (*GUARANTEES, *LINK_GUARANTEES)},
-    lambda plugin: plugin.description.meaning or plugin.name,
-)
-"""What each guarantee says."""
-
-NEVER: Final[Mapping[str, str]] = MappingProxyType(
-    {
-        "two-owners": "one-owner",
-        "fork": "same-ledger",
-        "lost-entry": "nothing-lost",
-        "old-answer": "one-order",
-        "forged-entry": "signed-by-its-office",
-        "final-without-quorum": "no-final-without-quorum",
-        "false-accusation": "only-liars-accused",
-        "double-vote": "votes-once",
-        "two-leaders": "one-leader",
-    }
-)
-"""Named events, and the guarantee that each would break."""
-
-BREACHES: Final = Section("breaches")
-"""What each of these events means."""
-
-_EVENTS: Final[Mapping[str, str]] = {guarantee: event for event, guarantee in NEVER.items()}
-
+_BREACH_BY_GUARANTEE: Final[Mapping[str, str]] = {guarantee: event for event, guarantee in NEVER.items()}
 
 BOUNDS: Final = ("below", "at_most", "above", "at_least", "exactly", "between")
 
@@ -314,175 +249,165 @@ STATUSES: Final[Mapping[str, str]] = MappingProxyType(
 
 OFFICE_STATES: Final[Mapping[str, str]] = MappingProxyType({"up": "it is running", "stopped": "it is not running"})
 
-
-_TIMED: Final = frozenset({"outcome", "eventually"})
-_FRAMES: Final = ("during", "after", "outside_faults")
-_NOT_BESIDE: Final[Mapping[str, tuple[str, ...]]] = {
+_CHECKS_WITH_DEADLINE: Final = frozenset({"outcome", "eventually"})
+_WINDOW_KEYS: Final = ("during", "after", "outside_faults")
+_FORBIDDEN_WINDOW_KEYS: Final[Mapping[str, tuple[str, ...]]] = {
     "eventually": ("during", "outside_faults"),
     **dict.fromkeys(
         ("at_end", "decision", "power", "fits", "legal_effect", "deal", "settles", "ranks_from", "confidential"),
-        _FRAMES,
+        _WINDOW_KEYS,
     ),
 }
-"""The time frames that a check cannot have, because it judges one result, the end state or the whole run."""
-_PER_TIME: Final = re.compile(r"([^/]+?)(?:/| per | a ) *([A-Za-z]+)")
-_OF_BEFORE: Final = re.compile(r"(\d{1,6}(?:\.\d{1,3})?\s*%)\s+of\s+before", re.ASCII)
-_DECIMAL: Final = re.compile(r"\d{1,15}(?:\.\d{1,6})?", re.ASCII)
+"""The time windows that a check cannot have, because it is about one result, the end state or the whole run."""
+
+_FACTS_OF_A_RIGHT: Final = (
+    "owner", "licensees", "status", "owner_in_law", "classes", "pledgees", "lost_from", "last_day",
+)  # fmt: skip
+_SHARE_OF_BEFORE: Final = re.compile(r"(\d{1,6}(?:\.\d{1,3})?\s*%)\s+of\s+before", re.ASCII)
+
+
+# ---- modifiers ----------------------------------------------------------------------------------
 
 
 def _read_runs(leaf: Leaf, context: Context) -> Runs:
-    """`all`, `at least 1` or `at least 95 %`."""
+    """Read `all`, `at least 1` or `at least 95 %`. After an error, fall back to all runs."""
     amount = leaf.text.strip().removeprefix("at least").strip()
     if amount == "all":
         return ALL_RUNS
-    runs = Runs(share=Fraction(amount.removesuffix("%").strip()) / 100) if "%" in amount else Runs(int(amount))
-    if runs.share > 1 or runs.needed(1) < 1:
-        said = f"no check can hold in {amount} of the runs" if runs.share > 1 else "this asks for no run at all"
-        context.report.add("E306" if runs.share > 1 else "E302", leaf.spot, said, "write 'at least 1' or 'all'")
+    runs = Runs(share=_parse_percentage(amount)) if "%" in amount else Runs(least=int(amount))
+
+    note = "write 'at least 1' or 'all'"
+    if runs.share > 1:
+        context.report.add("E306", leaf.spot, f"no check can hold in {amount} of the runs", note)
+        return ALL_RUNS
+    if runs.needed(1) < 1:
+        context.report.add("E302", leaf.spot, "this asks for no run at all", note)
         return ALL_RUNS
     return runs
 
 
 def _write_runs(runs: Runs) -> str:
-    return f"at least {share_text(runs.share) if runs.least is None else runs.least}"
+    amount = share_text(runs.share) if runs.least is None else runs.least
+    return f"at least {amount}"
 
 
-def bound_of(text: str, unit: Unit) -> Fraction | InvalidValue:
-    """A figure in the unit of its metric. Zero needs no unit."""
-    if text == "0":
-        return Fraction(0)
-    match unit:
-        case "time":
-            return _exact(values.duration(text))
-        case "share":
-            return values.share(text)
-        case "per second":
-            return values.rate(text)
-        case "bytes":
-            return _exact(values.size(text))
-        case "kappa":
-            if _DECIMAL.fullmatch(text.removeprefix("-")) and abs(Fraction(text)) <= 1:
-                return Fraction(text)
-            return InvalidValue(
-                "E301", f"'{truncate(text)}' is not a value of kappa", "write a number from -1 to 1, such as 0.6"
-            )
-        case "entries" | "count":
-            if _DECIMAL.fullmatch(text):
-                return Fraction(text)
-            return InvalidValue(
-                "E301", f"'{truncate(text)}' is not a number of {unit}", "write digits only, such as 42"
-            )
+def _parse_percentage(text: str) -> Fraction:
+    return Fraction(text.removesuffix("%").strip()) / 100
 
 
-def bound_for(text: str, metric: str) -> Fraction | InvalidValue:
-    """`bound_of` in the unit of this metric. What an office pays may be a yearly amount: `2 GB / year`."""
-    unit = ANY_METRIC[metric].unit
-    found = _PER_TIME.fullmatch(text) if metric in PAID else None
-    if found is None:
-        return bound_of(text, unit)
-    if found[2].lower() not in {"year", "years", "yr"}:
-        said = f"'{truncate(text)}' is not an amount for a year"
-        return InvalidValue("E311", said, f"write it like '{'2 GB' if unit == 'bytes' else '10 h'} / year'")
-    read = bound_of(found[1].strip(), unit)
-    if isinstance(read, InvalidValue) and read.meant:
-        return dataclasses.replace(read, note=f"write '{read.meant} / year'", meant=f"{read.meant} / year")
-    return read
+def _check_time_keys(expectation: ParsedMapping, report: ProblemReport) -> None:
+    """Report a deadline or a time window that does not fit the expectation's check."""
+    kind = expectation.word
+    positions = expectation.key_positions
+
+    is_convergence_check = kind == "always" and expectation.get("always", str) == AGREE_AFTER_FAULTS
+    takes_deadline = kind in _CHECKS_WITH_DEADLINE or is_convergence_check
+    if "within" in positions and not takes_deadline:
+        message = f"'within' has no meaning beside '{kind}'"
+        report.add("E209", positions["within"], message, "use 'during' or 'after', or write 'eventually'")
+
+    for key in _FORBIDDEN_WINDOW_KEYS.get(kind, ()):
+        if key in positions:
+            report.add("E209", positions[key], f"'{key}' has no meaning beside '{kind}'", "take it away")
+    _check_windows_of_plugin(expectation, report)
+    _check_windows_of_metric(expectation, report)
+
+    eventually = expectation.block("eventually")
+    if eventually is None:
+        return
+    has_starting_point = "entry" in eventually.key_positions or "after" in positions
+    if "within" in positions and not has_starting_point:
+        message = "'within' needs a moment to count from"
+        report.add("E203", positions["within"], message, "write 'after: ... ends' beside it")
 
 
-def _exact(read: int | InvalidValue) -> Fraction | InvalidValue:
-    return read if isinstance(read, InvalidValue) else Fraction(read)
+def _check_windows_of_plugin(expectation: ParsedMapping, report: ProblemReport) -> None:
+    """Report time windows on a guarantee or metric from a plugin that sees only the whole run."""
+    limit = expectation.block("limit") or expectation
+    guarantee_or_metric = expectation.leaf(expectation.word) or limit.leaf("metric")
+    plugin = guarantee_or_metric.plugin if guarantee_or_metric else None
+    if not plugin or not plugin.description.is_whole_run:
+        return
+    for key in _WINDOW_KEYS:
+        if key in expectation.key_positions:
+            message = f"this plugin sees the run as a whole, so '{key}' has no meaning"
+            report.add("E209", expectation.key_positions[key], message, "take it away, or write the plugin as a class")
 
 
-def _modifiers(block: ParsedMapping, report: ProblemReport) -> None:
-    timed = block.word in _TIMED or (block.word == "always" and block.get("always", str) == AGREE_AFTER_FAULTS)
-    if "within" in block.key_positions and not timed:
-        said = f"'within' has no meaning beside '{block.word}'"
-        report.add("E209", block.key_positions["within"], said, "use 'during' or 'after', or write 'eventually'")
-    for key in _NOT_BESIDE.get(block.word, ()):
-        if key in block.key_positions:
-            report.add(
-                "E209", block.key_positions[key], f"'{key}' has no meaning beside '{block.word}'", "take it away"
-            )
-    named = block.leaf(block.word) or (block.block("limit") or block).leaf("metric")
-    for key in _FRAMES if named and named.plugin and named.plugin.description.is_whole_run else ():
-        if key in block.key_positions:
-            said = f"this plugin sees the run as a whole, so '{key}' has no meaning"
-            report.add("E209", block.key_positions[key], said, "take it away, or write the plugin as a class")
-    _refuse_windows_of_whole_run(block, report)
-    details = block.block("eventually")
-    if (
-        details
-        and "entry" not in details.key_positions
-        and "within" in block.key_positions
-        and "after" not in block.key_positions
-    ):
-        said = "'within' needs a moment to count from"
-        report.add("E203", block.key_positions["within"], said, "write 'after: ... ends' beside it")
-
-
-def _refuse_windows_of_whole_run(block: ParsedMapping, report: ProblemReport) -> None:
-    limit = block.block("limit")
+def _check_windows_of_metric(expectation: ParsedMapping, report: ProblemReport) -> None:
+    """Report time windows on a metric that is measured over the whole run."""
+    limit = expectation.block("limit")
     name = limit.get("metric", str) if limit else None
     if name is None or not ANY_METRIC[name].is_whole_run:
         return
-    for key in _FRAMES:
-        # A resolved file may state the default.
-        if key in block.key_positions and block.get(key, bool) is not False:
+    for key in _WINDOW_KEYS:
+        # A resolved file may state the default, `outside_faults: no`.
+        if key in expectation.key_positions and expectation.get(key, bool) is not False:
             message = f"'{name}' is measured over the whole run; '{key}' cannot narrow it"
-            report.add("E209", block.key_positions[key], message, "take it away")
+            report.add("E209", expectation.key_positions[key], message, "take it away")
+
+
+# ---- `outcome`, `eventually`, `at_end` and `power` ----------------------------------------------
 
 
 def _check_outcome(fields: Fields, details: ParsedMapping, context: Context) -> None:
-    report, step, ending = context.report, context.steps.get(fields.get("step", "")), fields.get("outcome")
-    if ending is None:
+    """Report an outcome that the step's action cannot have, and a reason for an outcome that takes none."""
+    step = context.steps.get(fields.get("step", ""))
+    outcome = fields.get("outcome")
+    if outcome is None:
         return
-    if step is not None and ending not in (possible := OUTCOMES[step.verb]):
-        said = f"a step with '{step.verb}' never ends as '{ending}'"
-        report.add("E205", details.fields["is"].spot, said, f"write one of {', '.join(possible)}")
-    if (
-        "because" in fields
-        and ending not in {"refused", "invalid", "outdated"}
-        and not (step and step.verb == "register")
-    ):
-        said = f"'because' says why something is refused; here it is '{ending}'"
-        report.add("E209", details.key_positions["because"], said, "take it away, or write 'is: refused'")
+    if step is not None and outcome not in OUTCOMES[step.verb]:
+        message = f"a step with '{step.verb}' never ends as '{outcome}'"
+        context.report.add("E205", details.fields["is"].spot, message, f"write one of {', '.join(OUTCOMES[step.verb])}")
+
+    # A registration can succeed and still lose its priority, for a reason.
+    is_registration = step is not None and step.verb == "register"
+    takes_reason = outcome in {"refused", "invalid", "outdated"} or is_registration
+    if "because" in fields and not takes_reason:
+        message = f"'because' says why something is refused; here it is '{outcome}'"
+        context.report.add("E209", details.key_positions["because"], message, "take it away, or write 'is: refused'")
 
 
 def _read_eventually(details: ParsedMapping, context: Context) -> Eventually | None:
-    offices, report = context.offices, context.report
-    named = details.fields.get("same_ledger") or details.fields.get("at_offices")
-    chosen = offices if named is None else read_offices(named, context)
+    listed_offices = details.fields.get("same_ledger") or details.fields.get("at_offices")
+    offices = context.offices if listed_offices is None else read_offices(listed_offices, context)
+
     if "same_ledger" in details.key_positions:
-        return Eventually("same_ledger", chosen)
+        return Eventually("same_ledger", offices)
     if "leader" in details.key_positions:
         leader = details.get("leader", str)
         if leader is None:
             return None
-        return Eventually("leader", offices if leader == "any" else (OfficeId(leader),))
+        return Eventually("leader", context.offices if leader == "any" else (OfficeId(leader),))
     if "entry" in details.key_positions:
         entry = details.get("entry", str)
-        return Eventually("entry", chosen, entry) if entry is not None else None
+        return Eventually("entry", offices, entry) if entry is not None else None
     if "evidence" in details.key_positions:
-        return _evidence(details, offices, report)
+        return _read_evidence(details, context.offices, context.report)
+
+    # The reader has already reported `member`, which is not available yet.
     if "member" not in details.key_positions:
-        report.add("E203", details.spot, "it does not say what comes true", "write 'same_ledger: all'")
+        context.report.add("E203", details.spot, "it does not say what comes true", "write 'same_ledger: all'")
     return None
 
 
-def _evidence(details: ParsedMapping, offices: tuple[OfficeId, ...], report: ProblemReport) -> Eventually | None:
-    """A proof against one office, held by so many of the others."""
-    offence, against = details.get("evidence", str), details.get("against", str)
+def _read_evidence(details: ParsedMapping, offices: tuple[OfficeId, ...], report: ProblemReport) -> Eventually | None:
+    """Read the condition that some or all of the other offices hold proof of one office's misbehaviour."""
+    offence = details.get("evidence", str)
+    accused = details.get("against", str)
     if "against" not in details.key_positions:
         report.add("E203", details.key_positions["evidence"], "it does not say against whom", "write 'against: QX'")
-    if offence is None or against is None:
+    if offence is None or accused is None:
         return None
-    others = tuple(office for office in offices if office != against)
-    held_by = details.get("held_by", str) or "all"
-    least = len(others) if held_by == "all" else int(held_by.split()[2])
-    if others and not 1 <= least <= len(others):
-        said = f"{least} offices cannot hold it: there are {len(others)} others"
-        report.add("E302", details.fields["held_by"].spot, said, f"write 'at least {len(others)} offices' or fewer")
-    return Eventually("evidence", others, offence=offence, against=OfficeId(against), least=least)
+
+    other_offices = tuple(office for office in offices if office != accused)
+    held_by = details.get("held_by", str) or "all"  # `all`, or `at least N offices`
+    min_holders = len(other_offices) if held_by == "all" else int(held_by.split()[2])
+    if other_offices and not 1 <= min_holders <= len(other_offices):
+        message = f"{min_holders} offices cannot hold it: there are {len(other_offices)} others"
+        note = f"write 'at least {len(other_offices)} offices' or fewer"
+        report.add("E302", details.fields["held_by"].spot, message, note)
+    return Eventually("evidence", other_offices, offence=offence, against=OfficeId(accused), least=min_holders)
 
 
 def _write_eventually(check: Eventually) -> str:
@@ -493,7 +418,8 @@ def _write_eventually(check: Eventually) -> str:
         case "same_ledger":
             return f"{{same_ledger: {format_inline_list(check.offices)}}}"
         case "leader":
-            return f"{{leader: {check.offices[0] if len(check.offices) == 1 else 'any'}}}"
+            leader = check.offices[0] if len(check.offices) == 1 else "any"
+            return f"{{leader: {leader}}}"
         case "entry":
             return f"{{entry: {quoted(check.entry)}, at_offices: {format_inline_list(check.offices)}}}"
         case _:
@@ -501,59 +427,70 @@ def _write_eventually(check: Eventually) -> str:
 
 
 def _check_at_end(fields: Fields, details: ParsedMapping, context: Context) -> None:
+    """Default to all offices, and report an `at_end` that lacks a subject or a fitting fact about it."""
     fields.setdefault("at_offices", context.offices)
     report = context.report
-    heads = set(details.key_positions)
-    of_a_right = ("owner", "licensees", "status", "owner_in_law", "classes", "pledgees", "lost_from", "last_day")
-    if not {"right", "office"} & heads:
+    positions = details.key_positions
+
+    if "right" not in positions and "office" not in positions:
         report.add("E203", details.spot, "it does not say what is looked at", "write 'right: ...' or 'office: ...'")
         return
-    if "right" in heads and heads.isdisjoint(of_a_right):
-        report.add(
-            "E203", details.key_positions["right"], "it does not say what is true of the right", "write 'owner: ...'"
-        )
+    if "right" in positions and positions.keys().isdisjoint(_FACTS_OF_A_RIGHT):
+        report.add("E203", positions["right"], "it does not say what is true of the right", "write 'owner: ...'")
         return
-    if "office" in heads and "state" not in heads:
-        report.add(
-            "E203", details.key_positions["office"], "it does not say what is true of the office", "write 'state: up'"
-        )
+    if "office" in positions and "state" not in positions:
+        report.add("E203", positions["office"], "it does not say what is true of the office", "write 'state: up'")
         return
-    for key in of_a_right if "office" in heads else ("state",):
-        if key in heads:
-            said = f"'{key}' is not said of {'an office' if 'office' in heads else 'a right'}"
-            report.add("E209", details.key_positions[key], said, "make it an expectation of its own")
+
+    is_about_office = "office" in positions
+    subject = "an office" if is_about_office else "a right"
+    unfitting_keys = _FACTS_OF_A_RIGHT if is_about_office else ("state",)
+    for key in unfitting_keys:
+        if key in positions:
+            report.add("E209", positions[key], f"'{key}' is not said of {subject}", "make it an expectation of its own")
 
 
 def _check_power(_fields: Fields, details: ParsedMapping, context: Context) -> None:
-    offices, report = context.offices, context.report
-    if not set(details.key_positions) - {"decision", "filings"}:
-        said = "it does not say what is true of the power"
-        report.add("E203", details.spot, said, "write 'veto_players: none' or 'min_to_block: 3'")
+    """Report a `power` without a bound, `min_behind` without filings, and impossible numbers of offices."""
+    report = context.report
+    bound_keys = set(details.key_positions) - {"decision", "filings"}
+    if not bound_keys:
+        message = "it does not say what is true of the power"
+        report.add("E203", details.spot, message, "write 'veto_players: none' or 'min_to_block: 3'")
         return
+
     filings = details.block("filings") or ParsedMapping(details.spot)
-    if "min_behind" in details.key_positions and not any(filings.get(code, int) for code in filings.fields):
-        said = "'min_behind' is a share of the filings, and no office has any"
-        report.add("E203", details.key_positions["min_behind"], said, "add 'filings: {EM: 160000, MT: 800}'")
+    has_filings = any(filings.get(office, int) for office in filings.fields)
+    if "min_behind" in details.key_positions and not has_filings:
+        message = "'min_behind' is a share of the filings, and no office has any"
+        report.add("E203", details.key_positions["min_behind"], message, "add 'filings: {EM: 160000, MT: 800}'")
+
+    office_count = len(context.offices)
     for key in ("min_to_block", "min_to_decide"):
         count = details.get(key, int)
-        if count is not None and not 1 <= count <= len(offices):
-            said = f"{count} offices are none" if count == 0 else f"{count} offices are more than take part"
-            report.add("E302", details.fields[key].spot, said, f"write a number from 1 to {len(offices)}")
+        if count is not None and not 1 <= count <= office_count:
+            message = f"{count} offices are none" if count == 0 else f"{count} offices are more than take part"
+            report.add("E302", details.fields[key].spot, message, f"write a number from 1 to {office_count}")
+
+
+# ---- `limit` ------------------------------------------------------------------------------------
 
 
 def _read_limit(details: ParsedMapping, context: Context) -> Limit | None:
     report = context.report
     name = details.get("metric", str)
-    written = [key for key in BOUNDS if key in details.key_positions]
-    if not written:
+    bound_keys = [key for key in BOUNDS if key in details.key_positions]
+    if not bound_keys:
         report.add("E203", details.spot, "the limit has no bound", "write 'below: ...' or 'at_least: ...'")
-    if name is None or len(written) != 1:
+    if name is None or len(bound_keys) != 1:
         return None
+
     metric = ANY_METRIC[name]
-    for key, narrows in (("of", metric.by_verb), ("at_office", metric.by_office)):
-        if key in details.key_positions and not narrows:
-            said = f"'{name}' is one figure for the whole run; '{key}' cannot narrow it"
-            report.add("E209", details.key_positions[key], said, "take it away")
+    for key, is_supported in (("of", metric.by_verb), ("at_office", metric.by_office)):
+        if key in details.key_positions and not is_supported:
+            message = f"'{name}' is one figure for the whole run; '{key}' cannot narrow it"
+            report.add("E209", details.key_positions[key], message, "take it away")
+
     office = details.get("at_office", str)
     limit = Limit(
         metric=name,
@@ -564,39 +501,41 @@ def _read_limit(details: ParsedMapping, context: Context) -> Limit | None:
     if metric.is_whole_run and limit.stat not in metric.stats:
         message = f"'{name}' has no statistic '{limit.stat}'"
         report.add("E205", details.fields["stat"].spot, message, f"write {' or '.join(metric.stats)}")
-    bounded = _bounded(limit, details, written[0], report)
+
+    bounded_limit = _add_bounds(limit, details, bound_keys[0], report)
     # The reader has already reported a metric that is not available yet.
-    return None if metric.unavailable else bounded
+    return None if metric.unavailable else bounded_limit
 
 
-def _bounded(limit: Limit, details: ParsedMapping, key: str, report: ProblemReport) -> Limit | None:
+def _add_bounds(limit: Limit, details: ParsedMapping, key: str, report: ProblemReport) -> Limit | None:
+    """Return the limit with the bounds written under `key`, such as `below` or `between`. None if they are invalid."""
     leaves = [item for item in details.items(key) if isinstance(item, Leaf)]
-    if len(leaves) != (2 if key == "between" else 1):
+    expected_count = 2 if key == "between" else 1
+    if len(leaves) != expected_count:
         return None
-    share_of_before = _OF_BEFORE.fullmatch(leaves[0].text) if key != "between" else None
-    read = [bound_for(leaf.text, limit.metric) for leaf in leaves]
+
+    share_of_before = _SHARE_OF_BEFORE.fullmatch(leaves[0].text) if key != "between" else None
     if share_of_before and ANY_METRIC[limit.metric].is_whole_run:
         message = f"'{limit.metric}' is measured over the whole run, so it has no value before a window"
         report.add("E209", leaves[0].spot, message, "write a fixed bound")
         return None
     if share_of_before:
-        part = Fraction(share_of_before[1].removesuffix("%").strip()) / 100
-        read, limit = [part], replace(limit, of_before=True)
-    bounds: list[Fraction] = []
-    for leaf, bound in zip(leaves, read, strict=True):
-        if isinstance(bound, InvalidValue):
-            report.add_invalid(bound, leaf.spot)
-        else:
-            bounds.append(bound)
-    if len(bounds) != len(leaves):
+        bounds = [_parse_percentage(share_of_before[1])]
+        limit = replace(limit, of_before=True)
+    else:
+        bounds = _parse_valid_bounds(leaves, limit.metric, report)
+    if len(bounds) != expected_count:
         return None
-    yearly = [_PER_TIME.fullmatch(leaf.text) is not None for leaf in leaves if leaf.text != "0"]
-    if limit.metric in PER_YEAR and any(yearly):
-        if not all(yearly):
-            said = "one bound is for a year, and the other for the run"
-            report.add("E309", details.fields[key].spot, said, "write '/ year' after both, or after neither")
+
+    # A bound such as `2 GB / year` selects the yearly counterpart of the metric. Zero fits either.
+    yearly_flags = [is_amount_per_period(leaf.text) for leaf in leaves if leaf.text != "0"]
+    if limit.metric in PER_YEAR and any(yearly_flags):
+        if not all(yearly_flags):
+            message = "one bound is for a year, and the other for the run"
+            report.add("E309", details.fields[key].spot, message, "write '/ year' after both, or after neither")
             return None
         limit = replace(limit, metric=PER_YEAR[limit.metric])
+
     match key:
         case "below":
             return replace(limit, high=bounds[0], high_included=False)
@@ -616,51 +555,51 @@ def _bounded(limit: Limit, details: ParsedMapping, key: str, report: ProblemRepo
             return replace(limit, low=bounds[0], high=bounds[1])
 
 
+def _parse_valid_bounds(leaves: list[Leaf], metric: str, report: ProblemReport) -> list[Fraction]:
+    """Parse bounds in the unit of the metric. Invalid ones are reported and left out."""
+    bounds = []
+    for leaf in leaves:
+        bound = bound_for(leaf.text, metric)
+        if isinstance(bound, InvalidValue):
+            report.add_invalid(bound, leaf.spot)
+        else:
+            bounds.append(bound)
+    return bounds
+
+
 def _write_limit(limit: Limit) -> str:
     texts = {
         "metric": limit.metric,
         "stat": limit.stat,
         "of": limit.of,
         "at_office": limit.at_office,
-        **_bound_texts(limit),
+        **_write_bounds(limit),
     }
     return in_braces({key: text for key, text in texts.items() if text})
 
 
-def _bound_texts(check: Limit) -> Mapping[str, str]:
-    unit = ANY_METRIC[check.metric].unit
-    texts = []
-    for bound in (check.low, check.high):
-        if bound is None:
-            texts.append("")
-        elif check.of_before:
-            texts.append(f"{decimal_text(bound * 100)} % of before")
-        else:
-            texts.append(_bound_text(bound, unit))
-    low, high = texts
-    if check.low is not None and check.high is not None:
-        return {"exactly": low} if check.low == check.high else {"between": f"[{low}, {high}]"}
-    if check.low is not None:
-        return {"at_least" if check.low_included else "above": low}
-    return {"at_most" if check.high_included else "below": high}
+def _write_bounds(limit: Limit) -> Mapping[str, str]:
+    """Return the one key that states the limit's bounds, such as `below`, with its text."""
+    low = _format_bound(limit.low, limit)
+    high = _format_bound(limit.high, limit)
+    if limit.low is None:
+        return {"at_most" if limit.high_included else "below": high}
+    if limit.high is None:
+        return {"at_least" if limit.low_included else "above": low}
+    if limit.low == limit.high:
+        return {"exactly": low}
+    return {"between": f"[{low}, {high}]"}
 
 
-def _bound_text(bound: Fraction, unit: Unit) -> str:
-    """The inverse of `bound_of`."""
-    match unit:
-        case "time":
-            return format_duration(int(bound))
-        case "share":
-            return share_text(bound)
-        case "per second":
-            return rate_text(bound) if bound else "0"
-        case "bytes":
-            return size_text(bound)
-        case "entries" | "count" | "kappa":
-            return decimal_text(bound)
+def _format_bound(bound: Fraction | None, limit: Limit) -> str:
+    if bound is None:
+        return ""
+    if limit.of_before:
+        return f"{decimal_text(bound * 100)} % of before"
+    return format_metric_bound(bound, ANY_METRIC[limit.metric].unit)
 
 
-# ---- the table ----------------------------------------------------------------------------------
+# ---- the keys of an expectation -----------------------------------------------------------------
 
 GUARANTEE_WORDS: Final = OneOf("guarantee", ANY_GUARANTEE, takes_plugins=True)
 METRIC_WORDS: Final = OneOf(
@@ -735,7 +674,7 @@ CHECK: Final = Choice(
             OneOf("event", BREACHES),
             "an event does not happen",
             read=lambda leaf, _: Always(NEVER[leaf.text]),
-            write=lambda check: _EVENTS[check.guarantee],
+            write=lambda check: _BREACH_BY_GUARANTEE[check.guarantee],
         ),
         dataclass_key(
             "outcome",
@@ -874,20 +813,25 @@ CHECK: Final = Choice(
 )
 
 
+# ---- reading and writing ------------------------------------------------------------------------
+
+
 def parse_expectations(top: ParsedMapping, context: Context) -> tuple[Expectation, ...]:
-    """The valid expectations in file order."""
-    found = []
-    for name, block in with_ids(top.blocks("expect"), "check"):
-        _modifiers(block, context.report)
-        fields: Fields = {"id": name, "severity": "must", "workstream": "", "why": "", "say": ""}
+    """Parse the entries under `expect`, in file order. Invalid ones are reported and left out."""
+    expectations = []
+    for expectation_id, block in with_ids(top.blocks("expect"), "check"):
+        _check_time_keys(block, context.report)
+        fields: Fields = {"id": expectation_id, "severity": "must", "workstream": "", "why": "", "say": ""}
         fields |= read_fields(CHECK.common, block, context)
         if check := read_chosen_key(CHECK, block, context):
-            found.append(Expectation(kind=cast("CheckKind", block.word), check=check, line=block.spot.line, **fields))
-    return tuple(found)
+            kind = cast("CheckKind", block.word)
+            expectations.append(Expectation(kind=kind, check=check, line=block.spot.line, **fields))
+    return tuple(expectations)
 
 
-def expectation_lines(one: Expectation) -> Iterator[Line]:
-    """One expectation as lines of a scenario file, with its sentence as a remark."""
-    texts = write_fields(CHECK.common, one)
-    check = write_value(CHECK.word(one.kind), one.check)
-    return entry_lines({"id": texts["id"], one.kind: check, **texts}, one.line, id=one.required)
+def expectation_lines(expectation: Expectation) -> Iterator[Line]:
+    """Write an expectation as lines of a scenario file, with its sentence as a comment."""
+    common_texts = write_fields(CHECK.common, expectation)
+    check_text = write_value(CHECK.word(expectation.kind), expectation.check)
+    texts = {"id": common_texts["id"], expectation.kind: check_text, **common_texts}
+    return entry_lines(texts, expectation.line, id=expectation.required)

@@ -1,6 +1,7 @@
-"""The entries under `faults`: their values, and one `FaultWord` for each word that says what goes wrong.
+"""The `faults` section of a scenario file: the faults to inject into a run, and how each is read and written.
 
-`FAULT` reads, writes and documents them. A fault without an end lasts until the run is over.
+Each kind of fault has a struct for its details and a `FaultWord` that declares its keys. `Fault` adds the timing; a
+fault without an end lasts until the run is over. `FAULT` collects all keys, for reading, writing and documentation.
 
 Not here: injecting faults (`ipchain.scenario_driver`), and their captions (`ipchain.scenario.completing.captions`).
 """
@@ -49,7 +50,7 @@ from ipchain.suggestions import format_short_list
 
 @replaceable
 class TargetRole(Struct, frozen=True):
-    """Offices meant by role, resolved when the fault begins: `leader`, `minority`, `all`, or `random` with a count."""
+    """Offices selected by role when the fault begins. `count` is the number of offices for `random`."""
 
     role: Literal["leader", "minority", "all", "random"]
     count: int = 1
@@ -60,11 +61,13 @@ Target = tuple[OfficeId, ...] | TargetRole
 
 @replaceable
 class Partition(Struct, frozen=True):
-    """Messages between groups are lost, including those in flight. Exactly one field defines the groups.
+    """Messages between groups of offices are lost, including those in flight. Exactly one field defines the groups.
 
-    `groups` lists them. `isolate` separates the target from all others. `unheard` drops only the target's outgoing
-    messages, to `deaf` or to all. `bridge` splits the others into halves that only the target connects. `is_ring`
-    leaves each office its two neighbours. With `every_us` the partition flaps at that interval.
+    `groups` lists them. `isolate` separates its target from all others. `unheard` makes a one-way partition: only its
+    target's outgoing messages are lost, to the offices in `deaf` or else to all. `bridge` splits the others into halves
+    that only its target connects. `is_ring` leaves each office only its two neighbours.
+
+    With `every_us`, the partition flaps at that interval.
     """
 
     groups: tuple[tuple[OfficeId, ...], ...] = ()
@@ -77,14 +80,14 @@ class Partition(Struct, frozen=True):
 
 
 Boundary = Literal["before-persist", "after-persist", "half-sent", "before-apply", "after-apply"]
-"""A crash point; `FAULT` documents each."""
+"""A point in an office's processing at which it can be made to crash; `FAULT` documents each."""
 
 
 @replaceable
 class Crash(Struct, frozen=True):
-    """The process stops, memory and unsynced records are lost, the disk is kept; it restarts at the end.
+    """The process stops, and restarts when the fault ends. Memory and unsynced records are lost; the disk is kept.
 
-    With `at`, it crashes when it next reaches this point.
+    With `at`, it crashes when it next reaches that point.
     """
 
     target: Target
@@ -101,14 +104,14 @@ class Busy(Struct, frozen=True):
 
 @replaceable
 class Pause(Struct, frozen=True):
-    """The process is suspended and resumes with its memory; inputs queue meanwhile."""
+    """The process is suspended, and later resumes with its memory intact. Its inputs queue meanwhile."""
 
     target: Target
 
 
 @replaceable
 class Slow(Struct, frozen=True):
-    """Messages from and to the target, or over one link, take delay x `times` + `plus_us`.
+    """Messages from and to the target, or over one link, take their usual delay x `times` + `plus_us`.
 
     With `is_uneven`, `plus_us` is the mean of a long-tailed distribution that reaches a hundred times as much.
     """
@@ -137,7 +140,7 @@ class MessageFault(Struct, frozen=True):
 
 @replaceable
 class Clog(Struct, frozen=True):
-    """Messages from and to the target, or over one link, are held back and delivered together at the end.
+    """Messages from and to the target, or over one link, are held back and delivered together when the fault ends.
 
     With `in_turns` (swizzle-clog), the offices are clogged one by one and released in another order.
     """
@@ -161,20 +164,20 @@ class Insist(Struct, frozen=True):
 
 @replaceable
 class Broker(Struct, frozen=True):
-    """The broker fails. `down` loses all messages, including those in flight; `slow` delays each by a second."""
+    """The message broker fails. `down` loses all messages, including those in flight; `slow` delays each by 1 s."""
 
     state: Literal["down", "slow"]
 
 
 @replaceable
 class FullDisk(Struct, frozen=True):
-    """Nothing more can be written: an office stops at its next record, and starts again when there is room."""
+    """The target's disk is full: the office stops at its next write, and restarts when there is room again."""
 
     target: Target
 
     @property
     def how(self) -> Literal["full"]:
-        """Its word among the disk faults."""
+        """The name of this disk fault, as in `DiskFault.how`."""
         return "full"
 
 
@@ -221,7 +224,7 @@ class KeyFault(Struct, frozen=True):
 
 @replaceable
 class Byzantine(Struct, frozen=True):
-    """An invented office lies in these ways, all of them at once (`ipchain.adversary.catalogue`)."""
+    """An invented office is Byzantine, with all these behaviours at once (`ipchain.adversary.catalogue`)."""
 
     office: OfficeId
     behaviours: tuple[str, ...]
@@ -232,9 +235,10 @@ RelayTrouble = Literal["silent", "slow", "repeating", "forging", "lying"]
 
 @replaceable
 class RelayFault(Struct, frozen=True):
-    """The first `relayers` of a link between ledgers misbehave; None means all. A slow one adds `delay_us`.
+    """The first `relayers` relayers of a link between ledgers misbehave as `how` says; None means all of them.
 
-    A lying one has its false list signed by the offices `signers`, and with every event key that is stolen.
+    A `slow` relayer adds `delay_us`. A `lying` one has its false list signed by the offices in `signers`, and with
+    every stolen event key.
     """
 
     link: str
@@ -264,17 +268,21 @@ FaultKind = Literal[
     "relay",
 ]
 OfficeFault = Crash | Busy | Pause | FullDisk | DiskFault | Skew
-"""What `scenario_driver.office_faults` injects."""
+"""The faults that `scenario_driver.office_faults` injects."""
 
 LinkFault = Partition | Slow | MessageFault | Clog | Broker
-"""What `scenario_driver.link_faults` injects."""
+"""The faults that `scenario_driver.link_faults` injects."""
 
 FaultDetails = OfficeFault | LinkFault | Byzantine | Insist | KeyFault | RelayFault
 
 
 @replaceable
 class Fault(Struct, frozen=True):
-    """A fault that lasts `for_us`. It begins at `from_us`, or when the step `after` has reached `reaches`."""
+    """One entry under `faults`: its details (`what`) and its timing.
+
+    It begins at `from_us`, or when the step `after` has reached the stage `reaches`, and lasts `for_us`. `say` is the
+    author's caption for reports, if any, and `line` the line in the scenario file.
+    """
 
     id: str
     kind: FaultKind
@@ -289,32 +297,40 @@ class Fault(Struct, frozen=True):
 
     @property
     def can_miss(self) -> bool:
-        """True for a fault that may affect nothing. Such a fault reports its number of hits when it ends."""
+        """Whether the fault may affect nothing. Such a fault reports its number of hits when it ends."""
         return FAULT_WORDS[self.kind].can_miss(self.what)
 
     @property
     def is_simulated_only(self) -> bool:
-        """True for a fault that no live run can play."""
+        """Whether the fault can be injected only in a simulation, and not in a live run."""
         return FAULT_WORDS[self.kind].simulated_only(self.what)
 
     @property
     def target(self) -> Target:
-        """The offices that it is aimed at. For a link they are its two ends."""
-        what, everybody = self.what, TargetRole("all")
-        if isinstance(what, Partition):
-            grouped = tuple(sorted({office for group in what.groups for office in group}))
-            return what.isolate or what.unheard or what.bridge or (everybody if what.is_ring else grouped)
-        if isinstance(what, Broker):
-            return everybody
-        if isinstance(what, LinkFault):
-            return what.link or (everybody if what.target is None else what.target)
-        if isinstance(what, Byzantine | KeyFault):
-            return (what.office,)
-        return () if isinstance(what, RelayFault) else what.target
+        """The offices that the fault is aimed at. For a network link they are its two ends."""
+        details = self.what
+        all_offices = TargetRole("all")
+        if isinstance(details, Partition):
+            if target := details.isolate or details.unheard or details.bridge:
+                return target
+            if details.is_ring:
+                return all_offices
+            return tuple(sorted({office for group in details.groups for office in group}))
+        if isinstance(details, Broker):
+            return all_offices
+        if isinstance(details, LinkFault):
+            if details.link:
+                return details.link
+            return all_offices if details.target is None else details.target
+        if isinstance(details, Byzantine | KeyFault):
+            return (details.office,)
+        if isinstance(details, RelayFault):
+            return ()
+        return details.target
 
     @property
     def may_target_no_office(self) -> bool:
-        """True if the target is `minority`, which is empty when the protocol tolerates no failure."""
+        """Whether the target is `minority`, which is empty if the protocol tolerates no failure."""
         return self.target == TargetRole("minority")
 
 
@@ -341,16 +357,23 @@ ANY_KIND: Final[tuple[FaultKind, ...]] = (
 
 
 def _read_target(parsed: Value, context: Context) -> Target | None:
+    """Read an office, a list of offices or a role. None for a list without a valid office."""
     if not isinstance(parsed, Leaf):
-        return tuple(dict.fromkeys(OfficeId(leaf.text) for leaf in leaves(parsed))) or None
+        offices = dict.fromkeys(OfficeId(leaf.text) for leaf in leaves(parsed))
+        return tuple(offices) or None
+
     if isinstance(parsed.value, Random):
-        count, offices = parsed.value.count, len(context.offices)
-        if 0 < offices < count:
-            said = f"{count} offices cannot be drawn: {offices} take part"
-            context.report.add("E302", parsed.spot, said, f"write at most 'random {offices}'")
-        return TargetRole("random", count)
-    roles = (TargetRole("leader"), TargetRole("minority"), TargetRole("all"))
-    return next((one for one in roles if one.role == parsed.text), (OfficeId(parsed.text),))
+        drawn_count = parsed.value.count
+        office_count = len(context.offices)
+        if 0 < office_count < drawn_count:
+            message = f"{drawn_count} offices cannot be drawn: {office_count} take part"
+            context.report.add("E302", parsed.spot, message, f"write at most 'random {office_count}'")
+        return TargetRole("random", drawn_count)
+
+    for target in (TargetRole("leader"), TargetRole("minority"), TargetRole("all")):
+        if target.role == parsed.text:
+            return target
+    return (OfficeId(parsed.text),)
 
 
 def _write_target(target: Target) -> str:
@@ -376,11 +399,9 @@ def _write_crash(crash: Crash) -> str:
 
 
 def _read_partition(parsed: ParsedList | ParsedMapping, context: Context) -> object:
-    return (
-        build(_PARTITION, parsed, context)
-        if isinstance(parsed, ParsedMapping)
-        else Partition(_read_groups(parsed, context))
-    )
+    if isinstance(parsed, ParsedMapping):
+        return build(_PARTITION, parsed, context)
+    return Partition(_read_groups(parsed, context))
 
 
 def _write_partition(partition: Partition) -> str:
@@ -389,151 +410,184 @@ def _write_partition(partition: Partition) -> str:
 
 
 def _read_groups(parsed: ParsedList, context: Context) -> tuple[tuple[OfficeId, ...], ...]:
-    """The groups of a partition. Each office must be in exactly one."""
-    seen: set[str] = set()
+    """Read the groups of a partition. Report an office that is not in exactly one."""
+    grouped_offices: set[str] = set()
     for member in leaves(parsed):
-        if member.text in seen:
+        if member.text in grouped_offices:
             context.report.add("E409", member.spot, f"{member.text} stands in two groups", "take one of the two away")
-        seen.add(member.text)
-    left_out = [code for code in context.offices if code not in seen]
-    if left_out and seen <= set(context.offices):
-        said = f"{left_out[0]} stands in no group"
-        context.report.add("E409", parsed.spot, said, f"add it to a group, or write another: [{left_out[0]}]")
+        grouped_offices.add(member.text)
+
+    ungrouped_offices = [office for office in context.offices if office not in grouped_offices]
+    names_only_known_offices = grouped_offices <= set(context.offices)
+    if ungrouped_offices and names_only_known_offices:
+        office = ungrouped_offices[0]
+        note = f"add it to a group, or write another: [{office}]"
+        context.report.add("E409", parsed.spot, f"{office} stands in no group", note)
     return tuple(tuple(OfficeId(member.text) for member in leaves(group)) for group in parsed.items)
 
 
 def _check_partition(fields: Fields, block: ParsedMapping, context: Context) -> None:
-    """A partition must cut a link. Of the roles, only `all` is known before the run."""
-    report, offices = context.report, context.offices
-    if "to" in block.key_positions and "from" not in block.key_positions:
-        report.add(
-            "E209", block.key_positions["to"], "'to' has no meaning without 'from'", "write 'from: EM' beside it"
-        )
+    """Report a partition that is incomplete, or that would cut no link."""
+    report = context.report
+    positions = block.key_positions
+    if "to" in positions and "from" not in positions:
+        report.add("E209", positions["to"], "'to' has no meaning without 'from'", "write 'from: EM' beside it")
     elif fields.get("is_ring"):
-        if 0 < len(offices) < 4:
-            said = f"in a ring of {len(offices)} everybody still reaches everybody"
-            report.add("W618", block.fields["ring"].spot, said, "", "This cuts no line. A ring needs 4 offices.")
-    elif not {"isolate", "from", "bridge", "groups"} & set(block.key_positions):
-        said = "'partition' does not say who is cut off from whom"
-        report.add("E203", block.spot, said, "write 'isolate: EM', or a list of groups")
+        if 0 < len(context.offices) < 4:
+            message = f"in a ring of {len(context.offices)} everybody still reaches everybody"
+            report.add("W618", block.fields["ring"].spot, message, "", "This cuts no line. A ring needs 4 offices.")
+    elif positions.keys().isdisjoint({"isolate", "from", "bridge", "groups"}):
+        message = "'partition' does not say who is cut off from whom"
+        report.add("E203", block.spot, message, "write 'isolate: EM', or a list of groups")
     elif target := fields.get("unheard") or fields.get("bridge"):
-        key, deaf = "from" if "unheard" in fields else "bridge", fields.get("deaf", ())
-        meant = offices if target == TargetRole("all") else target if isinstance(target, tuple) else ()
-        rest = set(offices) - set(meant)
-        if deaf and len(meant) == 1 and set(deaf) <= set(meant):
-            said = f"{meant[0]} always hears itself, so this cuts nobody off"
-            report.add("E302", block.fields["to"].spot, said, "name another office")
-        elif meant and offices and not deaf and len(rest) < (2 if key == "bridge" else 1):
-            said = f"beside the offices of '{key}' too few are left to be cut off"
-            report.add("E302", block.fields[key].spot, said, "name fewer offices")
+        _check_one_way_or_bridge(target, fields, block, context)
+
+
+def _check_one_way_or_bridge(target: Target, fields: Fields, block: ParsedMapping, context: Context) -> None:
+    """Report a `from` or `bridge` partition whose target leaves no office to be cut off."""
+    if isinstance(target, tuple):
+        target_offices = target
+    elif target == TargetRole("all"):
+        target_offices = context.offices
+    else:
+        return  # other roles are not known before the run
+
+    receivers = fields.get("deaf", ())
+    if receivers:
+        if len(target_offices) == 1 and set(receivers) <= set(target_offices):
+            message = f"{target_offices[0]} always hears itself, so this cuts nobody off"
+            context.report.add("E302", block.fields["to"].spot, message, "name another office")
+        return
+
+    key = "from" if "unheard" in fields else "bridge"
+    min_other_offices = 2 if key == "bridge" else 1
+    other_offices = set(context.offices) - set(target_offices)
+    if context.offices and len(other_offices) < min_other_offices:
+        message = f"beside the offices of '{key}' too few are left to be cut off"
+        context.report.add("E302", block.fields[key].spot, message, "name fewer offices")
 
 
 def _check_slow(fields: Fields, block: ParsedMapping, context: Context) -> None:
-    report, delay = context.report, block.get("delay", Slowing)
-    if not {"office", "link"} & set(block.key_positions):
+    report = context.report
+    if "office" not in block.key_positions and "link" not in block.key_positions:
         report.add("E203", block.spot, "'slow' needs an office or a link", "write 'office: EM' or 'link: [EM, AU]'")
+
+    delay = block.get("delay", Slowing)
     if delay == Slowing():
-        said = "a fault that delays no message is none"
-        report.add("E302", block.fields["delay"].spot, said, "write '+200 ms' or 'x 5'")
+        message = "a fault that delays no message is none"
+        report.add("E302", block.fields["delay"].spot, message, "write '+200 ms' or 'x 5'")
     if delay is not None and fields.get("is_uneven") and not delay.plus_us:
         report.add("E209", block.key_positions["uneven"], "'uneven' is about an added delay", "write 'delay: +200 ms'")
 
 
 def _check_clog(fields: Fields, block: ParsedMapping, context: Context) -> None:
     if fields.get("in_turns") and "link" in fields:
-        said = "one link alone cannot take turns"
-        context.report.add(
-            "E209", block.key_positions["in_turns"], said, "write 'office: random 3' instead of the link"
-        )
+        note = "write 'office: random 3' instead of the link"
+        context.report.add("E209", block.key_positions["in_turns"], "one link alone cannot take turns", note)
 
 
 def _check_skew(_fields: Fields, block: ParsedMapping, context: Context) -> None:
+    """Report a clock fault that states no deviation, or only deviations of zero."""
     note = "write 'by: +3 s' or 'drift: 100 ppm'"
-    errors = [leaf for key in block.key_positions if key != "office" and (leaf := block.leaf(key))]
-    if not set(block.key_positions) - {"office"}:
+    deviation_keys = [key for key in block.key_positions if key != "office"]
+    if not deviation_keys:
         context.report.add("E203", block.spot, "'skew' does not say how wrong the clock is", note)
-    elif errors and not any(leaf.value for leaf in errors):
-        context.report.add("E302", errors[0].spot, "a clock that stays right is no fault", note)
+        return
+    deviations = [leaf for leaf in map(block.leaf, deviation_keys) if leaf is not None]
+    if deviations and not any(leaf.value for leaf in deviations):
+        context.report.add("E302", deviations[0].spot, "a clock that stays right is no fault", note)
 
 
 def _check_byzantine(fields: Fields, block: ParsedMapping, context: Context) -> None:
+    """Report a real office as the target: only invented offices are shown as dishonest."""
     if "office" in fields and is_real(fields["office"]):
-        said = f"{fields['office']} is a real office, and no real office is shown lying"
+        message = f"{fields['office']} is a real office, and no real office is shown lying"
         note = "let an invented one lie: QM to QY are free"
-        advice = _explain_stand_in(fields["office"], context.offices)
-        context.report.add("E605", block.fields["office"].spot, said, note, *advice)
+        advice = _suggest_invented_office(fields["office"], context.offices)
+        context.report.add("E605", block.fields["office"].spot, message, note, *advice)
 
 
-def _explain_stand_in(real: OfficeId, offices: tuple[OfficeId, ...]) -> tuple[str, ...]:
-    """Say how to get an invented office in place of a real one."""
-    code = next((code for code in INVENTED_CODES if code not in offices), INVENTED_CODES[0])
-    entries = [f"{office}: {{{'' if is_real(office) else '...'}}}" for office in offices if office != real]
-    entries.append(f"{code}: {{name: Examplia, near: {real}}}")
+def _suggest_invented_office(real_office: OfficeId, offices: tuple[OfficeId, ...]) -> tuple[str, ...]:
+    """Explain how to replace a real office with an invented one."""
+    free_code = next((code for code in INVENTED_CODES if code not in offices), INVENTED_CODES[0])
+    entries = []
+    for office in offices:
+        if office != real_office:
+            details = "{}" if is_real(office) else "{...}"
+            entries.append(f"{office}: {details}")
+    entries.append(f"{free_code}: {{name: Examplia, near: {real_office}}}")
     return (
-        f"Write 'offices: {{{', '.join(entries)}}}', and {code} in place of {real} elsewhere.",
+        f"Write 'offices: {{{', '.join(entries)}}}', and {free_code} in place of {real_office} elsewhere.",
         "Or write 'offices: 4' for four invented offices, QM to QP.",
     )
 
 
 def _check_relay(fields: Fields, block: ParsedMapping, context: Context) -> None:
+    """Report keys that belong to another kind of relayer fault, and real offices as signers of a false list."""
     if "delay" in block.key_positions and fields.get("how", "slow") != "slow":
-        said = "'delay' is about slow relayers"
-        context.report.add("E209", block.key_positions["delay"], said, "write 'what: slow', or take it away")
+        message = "'delay' is about slow relayers"
+        context.report.add("E209", block.key_positions["delay"], message, "write 'what: slow', or take it away")
     if "signers" in block.key_positions and fields.get("how", "lying") != "lying":
-        said = "'signers' is about lying relayers"
-        context.report.add("E209", block.key_positions["signers"], said, "write 'what: lying', or take it away")
-    for leaf in block.items("signers"):
-        if isinstance(leaf, Leaf) and is_real(leaf.text):
-            said = f"{leaf.text} is a real office, and no real office is shown lying"
-            context.report.add("E605", leaf.spot, said, "let an invented one lie, or let its key be stolen")
+        message = "'signers' is about lying relayers"
+        context.report.add("E209", block.key_positions["signers"], message, "write 'what: lying', or take it away")
+
+    for signer in block.items("signers"):
+        if isinstance(signer, Leaf) and is_real(signer.text):
+            message = f"{signer.text} is a real office, and no real office is shown lying"
+            context.report.add("E605", signer.spot, message, "let an invented one lie, or let its key be stolen")
 
 
-def _disk_fault(target: Target, how: DiskTrouble | Literal["full"]) -> FullDisk | DiskFault:
+def _build_disk_fault(target: Target, how: DiskTrouble | Literal["full"]) -> FullDisk | DiskFault:
     return FullDisk(target) if how == "full" else DiskFault(target, how)
 
 
-# ---- the table ----------------------------------------------------------------------------------
+# ---- the keys of each kind of fault ---------------------------------------------------------------
 
 
-def _always(_what: FaultDetails) -> bool:
+def _always(_details: FaultDetails) -> bool:
     return True
 
 
-def _never(_what: FaultDetails) -> bool:
+def _never(_details: FaultDetails) -> bool:
     return False
 
 
-def _at_a_point(crash: Crash) -> bool:
+def _has_crash_point(crash: Crash) -> bool:
     return crash.at is not None
 
 
-def _damages(disk: FullDisk | DiskFault) -> bool:
+def _is_other_than_full(disk: FullDisk | DiskFault) -> bool:
     return disk.how != "full"
 
 
 class FaultWord(Struct, frozen=True):
-    """One kind of fault: how it is written, and what callers need to know. The functions take its value."""
+    """The declaration of one kind of fault: its key in scenario files, and its properties.
+
+    `can_miss` and `simulated_only` take the details of a fault; see the properties of `Fault` for their meaning.
+    """
 
     key: Key
     can_miss: Callable[[Any], bool] = _never
     simulated_only: Callable[[Any], bool] = _never
     falsifies_times: bool = False
-    """The times in blocks cannot be trusted once it has begun."""
+    """Whether the timestamps in blocks are unreliable once such a fault has begun."""
 
 
 TARGET: Final = ByForm(single=Scalar("selection"), items=ListOf(Scalar("office")))
 """An office, a list of offices, `leader`, `minority`, `all`, or `random 2`."""
 
 
-def _target(key: str, meaning: str, attribute: str = "") -> Key:
+def _declare_target_key(key: str, meaning: str, attribute: str = "") -> Key:
     return Key(key, TARGET, meaning, attribute=attribute, read=_read_target, write=_write_target)
 
 
-def _message_fault(name: str, meaning: str, *more: Key) -> Key:
-    return dataclass_key(name, MessageFault, meaning, _OFFICE, _LINK, _SHARE, *more, exclusive=(("office", "link"),))
+def _declare_message_fault(name: str, meaning: str, *extra_keys: Key) -> Key:
+    return dataclass_key(
+        name, MessageFault, meaning, _OFFICE, _LINK, _SHARE, *extra_keys, exclusive=(("office", "link"),)
+    )
 
 
-_OFFICE: Final = _target("office", "the office, or leader, minority, random 1", "target")
+_OFFICE: Final = _declare_target_key("office", "the office, or leader, minority, random 1", "target")
 _REQUIRED_OFFICE: Final = replace(_OFFICE, required=True)
 _ONE_OFFICE: Final = Key("office", Scalar("office"), "the office", required=True)
 _LINK: Final = link_key("link", "the two offices at its ends")
@@ -550,11 +604,11 @@ _PARTITION: Final = Group(
     "partition",
     with_defaults(
         Partition,
-        _target("isolate", "who is cut off from all others"),
+        _declare_target_key("isolate", "who is cut off from all others"),
         Key("groups", _GROUPS, "the same as a list of groups", read=_read_groups),
-        _target("from", "the office whose outgoing messages are lost", "unheard"),
+        _declare_target_key("from", "the office whose outgoing messages are lost", "unheard"),
         Key("to", ListOf(Scalar("office")), "where they do not arrive", default="anywhere", attribute="deaf"),
-        _target("bridge", "the others fall into two halves, and only this office reaches both"),
+        _declare_target_key("bridge", "the others fall into two halves, and only this office reaches both"),
         Key("ring", Scalar("yes-no"), "each office reaches only its two neighbours", attribute="is_ring"),
         Key(
             "every",
@@ -636,8 +690,8 @@ _WORDS: Final = (
             read=_read_crash,
             write=_write_crash,
         ),
-        can_miss=_at_a_point,
-        simulated_only=_at_a_point,
+        can_miss=_has_crash_point,
+        simulated_only=_has_crash_point,
     ),
     FaultWord(
         dataclass_key(
@@ -678,13 +732,15 @@ _WORDS: Final = (
         )
     ),
     FaultWord(
-        _message_fault(
+        _declare_message_fault(
             "lose",
             "a share of the messages is lost",
             Key("burst", Scalar("duration"), "losses come in bursts of this length"),
         )
     ),
-    FaultWord(_message_fault("garble", "a share of the messages arrives changed, and is refused"), can_miss=_always),
+    FaultWord(
+        _declare_message_fault("garble", "a share of the messages arrives changed, and is refused"), can_miss=_always
+    ),
     FaultWord(
         dataclass_key(
             "clog",
@@ -698,8 +754,8 @@ _WORDS: Final = (
         ),
         can_miss=_always,
     ),
-    FaultWord(_message_fault("duplicate", "a share of the messages arrives twice", _SPREAD)),
-    FaultWord(_message_fault("reorder", "a share of the messages is overtaken by later ones", _SPREAD)),
+    FaultWord(_declare_message_fault("duplicate", "a share of the messages arrives twice", _SPREAD)),
+    FaultWord(_declare_message_fault("reorder", "a share of the messages is overtaken by later ones", _SPREAD)),
     FaultWord(
         dataclass_key(
             "insist",
@@ -768,12 +824,12 @@ _WORDS: Final = (
                         attribute="how",
                     ),
                 ),
-                value=_disk_fault,
+                value=_build_disk_fault,
             ),
             "the disk of an office fails",
         ),
-        can_miss=_damages,
-        simulated_only=_damages,
+        can_miss=_is_other_than_full,
+        simulated_only=_is_other_than_full,
     ),
     FaultWord(
         dataclass_key(
@@ -896,78 +952,116 @@ FAULT: Final = Choice(
 
 
 def parse_faults(top: ParsedMapping, duration_us: Micros, context: Context) -> tuple[Fault, ...]:
-    """The valid faults in file order."""
+    """Parse the entries under `faults` other than `chaos`, in file order. Invalid ones are reported and left out."""
+    blocks = [block for block in top.blocks("faults") if block.word != "chaos"]
     faults = []
-    for name, block in with_ids([one for one in top.blocks("faults") if one.word != "chaos"], "fault"):
+    for fault_id, block in with_ids(blocks, "fault"):
         if block.word not in block.fields:
             continue
-        what = read_chosen_key(FAULT, block, context)
-        from_us, after = block.get("at", int), block.get("after", str)
-        if not {"at", "after"} & set(block.key_positions):
-            context.report.add(
-                "E203", block.spot, f"the fault '{name}' does not say when it begins", "write 'at: 2 min'"
-            )
-        elif not {"at", "after", "for", "until"} & set(block.key_positions) - set(block.fields):
-            for_us = _length(block, from_us, duration_us, context.report)
-            if what is not None:
-                kind, say = cast("FaultKind", block.word), block.get("say", str) or ""
-                ledger = block.get("ledger", str) or ""
-                reaches = cast("Reaches", (after and block.get("reaches", str)) or "final")
-                faults.append(Fault(name, kind, what, from_us, after, for_us, say, block.spot.line, ledger, reaches))
+        fault = _parse_fault(fault_id, block, duration_us, context)
+        if fault is not None:
+            faults.append(fault)
         if "reaches" in block.key_positions and "after" not in block.key_positions:
-            said = "'reaches' has no meaning without 'after'"
-            context.report.add("E209", block.key_positions["reaches"], said, "write 'after: ...' in place of 'at'")
+            message = "'reaches' has no meaning without 'after'"
+            context.report.add("E209", block.key_positions["reaches"], message, "write 'after: ...' in place of 'at'")
     return tuple(faults)
 
 
+def _parse_fault(fault_id: str, block: ParsedMapping, run_duration_us: Micros, context: Context) -> Fault | None:
+    details = read_chosen_key(FAULT, block, context)
+    if "at" not in block.key_positions and "after" not in block.key_positions:
+        message = f"the fault '{fault_id}' does not say when it begins"
+        context.report.add("E203", block.spot, message, "write 'at: 2 min'")
+        return None
+    invalid_keys = set(block.key_positions) - set(block.fields)
+    if invalid_keys & {"at", "after", "for", "until"}:
+        return None  # the reader has reported them
+
+    from_us = block.get("at", int)
+    for_us = _compute_duration(block, from_us, run_duration_us, context.report)
+    if details is None:
+        return None
+
+    after = block.get("after", str)
+    reaches = block.get("reaches", str) if after else None
+    return Fault(
+        id=fault_id,
+        kind=cast("FaultKind", block.word),
+        what=details,
+        from_us=from_us,
+        after=after,
+        for_us=for_us,
+        say=block.get("say", str) or "",
+        line=block.spot.line,
+        ledger=block.get("ledger", str) or "",
+        reaches=cast("Reaches", reaches or "final"),
+    )
+
+
+def _compute_duration(
+    block: ParsedMapping, from_us: Micros | None, run_duration_us: Micros, report: ProblemReport
+) -> Micros:
+    """Compute how long a fault lasts: as `for` says, or up to `until`, or else to the end of the run."""
+    start_us = from_us or 0
+    until_us = block.get("until", int)
+    for_us = block.get("for", int)
+    if for_us == 0:
+        report.add("E302", block.fields["for"].spot, "a fault lasts longer than nothing", "write '2 s' or '2 min'")
+    if until_us is not None and from_us is None:
+        report.add("E209", block.key_positions["until"], "'until' needs 'at'", "write 'for: ...' beside 'after'")
+    elif until_us is not None and until_us <= start_us:
+        report.add("E503", block.fields["until"].spot, "the fault ends before it begins", "write a later moment")
+
+    if for_us is not None:
+        return for_us
+    end_us = run_duration_us if until_us is None else until_us
+    return max(0, end_us - start_us)
+
+
 def parse_chaos(top: ParsedMapping, context: Context) -> tuple[Chaos, ...]:
-    """The valid `chaos` entries in file order."""
-    found = []
-    for name, block in with_ids([one for one in top.blocks("faults") if one.word == "chaos"], "chaos"):
+    """Parse the `chaos` entries under `faults`, in file order. Invalid ones are reported and left out."""
+    blocks = [block for block in top.blocks("faults") if block.word == "chaos"]
+    entries = []
+    for chaos_id, block in with_ids(blocks, "chaos"):
         for key in ("at", "after", "reaches", "for", "until"):
             if key in block.key_positions:
-                said = f"'{key}' has no meaning beside 'chaos'"
-                context.report.add("E209", block.key_positions[key], said, "write 'between: [1 min, 8 min]' in it")
-        if details := block.block("chaos"):
-            ledger = block.get("ledger", str) or ""
-            found.append(build(_CHAOS, details, context, id=name, kinds=ANY_KIND, line=block.spot.line, ledger=ledger))
-    return tuple(filter(None, found))
+                message = f"'{key}' has no meaning beside 'chaos'"
+                context.report.add("E209", block.key_positions[key], message, "write 'between: [1 min, 8 min]' in it")
 
-
-def _length(block: ParsedMapping, from_us: Micros | None, duration_us: Micros, report: ProblemReport) -> Micros:
-    """How long a fault lasts: `for`, or up to `until`, or to the end of the run."""
-    begin = from_us or 0
-    until, lasts = block.get("until", int), block.get("for", int)
-    if lasts == 0:
-        report.add("E302", block.fields["for"].spot, "a fault lasts longer than nothing", "write '2 s' or '2 min'")
-    if until is not None and from_us is None:
-        report.add("E209", block.key_positions["until"], "'until' needs 'at'", "write 'for: ...' beside 'after'")
-    elif until is not None and until <= begin:
-        report.add("E503", block.fields["until"].spot, "the fault ends before it begins", "write a later moment")
-    if lasts is not None:
-        return lasts
-    return max(0, (duration_us if until is None else until) - begin)
+        details = block.block("chaos")
+        if details is None:
+            continue
+        ledger = block.get("ledger", str) or ""
+        chaos = build(_CHAOS, details, context, id=chaos_id, kinds=ANY_KIND, line=block.spot.line, ledger=ledger)
+        if chaos is not None:
+            entries.append(chaos)
+    return tuple(entries)
 
 
 def check_behaviours(top: ParsedMapping, model: str, report: ProblemReport) -> None:
-    """Report Byzantine behaviours for which the protocol has no message."""
-    for fault in top.items("faults"):
-        value = fault.block("byzantine") if isinstance(fault, ParsedMapping) else None
-        for leaf in value.items("behaviour") if value else ():
-            if isinstance(leaf, Leaf) and leaf.plugin is None and not is_possible_under(leaf.text, model):
-                able = format_short_list([name for name in MODELS if is_possible_under(leaf.text, name)])
-                said = f"under {model} nobody can lie like this: '{leaf.text}'"
-                report.add("E606", leaf.spot, said, f"choose another behaviour, or one of {able}")
+    """Report built-in Byzantine behaviours that need a message which this consensus model lacks."""
+    for fault in top.blocks("faults"):
+        byzantine = fault.block("byzantine")
+        if byzantine is None:
+            continue
+        for behaviour in byzantine.items("behaviour"):
+            if not isinstance(behaviour, Leaf) or behaviour.plugin is not None:
+                continue
+            if is_possible_under(behaviour.text, model):
+                continue
+            suitable_models = format_short_list([name for name in MODELS if is_possible_under(behaviour.text, name)])
+            message = f"under {model} nobody can lie like this: '{behaviour.text}'"
+            report.add("E606", behaviour.spot, message, f"choose another behaviour, or one of {suitable_models}")
 
 
 def fault_lines(fault: Fault) -> Iterator[Line]:
-    """One fault as lines of a scenario file."""
+    """Write a fault as lines of a scenario file."""
     texts = write_fields(FAULT.common, fault)
     texts[fault.kind] = write_value(FAULT.word(fault.kind), fault.what)
     return entry_lines(texts, fault.line)
 
 
 def chaos_lines(chaos: Chaos) -> Iterator[Line]:
-    """Random faults that are not drawn yet, as lines of a scenario file."""
+    """Write a `chaos` entry, whose faults are not drawn yet, as lines of a scenario file."""
     texts = {"id": chaos.id, **write_fields((ON_LEDGER,), chaos), "chaos": write_value(FAULT.word("chaos"), chaos)}
     return entry_lines(texts, chaos.line)

@@ -1,0 +1,128 @@
+"""Build the YAML tree of one cell of a comparison, and decide which expectations apply to the cell.
+
+A cell takes one variant of every axis: `raft+equal` uses `raft` for the consensus and `equal` for the governance. Its
+tree is that of an ordinary scenario: the file's tree, with each variant in place of the key that it varies.
+
+Not here: parsing `compare`, which defines the cells (`comparison`).
+"""
+
+from collections.abc import Iterable, Mapping, Sequence
+from typing import Final
+
+from ipchain.scenario.reading.binding import TRIAL
+from ipchain.scenario.sections.steps import generated_id
+from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNode
+
+CellCoordinates = tuple[tuple[str, str], ...]
+"""The (axis, variant) pairs of a cell, in the order of the axes."""
+
+_COMPARISON_KEYS: Final = frozenset({"compare", "variants"})
+
+
+def applies(where: Mapping[str, Sequence[str]], cell: CellCoordinates) -> bool:
+    """Return whether the cell takes one of the listed variants on each of its axes that `where` names."""
+    return all(variant in where[axis] for axis, variant in cell if axis in where)
+
+
+def cell_tree(tree: MapNode, cell: CellCoordinates) -> MapNode:
+    """Build the file's tree with the cell's variants in place of their keys. An unknown variant changes nothing.
+
+    Nodes keep their positions, so an error in a variant points at the variant. Expectations for other cells are
+    dropped; the others keep their ids.
+    """
+    replacements = _collect_replacements(tree, cell)
+    ledgers = replacements["ledgers"].value if "ledgers" in replacements else None
+
+    entries: list[Entry] = []
+    for entry in tree.entries:
+        key = entry.key.text
+        if key in _COMPARISON_KEYS:
+            continue
+        entries.append(Entry(entry.key, replacements.pop(key).value) if key in replacements else entry)
+    # What remains are keys that the file gives only as variants.
+    for key, variant in replacements.items():
+        entries.append(Entry(ScalarNode(variant.key.spot, key), variant.value))
+
+    # The variant `{}` of `ledgers` means one shared ledger, as in a file without that key.
+    if isinstance(ledgers, MapNode) and not ledgers.entries:
+        entries = [entry for entry in entries if entry.key.text != "ledgers"]
+    return MapNode(tree.spot, tuple(_filter_expectations(entry, cell) for entry in entries))
+
+
+def probes(tree: MapNode, baseline: CellCoordinates, cells: Iterable[CellCoordinates]) -> tuple[CellCoordinates, ...]:
+    """List an extra cell for each variant that none of the `cells` uses, so that its errors are reported too.
+
+    On the other axes, such a cell takes the variants of the baseline.
+    """
+    used_variants = {pair for cell in cells for pair in cell}
+    variants = tree.get("variants")
+    if not isinstance(variants, MapNode):
+        return ()
+
+    extra_cells: list[CellCoordinates] = []
+    for axis_entry in variants.entries:
+        if not isinstance(axis_entry.value, MapNode):
+            continue
+        axis = axis_entry.key.text
+        other_axes = [(other_axis, variant) for other_axis, variant in baseline if other_axis != axis]
+        names = axis_entry.value.keys()
+        extra_cells.extend((*other_axes, (axis, name)) for name in names if (axis, name) not in used_variants)
+    return tuple(extra_cells)
+
+
+def _collect_replacements(tree: MapNode, cell: CellCoordinates) -> dict[str, Entry]:
+    """Find the cell's variant for each top-level key. A variant on the axis `trial` replaces several keys."""
+    replacements = {}
+    for axis, name in cell:
+        variant = _find_variant(tree, axis, name)
+        if variant is not None:
+            replacements[axis] = variant
+
+    trial = replacements.pop(TRIAL, None)
+    if trial is not None and isinstance(trial.value, MapNode):
+        replacements |= {entry.key.text: entry for entry in trial.value.entries}
+    return replacements
+
+
+def _find_variant(tree: MapNode, axis: str, name: str) -> Entry | None:
+    variants = tree.get("variants")
+    axis_variants = variants.get(axis) if isinstance(variants, MapNode) else None
+    return axis_variants.entry(name) if isinstance(axis_variants, MapNode) else None
+
+
+def _filter_expectations(entry: Entry, cell: CellCoordinates) -> Entry:
+    """Drop the expectations for other cells from the entry `expect`. Return any other entry unchanged."""
+    if entry.key.text != "expect" or not isinstance(entry.value, ListNode):
+        return entry
+    expectations = _add_missing_ids(entry.value.items)
+    applicable = tuple(expectation for expectation in expectations if _is_for_cell(expectation, cell))
+    return Entry(entry.key, ListNode(entry.value.spot, applicable))
+
+
+def _is_for_cell(expectation: Node, cell: CellCoordinates) -> bool:
+    where = expectation.get("where") if isinstance(expectation, MapNode) else None
+    if not isinstance(where, MapNode):
+        return True
+    return applies({entry.key.text: _list_texts(entry.value) for entry in where.entries}, cell)
+
+
+def _list_texts(node: Node) -> tuple[str, ...]:
+    items = node.items if isinstance(node, ListNode) else (node,)
+    return tuple(item.text for item in items if isinstance(item, ScalarNode))
+
+
+def _add_missing_ids(expectations: Sequence[Node]) -> list[Node]:
+    """Give each expectation without an id the one that follows from its position in the unfiltered list."""
+    id_nodes = [expectation.get("id") for expectation in expectations if isinstance(expectation, MapNode)]
+    used_ids = {node.text for node in id_nodes if isinstance(node, ScalarNode)}
+
+    identified: list[Node] = []
+    for number, expectation in enumerate(expectations, 1):
+        if not isinstance(expectation, MapNode) or expectation.get("id") is not None:
+            identified.append(expectation)
+            continue
+        new_id = generated_id("check", number, used_ids)
+        position = expectation.entries[0].key.spot if expectation.entries else expectation.spot
+        id_entry = Entry(ScalarNode(position, "id"), ScalarNode(position, new_id))
+        identified.append(MapNode(expectation.spot, (*expectation.entries, id_entry)))
+    return identified

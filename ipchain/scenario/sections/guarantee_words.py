@@ -1,0 +1,86 @@
+"""The names by which a scenario file refers to guarantees: the invariants that a run is checked against.
+
+Not here: the expectations that name them (`expectations`), and checking them (`ipchain.checkers`).
+"""
+
+from collections.abc import Mapping
+from types import MappingProxyType
+from typing import Final
+
+from ipchain.plugins.plugin import catalogue
+from ipchain.sentences.sentence import Section
+
+AGREE_AFTER_FAULTS: Final = "registers-agree-after-faults"
+
+GUARANTEES: Final = (
+    "one-owner",
+    "same-ledger",
+    "nothing-lost",
+    "signed-by-its-office",
+    "no-final-without-quorum",
+    "votes-once",
+    "one-leader",
+    "protocol-rules",
+    "life-cycle",
+    "certificates-verify",
+    "decisions-follow-from-ballots",
+    "only-liars-accused",
+    "one-order",
+    "faults-strike",
+    "keys-end-in-time",
+    "registers-agree-after-faults",
+    "steady-leader",
+    "honest-proofs-hold",
+    "messages-keep-rules",
+    "due-dates",
+    "register-rules",
+    "schema-understood",
+    "endorsed-as-required",
+    "refounded-by-clause",
+    "witness-agrees",
+    "true-dates",
+)
+"""The guarantees about a single ledger."""
+
+_OPT_IN_GUARANTEES: Final = frozenset(("steady-leader", "honest-proofs-hold", "messages-keep-rules", "due-dates"))
+
+BUILT_IN: Final = tuple(name for name in GUARANTEES if name not in _OPT_IN_GUARANTEES)
+"""The guarantees that are checked unless the file says `built_in: off`."""
+
+LINK_GUARANTEES: Final = (
+    "one-title",
+    "nothing-lost-between",
+    "taken-once",
+    "expiry-kept",
+    "members-vouch",
+    "follows-by-its-test",
+    "revoked-everywhere",
+    "one-identifier",
+    "same-record",
+)
+"""The guarantees across ledgers. Each is built in if a scenario has `ledgers` and the feature that it is about."""
+
+ANY_GUARANTEE: Final[Mapping[str, str]] = catalogue(
+    "check",
+    {name: Section("guarantees")[name] for name in (*GUARANTEES, *LINK_GUARANTEES)},
+    lambda plugin: plugin.description.meaning or plugin.name,
+)
+"""The description of each guarantee, by name. Indexing also finds those of plugins."""
+
+NEVER: Final[Mapping[str, str]] = MappingProxyType(
+    {
+        "two-owners": "one-owner",
+        "fork": "same-ledger",
+        "lost-entry": "nothing-lost",
+        "old-answer": "one-order",
+        "forged-entry": "signed-by-its-office",
+        "final-without-quorum": "no-final-without-quorum",
+        "false-accusation": "only-liars-accused",
+        "double-vote": "votes-once",
+        "two-leaders": "one-leader",
+    }
+)
+"""The events that `never` can name, each with the guarantee that it would violate."""
+
+BREACHES: Final = Section("breaches")
+"""The description of each of these events."""
