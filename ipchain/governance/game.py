@@ -1,13 +1,13 @@
-"""A decision as a simple game: which coalitions of members win when all vote yes or no.
+"""Model a decision as a simple game: which coalitions of members win when every member votes yes or no.
 
-A coalition wins when it has enough votes in every chamber and holds all offices with a veto. Abstentions are not
-modelled, so a quota of the votes cast and a quota of all votes are the same game. Veto offices form a threshold that
-needs all of them. Where all vote, a quorum is always present.
+A coalition wins when it has enough votes in every chamber and includes every office with a veto. The veto offices
+are modelled as one more threshold, which needs all of them. Abstentions are not modelled, so a quota of the votes cast
+and a quota of all votes give the same game, and the quorum is always met.
 
-Source: von Neumann and Morgenstern 1944, ch. X (simple games); Taylor and Zwicker 1999, section 1.2 (weighted games,
-their intersections).
+Sources: von Neumann and Morgenstern 1944, ch. X (simple games); Taylor and Zwicker 1999, section 1.2 (weighted games
+and their intersections).
 
-Not here: counting coalitions and indices (`power`).
+`power` counts the coalitions and computes the power indices.
 """
 
 from bisect import bisect_right
@@ -29,23 +29,23 @@ from ipchain.governance.errors import (
 )
 from ipchain.names import OfficeId
 
-_MOST_SUMS: Final = 20_000
+_MAX_VOTE_TOTALS: Final = 20_000
 
 
 class Threshold(Struct, frozen=True):
-    """Met by `needed` votes (1 <= needed <= all votes). Offices that are not named have none."""
+    """A weighted quota, met by `needed` votes (1 <= needed <= all votes). An office not in `weights` has no votes."""
 
     weights: Weights
     needed: int
 
     @property
     def spare(self) -> int:
-        """The most votes that a winning coalition can lack."""
+        """The largest number of votes that a winning coalition can do without."""
         return sum(weight for _, weight in self.weights) - self.needed
 
 
 class Game(Struct, frozen=True):
-    """Players, and the thresholds that a winning coalition must all meet. Validated on construction."""
+    """The players, and the thresholds that a winning coalition must all meet. Validated on construction."""
 
     players: tuple[OfficeId, ...]
     thresholds: tuple[Threshold, ...]
@@ -57,78 +57,116 @@ class Game(Struct, frozen=True):
             raise NoMembers("the list of thresholds")
         if len(set(self.players)) != len(self.players):
             raise NamedTwice("the game", self.players)
-        for place, threshold in enumerate(self.thresholds, start=1):
-            offices = tuple(office for office, _ in threshold.weights)
-            if len(set(offices)) != len(offices):
-                raise NamedTwice(f"threshold {place}", offices)
-            strangers = tuple(sorted(set(offices) - set(self.players)))
-            if strangers:
-                raise NotMembers(f"threshold {place}", strangers, self.players)
-            total = sum(weight for _, weight in threshold.weights)
-            for office, weight in threshold.weights:
-                if weight < 0:
-                    raise NegativeWeight(office, weight)
-            if threshold.needed < 1:
-                raise QuotaOutOfRange(Fraction(threshold.needed))
-            if threshold.needed > total:
-                raise QuotaUnreachable(f"threshold {place}", threshold.needed, total)
+        for number, threshold in enumerate(self.thresholds, start=1):
+            _check_threshold(threshold, f"threshold {number}", self.players)
 
     def wins(self, coalition: Iterable[OfficeId]) -> bool:
-        """True when these players together meet every threshold. Unknown players have no votes."""
-        inside = set(coalition)
-        return all(
-            sum(weight for office, weight in threshold.weights if office in inside) >= threshold.needed
-            for threshold in self.thresholds
-        )
+        """Return whether these players together meet every threshold. Unknown players have no votes."""
+        members = set(coalition)
+        for threshold in self.thresholds:
+            votes = sum(weight for office, weight in threshold.weights if office in members)
+            if votes < threshold.needed:
+                return False
+        return True
 
     @property
     def veto_players(self) -> tuple[OfficeId, ...]:
         """The players without whom no coalition wins."""
-        needed = {office for one in self.thresholds for office, weight in one.weights if weight > one.spare}
-        return tuple(player for player in self.players if player in needed)
+        indispensable: set[OfficeId] = set()
+        for threshold in self.thresholds:
+            spare_votes = threshold.spare
+            indispensable.update(office for office, weight in threshold.weights if weight > spare_votes)
+        return tuple(player for player in self.players if player in indispensable)
 
     @property
     def fewest_to_block(self) -> int:
-        """The fewest players without whom the others lose: the heaviest under one of the thresholds."""
-        sums = ((accumulate(sorted(dict(one.weights).values(), reverse=True)), one.spare) for one in self.thresholds)
-        return 1 + min(bisect_right(list(held), spare) for held, spare in sums)
+        """The size of the smallest blocking coalition, which consists of the heaviest players of one threshold."""
+        sizes = []
+        for threshold in self.thresholds:
+            heaviest_first = sorted(dict(threshold.weights).values(), reverse=True)
+            cumulative_votes = list(accumulate(heaviest_first))
+            sizes.append(1 + bisect_right(cumulative_votes, threshold.spare))
+        return min(sizes)
+
+
+def _check_threshold(threshold: Threshold, label: str, players: tuple[OfficeId, ...]) -> None:
+    """Raise a GovernanceError if the threshold is invalid for these players. `label` names it in the message."""
+    offices = tuple(office for office, _ in threshold.weights)
+    if len(set(offices)) != len(offices):
+        raise NamedTwice(label, offices)
+    non_players = tuple(sorted(set(offices) - set(players)))
+    if non_players:
+        raise NotMembers(label, non_players, players)
+
+    total_votes = sum(weight for _, weight in threshold.weights)
+    for office, weight in threshold.weights:
+        if weight < 0:
+            raise NegativeWeight(office, weight)
+    if threshold.needed < 1:
+        raise QuotaOutOfRange(Fraction(threshold.needed))
+    if threshold.needed > total_votes:
+        raise QuotaUnreachable(label, threshold.needed, total_votes)
 
 
 def game_of(electorate: Electorate) -> Game:
-    """The game of one decision on which all vote. Members without votes are players without power."""
-    chambers = tuple(
+    """Build the game of a decision on which every member votes. Members without votes are players without power."""
+    thresholds = [
         Threshold(chamber.weights, electorate.needed(chamber, chamber.total)) for chamber in electorate.chambers
-    )
-    veto = electorate.rule.veto
-    return Game(electorate.members, (*chambers, Threshold(one_each(veto), len(veto))) if veto else chambers)
+    ]
+    if veto_offices := electorate.rule.veto:
+        thresholds.append(Threshold(one_each(veto_offices), len(veto_offices)))
+    return Game(electorate.members, tuple(thresholds))
 
 
 def blocking_game(electorate: Electorate) -> Game:
-    """The game in which opponents may also stay away, so that a coalition must make the quorum itself."""
+    """Build the game in which opponents may also stay away, so that a coalition must meet the quorum by itself."""
     game = game_of(electorate)
     if not electorate.quorum:
         return game
-    return Game(game.players, (*game.thresholds, Threshold(one_each(electorate.entitled), electorate.quorum)))
+    quorum = Threshold(one_each(electorate.entitled), electorate.quorum)
+    return Game(game.players, (*game.thresholds, quorum))
 
 
 def rival_groups(game: Game) -> tuple[tuple[OfficeId, ...], tuple[OfficeId, ...]] | None:
-    """Two winning coalitions without a common member; None if none were found.
+    """Find two winning coalitions with no member in common, or return None.
 
-    The search is exact up to 20,000 sums of votes. Beyond that it follows only the largest.
+    This is a subset-sum search for a coalition that wins and leaves the other players enough votes to win too.
+    It is exact up to 20,000 distinct vote totals. Beyond that it keeps only the largest, and may miss a pair.
     """
-    if any(one.needed > one.spare for one in game.thresholds):
+    thresholds = game.thresholds
+    if any(threshold.needed > threshold.spare for threshold in thresholds):
         return None
-    weights = [dict(one.weights) for one in game.thresholds]
-    votes = {player: tuple(held.get(player, 0) for held in weights) for player in game.players}
-    groups: dict[tuple[int, ...], frozenset[OfficeId]] = {(0,) * len(weights): frozenset()}
-    for player in sorted(votes, key=votes.__getitem__, reverse=True):
-        for before, group in tuple(groups.items()):
-            sums = tuple(map(sum, zip(before, votes[player], strict=True)))
-            if sums in groups or any(held > one.spare for held, one in zip(sums, game.thresholds, strict=True)):
+
+    # Votes and totals are tuples with one number per threshold.
+    weight_tables = [dict(threshold.weights) for threshold in thresholds]
+    votes_by_player: dict[OfficeId, tuple[int, ...]] = {}
+    for player in game.players:
+        votes_by_player[player] = tuple(weights.get(player, 0) for weights in weight_tables)
+    heaviest_first = sorted(votes_by_player, key=votes_by_player.__getitem__, reverse=True)
+
+    coalition_by_totals: dict[tuple[int, ...], frozenset[OfficeId]] = {(0,) * len(thresholds): frozenset()}
+    for player in heaviest_first:
+        for earlier_totals, earlier_coalition in tuple(coalition_by_totals.items()):
+            totals = tuple(map(sum, zip(earlier_totals, votes_by_player[player], strict=True)))
+            if totals in coalition_by_totals or _blocks_the_others(totals, thresholds):
                 continue
-            groups[sums] = joined = group | {player}
-            if all(held >= one.needed for held, one in zip(sums, game.thresholds, strict=True)):
-                return tuple(one for one in votes if one in joined), tuple(one for one in votes if one not in joined)
-        if len(groups) > _MOST_SUMS:
-            groups = dict(sorted(groups.items(), key=lambda one: sum(one[0]))[-_MOST_SUMS // 2 :])
+
+            coalition = earlier_coalition | {player}
+            if _meets_every_threshold(totals, thresholds):
+                members = tuple(office for office in game.players if office in coalition)
+                opponents = tuple(office for office in game.players if office not in coalition)
+                return members, opponents
+            coalition_by_totals[totals] = coalition
+
+        if len(coalition_by_totals) > _MAX_VOTE_TOTALS:
+            largest_totals = sorted(coalition_by_totals, key=sum)[-_MAX_VOTE_TOTALS // 2 :]
+            coalition_by_totals = {totals: coalition_by_totals[totals] for totals in largest_totals}
     return None
+
+
+def _blocks_the_others(totals: tuple[int, ...], thresholds: tuple[Threshold, ...]) -> bool:
+    return any(total > threshold.spare for total, threshold in zip(totals, thresholds, strict=True))
+
+
+def _meets_every_threshold(totals: tuple[int, ...], thresholds: tuple[Threshold, ...]) -> bool:
+    return all(total >= threshold.needed for total, threshold in zip(totals, thresholds, strict=True))

@@ -1,4 +1,4 @@
-"""The motion that changes the signers of a link between ledgers, as the version of an `upgrade`."""
+"""A motion that changes who signs for a link between two ledgers, written as the version string of an `upgrade`."""
 
 import re
 from typing import Final
@@ -9,9 +9,9 @@ from ipchain.names import OfficeId
 
 
 class LinkChange(Struct, frozen=True):
-    """What a motion changes of a link: the notaries of the ledger that votes, and the signatures that it asks for.
+    """A change to a link: the voting ledger's own notaries, and how many signatures it requires from its peer.
 
-    Empty and 0 change nothing.
+    An empty `notaries` or a `signatures` of 0 leaves that setting unchanged.
     """
 
     link: str
@@ -20,19 +20,25 @@ class LinkChange(Struct, frozen=True):
 
     @property
     def version(self) -> str:
-        """The version of its `upgrade`, as in `link bridge notaries EE MT signatures 2`."""
-        notaries = ("notaries", *self.notaries) if self.notaries else ()
-        return " ".join(
-            ("link", self.link, *notaries, *(("signatures", str(self.signatures)) if self.signatures else ()))
-        )
+        """The version string of the `upgrade` motion, such as `link bridge notaries EE MT signatures 2`."""
+        words = ["link", self.link]
+        if self.notaries:
+            words += ["notaries", *self.notaries]
+        if self.signatures:
+            words += ["signatures", str(self.signatures)]
+        return " ".join(words)
 
 
-_CHANGE: Final = re.compile(r"link (\S+)(?= )(?: notaries((?: [A-Z0-9]{2,3})+))?(?: signatures ([1-9][0-9]{0,8}))?")
+_CHANGE_PATTERN: Final = re.compile(
+    r"link (\S+)(?= )(?: notaries((?: [A-Z0-9]{2,3})+))?(?: signatures ([1-9][0-9]{0,8}))?"
+)
 
 
 def change_in(version: str) -> LinkChange | None:
-    """The inverse of `LinkChange.version`; None for any other version."""
-    found = _CHANGE.fullmatch(version)
-    if found is None:
+    """Parse a string in the format of `LinkChange.version`. Return None for any other version string."""
+    match = _CHANGE_PATTERN.fullmatch(version)
+    if match is None:
         return None
-    return LinkChange(found[1], tuple(map(OfficeId, sorted(set((found[2] or "").split())))), int(found[3] or 0))
+    link, notary_codes, signatures = match.groups(default="")
+    notaries = sorted(set(notary_codes.split()))
+    return LinkChange(link, tuple(map(OfficeId, notaries)), int(signatures or 0))

@@ -31,7 +31,7 @@ class SuspendOffice(Struct, frozen=True, array_like=True, tag=101):
 
 
 class ExpelOffice(Struct, frozen=True, array_like=True, tag=190):
-    """A member leaves the consortium: it reads on, and has no vote any more, neither here nor in consensus."""
+    """A member is expelled: it can still read the ledger, but no longer votes on motions or in consensus."""
 
     office: OfficeId
 
@@ -43,7 +43,7 @@ class ReadmitOffice(Struct, frozen=True, array_like=True, tag=102):
 
 
 class ChangeWeight(Struct, frozen=True, array_like=True, tag=103):
-    """An office gets this number of votes (>= 0) in the chamber of this name."""
+    """An office's voting weight (>= 0) in the named chamber is changed."""
 
     office: OfficeId
     weight: int
@@ -65,19 +65,22 @@ class ChangeRules(Struct, frozen=True, array_like=True, tag=104):
     period_us: Micros
 
     def rule(self) -> Rule:
-        """The new rule. Raises GovernanceError if the values make none."""
-        quota = _share(self.quota_numerator, self.quota_denominator)
-        present = _share(*self.present) if isinstance(self, ChangeRulesWithQuorum) else Fraction(0)
+        """Build the new rule. Raise GovernanceError if the values are invalid."""
+        quota = _to_fraction(self.quota_numerator, self.quota_denominator)
+        present = _to_fraction(*self.present) if isinstance(self, ChangeRulesWithQuorum) else Fraction(0)
         return Rule(quota, cast("QuotaBase", self.quota_of), self.more_than, self.veto, self.period_us, present)
 
 
 class ChangeRulesWithQuorum(ChangeRules, frozen=True, array_like=True, tag=448):
-    """The same with `Rule.present`, as numerator and denominator. Its own tag keeps the bytes of other changes."""
+    """A change of rules that also sets the quorum, `Rule.present`, as numerator and denominator.
+
+    It has its own tag so that the encoding of `ChangeRules` stays the same.
+    """
 
     present: tuple[int, int]
 
 
-def _share(numerator: int, denominator: int) -> Fraction:
+def _to_fraction(numerator: int, denominator: int) -> Fraction:
     if denominator < 1:
         raise QuotaOutOfRange(Fraction(0))
     return Fraction(numerator, denominator)
@@ -129,19 +132,19 @@ class Motion(Struct, frozen=True, array_like=True, tag=107):
 
     @property
     def kind(self) -> DecisionKind:
-        """The kind of decision it asks for."""
+        """The kind of decision that the motion asks for."""
         return KIND_OF[type(self.content)]
 
 
 class Ballot(Struct, frozen=True, array_like=True, tag=108):
-    """A vote on the motion of this name: yes, no or abstain."""
+    """A vote on the named motion: yes, no or abstain."""
 
     motion: str
     choice: str
 
 
 class Close(Struct, frozen=True, array_like=True, tag=109):
-    """The time to vote on the motion of this name is over. An idle ledger would not notice by itself."""
+    """Declares the voting period of the named motion over. An idle ledger would not notice that by itself."""
 
     motion: str
 
@@ -152,14 +155,14 @@ class Close(Struct, frozen=True, array_like=True, tag=109):
 Act = Motion | Ballot | Close
 
 VERBS: Final[dict[str, type[Act]]] = {"propose": Motion, "vote": Ballot, "close": Close}
-"""The verb word of a transaction (`Transaction.kind`) and the act it carries."""
+"""The type of act for each verb (`Transaction.kind`)."""
 
 VERB_OF: Final[dict[type[Act], str]] = {act: verb for verb, act in VERBS.items()}
 """The verb of each type of act."""
 
 
 def encode_act(act: Act) -> tuple[str, bytes]:
-    """The verb word and the canonical bytes, as a transaction carries them."""
+    """Return the verb and the canonical payload for a transaction."""
     return VERB_OF[type(act)], encode(act)
 
 
@@ -169,5 +172,5 @@ def decode_act(kind: str, payload: bytes) -> Act:
 
 
 def motion_of(act: Act) -> str:
-    """The name of the motion that the act is about."""
+    """Return the name of the motion that the act concerns."""
     return act.name if isinstance(act, Motion) else act.motion

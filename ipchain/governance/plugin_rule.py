@@ -1,4 +1,4 @@
-"""A user's governance rule: a function from the members and their weights to the chambers that must agree."""
+"""A governance rule supplied by a plugin: a function from the members' weights to the chambers that must agree."""
 
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
@@ -17,9 +17,10 @@ from ipchain.structs import replaceable
 
 @replaceable
 class PluginRule(Struct, frozen=True):
-    """The chambers come from a plugin, which is asked once for each set of members and weights.
+    """A voting model whose chambers come from a plugin. Its result is cached for each set of members and weights.
 
-    `weights` are the offices' own. With `turn_us`, it is asked for as many turns as there are members; they repeat.
+    `weights` are the offices' configured weights; a member that is not listed has weight 1. If `turn_us` is set, the
+    plugin is called for as many turns as there are members, and the turns repeat.
     """
 
     plugin: Plugin
@@ -27,40 +28,60 @@ class PluginRule(Struct, frozen=True):
     turn_us: Micros = 0
 
     def chambers(self, members: tuple[OfficeId, ...], moment: Micros) -> tuple[Chamber, ...]:
-        """The chambers among these members at this moment of ledger time. Raises PluginError and CodeNotAllowed."""
-        own = dict.fromkeys(members, 1) | {office: weight for office, weight in self.weights if office in members}
-        known, question = self.plugin.description.chambers, " ".join(f"{office}={own[office]}" for office in members)
-        if question not in known:
-            turns = [{"turn": turn} for turn in range(len(members))] if self.turn_us else [{}]
-            known[question] = tuple(tuple(map(_stored, self._asked(own, turn))) for turn in turns)
-        answers = known[question]
-        return tuple(
-            Chamber(name, cast("Weights", weights), None if quota is None else Fraction(*quota), more_than)
-            for name, weights, quota, more_than in answers[moment // (self.turn_us or 1) % len(answers)]
-        )
+        """Return the chambers of these members at this ledger time. Raise PluginError or CodeNotAllowed."""
+        weights = dict.fromkeys(members, 1)
+        weights.update((office, weight) for office, weight in self.weights if office in members)
 
-    def _asked(self, weights: dict[OfficeId, int], turn: Mapping[str, int]) -> tuple[Chamber, ...]:
-        name, rule = self.plugin.name, self.plugin.code()
-        given = call_plugin(name, partial(rule, **turn), dict(weights))
-        if isinstance(given, Mapping):
-            if not any(given.values()):
+        cache = self.plugin.description.chambers
+        cache_key = " ".join(f"{office}={weights[office]}" for office in members)
+        if cache_key not in cache:
+            cache[cache_key] = self._compute_all_turns(weights, len(members))
+
+        chambers_by_turn = cache[cache_key]
+        turn = moment // (self.turn_us or 1) % len(chambers_by_turn)
+        return tuple(map(_from_stored, chambers_by_turn[turn]))
+
+    def _compute_all_turns(
+        self, weights: dict[OfficeId, int], member_count: int
+    ) -> tuple[tuple[StoredChamber, ...], ...]:
+        keywords_by_turn: list[dict[str, int]] = [{}]
+        if self.turn_us:
+            keywords_by_turn = [{"turn": turn} for turn in range(member_count)]
+        return tuple(tuple(map(_to_stored, self._call_rule(weights, keywords))) for keywords in keywords_by_turn)
+
+    def _call_rule(self, weights: dict[OfficeId, int], keywords: Mapping[str, int]) -> tuple[Chamber, ...]:
+        """Call the plugin and validate its result, which may be votes by office, one chamber, or several."""
+        name = self.plugin.name
+        rule = self.plugin.code()
+        result = call_plugin(name, partial(rule, **keywords), dict(weights))
+        if isinstance(result, Mapping):
+            if not any(result.values()):
                 raise make_plugin_error(name, "no office has a vote", rule)
-            self._check_votes(given.items(), weights)
-            given = (call_plugin(name, lambda: Chamber("weights", votes(given))),)
-        chambers = call_plugin(name, tuple, given) if isinstance(given, Iterable) else (given,)
-        if not chambers or not all(isinstance(one, Chamber) for one in chambers):
+            self._check_votes(result.items(), weights)
+            result = (call_plugin(name, lambda: Chamber("weights", votes(result))),)
+
+        chambers = call_plugin(name, tuple, result) if isinstance(result, Iterable) else (result,)
+        if not chambers or not all(isinstance(chamber, Chamber) for chamber in chambers):
             raise make_plugin_error(name, "a rule returns the votes by office, or a list of chambers", rule)
-        self._check_votes((held for one in chambers for held in one.weights), weights)
-        if not all(one.quota is None or isinstance(one.quota, Fraction | int) for one in chambers):
+        for chamber in chambers:
+            self._check_votes(chamber.weights, weights)
+        if not all(chamber.quota is None or isinstance(chamber.quota, Fraction | int) for chamber in chambers):
             raise make_plugin_error(name, "a quota is exact, such as Fraction(2, 3)", rule)
-        return tuple(replace(one, weights=votes(dict(one.weights))) for one in chambers)
+        return tuple(replace(chamber, weights=votes(dict(chamber.weights))) for chamber in chambers)
 
-    def _check_votes(self, held: Iterable[tuple[object, object]], members: Mapping[OfficeId, int]) -> None:
-        for office, weight in held:
+    def _check_votes(self, weights: Iterable[tuple[object, object]], members: Mapping[OfficeId, int]) -> None:
+        for office, weight in weights:
             if office not in members or type(weight) is not int:
-                what = f"only members have votes, in whole numbers: {office!r} has {weight!r}"
-                raise make_plugin_error(self.plugin.name, what, self.plugin.code())
+                message = f"only members have votes, in whole numbers: {office!r} has {weight!r}"
+                raise make_plugin_error(self.plugin.name, message, self.plugin.code())
 
 
-def _stored(one: Chamber) -> StoredChamber:
-    return one.name, one.weights, None if one.quota is None else one.quota.as_integer_ratio(), one.more_than
+def _to_stored(chamber: Chamber) -> StoredChamber:
+    ratio = None if chamber.quota is None else chamber.quota.as_integer_ratio()
+    return chamber.name, chamber.weights, ratio, chamber.more_than
+
+
+def _from_stored(stored: StoredChamber) -> Chamber:
+    name, weights, ratio, more_than = stored
+    quota = None if ratio is None else Fraction(*ratio)
+    return Chamber(name, cast("Weights", weights), quota, more_than)

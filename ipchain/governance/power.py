@@ -12,20 +12,21 @@ others that lose without it and win with it):
 
 All members vote yes or no, and all coalitions (or orders) are equally likely.
 
-The indices follow from the two tables of `Counts`. They take a second for 200 members, not 2^200 steps:
+The indices follow from the two tables of `Counts`, which take a second for 200 members instead of 2^200 steps:
 
-1.  The thresholds shrink by the votes of the veto players (`coalitions.parted`).
-2.  Thresholds that share no player are games of their own. Their tables are polynomials in the size, and the
-    polynomials of the whole are products of theirs.
-3.  Within a part, a table over sums of votes is filled player by player (generating functions: Mann and Shapley
-    1962; Brams and Affuso 1976). A cell holds the polynomial in the size, packed into one integer, so that one
-    addition adds all sizes at once. Sums at or beyond the threshold share a cell. A threshold under which all
-    players weigh the same needs no dimension, because the size decides it.
-4.  A player is taken out of the filled table by division of its factor: without(x) = all(x) - y without(x - w).
+1.  The veto players are removed, and the thresholds reduced by their votes (`coalitions.parted`).
+2.  Thresholds that share no player form independent parts. The counts of a part are a polynomial in y, whose
+    coefficient of y^s counts coalitions of size s. The polynomials of the game are products of those of its parts.
+3.  Within a part, a table indexed by vote totals is filled player by player (generating functions: Mann and Shapley
+    1962; Brams and Affuso 1976). A cell holds its polynomial packed into one integer, so that one addition covers
+    all sizes. Totals at or above the threshold share a cell. A threshold under which all players have equal
+    weight needs no dimension in the table, because the size of a coalition decides it.
+4.  A player of weight w is removed from the filled table by dividing by its factor:
+    without(x) = all(x) - y without(x - w).
 
-Where the cells are too many, parts of at most 20 players are enumerated.
+If the table would have too many cells, a part of at most 20 players is solved by enumeration.
 
-Not here: minimal coalitions (`coalitions`).
+`coalitions` counts the minimal coalitions.
 """
 
 from bisect import bisect_left
@@ -45,13 +46,14 @@ from ipchain.governance.errors import GameTooLarge
 from ipchain.governance.game import Game, Threshold, game_of
 from ipchain.names import OfficeId
 
-_MOST_SUMS: Final = 200_000
+_MAX_VOTE_TOTALS: Final = 200_000
 
 
 class Counts(Struct, frozen=True):
-    """`wins[s]`: winning coalitions of s players, s from 0 to n.
+    """Numbers of coalitions by size, for a game of n players.
 
-    `swings[i][s]`: coalitions of s other players (0 <= s < n) that player i makes win.
+    `wins[s]` counts the winning coalitions of s players (0 <= s <= n).
+    `swings[i][s]` counts the coalitions of s other players (0 <= s < n) that lose without player i and win with it.
     """
 
     wins: tuple[int, ...]
@@ -60,155 +62,209 @@ class Counts(Struct, frozen=True):
 
 
 def counts_of(game: Game) -> Counts:
-    """The two tables of this game.
+    """Count the winning coalitions and each player's swings, by size.
 
-    Raises GameTooLarge when a part has both too many sums of votes (`Packing.most_cells`) and over 20 players.
+    Raise GameTooLarge if a part has both too many vote totals (`Packing.most_cells`) and more than 20 players.
     """
-    whole = parted(game)
+    decomposition = parted(game)
     packing = Packing(len(game.players))
-    solved = [_solve(part, packing) for part in whole.parts]
-    spare = packing.binomials(len(whole.idle))
-    offset = len(whole.vetoes)
-    wins = packing.shifted(prod((won for won, _ in solved), start=spare), offset)
+    solutions = [_solve_part(part, packing) for part in decomposition.parts]
+    wins_by_part = [part_wins for part_wins, _ in solutions]
+    idle_coalitions = packing.binomials(len(decomposition.idle))
+    veto_count = len(decomposition.vetoes)
+    wins = packing.shifted(prod(wins_by_part, start=idle_coalitions), veto_count)
+
+    # A swing in one part is a swing in the game when all other parts win.
     swings: dict[OfficeId, int] = dict.fromkeys(game.players, 0)
-    for place, (_, within) in enumerate(solved):
-        others = prod((won for other, (won, _) in enumerate(solved) if other != place), start=spare)
-        same: dict[int, int] = {}
-        for player, critical in within.items():
-            if critical not in same:
-                same[critical] = packing.shifted(critical * others, offset)
-            swings[player] = same[critical]
+    for index, (_, swings_in_part) in enumerate(solutions):
+        other_parts_wins = prod(wins_by_part[:index] + wins_by_part[index + 1 :], start=idle_coalitions)
+        products: dict[int, int] = {}  # players with equal swings share one multiplication
+        for player, player_swings in swings_in_part.items():
+            if player_swings not in products:
+                products[player_swings] = packing.shifted(player_swings * other_parts_wins, veto_count)
+            swings[player] = products[player_swings]
     # A veto player is critical in every winning coalition.
-    swings.update(dict.fromkeys(whole.vetoes, packing.shifted(wins, -1)))
+    swings.update(dict.fromkeys(decomposition.vetoes, packing.shifted(wins, -1)))
+
     unpacked = {packed: packing.unpack(packed)[:-1] for packed in set(swings.values())}
-    return Counts(packing.unpack(wins), {player: unpacked[swings[player]] for player in game.players}, whole.vetoes)
+    swings_by_size = {player: unpacked[swings[player]] for player in game.players}
+    return Counts(packing.unpack(wins), swings_by_size, decomposition.vetoes)
 
 
 @lru_cache(maxsize=64)  # most kinds of decision share one rule
 def wins_of(game: Game) -> tuple[int, ...]:
-    """`Counts.wins` alone, which is faster. Raises GameTooLarge like `counts_of`."""
-    whole = parted(game)
+    """Compute only `Counts.wins`, which is faster. Raise GameTooLarge like `counts_of`."""
+    decomposition = parted(game)
     packing = Packing(len(game.players))
-    won = (_solve(part, packing, with_swings=False)[0] for part in whole.parts)
-    return packing.unpack(packing.shifted(prod(won, start=packing.binomials(len(whole.idle))), len(whole.vetoes)))
+    wins = packing.binomials(len(decomposition.idle))
+    for part in decomposition.parts:
+        part_wins, _ = _solve_part(part, packing, with_swings=False)
+        wins *= part_wins
+    return packing.unpack(packing.shifted(wins, len(decomposition.vetoes)))
 
 
-def _solve(part: Part, packing: Packing, *, with_swings: bool = True) -> tuple[int, dict[OfficeId, int]]:
-    """Winning coalitions of the part by size, and each player's critical ones, as packed polynomials."""
-    uniform = [place for place in range(len(part.needed)) if all(votes[place] == 1 for votes in part.votes)]
-    weighed = [place for place in range(len(part.needed)) if place not in uniform]
-    smallest = max((part.needed[place] for place in uniform), default=0)
-    needed = tuple(part.needed[place] for place in weighed)
-    votes = [tuple(vote[place] for place in weighed) for vote in part.votes]
-    dual = len(weighed) == 1 and not uniform and 2 * needed[0] > sum(vote for (vote,) in votes) + 1
-    if dual:
-        needed = (sum(vote for (vote,) in votes) - needed[0] + 1,)
-    cells, most_cells = prod(need + 1 for need in needed), packing.most_cells(len(part.players))
-    if cells <= most_cells and not with_swings:
-        won = packing.at_least(_enough(votes, needed, packing)[-1], smallest)
-        return packing.binomials(len(votes)) - packing.mirrored(won, len(votes)) if dual else won, {}
-    if cells <= most_cells:
-        won, swings = _by_sums(part.players, votes, needed, smallest, packing)
-        return _undone(won, swings, packing) if dual else (won, swings)
-    if len(part.players) <= MOST_MEMBERS:
+def _solve_part(part: Part, packing: Packing, *, with_swings: bool = True) -> tuple[int, dict[OfficeId, int]]:
+    """Count the part's winning coalitions and each player's swings by size, as packed polynomials."""
+    # An unweighted threshold only sets a minimum size. Each weighted one is a dimension of the table.
+    unweighted: list[int] = []
+    weighted: list[int] = []
+    for index in range(len(part.needed)):
+        if all(player_votes[index] == 1 for player_votes in part.votes):
+            unweighted.append(index)
+        else:
+            weighted.append(index)
+    min_size = max((part.needed[index] for index in unweighted), default=0)
+    needed = tuple(part.needed[index] for index in weighted)
+    votes = [tuple(player_votes[index] for index in weighted) for player_votes in part.votes]
+
+    # The dual of "at least q of w votes" is "at least w - q + 1", which needs far fewer cells if q is high.
+    is_dual = False
+    if len(weighted) == 1 and not unweighted:
+        dual_quota = sum(vote for (vote,) in votes) - needed[0] + 1
+        is_dual = dual_quota < needed[0]
+        if is_dual:
+            needed = (dual_quota,)
+
+    cell_count = prod(quota + 1 for quota in needed)
+    max_cells = packing.most_cells(len(part.players))
+    if cell_count > max_cells:
+        if len(part.players) > MOST_MEMBERS:
+            raise GameTooLarge(len(part.players), MOST_MEMBERS, cell_count, max_cells)
         return enumerate_coalitions(part.players, part.votes, part.needed, packing)
-    raise GameTooLarge(len(part.players), MOST_MEMBERS, cells, most_cells)
+
+    if not with_swings:
+        wins = packing.at_least(_fill_table(votes, needed, packing)[-1], min_size)
+        if is_dual:
+            wins = packing.binomials(len(votes)) - packing.mirrored(wins, len(votes))
+        return wins, {}
+
+    wins, swings = _solve_with_table(part.players, votes, needed, min_size, packing)
+    if is_dual:
+        return _convert_from_dual(wins, swings, packing)
+    return wins, swings
 
 
-def _undone(won: int, swings: Mapping[OfficeId, int], packing: Packing) -> tuple[int, dict[OfficeId, int]]:
-    """From the dual game back to the game: a coalition wins here when its complement loses there.
-
-    The dual of "at least q of w votes" is "at least w - q + 1": for a high quota, far fewer cells.
-    """
-    players = len(swings)
-    same = {critical: packing.mirrored(critical, players - 1) for critical in set(swings.values())}
+def _convert_from_dual(wins: int, swings: Mapping[OfficeId, int], packing: Packing) -> tuple[int, dict[OfficeId, int]]:
+    """Convert the dual game's counts to the original's: a coalition wins if its complement loses in the dual."""
+    player_count = len(swings)
+    mirrored = {packed: packing.mirrored(packed, player_count - 1) for packed in set(swings.values())}
     return (
-        packing.binomials(players) - packing.mirrored(won, players),
-        {player: same[critical] for player, critical in swings.items()},
+        packing.binomials(player_count) - packing.mirrored(wins, player_count),
+        {player: mirrored[packed] for player, packed in swings.items()},
     )
 
 
-def _by_sums(
+def _solve_with_table(
     players: Sequence[OfficeId],
     votes: Sequence[tuple[int, ...]],
     needed: tuple[int, ...],
-    smallest: int,
+    min_size: int,
     packing: Packing,
 ) -> tuple[int, dict[OfficeId, int]]:
-    """`needed` by weighed threshold, and at least `smallest` players: steps 3 and 4 of the module's text."""
-    enough = _enough(votes, needed, packing)
-    full = enough[_cell(needed, needed)]
-    critical: dict[tuple[int, ...], int] = {}
-    for own in votes:
-        if own not in critical:
-            joined = _without(enough, own, _less(needed, own), needed, packing)
-            alone = full - packing.shifted(joined, 1)
-            critical[own] = packing.at_least(joined, smallest - 1) - packing.at_least(alone, smallest)
-    swings = {player: critical[own] for player, own in zip(players, votes, strict=True)}
-    return packing.at_least(full, smallest), swings
+    """Count wins and swings by steps 3 and 4 of the module docstring.
+
+    A coalition wins with the `needed` votes under each weighted threshold and at least `min_size` players.
+    """
+    table = _fill_table(votes, needed, packing)
+    with_enough_votes = table[_to_cell_index(needed, needed)]
+
+    swings_by_votes: dict[tuple[int, ...], int] = {}
+    for player_votes in votes:
+        if player_votes in swings_by_votes:
+            continue
+        # Coalitions of the other players that have enough votes once the player joins, and without it.
+        needed_from_others = _subtract_votes(needed, player_votes)
+        enough_with_player = _count_without_player(table, player_votes, needed_from_others, needed, packing)
+        enough_without_player = with_enough_votes - packing.shifted(enough_with_player, 1)
+        wins_with_player = packing.at_least(enough_with_player, min_size - 1)
+        wins_without_player = packing.at_least(enough_without_player, min_size)
+        swings_by_votes[player_votes] = wins_with_player - wins_without_player
+
+    swings = {player: swings_by_votes[player_votes] for player, player_votes in zip(players, votes, strict=True)}
+    return packing.at_least(with_enough_votes, min_size), swings
 
 
-def _enough(votes: Sequence[tuple[int, ...]], needed: tuple[int, ...], packing: Packing) -> list[int]:
-    """For every point (cell by cell, up to what is needed): the coalitions with at least so many votes."""
-    cells = [0] * prod(need + 1 for need in needed)
+def _fill_table(votes: Sequence[tuple[int, ...]], needed: tuple[int, ...], packing: Packing) -> list[int]:
+    """Count, for each combination of vote totals up to `needed`, the coalitions with at least those totals.
+
+    The table has one dimension per threshold and is flattened; see `_to_cell_index`.
+    """
+    cells = [0] * prod(quota + 1 for quota in needed)
     cells[0] = 1
-    farthest, slot = 0, packing.slot_bits
-    # So many votes take at least so many players: a cell leaves out the sizes below, and a player who moves a
-    # coalition to where one more is taken for granted needs no shift. One player never moves it by two.
-    stride = len(cells) // (needed[0] + 1) if needed else 1
-    heaviest = max((own[0] for own in votes), default=0) if needed else 0
-    fewest = [cell // stride // heaviest if heaviest else 0 for cell in range(len(cells))]
-    for own in sorted(votes):  # light players first keep the far cells empty for longer
-        goals = [0]
-        for need, weight in zip(needed, own, strict=True):
-            # Joining moves a coalition up by the player's votes; beyond what is needed nothing is counted.
-            ends = [*range(weight, need + 1), *repeat(need, min(weight, need + 1))]
-            goals = [goal * (need + 1) + end for goal in goals for end in ends]
-        # Backwards, so that no player joins twice: a coalition grows towards cells already done.
-        for cell in range(farthest, -1, -1):
-            held = cells[cell]
-            if held:
-                goal = goals[cell]
-                cells[goal] += held if fewest[goal] > fewest[cell] else held << slot
-        farthest = goals[farthest]
-    cells = [packing.shifted(held, size) for held, size in zip(cells, fewest, strict=True)]
+
+    # A vote total implies a minimum number of players. Each cell omits the smaller sizes, which keeps its integer
+    # short. So a move to a cell whose minimum is one higher needs no shift. One player never raises it by two.
+    min_sizes = [0] * len(cells)
+    if needed:
+        first_stride = len(cells) // (needed[0] + 1)
+        max_weight = max((player_votes[0] for player_votes in votes), default=0)
+        if max_weight:
+            min_sizes = [cell // first_stride // max_weight for cell in range(len(cells))]
+
+    last_filled = 0
+    slot_bits = packing.slot_bits
+    for player_votes in sorted(votes):  # light players first keep the far cells empty for longer
+        # `targets[cell]` is where a coalition moves when the player joins. Totals are capped at the quota.
+        targets = [0]
+        for quota, weight in zip(needed, player_votes, strict=True):
+            new_totals = [*range(weight, quota + 1), *repeat(quota, min(weight, quota + 1))]
+            targets = [target * (quota + 1) + total for target in targets for total in new_totals]
+        # Go backwards, so that coalitions move only to cells already visited and no player joins twice.
+        for cell in range(last_filled, -1, -1):
+            coalitions = cells[cell]
+            if coalitions:
+                target = targets[cell]
+                cells[target] += coalitions if min_sizes[target] > min_sizes[cell] else coalitions << slot_bits
+        last_filled = targets[last_filled]
+    cells = [packing.shifted(coalitions, size) for coalitions, size in zip(cells, min_sizes, strict=True)]
+
+    # Suffix sums along each dimension turn "exactly these totals" into "at least these totals".
     stride = 1
-    for need in reversed(needed):
+    for quota in reversed(needed):
         for cell in range(len(cells) - 1 - stride, -1, -1):
-            if cell // stride % (need + 1) != need:
+            if cell // stride % (quota + 1) != quota:
                 cells[cell] += cells[cell + stride]
-        stride *= need + 1
+        stride *= quota + 1
     return cells
 
 
-def _without(
-    enough: Sequence[int], own: tuple[int, ...], point: tuple[int, ...], needed: tuple[int, ...], packing: Packing
+def _count_without_player(
+    table: Sequence[int],
+    player_votes: tuple[int, ...],
+    totals: tuple[int, ...],
+    needed: tuple[int, ...],
+    packing: Packing,
 ) -> int:
-    """The coalitions without one player of these votes that have at least the votes of the point."""
-    steps = []
-    while (lower := _less(point, own)) != point:
-        steps.append(point)
-        point = lower
-    # Here the player's votes change nothing, so each coalition is there with and without it: a factor 1 + y.
-    left = enough[_cell(point, needed)] // packing.one_more
-    for higher in reversed(steps):
-        left = enough[_cell(higher, needed)] - packing.shifted(left, 1)
-    return left
+    """Count the coalitions that have at least `totals` and exclude one given player, who has `player_votes`."""
+    higher_totals = []
+    while (lower_totals := _subtract_votes(totals, player_votes)) != totals:
+        higher_totals.append(totals)
+        totals = lower_totals
+
+    # At these totals the player's votes make no difference, so each coalition counts with and without it: 1 + y.
+    coalitions = table[_to_cell_index(totals, needed)] // packing.one_more
+    for next_totals in reversed(higher_totals):
+        coalitions = table[_to_cell_index(next_totals, needed)] - packing.shifted(coalitions, 1)
+    return coalitions
 
 
-def _less(point: tuple[int, ...], own: tuple[int, ...]) -> tuple[int, ...]:
-    return tuple(max(0, votes - weight) for votes, weight in zip(point, own, strict=True))
+def _subtract_votes(totals: tuple[int, ...], player_votes: tuple[int, ...]) -> tuple[int, ...]:
+    return tuple(max(0, total - weight) for total, weight in zip(totals, player_votes, strict=True))
 
 
-def _cell(point: tuple[int, ...], needed: tuple[int, ...]) -> int:
+def _to_cell_index(totals: tuple[int, ...], needed: tuple[int, ...]) -> int:
+    """Return the row-major index of these vote totals in the flattened table."""
     cell = 0
-    for votes, need in zip(point, needed, strict=True):
-        cell = cell * (need + 1) + votes
+    for total, quota in zip(totals, needed, strict=True):
+        cell = cell * (quota + 1) + total
     return cell
 
 
 class MemberPower(Struct, frozen=True):
-    """One member's power. Fractions lie between 0 and 1; `swings` is a count."""
+    """One member's power indices, each from 0 to 1, and its number of `swings`.
+
+    `prevent` and `initiate` are Coleman's power to prevent action and to initiate it.
+    """
 
     office: OfficeId
     swings: int
@@ -225,10 +281,10 @@ class MemberPower(Struct, frozen=True):
 
 
 class Power(Struct, frozen=True):
-    """The power of all members (in the order of the game), and of the body as a whole.
+    """The power indices of all members, in the order of the game's players, and of the body as a whole.
 
-    `act` is the share of coalitions that win. `fewest_to_decide` is the size of the smallest winning coalition,
-    `fewest_to_block` of the smallest whose complement loses; both lie between 1 and n.
+    `act` is Coleman's power to act: the share of coalitions that win. `fewest_to_decide` is the size of the smallest
+    winning coalition, and `fewest_to_block` that of the smallest whose complement loses; both lie between 1 and n.
     """
 
     members: tuple[MemberPower, ...]
@@ -246,113 +302,137 @@ class Power(Struct, frozen=True):
 
     @property
     def dictator(self) -> OfficeId | None:
-        """The member that decides and refuses alone; None when there is none."""
-        return self.veto_players[0] if self.fewest_to_decide == 1 and len(self.veto_players) == 1 else None
+        """The member that can both adopt and block a motion alone; None if there is none."""
+        if self.fewest_to_decide == 1 and len(self.veto_players) == 1:
+            return self.veto_players[0]
+        return None
 
     def of(self, office: OfficeId) -> MemberPower:
-        """One member's power. Raises KeyError for an office that is no member."""
+        """Return one member's power. Raise KeyError for an office that is not a member."""
         return {member.office: member for member in self.members}[office]
 
 
 def power_of(game: Game) -> Power:
-    """All indices of this game. Raises GameTooLarge, see `counts_of`."""
+    """Compute all power indices of the game. Raise GameTooLarge like `counts_of`."""
     counts = counts_of(game)
     n = len(game.players)
     winning = sum(counts.wins)
     losing = 2**n - winning
-    by_table = {table: (sum(table), _share_of_orders(table)) for table in sorted(set(counts.swings.values()))}
-    of_all = sum(by_table[table][0] for table in counts.swings.values())
-    members = tuple(
-        MemberPower(
-            player,
-            swings,
-            Fraction(swings, of_all),
-            Fraction(swings, 2 ** (n - 1)),
-            shapley_shubik,
-            Fraction(swings, winning),
-            Fraction(swings, losing),
+
+    distinct_tables = sorted(set(counts.swings.values()))
+    swing_counts = {table: sum(table) for table in distinct_tables}
+    shapley_shubik = {table: _compute_shapley_shubik(table) for table in distinct_tables}
+    total_swings = sum(swing_counts[table] for table in counts.swings.values())
+
+    members = []
+    for player in game.players:
+        table = counts.swings[player]
+        swings = swing_counts[table]
+        members.append(
+            MemberPower(
+                office=player,
+                swings=swings,
+                banzhaf=Fraction(swings, total_swings),
+                banzhaf_absolute=Fraction(swings, 2 ** (n - 1)),
+                shapley_shubik=shapley_shubik[table],
+                prevent=Fraction(swings, winning),
+                initiate=Fraction(swings, losing),
+            )
         )
-        for player, (swings, shapley_shubik) in ((player, by_table[counts.swings[player]]) for player in game.players)
-    )
+
     return Power(
-        members,
-        winning,
-        losing,
-        Fraction(winning, 2**n),
-        min(size for size, count in enumerate(counts.wins) if count),
+        members=tuple(members),
+        winning=winning,
+        losing=losing,
+        act=Fraction(winning, 2**n),
+        fewest_to_decide=min(size for size, count in enumerate(counts.wins) if count),
         # k players block when the other n - k do not win.
-        min(blockers for blockers in range(n + 1) if counts.wins[n - blockers] < comb(n, blockers)),
-        counts.vetoes,
+        fewest_to_block=min(k for k in range(n + 1) if counts.wins[n - k] < comb(n, k)),
+        veto_players=counts.vetoes,
     )
 
 
 def power_over_turns(constitution: Constitution, kind: DecisionKind) -> tuple[Power, ...]:
-    """The power at each turn of the chair, in the order of turns; a single entry under every other model."""
+    """Compute the power indices for each turn of a rotating chair, in order. Other models have a single turn."""
     return tuple(power_of(game_of(electorate)) for electorate in electorates_over_turns(constitution, kind))
 
 
 def mean_shapley_shubik(powers: tuple[Power, ...]) -> tuple[tuple[OfficeId, Fraction], ...]:
-    """Each member's Shapley-Shubik index, averaged over turns of equal length; sums to 1."""
-    offices = tuple(member.office for member in powers[0].members)
-    return tuple(
-        (office, sum((power.of(office).shapley_shubik for power in powers), Fraction(0)) / len(powers))
-        for office in offices
-    )
+    """Average each member's Shapley-Shubik index over turns of equal length. The results sum to 1."""
+    means = []
+    for member in powers[0].members:
+        total = sum((power.of(member.office).shapley_shubik for power in powers), Fraction(0))
+        means.append((member.office, total / len(powers)))
+    return tuple(means)
 
 
 def smallest_winning(game: Game) -> int:
-    """The size of the smallest winning coalition. The heaviest members form it, if all chambers agree who they are."""
-    whole = parted(game)
-    sizes = [_fewest_of_part(part) for part in whole.parts]
+    """Return the size of the smallest winning coalition.
+
+    If all chambers rank the members alike, the heaviest members form it. Otherwise the coalitions are counted.
+    """
+    decomposition = parted(game)
+    sizes = [_find_smallest_size_greedily(part) for part in decomposition.parts]
     if None in sizes:
         return next(size for size, count in enumerate(wins_of(game)) if count)
-    return len(whole.vetoes) + sum(filter(None, sizes))
+    return len(decomposition.vetoes) + sum(filter(None, sizes))
 
 
-def _fewest_of_part(part: Part) -> int | None:
-    columns = list(zip(*sorted(part.votes, reverse=True), strict=True))
-    if any(list(column) != sorted(column, reverse=True) for column in columns):
+def _find_smallest_size_greedily(part: Part) -> int | None:
+    """Return how many of the heaviest players win the part, or None if its thresholds rank the players differently."""
+    weights_by_threshold = list(zip(*sorted(part.votes, reverse=True), strict=True))
+    if any(list(weights) != sorted(weights, reverse=True) for weights in weights_by_threshold):
         return None
     return 1 + max(
-        bisect_left(list(accumulate(column)), need) for column, need in zip(columns, part.needed, strict=True)
+        bisect_left(list(accumulate(weights)), quota)
+        for weights, quota in zip(weights_by_threshold, part.needed, strict=True)
     )
 
 
 def fewest_to_decide(electorate: Electorate) -> int:
-    """The fewest offices that adopt a motion while all others stay away. Raises GameTooLarge."""
-    is_of_all = electorate.rule.quota_of == "all"
-    chambers = (
-        Threshold(one.weights, electorate.needed(one, one.total if is_of_all else 0)) for one in electorate.chambers
-    )
-    return max(electorate.quorum, smallest_winning(Game(electorate.members, tuple(chambers))))
+    """Return the fewest offices that can adopt a motion if all others stay away. Raise GameTooLarge."""
+    is_quota_of_all = electorate.rule.quota_of == "all"
+    thresholds = []
+    for chamber in electorate.chambers:
+        base = chamber.total if is_quota_of_all else 0
+        thresholds.append(Threshold(chamber.weights, electorate.needed(chamber, base)))
+    game = Game(electorate.members, tuple(thresholds))
+    return max(electorate.quorum, smallest_winning(game))
 
 
 def lightest_winning(game: Game, sizes: Mapping[OfficeId, int]) -> int:
-    """The least sum of sizes over the winning coalitions: a knapsack over sums of votes. Raises GameTooLarge."""
-    weights = [dict(threshold.weights) for threshold in game.thresholds]
-    least = {tuple(threshold.needed for threshold in game.thresholds): 0}  # by the votes that are still missing
+    """Return the smallest sum of `sizes` over all winning coalitions. Raise GameTooLarge.
+
+    This is a knapsack problem, solved by dynamic programming over the votes that a coalition still lacks.
+    """
+    weight_tables = [dict(threshold.weights) for threshold in game.thresholds]
+    min_size_by_shortfall = {tuple(threshold.needed for threshold in game.thresholds): 0}
     for player in game.players:
-        own = tuple(votes.get(player, 0) for votes in weights)
-        for missing, size in tuple(least.items()):
-            left, joined = _less(missing, own), size + sizes.get(player, 0)
-            least[left] = min(joined, least.get(left, joined))
-        if len(least) > _MOST_SUMS:
-            raise GameTooLarge(len(game.players), MOST_MEMBERS, len(least), _MOST_SUMS)
-    return least[(0,) * len(weights)]
+        player_votes = tuple(weights.get(player, 0) for weights in weight_tables)
+        for shortfall, size in tuple(min_size_by_shortfall.items()):
+            new_shortfall = _subtract_votes(shortfall, player_votes)
+            new_size = size + sizes.get(player, 0)
+            min_size_by_shortfall[new_shortfall] = min(new_size, min_size_by_shortfall.get(new_shortfall, new_size))
+        if len(min_size_by_shortfall) > _MAX_VOTE_TOTALS:
+            raise GameTooLarge(len(game.players), MOST_MEMBERS, len(min_size_by_shortfall), _MAX_VOTE_TOTALS)
+    return min_size_by_shortfall[(0,) * len(weight_tables)]
 
 
 def voice_gap(power: Power, weights: tuple[tuple[OfficeId, int], ...]) -> Fraction:
-    """The largest distance between a member's share of votes and its normalised Banzhaf index: "a vote is not power".
+    """Return the largest difference between a member's share of the votes and its normalised Banzhaf index.
 
-    0 when power is in proportion. `weights` name the votes; who is not named has none. At least one is above 0.
+    It is 0 if power is proportional to votes. An office not in `weights` has no votes; at least one must have some.
     """
-    held = dict(weights)
-    total = sum(held.values())
-    return max(abs(member.banzhaf - Fraction(held.get(member.office, 0), total)) for member in power.members)
+    votes = dict(weights)
+    total = sum(votes.values())
+    return max(abs(member.banzhaf - Fraction(votes.get(member.office, 0), total)) for member in power.members)
 
 
-def _share_of_orders(swings: tuple[int, ...]) -> Fraction:
-    """`swings[s]` sets of s others: each comes first in s! (n - 1 - s)! of the n! orders, and then the player."""
+def _compute_shapley_shubik(swings: tuple[int, ...]) -> Fraction:
+    """Return the share of the n! orderings in which the player is pivotal.
+
+    Each of the `swings[s]` coalitions of s other players directly precedes the player in s! (n - 1 - s)! orderings.
+    """
     n = len(swings)
-    orders = sum(count * factorial(size) * factorial(n - 1 - size) for size, count in enumerate(swings) if count)
-    return Fraction(orders, factorial(n))
+    orderings = sum(count * factorial(size) * factorial(n - 1 - size) for size, count in enumerate(swings) if count)
+    return Fraction(orderings, factorial(n))

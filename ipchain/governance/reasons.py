@@ -1,6 +1,6 @@
-"""Why a motion or a ballot was refused: a closed list of codes.
+"""The closed list of reason codes for refusing a motion, a ballot or the closing of a vote.
 
-Their sentences are the section `vote-reasons` of the language files.
+The section `vote-reasons` of the language files has the text for each code.
 """
 
 from typing import Final
@@ -8,7 +8,7 @@ from typing import Final
 REASONS: Final = (
     # ---- the entry itself
     "unreadable",
-    # ---- whoever acts
+    # ---- the acting office
     "not-a-member",
     "no-vote",
     # ---- proposing

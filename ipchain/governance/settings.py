@@ -1,10 +1,9 @@
-"""The settings of a ledger besides its members: schema version, endorsements and the emergency clause.
+"""The settings of a ledger other than its members: schema version, endorsement policy and emergency clause.
 
-A motion changes them as the version of an `upgrade`, from the block that it names. An entry is judged by the settings
-of its block.
+An `upgrade` motion changes them through its version string, from the block that it names. Each entry is validated
+under the settings of its own block. `ipchain.office.state` applies them.
 
 Sources: Hyperledger Fabric's endorsement policies; Besu, "Add and remove validators without voting".
-Not here: applying them (`ipchain.office.state`).
 """
 
 import re
@@ -24,7 +23,7 @@ Endorse = tuple[tuple[str, int], ...]
 
 @replaceable
 class Emergency(Struct, frozen=True):
-    """After `after_us` without a quorum, `needed` of the `signers` may name new members."""
+    """The emergency clause: after `after_us` without a quorum, `needed` of the `signers` may name new members."""
 
     signers: tuple[OfficeId, ...]
     after_us: Micros
@@ -32,7 +31,10 @@ class Emergency(Struct, frozen=True):
 
 
 class SettingsChange(Struct, frozen=True):
-    """What a motion changes; 0 and empty change nothing. It applies from `from_block`, but never to a past block."""
+    """A change of settings, which applies from `from_block` but never to a past block.
+
+    A `schema` of 0 or an empty `endorse` leaves that setting unchanged.
+    """
 
     schema: int = 0
     endorse: Endorse = ()
@@ -40,10 +42,10 @@ class SettingsChange(Struct, frozen=True):
 
     @property
     def version(self) -> str:
-        """The version of its `upgrade`, as in `schema 2` or `endorse assign 3 from block 40`."""
-        acts = "".join(f" {act} {count}" for act, count in self.endorse)
-        what = f"schema {self.schema}" if self.schema else f"endorse{acts}"
-        return f"{what} from block {self.from_block}" if self.from_block else what
+        """The version string of the `upgrade` motion, such as `schema 2` or `endorse assign 3 from block 40`."""
+        policy = "".join(f" {act} {count}" for act, count in self.endorse)
+        setting = f"schema {self.schema}" if self.schema else f"endorse{policy}"
+        return f"{setting} from block {self.from_block}" if self.from_block else setting
 
 
 @replaceable
@@ -55,11 +57,11 @@ class LedgerSettings(Struct, frozen=True):
     emergency: Emergency | None = None
 
     def signatures_for(self, act: str) -> int:
-        """How many offices must sign this act."""
+        """Return how many offices must sign this act."""
         return dict(self.endorse).get(act, 1)
 
     def changed(self, change: SettingsChange) -> "LedgerSettings":
-        """The settings after this change."""
+        """Return the settings after this change."""
         endorse = tuple(sorted(dict((*self.endorse, *change.endorse)).items()))
         return replace(self, schema=change.schema or self.schema, endorse=endorse)
 
@@ -67,14 +69,17 @@ class LedgerSettings(Struct, frozen=True):
 FIRST_SETTINGS: Final = LedgerSettings()
 
 _NUMBER: Final = "[1-9][0-9]{0,8}"
-_CHANGE: Final = re.compile(rf"(?:schema ({_NUMBER})|endorse((?: [a-z-]+ {_NUMBER})+))(?: from block ({_NUMBER}))?")
+_CHANGE_PATTERN: Final = re.compile(
+    rf"(?:schema ({_NUMBER})|endorse((?: [a-z-]+ {_NUMBER})+))(?: from block ({_NUMBER}))?"
+)
 
 
 def settings_in(version: str) -> SettingsChange | None:
-    """The inverse of `SettingsChange.version`; None for any other version."""
-    found = _CHANGE.fullmatch(version)
-    if found is None:
+    """Parse a string in the format of `SettingsChange.version`. Return None for any other version string."""
+    match = _CHANGE_PATTERN.fullmatch(version)
+    if match is None:
         return None
-    words = (found[2] or "").split()
-    endorse = dict(zip(words[::2], map(int, words[1::2]), strict=True))
-    return SettingsChange(int(found[1] or 0), tuple(sorted(endorse.items())), int(found[3] or 0))
+    schema, policy, from_block = match.groups(default="")
+    words = policy.split()
+    signatures_by_act = dict(zip(words[::2], map(int, words[1::2]), strict=True))
+    return SettingsChange(int(schema or 0), tuple(sorted(signatures_by_act.items())), int(from_block or 0))

@@ -1,14 +1,19 @@
 """Count ballots: the outcome, the votes of each chamber, and the ballots that would have changed the outcome.
 
-A chamber's count is met, missed or undecided by this table (`a` entitled but absent, `needed` from the quota):
+In each chamber the quota is met, missed or undecided. `absent` are the votes of entitled offices that did not vote:
 
-    quota of all    met: yes >= needed     missed: yes + a < needed     else undecided: the absent could have met it
-    quota of cast   met: yes >= needed     missed: a yes or no was cast     else undecided
+    quota of all    met: yes >= needed     missed: yes + absent < needed     otherwise undecided
+    quota of cast   met: yes >= needed     missed: any yes or no was cast    otherwise undecided
 
-A no of an office with a veto rejects the motion. Else it lapses without the quorum, to which abstentions count. Else
-it is rejected when a chamber missed its quota, adopted when all chambers met theirs, and lapsed otherwise.
+The first of these rules that applies gives the outcome:
 
-Not here: who may vote when (`voting_record`), and voting power (`power`).
+1.  An office with a veto voted no: rejected.
+2.  The quorum, towards which abstentions count, is not met: lapsed.
+3.  A chamber missed its quota: rejected.
+4.  All chambers met their quotas: adopted.
+5.  Otherwise: lapsed.
+
+`voting_record` decides who may vote and when; `power` measures voting power.
 """
 
 from collections.abc import Mapping
@@ -34,7 +39,7 @@ Ballots = Mapping[OfficeId, Choice]
 
 @replaceable
 class Count(Struct, frozen=True):
-    """Votes of one chamber. `yes + no + abstain + absent` are all its votes; `needed` are the yes votes required."""
+    """The votes of one chamber. `yes + no + abstain + absent` is its total; `needed` is the yes votes required."""
 
     chamber: str
     yes: int
@@ -46,7 +51,7 @@ class Count(Struct, frozen=True):
 
 
 class OtherBallot(Struct, frozen=True):
-    """One ballot that would have changed the outcome: the office, what it did, and what it would have done."""
+    """A counterfactual ballot: had `office` voted `instead` rather than `cast`, the result would be `outcome`."""
 
     office: OfficeId
     cast: CastOrAbsent
@@ -78,26 +83,26 @@ def tally(constitution: Constitution, kind: DecisionKind, ballots: Ballots, prop
 
 
 def tally_of(electorate: Electorate, ballots: Ballots) -> Tally:
-    """The same for an electorate that is known already."""
+    """Count the ballots of a given electorate. Raise like `tally`."""
     entitled = electorate.entitled
-    others = tuple(sorted(set(ballots) - set(entitled)))
-    if others:
-        raise BallotsOfOthers(others, entitled)
+    not_entitled = tuple(sorted(set(ballots) - set(entitled)))
+    if not_entitled:
+        raise BallotsOfOthers(not_entitled, entitled)
     for choice in ballots.values():
         if choice not in CHOICES:
             raise NoSuchKind("choice", choice, CHOICES)
     return Tally(
         outcome_of(electorate, ballots),
         tuple(count_of(electorate, chamber, ballots) for chamber in electorate.chambers),
-        _vetoes(electorate, ballots),
+        _list_vetoes(electorate, ballots),
         certain_outcome(electorate, ballots) is not None,
-        _decisive(electorate, ballots),
+        _list_decisive_ballots(electorate, ballots),
     )
 
 
 def outcome_of(electorate: Electorate, ballots: Ballots) -> Outcome:
-    """The outcome if no further ballot is cast."""
-    if _vetoes(electorate, ballots):
+    """Return the outcome if no further ballot is cast."""
+    if _list_vetoes(electorate, ballots):
         return "rejected"
     if len(ballots) < electorate.quorum:
         return "lapsed"
@@ -108,46 +113,60 @@ def outcome_of(electorate: Electorate, ballots: Ballots) -> Outcome:
 
 
 def count_of(electorate: Electorate, chamber: Chamber, ballots: Ballots) -> Count:
-    """The votes of one chamber. An abstention is neither yes nor no; under 'all' it still weighs in the base."""
+    """Count the votes of one chamber. Abstentions are part of the base only under a quota of all votes."""
     votes: dict[CastOrAbsent, int] = {"yes": 0, "no": 0, "abstain": 0, "absent": 0}
     for office, weight in chamber.weights:
         votes[ballots.get(office, "absent")] += weight
-    yes, cast, absent = votes["yes"], votes["yes"] + votes["no"], votes["absent"]
-    of_all = electorate.rule.quota_of == "all"
-    needed = electorate.needed(chamber, chamber.total if of_all else cast)
-    missed = yes + absent < needed if of_all else cast > 0
-    result: Result = "met" if yes >= needed else "missed" if missed else "undecided"
-    return Count(chamber.name, yes, votes["no"], votes["abstain"], absent, needed, result)
+    yes_votes = votes["yes"]
+
+    if electorate.rule.quota_of == "all":
+        needed = electorate.needed(chamber, chamber.total)
+        is_missed = yes_votes + votes["absent"] < needed
+    else:
+        votes_cast = votes["yes"] + votes["no"]
+        needed = electorate.needed(chamber, votes_cast)
+        is_missed = votes_cast > 0
+
+    result: Result
+    if yes_votes >= needed:
+        result = "met"
+    elif is_missed:
+        result = "missed"
+    else:
+        result = "undecided"
+    return Count(chamber.name, yes_votes, votes["no"], votes["abstain"], votes["absent"], needed, result)
 
 
 def certain_outcome(electorate: Electorate, ballots: Ballots) -> Outcome | None:
-    """The outcome that no further ballot can change; None while one can.
+    """Return the outcome if no further ballot can change it, otherwise None.
 
-    Three cases decide it: no further ballots, all others yes, all others no. If they agree, so does every case between
-    them: all yes is best and all no is worst for every chamber at once, all no uses every remaining veto, and a chamber
-    can end undecided, or the quorum be missed, only if that is so without further ballots.
-    Ballots are never withdrawn.
+    It is enough to compare three cases: no further ballots, all remaining offices vote yes, and all vote no. If they
+    agree, so does every other case. All yes is the best case and all no the worst for every chamber at once, and all no
+    uses every remaining veto. A chamber can end undecided, or the quorum be missed, only if that is already so without
+    further ballots. Ballots are never withdrawn.
     """
     absent = [office for office in electorate.entitled if office not in ballots]
     outcome = outcome_of(electorate, ballots)
-    for rest in ("yes", "no") if absent else ():
-        if outcome_of(electorate, {**ballots, **dict.fromkeys(absent, rest)}) != outcome:
+    if not absent:
+        return outcome
+    for choice in ("yes", "no"):
+        if outcome_of(electorate, {**ballots, **dict.fromkeys(absent, choice)}) != outcome:
             return None
     return outcome
 
 
-def _vetoes(electorate: Electorate, ballots: Ballots) -> tuple[OfficeId, ...]:
+def _list_vetoes(electorate: Electorate, ballots: Ballots) -> tuple[OfficeId, ...]:
     return tuple(office for office in sorted(electorate.rule.veto) if ballots.get(office) == "no")
 
 
-def _decisive(electorate: Electorate, ballots: Ballots) -> tuple[OtherBallot, ...]:
-    """Every ballot of one office alone that would have brought another outcome, by office, then yes, no, abstain."""
+def _list_decisive_ballots(electorate: Electorate, ballots: Ballots) -> tuple[OtherBallot, ...]:
+    """List each single ballot that would have changed the outcome, by office and then as yes, no, abstain."""
     outcome = outcome_of(electorate, ballots)
     changes = []
     for office in electorate.entitled:
-        cast: CastOrAbsent = ballots.get(office, "absent")
-        for instead in CHOICES:
-            other = outcome_of(electorate, {**ballots, office: instead})
-            if other != outcome:
-                changes.append(OtherBallot(office, cast, instead, other))
+        actual_choice: CastOrAbsent = ballots.get(office, "absent")
+        for alternative in CHOICES:
+            other_outcome = outcome_of(electorate, {**ballots, office: alternative})
+            if other_outcome != outcome:
+                changes.append(OtherBallot(office, actual_choice, alternative, other_outcome))
     return tuple(changes)

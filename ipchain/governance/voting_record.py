@@ -1,15 +1,14 @@
-"""The voting record: motions, ballots and what became of them, as one immutable value and its transitions.
+"""The voting record: motions, ballots and their outcomes, as one immutable value with its transitions.
 
-`propose`, `cast` and `close` each take a record and return the next one with a ruling; a refusal changes nothing
-but the clock. Moments are ledger time in whole microseconds and never run backwards.
+`propose`, `cast` and `close` each take a record and return the next one with a ruling. A refusal changes nothing
+but the clock. Times (`at`) are ledger time in whole microseconds and never decrease.
 
-A motion is put to the electorate of the moment it is proposed, and the rule of that moment governs it to the end,
-whatever is decided meanwhile. A vote is open from the proposal until just before `closes_at`: a ballot at
-`closes_at` is late. It is **decided early** at the first ballot after which no ballot still to come can change the
-outcome (`tally.certain_outcome`); its status is final from then on. Later ballots in time are still taken, so
-that the record shows everybody's word, and cannot change anything.
+The electorate and the rule in force when a motion is proposed govern it to the end, whatever is decided meanwhile.
+A vote is open from the proposal until just before `closes_at`: a ballot at `closes_at` is late. It is **decided
+early** as soon as no remaining ballot can change the outcome (see `tally`), and its status is then final.
+Later ballots within the period are still recorded, so that the record shows how everybody voted.
 
-Not here: signatures and entries that carry these acts, and enacting what was adopted (`amendment`).
+Not here: the signed entries that carry these acts, and enacting what was adopted (`amendment`).
 """
 
 from collections.abc import Mapping
@@ -46,7 +45,7 @@ LONGEST_US: Final = 100 * 365 * 24 * 60 * MINUTE
 """A hundred years: no vote is open for longer, so that a stated period cannot overflow the ledger's time."""
 
 MOST_VOTES: Final = 10**12
-"""No office is given more votes in a chamber, so that sums of votes stay whole numbers of 64 bits."""
+"""The limit on an office's votes in a chamber, so that vote totals fit into 64 bits."""
 
 Status = Literal["open", "adopted", "rejected", "lapsed"]
 
@@ -62,10 +61,10 @@ class Cast(Struct, frozen=True):
 
 @replaceable
 class Poll(Struct, frozen=True):
-    """One motion: who may vote on it under which rule, who did, and how it stands.
+    """The vote on one motion: its electorate and rule, the ballots so far, and its status.
 
-    `decided_at` is the moment its status became final: of the deciding ballot, else `closes_at`; None while open.
-    `closed` says that no ballot is taken any more.
+    `decided_at` is when the status became final: the time of the deciding ballot, otherwise `closes_at`. It is None
+    while the status is open. `closed` means that no more ballots are accepted.
     """
 
     motion: Motion
@@ -80,7 +79,7 @@ class Poll(Struct, frozen=True):
 
     @property
     def choices(self) -> Mapping[OfficeId, Choice]:
-        """Who voted how."""
+        """The choice of each office that has voted."""
         return {ballot.office: ballot.choice for ballot in self.ballots}
 
     @property
@@ -96,13 +95,13 @@ class Poll(Struct, frozen=True):
         return 1 - Fraction(absent, sum(chamber.total for chamber in chambers))
 
     def tally(self) -> Tally:
-        """The count of the ballots so far, with what would have changed the outcome."""
+        """Count the ballots so far, and list those that would have changed the outcome."""
         return tally_of(self.electorate, self.choices)
 
 
 @replaceable
 class Ruling(Struct, frozen=True):
-    """Accepted when `reason` is empty; else it is a code of `reasons.REASONS`."""
+    """The ruling on an act. `reason` is empty if it was accepted, otherwise a code from `reasons.REASONS`."""
 
     reason: str = ""
 
@@ -111,36 +110,38 @@ class Ruling(Struct, frozen=True):
 
     @property
     def taken(self) -> bool:
-        """True when the act changed the record."""
+        """True if the act was accepted."""
         return not self.reason
 
 
 @replaceable
 class VotingRecord(Struct, frozen=True):
-    """The constitution in force, all motions in the order they were proposed, and the moment of the newest act."""
+    """The constitution in force, all polls in the order of their proposal, and the time `at` of the latest act."""
 
     constitution: Constitution
     polls: tuple[Poll, ...] = ()
     at: Micros = 0
 
     def poll(self, name: str) -> Poll | None:
-        """The motion of this name; None when there is none."""
+        """Return the poll on the named motion, or None if there is none."""
         return next((poll for poll in self.polls if poll.motion.name == name), None)
 
 
 Next = tuple[VotingRecord, Ruling]
-"""What a transition returns: the record after it, and whether the act was taken."""
+"""The result of a transition: the next record, and the ruling on the act."""
 
 
 def propose(record: VotingRecord, office: OfficeId, motion: Motion, at: Micros) -> Next:
     """Put a motion to the consortium: any member may, at any time."""
     record = _at(record, at)
-    reason = _fault_of(record, office, motion)
+    reason = _check_proposal(record, office, motion)
     if reason:
         return record, Ruling(reason)
+
     electorate = electorate_of(record.constitution, motion.kind, at)
     closes_at = at + (motion.open_for_us or electorate.rule.period_us)
-    return replace(record, polls=(*record.polls, Poll(motion, office, electorate, at, closes_at))), Ruling()
+    poll = Poll(motion, office, electorate, at, closes_at)
+    return replace(record, polls=(*record.polls, poll)), Ruling()
 
 
 def cast(record: VotingRecord, office: OfficeId, ballot: Ballot, at: Micros) -> Next:
@@ -159,8 +160,10 @@ def cast(record: VotingRecord, office: OfficeId, ballot: Ballot, at: Micros) -> 
         return record, Ruling("too-late")
     if office in poll.choices:
         return record, Ruling("voted-before")
-    voted = replace(poll, ballots=(*poll.ballots, Cast(office, ballot.choice, at)))
-    return _with(record, _settled(voted, certain_outcome(voted.electorate, voted.choices), at)), Ruling()
+
+    poll = replace(poll, ballots=(*poll.ballots, Cast(office, ballot.choice, at)))
+    poll = _record_outcome(poll, certain_outcome(poll.electorate, poll.choices), at)
+    return _replace_poll(record, poll), Ruling()
 
 
 def close(record: VotingRecord, name: str, at: Micros) -> Next:
@@ -173,21 +176,22 @@ def close(record: VotingRecord, name: str, at: Micros) -> Next:
         return record, Ruling("closed-before")
     if at < poll.closes_at and len(poll.ballots) < len(poll.electorate.entitled):
         return record, Ruling("still-open")
-    ended = _settled(poll, outcome_of(poll.electorate, poll.choices), poll.closes_at)
-    return _with(record, replace(ended, closed=True)), Ruling()
+
+    poll = _record_outcome(poll, outcome_of(poll.electorate, poll.choices), poll.closes_at)
+    return _replace_poll(record, replace(poll, closed=True)), Ruling()
 
 
 def close_due(record: VotingRecord, at: Micros) -> tuple[VotingRecord, tuple[Poll, ...]]:
-    """End every vote whose time is over; the record after that, and the polls that ended now, oldest first."""
+    """Close every vote whose period is over. Return the new record and the polls just closed, oldest first."""
     record = _at(record, at)
-    due = [poll.motion.name for poll in record.polls if not poll.closed and at >= poll.closes_at]
-    for name in due:
+    due_names = [poll.motion.name for poll in record.polls if not poll.closed and at >= poll.closes_at]
+    for name in due_names:
         record, _ = close(record, name, at)
-    return record, tuple(poll for poll in record.polls if poll.motion.name in due)
+    return record, tuple(poll for poll in record.polls if poll.motion.name in due_names)
 
 
-def _settled(poll: Poll, outcome: Outcome | None, at: Micros) -> Poll:
-    """The poll with its outcome, when there is one. A status that is final stays what it is."""
+def _record_outcome(poll: Poll, outcome: Outcome | None, at: Micros) -> Poll:
+    """Set the status of an open poll to the outcome, if there is one. A final status never changes."""
     if poll.status == "open":
         return poll if outcome is None else replace(poll, status=outcome, decided_at=at)
     invariant(
@@ -200,8 +204,8 @@ def _settled(poll: Poll, outcome: Outcome | None, at: Micros) -> Poll:
     return poll
 
 
-def _fault_of(record: VotingRecord, office: OfficeId, motion: Motion) -> str:
-    """Why this motion cannot be proposed; empty when it can."""
+def _check_proposal(record: VotingRecord, office: OfficeId, motion: Motion) -> str:
+    """Return the reason why the motion cannot be proposed, or an empty string if it can."""
     if office not in record.constitution.members:
         return "not-a-member"
     if not motion.name:
@@ -214,13 +218,13 @@ def _fault_of(record: VotingRecord, office: OfficeId, motion: Motion) -> str:
 
 
 def fault_in(constitution: Constitution, content: Content) -> str:
-    """Why this constitution cannot decide this; empty if it can."""
+    """Return the reason why this constitution cannot decide on the content, or an empty string if it can."""
     match content:
         case AdmitOffice(office):
-            is_code = len(office) == 2 and office.isascii() and office.isalpha() and office.isupper()
+            is_valid_code = len(office) == 2 and office.isascii() and office.isalpha() and office.isupper()
             if office in constitution.members:
-                return "office-is-member" if is_code else "code-impossible"
-            return "" if is_code or office in constitution.observers else "code-impossible"
+                return "office-is-member" if is_valid_code else "code-impossible"
+            return "" if is_valid_code or office in constitution.observers else "code-impossible"
         case SuspendOffice(office) | ReadmitOffice(office):
             return "" if office in constitution.members else "office-unknown"
         case Upgrade(version):
@@ -244,8 +248,8 @@ def fault_in(constitution: Constitution, content: Content) -> str:
             assert_never(content)
 
 
-def _with(record: VotingRecord, poll: Poll) -> VotingRecord:
-    polls = tuple(poll if held.motion.name == poll.motion.name else held for held in record.polls)
+def _replace_poll(record: VotingRecord, poll: Poll) -> VotingRecord:
+    polls = tuple(poll if old_poll.motion.name == poll.motion.name else old_poll for old_poll in record.polls)
     return replace(record, polls=polls)
 
 

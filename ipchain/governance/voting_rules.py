@@ -30,15 +30,15 @@ def two_chamber(weights: Members) -> tuple[Chamber, ...]:
 
 def lead_office(weights: Members, lead: str = "", *, alone: bool = True) -> tuple[Chamber, ...]:
     """Nothing is adopted without the yes of the lead, by default the first member."""
-    only = _alone("lead", OfficeId(lead or next(iter(weights))))
-    return (only,) if alone else (*one_office_one_vote(weights), only)
+    lead_chamber = _build_single_office_chamber("lead", OfficeId(lead or next(iter(weights))))
+    return (lead_chamber,) if alone else (*one_office_one_vote(weights), lead_chamber)
 
 
 def rotating_chair(weights: Members, turn: int) -> tuple[Chamber, ...]:
     """The members take turns in deciding."""
-    return (_alone("chair", list(weights)[turn]),)
+    return (_build_single_office_chamber("chair", list(weights)[turn]),)
 
 
-def _alone(name: str, office: OfficeId) -> Chamber:
-    """Its yes is needed whatever the rule's quota says: one vote of one."""
+def _build_single_office_chamber(name: str, office: OfficeId) -> Chamber:
+    """Build a chamber whose only office must vote yes, whatever the rule's quota."""
     return Chamber(name, ((office, 1),), Fraction(1))

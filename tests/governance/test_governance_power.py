@@ -408,11 +408,11 @@ def test_a_quota_one_vote_too_low_is_seen_by_every_vector():
 @pytest.mark.parametrize(
     ("right", "wrong"),
     [
-        ("range(farthest, -1, -1)", "range(farthest + 1)"),  # a member joins twice
-        ("if fewest[goal] > fewest[cell] else", "if fewest[goal] >= fewest[cell] else"),  # a member without a size
-        ("_undone(won, swings, packing) if dual else", "(won, swings) if False else"),  # the dual taken for the game
-        ("- needed[0] + 1,)", "- needed[0],)"),  # the dual needs one vote more
-        ("smallest - 1)", "smallest)"),  # who brings the last head needed is forgotten
+        ("range(last_filled, -1, -1)", "range(last_filled + 1)"),  # a member joins twice
+        ("min_sizes[target] > min_sizes[cell]", "min_sizes[target] >= min_sizes[cell]"),  # a member without a size
+        ("return _convert_from_dual(wins, swings, packing)", "return wins, swings"),  # the dual taken for the game
+        ("needed = (dual_quota,)", "needed = (dual_quota - 1,)"),  # the dual needs one vote more
+        ("min_size - 1)", "min_size)"),  # who brings the last head needed is forgotten
         ("swings.update(dict.fromkeys", "dict(dict.fromkeys"),  # veto players have no swings
     ],
 )

@@ -245,9 +245,9 @@ def sample_outcomes(module):
 @pytest.mark.parametrize(
     ("right", "wrong"),
     [
-        ("if yes >= needed else", "if yes > needed else"),
-        ('votes["yes"], votes["yes"] + votes["no"],', 'votes["yes"] + votes["abstain"], votes["yes"] + votes["no"],'),
-        ('cast, absent = votes["yes"], votes["yes"] + votes["no"],', 'cast, absent = votes["yes"], chamber.total,'),
+        ("if yes_votes >= needed:", "if yes_votes > needed:"),
+        ('yes_votes = votes["yes"]', 'yes_votes = votes["yes"] + votes["abstain"]'),
+        ('votes_cast = votes["yes"] + votes["no"]', "votes_cast = chamber.total"),
         ('quota_of == "all"', 'quota_of == "cast"'),
     ],
 )

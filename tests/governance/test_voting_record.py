@@ -427,7 +427,7 @@ def test_whatever_is_handed_in_what_is_decided_stays_decided(constitution, scrip
          [("propose", FOUR[0], "", "a", 0), *[("cast", FOUR[0], "yes", "a", 2)] * 3, ("cast", FOUR[1], "yes", "a", 0)]),
         ("if office in poll.choices:", "if False:",
          [("propose", FOUR[0], "", "a", 0), *[("cast", FOUR[0], "yes", "a", 1)] * 2]),
-        ("certain_outcome(voted.electorate, voted.choices)", "outcome_of(voted.electorate, voted.choices)",
+        ("poll.choices), at)", "poll.choices) or poll.tally().outcome, at)",
          [("propose", FOUR[0], "", "a", 0), *[("cast", office, "yes", "a", 0) for office in FOUR]]),
     ],
 )  # fmt: skip
