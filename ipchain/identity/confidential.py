@@ -8,10 +8,11 @@ bytes, which reveal the readers, the time of entry and the length in steps of 25
 - the text and its salt, padded and encrypted under a one-time key;
 - that key, sealed for each reader.
 
-All parts are bound to their entry (`about`), so contents copied into another entry do not decrypt.
+All parts are bound to their entry by a byte string, the `binding`, so contents copied into another entry do not
+decrypt.
 
-A deposit has only the commitment on the ledger (`Fingerprint`). Its text and salt lie in the vault of each office that
-was given them, so they can be erased.
+A deposit has only its commitment on the ledger (`Fingerprint`). Its text and salt are stored in the vault of each
+office that received them, so they can be erased.
 
 Sources: Halevi and Micali, "Practical and provably-secure commitment schemes from collision-free hashing", 1996, in its
 random-oracle form; padding by ISO/IEC 7816-4. Trade-offs: docs/decisions.md, 16.
@@ -38,7 +39,7 @@ BUCKET_BYTES: Final = 256
 """Texts are padded to a multiple of this size."""
 
 MOST_TEXT_BYTES: Final = 2_000
-"""In UTF-8. A longer document is named in the text by its digest, and handed over by other means."""
+"""Measured in UTF-8. A longer document is handed over by other means, and the text refers to it by its digest."""
 
 
 class Contents(Struct, frozen=True, array_like=True, tag=250):
@@ -69,7 +70,7 @@ Length = tuple[int, int, int]
 
 
 class Terms(Struct, frozen=True, array_like=True):
-    """After which time a deposit is released or erased, if ever, and whether it has an access code."""
+    """The terms of a deposit: after how long it is released or erased (None: never), and if it has an access code."""
 
     release: Length | None = None
     erase_after: Length | None = None
@@ -77,7 +78,7 @@ class Terms(Struct, frozen=True, array_like=True):
 
 
 class Fingerprint(Struct, frozen=True, array_like=True, tag=425):
-    """What the ledger has of a deposit."""
+    """What the ledger stores of a deposit."""
 
     commitment: bytes
     readers: tuple[OfficeId, ...]
@@ -108,7 +109,7 @@ It is not a reader; none of its keys decrypts them; or the submitting office com
 
 
 class TextCipher(Protocol):
-    """Encrypts and decrypts for one office, without exposing its secret key. `vault` outlasts a restart."""
+    """Encrypts and decrypts for one office, without exposing its secret key. `vault` survives a restart."""
 
     vault: Vault
 
@@ -122,30 +123,30 @@ class TextCipher(Protocol):
         """The offices for which it can encrypt."""
         ...
 
-    def seal(self, about: bytes, readers: Sequence[OfficeId], text: str) -> Contents:
+    def seal(self, binding: bytes, readers: Sequence[OfficeId], text: str) -> Contents:
         """Encrypt a text of at most `MOST_TEXT_BYTES` for these readers."""
         ...
 
-    def open(self, about: bytes, contents: Contents) -> Opening | Unread:
-        """Decrypt the contents of the entry `about`. Never raises."""
+    def open(self, binding: bytes, contents: Contents) -> Opening | Unread:
+        """Decrypt the contents of the entry with this binding. Never raises."""
         ...
 
     def salt(self) -> bytes:
         """Return a new salt."""
         ...
 
-    def commit(self, about: bytes, opening: Opening) -> bytes:
+    def commit(self, binding: bytes, opening: Opening) -> bytes:
         """Return the commitment of a deposit."""
         ...
 
-    def fits(self, about: bytes, contents: Contents | Fingerprint, opening: Opening) -> bool:
-        """True when the entry `about` was committed to exactly this text. Needs no secret."""
+    def fits(self, binding: bytes, contents: Contents | Fingerprint, opening: Opening) -> bool:
+        """Return whether the entry with this binding committed to exactly this text. Needs no secret."""
         ...
 
 
-def commitment_of(network: str, about: bytes, opening: Opening) -> bytes:
+def commitment_of(network: str, binding: bytes, opening: Opening) -> bytes:
     """Return 32 bytes that bind the text without revealing it."""
-    return digest(domain(network, DOMAIN) + encode((about, opening)))
+    return digest(domain(network, DOMAIN) + encode((binding, opening)))
 
 
 def padded(opening: Opening) -> bytes:
@@ -157,10 +158,10 @@ def padded(opening: Opening) -> bytes:
 
 
 def unpadded(raw: bytes) -> Opening:
-    """The inverse of `padded`. Raises EncodingError."""
-    body, mark, _ = raw.rstrip(b"\0").rpartition(b"\x80")
+    """Decode the result of `padded`. Raises EncodingError."""
+    body, padding_marker, _ = raw.rstrip(b"\0").rpartition(b"\x80")
     opening = decode(body, Opening)
-    if not mark or len(opening.salt) != SALT_BYTES or len(opening.text.encode()) > MOST_TEXT_BYTES:
+    if not padding_marker or len(opening.salt) != SALT_BYTES or len(opening.text.encode()) > MOST_TEXT_BYTES:
         raise EncodingError("no text with a salt")
     if padded(opening) != raw:
         raise EncodingError("not padded to whole buckets")
@@ -178,12 +179,12 @@ def stand_in(buckets: int) -> str:
 
 
 _SEALED_KEY_BYTES = 80
-_AROUND_CIPHERTEXT_BYTES = 40
+_CIPHER_OVERHEAD_BYTES = 40
 """The size of nonce and tag in the real cipher."""
 
 
 IdealTexts = dict[tuple[bytes, bytes], Opening]
-"""The texts of a simulation, by their entry and what it stores. The ledgers of one run share them."""
+"""The plaintexts of a simulation, by binding and stored bytes. All ledgers of one run share them."""
 
 
 class IdealCiphers:
@@ -192,68 +193,68 @@ class IdealCiphers:
     Only the ciphers of the named readers return a text. Another text of the same padded length gives the same trace.
     """
 
-    __slots__ = ("_held", "_offices", "_seed")
+    __slots__ = ("_offices", "_seed", "_texts")
 
     def __init__(self, seed: int, offices: Sequence[OfficeId], texts: IdealTexts | None = None) -> None:
         self._seed = seed
         self._offices = frozenset(offices)
-        self._held = {} if texts is None else texts
+        self._texts = {} if texts is None else texts
 
     def cipher(self, office: OfficeId) -> "IdealCipher":
         """Return the cipher of this office."""
-        return IdealCipher(office, self._offices, RandomStream(self._seed, f"contents:{office}"), self._held)
+        return IdealCipher(office, self._offices, RandomStream(self._seed, f"contents:{office}"), self._texts)
 
 
 class IdealCipher:
     """A `TextCipher` made by `IdealCiphers`."""
 
-    __slots__ = ("_held", "_random", "office", "readers", "vault")
+    __slots__ = ("_random", "_texts", "office", "readers", "vault")
 
     def __init__(
         self,
         office: OfficeId,
         offices: frozenset[OfficeId],
         stream: RandomStream,
-        held: IdealTexts,
+        texts: IdealTexts,
     ) -> None:
         self.office = office
         self.readers = offices
         self._random = stream
-        self._held = held
+        self._texts = texts
         self.vault: Vault = {}
 
-    def seal(self, about: bytes, readers: Sequence[OfficeId], text: str) -> Contents:
+    def seal(self, binding: bytes, readers: Sequence[OfficeId], text: str) -> Contents:
         """Store the text for these readers and return random contents."""
         invariant(self.readers.issuperset(readers), "contents.readers-have-keys", readers=readers)
         opening = Opening(text, self.salt())
         contents = Contents(
-            self._drawn(32),
-            tuple((one, self._drawn(_SEALED_KEY_BYTES)) for one in sorted(set(readers))),
-            self._drawn(len(padded(opening)) + _AROUND_CIPHERTEXT_BYTES),
+            self._draw_bytes(32),
+            tuple((reader, self._draw_bytes(_SEALED_KEY_BYTES)) for reader in sorted(set(readers))),
+            self._draw_bytes(len(padded(opening)) + _CIPHER_OVERHEAD_BYTES),
         )
-        self._held[about, encode(contents)] = opening
+        self._texts[binding, encode(contents)] = opening
         return contents
 
-    def open(self, about: bytes, contents: Contents) -> Opening | Unread:
+    def open(self, binding: bytes, contents: Contents) -> Opening | Unread:
         """Return the text if this office is a reader."""
         if self.office not in contents.readers:
             return "not-named"
-        return self._held.get((about, encode(contents)), "unreadable")
+        return self._texts.get((binding, encode(contents)), "unreadable")
 
     def salt(self) -> bytes:
-        """Return the next salt of the seed."""
-        return self._drawn(SALT_BYTES)
+        """Draw the next salt from the seeded random stream."""
+        return self._draw_bytes(SALT_BYTES)
 
-    def commit(self, about: bytes, opening: Opening) -> bytes:
+    def commit(self, binding: bytes, opening: Opening) -> bytes:
         """Return a commitment that depends on the salt alone, and remember its text."""
         commitment = digest(opening.salt)
-        self._held[about, commitment] = opening
+        self._texts[binding, commitment] = opening
         return commitment
 
-    def fits(self, about: bytes, contents: Contents | Fingerprint, opening: Opening) -> bool:
-        """True when the entry was committed to exactly this text."""
+    def fits(self, binding: bytes, contents: Contents | Fingerprint, opening: Opening) -> bool:
+        """Return whether the entry committed to exactly this text."""
         stored = contents.commitment if isinstance(contents, Fingerprint) else encode(contents)
-        return self._held.get((about, stored)) == opening
+        return self._texts.get((binding, stored)) == opening
 
-    def _drawn(self, count: int) -> bytes:
+    def _draw_bytes(self, count: int) -> bytes:
         return b"".join(number.to_bytes(2, "big") for number in self._random.take16(count // 2))

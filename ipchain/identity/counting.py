@@ -1,4 +1,4 @@
-"""Signers and verifiers that count what one office signs and checks, whatever the kind of signature."""
+"""Wrappers that count the signatures that one office makes and verifies, whatever the signature scheme."""
 
 from collections.abc import Sequence
 
@@ -27,7 +27,7 @@ class CountingSigner(Struct, frozen=True):
         return self.inner.office
 
     def sign(self, purpose: str, statement: bytes) -> Signature:
-        """Sign, and count one."""
+        """Sign the statement, and count the signature."""
         self.count.made += 1
         return self.inner.sign(purpose, statement)
 
@@ -44,14 +44,14 @@ class CountingVerifier(Struct, frozen=True):
     inner: Verifier
 
     def verify(self, office: OfficeId, purpose: str, statement: bytes, signature: bytes) -> bool:
-        """Verify, and count one."""
+        """Verify the signature, and count the check."""
         self.count.checked += 1
         return self.inner.verify(office, purpose, statement, signature)
 
     def forged(
         self, purpose: str, statement: bytes, offices: Sequence[OfficeId], signatures: Sequence[bytes]
     ) -> tuple[int, ...]:
-        """Verify, and count each signature."""
+        """Return the indices of the invalid signatures, and count one check per signature."""
         self.count.checked += len(signatures)
         return self.inner.forged(purpose, statement, offices, signatures)
 
@@ -62,11 +62,11 @@ class CountingVerifier(Struct, frozen=True):
 
 
 def count_check(verifier: Verifier) -> None:
-    """Count a check against a later key, which the verifier of the first keys does not see."""
+    """Count a check against a rotated key, which bypasses the verifier of the initial keys."""
     if isinstance(verifier, CountingVerifier):
         verifier.count.checked += 1
 
 
 def uncounted(verifier: Verifier) -> Verifier:
-    """The verifier for checks that serve only the trace."""
+    """Return the underlying verifier, for checks that serve only the trace and must not be counted."""
     return verifier.inner if isinstance(verifier, CountingVerifier) else verifier

@@ -22,20 +22,20 @@ NETWORK_NAME: Final = re.compile(r"[a-z0-9](?:[a-z0-9-]{0,38}[a-z0-9])?", re.ASC
 A simulated network has a slash in its name, so its signatures are invalid on any real network.
 """
 
-_DID: Final = re.compile(rf"did:ipchain:({NETWORK_NAME.pattern}):([A-Z]{{2}})", re.ASCII)
+_DID_PATTERN: Final = re.compile(rf"did:ipchain:({NETWORK_NAME.pattern}):([A-Z]{{2}})", re.ASCII)
 
 
 def did_of(network: str, office: OfficeId) -> str:
     """Return the DID of an office of this network."""
     did = f"did:ipchain:{network}:{office}"
-    invariant(_DID.fullmatch(did) is not None, "did.well-formed", did=did)
+    invariant(_DID_PATTERN.fullmatch(did) is not None, "did.well-formed", did=did)
     return did
 
 
 def parts_of(did: str) -> tuple[str, OfficeId] | None:
-    """Network and office, or None for anything else, names of other methods included."""
-    found = _DID.fullmatch(did)
-    return (found[1], OfficeId(found[2])) if found else None
+    """Return the network and the office in a DID. Return None for any other string, including other DID methods."""
+    match = _DID_PATTERN.fullmatch(did)
+    return (match[1], OfficeId(match[2])) if match else None
 
 
 _RELATIONSHIPS: Final = {
@@ -55,30 +55,36 @@ class DidResolution(TypedDict):
 
 
 def resolve(history: KeyHistory, office: OfficeId, height: Height) -> DidResolution | None:
-    """The document of an office at a height, with its metadata; None for an office that never had a key here."""
+    """Build an office's DID document and its metadata at a height. Return None if the office never had a key."""
     if (office, KeyRole.EVENT) not in history.tenures:
         return None
+
     did = did_of(history.network, office)
-    keys = {role: key for role in KeyRole if (key := history.key_at(office, role, height)) is not None}
-    methods = [
-        {
-            "id": f"{did}#{role.value}",
-            "type": "JsonWebKey2020",
-            "controller": did,
-            "publicKeyJwk": _jwk(role, key),
-        }
-        for role, key in keys.items()
-    ]
+    methods = []
+    relationships = {}
+    for role in KeyRole:
+        key = history.key_at(office, role, height)
+        if key is None:
+            continue
+        method_id = f"{did}#{role.value}"
+        methods.append(
+            {"id": method_id, "type": "JsonWebKey2020", "controller": did, "publicKeyJwk": _build_jwk(role, key)}
+        )
+        relationships[_RELATIONSHIPS[role]] = [method_id]
+
     document: dict[str, object] = {
         "@context": ["https://www.w3.org/ns/did/v1", "https://w3id.org/security/suites/jws-2020/v1"],
         "id": did,
         "verificationMethod": methods,
-        **{_RELATIONSHIPS[role]: [f"{did}#{role.value}"] for role in keys},
+        **relationships,
     }
-    return {"didDocument": document, "didDocumentMetadata": {"versionId": str(height), "deactivated": not keys}}
+    return {"didDocument": document, "didDocumentMetadata": {"versionId": str(height), "deactivated": not methods}}
 
 
-def _jwk(role: KeyRole, key: bytes) -> dict[str, str]:
+def _build_jwk(role: KeyRole, key: bytes) -> dict[str, str]:
     """Return the JSON Web Key. A reading key is given in its X25519 form, which senders encrypt for."""
-    curve, x = ("X25519", crypto_sign_ed25519_pk_to_curve25519(key)) if role is KeyRole.READING else ("Ed25519", key)
-    return {"kty": "OKP", "crv": curve, "x": urlsafe_b64encode(x).rstrip(b"=").decode()}
+    curve = "Ed25519"
+    if role is KeyRole.READING:
+        curve = "X25519"
+        key = crypto_sign_ed25519_pk_to_curve25519(key)
+    return {"kty": "OKP", "crv": curve, "x": urlsafe_b64encode(key).rstrip(b"=").decode()}

@@ -1,10 +1,10 @@
-"""Decides whether two spellings name one right holder.
+"""Decide whether two spellings of a name and address refer to the same right holder.
 
 Two spellings match if their countries are equal, their legal forms do not differ, and
 - the names are equal and the addresses do not differ, or
 - the names are one typing error apart, or one abbreviates words of the other, and the addresses agree.
 
-The rule prefers two identifiers for one holder to one identifier for two: the second gives a stranger's rights away.
+The rule prefers a missed match to a false one, because a false match gives a holder's rights to a stranger.
 It reads only ASCII, so every replica decides alike under any version of Unicode. The enrolling office transliterates.
 
 Not here: identifiers, merging and splitting (`holders`).
@@ -38,39 +38,39 @@ _LEGAL_FORMS: Final = {
     "sas": ("societe par actions simplifiee", "sas"),
     "bv": ("besloten vennootschap", "bv"),
 }  # fmt: skip
-"""Words for one kind of company. Countries must be equal anyway, so a form shares a row with its translations."""
+"""The spellings of each legal form. Countries must be equal anyway, so a form shares a row with its translations."""
 
-_TRANSLATED: Final = {("JP", "ltd"): "kk", ("JP", "inc"): "kk", ("RU", "ltd"): "llc"}
+_FORM_OVERRIDES: Final = {("JP", "ltd"): "kk", ("JP", "inc"): "kk", ("RU", "ltd"): "llc"}
 """English words that stand for another form in these countries."""
 
-_FORM_OF: Final = {tuple(words.split()): form for form, spellings in _LEGAL_FORMS.items() for words in spellings}
-_LONGEST_FORM: Final = max(map(len, _FORM_OF))
+_FORM_BY_WORDS: Final = {tuple(words.split()): form for form, spellings in _LEGAL_FORMS.items() for words in spellings}
+_MAX_FORM_WORDS: Final = max(map(len, _FORM_BY_WORDS))
 
-_SHORT: Final = {
+_ABBREVIATIONS: Final = {
     "intl": "international", "mfg": "manufacturing", "bros": "brothers", "tech": "technologies",
     "technology": "technologies", "labs": "laboratories", "pharma": "pharmaceuticals", "ind": "industries",
     "co": "company", "univ": "university", "inst": "institute",
     "ii": "2", "iii": "3", "iv": "4", "vi": "6", "vii": "7", "viii": "8", "ix": "9",
 }  # fmt: skip
-_IDLE: Final = frozenset({"the", "and", "und", "et", "of", "dr", "mr", "mrs", "ms", "prof"})
-_IDLE_IN_ADDRESS: Final = frozenset(
+_STOP_WORDS: Final = frozenset({"the", "and", "und", "et", "of", "dr", "mr", "mrs", "ms", "prof"})
+_ADDRESS_STOP_WORDS: Final = frozenset(
     {"street", "st", "road", "rd", "avenue", "ave", "strasse", "str", "rue", "ulitsa", "ul", "no", "d"}
 )
-_SAME_SOUND: Final = (
+_PHONETIC_REPLACEMENTS: Final = (
     ("shch", "sh"), ("sch", "sh"), ("kh", "h"), ("ph", "f"), ("ts", "c"), ("tz", "c"), ("x", "ks"), ("w", "v"),
     ("j", "i"), ("y", "i"), ("ae", "a"), ("oe", "o"), ("ue", "u"), ("c", "k"), ("q", "k"),
 )  # fmt: skip
-"""Where systems of transliteration differ."""
+"""Letter groups in which systems of transliteration differ, each with its replacement. They are applied in order."""
 
 SHORTEST_WITH_ERROR: Final = 5
-"""In a shorter name one letter makes another name."""
+"""In a shorter name, a difference of one letter makes it a different name."""
 
 
 class Likeness(IntEnum):
-    """From `NAME_ONLY` up, two spellings match."""
+    """How closely two spellings agree. From `NAME_ONLY` upwards, they match."""
 
     NAMESAKE = -1
-    """Equal names, with another address or legal form."""
+    """Equal names, but a different address or legal form."""
     NONE = 0
     NAME_ONLY = 1
     """Equal names, and an address is missing."""
@@ -87,14 +87,18 @@ class Spelling(Struct, frozen=True, array_like=True):
 
 
 def in_latin(text: str) -> str:
-    """The text in ASCII. An office calls this before it enrols a holder; the ledger never does."""
+    """Transliterate the text to ASCII. An office calls this before it enrols a holder; the ledger never does."""
     from anyascii import anyascii  # noqa: PLC0415 - only a registry needs it
 
     return text if text.isascii() else anyascii(text)
 
 
 class Compared(Struct, frozen=True):
-    """A spelling without what offices write differently. `words` are sorted, `letters` are not."""
+    """A spelling, normalised for comparison.
+
+    `form` is the legal form, or empty. `words` are the words of the name, sorted; `letters` are those words joined in
+    their original order. `address` and `numbers` are the words and the numbers of the address.
+    """
 
     country: str
     form: str
@@ -104,7 +108,7 @@ class Compared(Struct, frozen=True):
     numbers: frozenset[str]
 
     def keys(self) -> Iterator[tuple[str, ...]]:
-        """Keys for an index: the name, and the first words and numbers of the address."""
+        """Yield the index keys under which to look for matches: the name, and pairs of address word and number."""
         yield self.country, "letters", self.letters
         yield self.country, "words", *self.words
         for word, number in product(sorted(self.address)[:4] or [""], sorted(self.numbers)[:3] or [""]):
@@ -113,89 +117,116 @@ class Compared(Struct, frozen=True):
 
 
 def compared(spelling: Spelling) -> Compared:
-    """Take case, punctuation, the legal form, abbreviations and transliteration out."""
-    form, name = _without_form([word for word in _words(spelling.name) if word not in _IDLE])
-    words = [_folded(_SHORT.get(word, word)) for word in name or _words(spelling.name) or [spelling.name or "?"]]
-    address = [word for word in _words(spelling.address) if word not in _IDLE_IN_ADDRESS]
+    """Normalise case, punctuation, legal form, abbreviations and transliteration."""
+    all_words = _split_words(spelling.name)
+    form, name_words = _split_legal_form([word for word in all_words if word not in _STOP_WORDS])
+    if not name_words:
+        name_words = all_words or [spelling.name or "?"]
+    words = [_fold_phonetically(_ABBREVIATIONS.get(word, word)) for word in name_words]
+
+    address_words = [word for word in _split_words(spelling.address) if word not in _ADDRESS_STOP_WORDS]
     return Compared(
-        spelling.country,
-        _TRANSLATED.get((spelling.country, form), form),
-        tuple(sorted(words)),
-        "".join(words),
-        frozenset(_folded(word) for word in address if not word.isdigit()),
-        frozenset(word for word in address if word.isdigit()),
+        country=spelling.country,
+        form=_FORM_OVERRIDES.get((spelling.country, form), form),
+        words=tuple(sorted(words)),
+        letters="".join(words),
+        address=frozenset(_fold_phonetically(word) for word in address_words if not word.isdigit()),
+        numbers=frozenset(word for word in address_words if word.isdigit()),
     )
 
 
-def likeness(one: Compared, other: Compared) -> Likeness:
-    """How two spellings compare."""
-    if one.country != other.country:
+def likeness(first: Compared, second: Compared) -> Likeness:
+    """Compare two normalised spellings."""
+    if first.country != second.country:
         return Likeness.NONE
-    is_equal = one.letters == other.letters or one.words == other.words
-    has_addresses = (one.address or one.numbers) and (other.address or other.numbers)
-    if (one.form and other.form and one.form != other.form) or (has_addresses and not _is_one_address(one, other)):
-        return Likeness.NAMESAKE if is_equal else Likeness.NONE
-    if not has_addresses:
-        return Likeness.NAME_ONLY if is_equal else Likeness.NONE
-    if is_equal:
+
+    names_equal = first.letters == second.letters or first.words == second.words
+    forms_differ = first.form and second.form and first.form != second.form
+    both_have_address = (first.address or first.numbers) and (second.address or second.numbers)
+    if forms_differ or (both_have_address and not _is_same_address(first, second)):
+        return Likeness.NAMESAKE if names_equal else Likeness.NONE
+    if not both_have_address:
+        return Likeness.NAME_ONLY if names_equal else Likeness.NONE
+    if names_equal:
         return Likeness.EQUAL
-    if (one.form or other.form) and _single_letters(one) != _single_letters(other):
+
+    if (first.form or second.form) and _list_single_letters(first) != _list_single_letters(second):
         return Likeness.NONE  # `Holding A GmbH` and `Holding B GmbH` often share an address
-    return (
-        Likeness.SIMILAR if _is_one_error(one.letters, other.letters) or _is_abbreviated(one, other) else Likeness.NONE
-    )
+    if _differs_by_one_typo(first.letters, second.letters) or _is_abbreviated(first, second):
+        return Likeness.SIMILAR
+    return Likeness.NONE
 
 
-def _single_letters(one: Compared) -> list[str]:
-    return [word for word in one.words if len(word) == 1]
+def _list_single_letters(spelling: Compared) -> list[str]:
+    return [word for word in spelling.words if len(word) == 1]
 
 
-def _is_one_address(one: Compared, other: Compared) -> bool:
-    """No number differs, though one may be left out, and half of the words are shared."""
-    if not (one.numbers <= other.numbers or other.numbers <= one.numbers):
+def _is_same_address(first: Compared, second: Compared) -> bool:
+    """Return whether no number differs (one address may omit some) and half of the shorter one's words are shared."""
+    if not (first.numbers <= second.numbers or second.numbers <= first.numbers):
         return False
-    shared = len(one.address & other.address)
-    return 2 * shared >= min(len(one.address), len(other.address)) and bool(shared or one.numbers & other.numbers)
+    shared_words = len(first.address & second.address)
+    if 2 * shared_words < min(len(first.address), len(second.address)):
+        return False
+    return bool(shared_words or first.numbers & second.numbers)
 
 
-def _words(text: str) -> list[str]:
-    """Full stops within `S.A.` and apostrophes join; all other punctuation separates."""
+def _split_words(text: str) -> list[str]:
+    """Split text into lower-case words and numbers, but not at apostrophes or the full stops within `S.A.`."""
     joined = re.sub(
         r"(?<![a-z0-9])((?:[a-z]\.)+[a-z])(?![a-z0-9])", lambda dotted: dotted[1].replace(".", ""), text.lower()
     )
     return re.findall(r"[a-z]+|[0-9]+", joined.replace("'", ""))
 
 
-def _without_form(words: list[str]) -> tuple[str, list[str]]:
-    for length in range(min(_LONGEST_FORM, len(words) - 1), 0, -1):
-        if form := _FORM_OF.get(tuple(words[-length:])):
+def _split_legal_form(words: list[str]) -> tuple[str, list[str]]:
+    """Return the longest legal form that ends or begins the name (empty if none), and the remaining words."""
+    for length in range(min(_MAX_FORM_WORDS, len(words) - 1), 0, -1):
+        if form := _FORM_BY_WORDS.get(tuple(words[-length:])):
             return form, words[:-length]
-        if form := _FORM_OF.get(tuple(words[:length])):
+        if form := _FORM_BY_WORDS.get(tuple(words[:length])):
             return form, words[length:]
     return "", words
 
 
-def _folded(word: str) -> str:
-    for written, sound in _SAME_SOUND:
-        word = word.replace(written, sound)
+def _fold_phonetically(word: str) -> str:
+    """Remove the differences between transliterations, and collapse repeated letters."""
+    for letters, replacement in _PHONETIC_REPLACEMENTS:
+        word = word.replace(letters, replacement)
     return re.sub(r"([a-z])\1+", r"\1", word)
 
 
-def _is_one_error(one: str, other: str) -> bool:
-    """A letter is missing, wrong, or swapped with the next. A different digit is no error: `Fund 1`, `Fund 2`."""
-    if min(len(one), len(other)) < SHORTEST_WITH_ERROR or re.sub(r"\D", "", one) != re.sub(r"\D", "", other):
+def _differs_by_one_typo(first: str, second: str) -> bool:
+    """Return whether one letter is missing, wrong, or swapped with the next."""
+    shorter_length = min(len(first), len(second))
+    if shorter_length < SHORTEST_WITH_ERROR:
         return False
-    at = next(
-        (place for place, (a, b) in enumerate(zip(one, other, strict=False)) if a != b), min(len(one), len(other))
+    if re.sub(r"\D", "", first) != re.sub(r"\D", "", second):
+        return False  # a different digit is not a typo: `Fund 1`, `Fund 2`
+
+    prefix_length = 0
+    while prefix_length < shorter_length and first[prefix_length] == second[prefix_length]:
+        prefix_length += 1
+    first, second = first[prefix_length:], second[prefix_length:]
+
+    is_missing = first[1:] == second or first == second[1:]
+    is_wrong = first[1:] == second[1:]
+    is_swapped = first[:2] == second[1::-1] and first[2:] == second[2:]
+    return is_missing or is_wrong or is_swapped
+
+
+def _is_abbreviated(first: Compared, second: Compared) -> bool:
+    """Return whether the names share a whole word, and each other word is a prefix of its counterpart or vice versa.
+
+    Examples of abbreviated names: `H. Muller`, `Muller Eng.`
+    """
+    only_in_first = [word for word in first.words if word not in second.words]
+    only_in_second = [word for word in second.words if word not in first.words]
+    if len(only_in_first) != len(only_in_second):
+        return False
+    if not any(len(word) > 1 and word in second.words for word in first.words):
+        return False
+    return all(
+        (word + counterpart).isalpha() and (word.startswith(counterpart) or counterpart.startswith(word))
+        for word, counterpart in zip(only_in_first, only_in_second, strict=True)
     )
-    one, other = one[at:], other[at:]
-    is_swapped = one[:2] == other[1::-1] and one[2:] == other[2:]
-    return one[1:] in {other, other[1:]} or one == other[1:] or is_swapped
-
-
-def _is_abbreviated(one: Compared, other: Compared) -> bool:
-    """`H. Muller`, `Muller Eng.`: a whole word is shared, and each other word begins the other name's."""
-    own, theirs = ([word for word in a.words if word not in b.words] for a, b in ((one, other), (other, one)))
-    if len(own) != len(theirs) or not any(len(word) > 1 and word in other.words for word in one.words):
-        return False
-    return all((a + b).isalpha() and (a.startswith(b) or b.startswith(a)) for a, b in zip(own, theirs, strict=True))

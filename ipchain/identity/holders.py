@@ -1,10 +1,11 @@
-"""The right holders of a registry: which records of the offices name one holder.
+"""The registry of right holders: which of the offices' records refer to the same holder.
 
-An office enrols a holder as it spells it. The record gets the identifier of the holder that it matches best, else a
-new one. Mistakes are corrected by merging two holders, or by splitting a record off. No office does that alone: a
-second one must ask for the same. An identifier is never given to anybody else, and a split brings a merged one back.
+An office enrols a holder under its own spelling. The record gets the identifier of the holder that it matches best,
+or else a new one. Mistakes are corrected by merging two holders or splitting records off, which takes effect only
+when a second office requests the same correction. An identifier is never reused for another holder, and a split
+restores an identifier that a merge removed.
 
-Not here: comparing spellings (`holder_names`), and telling other ledgers (`ipchain.interop.registry`).
+Not here: comparing spellings (`holder_names`), and notifying other ledgers (`ipchain.interop.registry`).
 """
 
 from collections.abc import Sequence
@@ -17,14 +18,14 @@ from ipchain.identity.holder_names import Compared, Likeness, Spelling, compared
 from ipchain.names import OfficeId, PartyId
 
 MOST_CHARACTERS: Final = 200
-"""Of a name, an address, or the name of a record."""
+"""The maximum length of a name, an address, or the name of a record."""
 
 MOST_COMPARED: Final = 64
-"""A spelling is compared with the newest records under each of its keys, so that the cost of an entry has a bound."""
+"""A spelling is compared with only this many of the newest records per index key, to bound the cost of an entry."""
 
 
 class Enrol(Struct, frozen=True, array_like=True, tag=252):
-    """A new record. `party` is the holder's name in the office's own register; it has no part in the matching."""
+    """Add a record. `party` is the holder's name in the office's own register; it is not used for matching."""
 
     record: str
     party: PartyId
@@ -32,7 +33,7 @@ class Enrol(Struct, frozen=True, array_like=True, tag=252):
 
 
 class Merge(Struct, frozen=True, array_like=True, tag=253):
-    """The holders of these two records are one. The older identifier stays."""
+    """Merge the holders of these two records. The older identifier is kept."""
 
     first: str
     second: str
@@ -48,7 +49,7 @@ HolderAct = Enrol | Merge | Split
 
 
 class HolderRecord(Struct, frozen=True, array_like=True):
-    """Whom an office means by `party`. `holder` is the identifier, from 1; `version` counts its changes."""
+    """Maps an office's `party` to the identifier `holder` (from 1). `version` counts changes of the identifier."""
 
     record: str
     office: OfficeId
@@ -58,23 +59,24 @@ class HolderRecord(Struct, frozen=True, array_like=True):
 
 
 Changed = tuple[HolderRecord, ...] | str
-"""The records that an act changed, or a reason code. No record: the act waits for a second office."""
+"""The records that an act changed, or the reason code of a refusal. Empty if the act awaits a second office."""
 
 
 class Holders:
-    """One replica. `records` is read-only."""
+    """One office's replica of the registry of holders. `records` is read-only."""
 
-    __slots__ = ("_asked", "_by_key", "_earlier", "_last", "_of_holder", "records")
+    __slots__ = ("_by_key", "_former_identifiers", "_last_identifier", "_records_by_holder", "_requested_by", "records")
 
     def __init__(self) -> None:
         self.records: Final[dict[str, HolderRecord]] = {}
-        self._of_holder: dict[int, list[str]] = {}
+        self._records_by_holder: dict[int, list[str]] = {}
         self._by_key: dict[tuple[str, ...], list[tuple[str, Compared]]] = {}
-        self._earlier: dict[str, list[int]] = {}
-        """The identifiers that each record lost by a merge."""
-        self._asked: dict[tuple[object, ...], OfficeId] = {}
-        """The corrections that wait, each with the office that asked."""
-        self._last = 0
+        """The index for matching: each record and its normalised spelling, under each of the spelling's keys."""
+        self._former_identifiers: dict[str, list[int]] = {}
+        """The identifiers that each record lost in merges."""
+        self._requested_by: dict[tuple[object, ...], OfficeId] = {}
+        """The office that first requested each correction."""
+        self._last_identifier = 0
 
     def enter(self, office: OfficeId, act: HolderAct) -> Changed:
         """Execute an act of this office."""
@@ -88,80 +90,106 @@ class Holders:
 
     def _enrol(self, office: OfficeId, act: Enrol) -> Changed:
         spelling = act.spelling
-        texts = (act.record, act.party, spelling.name.strip(), spelling.country)
-        if not all(texts) or max(map(len, (*texts, spelling.name, spelling.address))) > MOST_CHARACTERS:
+        required_texts = (act.record, act.party, spelling.name.strip(), spelling.country)
+        if not all(required_texts):
+            return "spelling-impossible"
+        if max(map(len, (*required_texts, spelling.name, spelling.address))) > MOST_CHARACTERS:
             return "spelling-impossible"
         if not (spelling.name + spelling.address).isascii():
             return "spelling-impossible"
         if act.record in self.records:
             return "record-exists"
-        form = compared(spelling)
-        holder = self._best_match(form) or self._new_identifier()
-        for key in form.keys():  # noqa: SIM118 - it is no mapping
-            self._by_key.setdefault(key, []).append((act.record, form))
-        self._of_holder.setdefault(holder, []).append(act.record)
+
+        normalised = compared(spelling)
+        holder = self._find_best_match(normalised) or self._allocate_identifier()
+        for key in normalised.keys():  # noqa: SIM118 - it is not a mapping
+            self._by_key.setdefault(key, []).append((act.record, normalised))
+        self._records_by_holder.setdefault(holder, []).append(act.record)
         self.records[act.record] = HolderRecord(act.record, office, act.party, holder)
         return (self.records[act.record],)
 
-    def _best_match(self, form: Compared) -> int:
-        """The oldest of the holders that match best, or 0. A name alone must fit one holder, and have no namesake."""
-        candidates = dict(one for key in form.keys() for one in self._by_key.get(key, [])[-MOST_COMPARED:])  # noqa: SIM118
-        found = {(likeness(form, other), self.records[record].holder) for record, other in candidates.items()}
-        best = max((like for like, _ in found), default=Likeness.NONE)
-        if best > Likeness.NAME_ONLY:
-            return min(holder for like, holder in found if like == best)
-        named = {(like, holder) for like, holder in found if like}
-        return named.pop()[1] if best == Likeness.NAME_ONLY and len(named) == 1 else 0
+    def _find_best_match(self, normalised: Compared) -> int:
+        """Return the oldest of the holders that match best, or 0 if none matches."""
+        candidates: dict[str, Compared] = {}
+        for key in normalised.keys():  # noqa: SIM118 - it is not a mapping
+            candidates.update(self._by_key.get(key, [])[-MOST_COMPARED:])
+        scored_holders = {
+            (likeness(normalised, candidate), self.records[record].holder) for record, candidate in candidates.items()
+        }
+        best_score = max((score for score, _ in scored_holders), default=Likeness.NONE)
+        if best_score > Likeness.NAME_ONLY:
+            return min(holder for score, holder in scored_holders if score == best_score)
+
+        # A match by name alone counts only if it fits a single holder and there is no namesake.
+        holders_with_same_name = [holder for score, holder in scored_holders if score != Likeness.NONE]
+        if best_score == Likeness.NAME_ONLY and len(holders_with_same_name) == 1:
+            return holders_with_same_name[0]
+        return 0
 
     def _merge(self, office: OfficeId, act: Merge) -> Changed:
         if act.first not in self.records or act.second not in self.records:
             return "record-unknown"
-        kept, ended = sorted((self.records[act.first].holder, self.records[act.second].holder))
-        if kept == ended:
+        older_holder, newer_holder = sorted((self.records[act.first].holder, self.records[act.second].holder))
+        if older_holder == newer_holder:
             return "one-holder-already"
-        if (
-            waits := self._waits(office, ("merge", *sorted((act.first, act.second))), (act.first, act.second))
-        ) is not None:
-            return waits
-        for record in self._of_holder[ended]:
-            self._earlier.setdefault(record, []).append(ended)
-        return self._move(tuple(self._of_holder[ended]), ended, kept)
+        records = (act.first, act.second)
+        pending_result = self._waits(office, ("merge", *sorted(records)), records)
+        if pending_result is not None:
+            return pending_result
+
+        moved_records = tuple(self._records_by_holder[newer_holder])
+        for record in moved_records:
+            self._former_identifiers.setdefault(record, []).append(newer_holder)
+        return self._move(moved_records, newer_holder, older_holder)
 
     def _split(self, office: OfficeId, act: Split) -> Changed:
         records = sorted(set(act.records))
         if not records or any(record not in self.records for record in records):
             return "record-unknown"
-        holder, *others = {self.records[record].holder for record in records}
-        if others or len(records) == len(self._of_holder[holder]):
+        holder, *other_holders = {self.records[record].holder for record in records}
+        if other_holders or len(records) == len(self._records_by_holder[holder]):
             return "nothing-to-split"
-        if (waits := self._waits(office, ("split", *records), records)) is not None:
-            return waits
-        earlier = (
-            one
-            for one in reversed(self._earlier.get(records[0], ()))
-            if one not in self._of_holder and all(one in self._earlier.get(record, ()) for record in records)
-        )
-        return self._move(records, holder, next(earlier, 0) or self._new_identifier())
+        pending_result = self._waits(office, ("split", *records), records)
+        if pending_result is not None:
+            return pending_result
+
+        new_holder = self._find_former_identifier(records) or self._allocate_identifier()
+        return self._move(records, holder, new_holder)
+
+    def _find_former_identifier(self, records: Sequence[str]) -> int:
+        """Return the latest identifier that all these records lost in a merge and that is not in use, or 0."""
+        for identifier in reversed(self._former_identifiers.get(records[0], ())):
+            if identifier in self._records_by_holder:
+                continue
+            if all(identifier in self._former_identifiers.get(record, ()) for record in records):
+                return identifier
+        return 0
 
     def _waits(self, office: OfficeId, correction: tuple[object, ...], records: Sequence[str]) -> Changed | None:
-        """None once a second office asks. A request lapses when one of its records changes."""
-        correction = (*correction, *sorted((record, self.records[record].version) for record in records))
-        if correction not in self._asked:
-            self._asked[correction] = office
+        """Register a request for a correction. Return the act's result while it must wait, or None to go ahead.
+
+        The correction goes ahead when a second office requests it. A request lapses when one of its records changes.
+        """
+        versions = sorted((record, self.records[record].version) for record in records)
+        request = (*correction, *versions)
+        if request not in self._requested_by:
+            self._requested_by[request] = office
             return ()
-        return "second-office-needed" if self._asked[correction] == office else None
+        return "second-office-needed" if self._requested_by[request] == office else None
 
     def _move(self, records: Sequence[str], source: int, target: int) -> tuple[HolderRecord, ...]:
-        moved = set(records)
-        if left := [record for record in self._of_holder.pop(source) if record not in moved]:
-            self._of_holder[source] = left
-        self._of_holder.setdefault(target, []).extend(records)
+        """Move the records from the holder `source` to `target`, and return their new versions."""
+        moved_records = set(records)
+        remaining_records = [record for record in self._records_by_holder.pop(source) if record not in moved_records]
+        if remaining_records:
+            self._records_by_holder[source] = remaining_records
+        self._records_by_holder.setdefault(target, []).extend(records)
+
         for record in records:
-            self.records[record] = replace(
-                self.records[record], holder=target, version=self.records[record].version + 1
-            )
+            previous = self.records[record]
+            self.records[record] = replace(previous, holder=target, version=previous.version + 1)
         return tuple(self.records[record] for record in records)
 
-    def _new_identifier(self) -> int:
-        self._last += 1
-        return self._last
+    def _allocate_identifier(self) -> int:
+        self._last_identifier += 1
+        return self._last_identifier

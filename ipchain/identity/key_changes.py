@@ -116,7 +116,7 @@ def decode_key_act(kind: str, payload: bytes) -> KeyAct:
     act = decode_under(kind, payload, VERBS)
     if act.role not in _ROLES:
         raise EncodingError(f"no such key: {act.role}")
-    if isinstance(act, KeyRevocation) and [*act.by_others] != sorted(dict(act.by_others).items()):
+    if isinstance(act, KeyRevocation) and list(act.by_others) != sorted(dict(act.by_others).items()):
         raise EncodingError("each office signs once, in the order of the codes")
     return act
 
@@ -128,14 +128,14 @@ def act_of_change(signed: SignedChange) -> KeyAct:
         return KeyRotation(
             change.office, change.role.value, change.old, change.new, signed.by_old, signed.by_new, signed.by_recovery
         )
-    others = tuple(sorted(signed.by_others.items()))
+    signatures_by_others = tuple(sorted(signed.by_others.items()))
     return KeyRevocation(
-        change.office, change.role.value, change.old, change.contested_after, signed.by_recovery, others
+        change.office, change.role.value, change.old, change.contested_after, signed.by_recovery, signatures_by_others
     )
 
 
 def change_of_act(act: KeyAct) -> SignedChange:
-    """The inverse of `act_of_change`."""
+    """Convert a ledger entry back to a signed change."""
     role = KeyRole(act.role)
     if isinstance(act, KeyRotation):
         rotation = RotateKey(act.office, role, act.old, act.new)

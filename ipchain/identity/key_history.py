@@ -1,6 +1,6 @@
 """The key of each office at each height, with rotation and revocation as pure functions.
 
-    history, reason = changed(history, signed_change, height, next_epoch)       # reason is empty on success
+A change returns the new history and a reason code, which is empty on success.
 
 Time is measured in heights, because all offices agree on them and a thief can backdate anything else. A change at
 height h applies to event and recovery keys from h + 1, and to consensus keys from the next epoch, because a quorum must
@@ -34,38 +34,39 @@ class KeyPeriod(Struct, frozen=True):
 
 
 class HistoricalVerifier:
-    """A `keys.Verifier` that accepts the keys of the newest `reach` periods, which come first.
+    """A `keys.Verifier` that accepts the keys of the first `reach` periods. Periods are ordered newest first.
 
-    New messages must use the current keys. The proof of an old block may have been signed at any time since, for a peer
-    that catches up. So it may use the keys of its own and of all later periods.
+    New messages must use the current keys. But the proof of an old block may have been signed at any later time, for a
+    peer that is catching up, so it may use the keys of its own period and of all later ones.
     """
 
-    __slots__ = ("_counted", "_periods")
+    __slots__ = ("_accepted_verifiers", "_periods")
 
     def __init__(self, periods: Sequence[KeyPeriod], reach: int = 1) -> None:
         invariant(1 <= reach <= len(periods), "keys.eras-counted", reach=reach, periods=len(periods))
         self._periods: Final = tuple(periods)
-        self._counted: Final = tuple(period.verifier for period in periods[:reach])
+        self._accepted_verifiers: Final = tuple(period.verifier for period in periods[:reach])
 
     def verify(self, office: OfficeId, purpose: str, statement: bytes, signature: bytes) -> bool:
-        """True if one of the accepted keys made this signature."""
-        return any(verifier.verify(office, purpose, statement, signature) for verifier in self._counted)
+        """Return whether one of the accepted keys made this signature."""
+        return any(verifier.verify(office, purpose, statement, signature) for verifier in self._accepted_verifiers)
 
     def forged(
         self, purpose: str, statement: bytes, offices: Sequence[OfficeId], signatures: Sequence[bytes]
     ) -> tuple[int, ...]:
         """Return the indices of the signatures that no accepted key made."""
-        newest, *older = self._counted
-        return tuple(
-            place
-            for place in newest.forged(purpose, statement, offices, signatures)
-            if not any(one.verify(offices[place], purpose, statement, signatures[place]) for one in older)
-        )
+        newest_verifier, *older_verifiers = self._accepted_verifiers
+        forged_indices = []
+        for index in newest_verifier.forged(purpose, statement, offices, signatures):
+            office, signature = offices[index], signatures[index]
+            if not any(verifier.verify(office, purpose, statement, signature) for verifier in older_verifiers):
+                forged_indices.append(index)
+        return tuple(forged_indices)
 
     def about(self, height: Height) -> "HistoricalVerifier":
         """Return a verifier that accepts all periods from this height on."""
         reach = 1 + sum(period.from_height > height for period in self._periods[:-1])
-        return self if reach == len(self._counted) else HistoricalVerifier(self._periods, reach)
+        return self if reach == len(self._accepted_verifiers) else HistoricalVerifier(self._periods, reach)
 
 
 Reason = Literal[
@@ -85,14 +86,15 @@ REASONS: Final[Mapping[Reason, str]] = MappingProxyType(
         "contested-in-future": "it contests entries that nobody has made yet",
     }
 )
-"""Each reason in words."""
+"""The text for each reason code."""
 
 
 @replaceable
 class Tenure(Struct, frozen=True):
-    """A key's validity in one role, from `from_height` up to but excluding `until_height` (None: open).
+    """A key's validity in one role, from `from_height` up to but excluding `until_height` (None: no end yet).
 
-    `succeeds`: the previous key signed the rotation, so the office keeps its store.
+    `succeeds` means that the previous key signed the rotation to this one, so the office keeps its store.
+    Signatures of a revoked key after the block `contested_after` can be contested.
     """
 
     key: bytes
@@ -103,13 +105,13 @@ class Tenure(Struct, frozen=True):
     contested_after: Height | None = None
 
     def holds_at(self, height: Height) -> bool:
-        """True if the key is valid at this height."""
+        """Return whether the key is valid at this height."""
         return self.from_height <= height and (self.until_height is None or height < self.until_height)
 
 
 @replaceable
 class KeyHistory(Struct, frozen=True):
-    """Every key that any office ever had, by office and role, in the order of time."""
+    """Every key that any office ever had, by office and role, oldest first."""
 
     network: str
     tenures: Mapping[tuple[OfficeId, KeyRole], tuple[Tenure, ...]]
@@ -120,35 +122,37 @@ class KeyHistory(Struct, frozen=True):
         return next((tenure.key for tenure in tenures if tenure.holds_at(height)), None)
 
     def keys_at(self, role: KeyRole, height: Height) -> Mapping[OfficeId, bytes]:
-        """The keys of all offices that have one with this role at this height."""
-        keys = {office: self.key_at(office, role, height) for office, one in self.tenures if one is role}
+        """Return each office's key in this role at this height. Offices without one are omitted."""
+        keys = {office: self.key_at(office, role, height) for office, key_role in self.tenures if key_role is role}
         return {office: key for office, key in keys.items() if key is not None}
 
     def is_without(self, office: OfficeId, role: KeyRole) -> bool:
-        """True if the office's newest key is revoked."""
+        """Return whether the office's newest key in this role is revoked."""
         tenures = self.tenures.get((office, role), ())
         return bool(tenures) and tenures[-1].revoked
 
     def verifier_at(self, height: Height) -> HistoricalVerifier:
         """Return the verifier for this height. Its `about` verifies proofs of earlier blocks."""
-        ends = {one.until_height or 0 for tenures in self.tenures.values() for one in tenures}
+        ends = {tenure.until_height or 0 for tenures in self.tenures.values() for tenure in tenures}
         starts = sorted({0, *(end for end in ends if end <= height)}, reverse=True)
-        return HistoricalVerifier(tuple(KeyPeriod(start, self._members_at(start)) for start in starts))
+        return HistoricalVerifier(tuple(KeyPeriod(start, self._build_members_verifier(start)) for start in starts))
 
-    def _members_at(self, height: Height) -> MembersVerifier:
+    def _build_members_verifier(self, height: Height) -> MembersVerifier:
         return MembersVerifier(
             self.network, self.keys_at(KeyRole.CONSENSUS, height), self.keys_at(KeyRole.EVENT, height)
         )
 
     def contested_at(self, office: OfficeId, height: Height) -> bool:
-        """True where an entry of this office may be a thief's: it stays, and can be contested."""
-        signed = [one for one in self.tenures.get((office, KeyRole.EVENT), ()) if one.holds_at(height)]
-        return any(one.contested_after is not None and height > one.contested_after for one in signed)
+        """Return whether the office's entry at this height may be a thief's. It stays, but can be contested."""
+        return any(
+            tenure.holds_at(height) and tenure.contested_after is not None and height > tenure.contested_after
+            for tenure in self.tenures.get((office, KeyRole.EVENT), ())
+        )
 
 
 @replaceable
 class Renewal(Struct, frozen=True):
-    """A key change from a consortium file, and the last block before it applies.
+    """A key change from a consortium file. `after` is the last block before it applies.
 
     With `begins_epoch`, the protocol drops what was signed above that block (`Model.renewal_begins_epoch`).
     """
@@ -159,49 +163,64 @@ class Renewal(Struct, frozen=True):
 
 
 def first_keys(network: str, members: Mapping[OfficeId, PublicKeys]) -> KeyHistory:
-    """The history of a network that has just begun."""
+    """Build the history of a new network, in which every key is valid from height 0."""
     return KeyHistory(
         network, {(office, role): (Tenure(keys.of(role), 0),) for office, keys in members.items() for role in KeyRole}
     )
 
 
 def changed(history: KeyHistory, signed: SignedChange, height: Height, next_epoch: Height) -> tuple[KeyHistory, Reason]:
-    """The history after a change in the block at `height`; the next epoch begins at `next_epoch`, above it."""
+    """Apply a change entered in the block at `height`. Return the new history, or the old one and the reason.
+
+    `next_epoch` is the first height of the next epoch, and must be greater than `height`.
+    """
     invariant(next_epoch > height, "keys.epochs-begin-later", height=height, next_epoch=next_epoch)
     change = signed.change
-    reason = _fault_of(history, signed, height)
+    reason = _check_change(history, signed, height)
     if reason:
         return history, reason
-    place = (change.office, change.role)
+
+    office_and_role = (change.office, change.role)
     since = next_epoch if change.role is KeyRole.CONSENSUS else height + 1
-    tenures = tuple(_ended(one, change, since) if one.key == change.old else one for one in history.tenures[place])
+    tenures = tuple(
+        _end_tenure(tenure, change, since) if tenure.key == change.old else tenure
+        for tenure in history.tenures[office_and_role]
+    )
     if isinstance(change, RotateKey):
-        tenures = (*tenures, Tenure(change.new, since, succeeds=_by_old(history, signed)))
-    return replace(history, tenures={**history.tenures, place: tenures}), ""
+        tenures = (*tenures, Tenure(change.new, since, succeeds=_is_signed_by_old_key(history, signed)))
+    return replace(history, tenures={**history.tenures, office_and_role: tenures}), ""
 
 
 def followed(
     history: KeyHistory, office: OfficeId, valid: bytes | None, revoked: bytes, since: Height
 ) -> tuple[KeyHistory, list[KeyChange]]:
-    """The history after a registry's word on an event key, and the changes that it made. No signature is checked.
+    """Apply the identity registry's notice about an event key. Return the new history and the changes made.
 
-    From `since` on only the key `valid` signs: none if it is empty, and as before if it is None. `revoked` never does.
+    From the height `since`, the office's only valid key is `valid`. Empty bytes mean that it has no key, and None
+    leaves its current key alone. The key `revoked`, unless empty, is revoked. No signature is checked.
     """
-    place = (office, KeyRole.EVENT)
-    tenures, changes = list(history.tenures[place]), list[KeyChange]()
+    office_and_role = (office, KeyRole.EVENT)
+    tenures = list(history.tenures[office_and_role])
+    changes: list[KeyChange] = []
+
     if revoked:
-        changes.append(RevokeKey(*place, revoked))
-        if all(one.key != revoked for one in tenures):  # the word that made it valid is still on its way
+        revocation = RevokeKey(office, KeyRole.EVENT, revoked)
+        changes.append(revocation)
+        if all(tenure.key != revoked for tenure in tenures):  # the notice that introduced this key has not arrived
             tenures.insert(0, Tenure(revoked, since))
-        tenures = [_ended(one, changes[0], since) if one.key == revoked else one for one in tenures]
-    last = tenures[-1]
-    if valid is not None and last.key != valid and (valid or last.until_height is None):
-        changes.append(RotateKey(*place, last.key, valid))
-        tenures[-1:] = _ended(last, changes[-1], since), *([Tenure(valid, since)] if valid else [])
-    return replace(history, tenures={**history.tenures, place: tuple(tenures)}), changes
+        tenures = [_end_tenure(tenure, revocation, since) if tenure.key == revoked else tenure for tenure in tenures]
+
+    newest = tenures[-1]
+    if valid is not None and newest.key != valid and (valid or newest.until_height is None):
+        rotation = RotateKey(office, KeyRole.EVENT, newest.key, valid)
+        changes.append(rotation)
+        tenures[-1] = _end_tenure(newest, rotation, since)
+        if valid:
+            tenures.append(Tenure(valid, since))
+    return replace(history, tenures={**history.tenures, office_and_role: tuple(tenures)}), changes
 
 
-def _ended(tenure: Tenure, change: KeyChange, since: Height) -> Tenure:
+def _end_tenure(tenure: Tenure, change: KeyChange, since: Height) -> Tenure:
     """End a tenure. One that has already ended is never extended."""
     until = since if tenure.until_height is None else min(since, tenure.until_height)
     # A key that is replaced before it becomes valid gets an empty tenure.
@@ -211,55 +230,62 @@ def _ended(tenure: Tenure, change: KeyChange, since: Height) -> Tenure:
     return ended
 
 
-def _fault_of(history: KeyHistory, signed: SignedChange, height: Height) -> Reason:
+def _check_change(history: KeyHistory, signed: SignedChange, height: Height) -> Reason:
+    """Return the reason for refusing the change, or an empty string if it is valid."""
     change = signed.change
     tenures = history.tenures.get((change.office, change.role), ())
-    named = next((one for one in tenures if one.key == change.old), None)
-    if named is None:
+    old_tenure = next((tenure for tenure in tenures if tenure.key == change.old), None)
+    if old_tenure is None:
         return "no-such-key"
+
     match change:
         case RotateKey():
             # Only the newest key can be rotated, even if it is revoked.
-            if named is not tenures[-1]:
+            if old_tenure is not tenures[-1]:
                 return "key-replaced-before"
-            if any(one.key == change.new for others in history.tenures.values() for one in others):
+            if any(tenure.key == change.new for role_tenures in history.tenures.values() for tenure in role_tenures):
                 return "key-known-before"
-            if not _signed(history, signed, change.office, change.new, signed.by_new):
+            if not _is_signed_with(history, signed, change.office, change.new, signed.by_new):
                 return "new-key-did-not-sign"
-            return "" if _by_old(history, signed) or _by_recovery(history, signed, height) else "not-authorised"
+            if _is_signed_by_old_key(history, signed):
+                return ""
+            return "" if _is_signed_by_recovery_key(history, signed, height) else "not-authorised"
         case RevokeKey():
-            if named.revoked:
+            if old_tenure.revoked:
                 return "key-revoked-before"
             if change.contested_after is not None and change.contested_after > height:
                 return "contested-in-future"
-            allowed = _by_recovery(history, signed, height) or _by_others(history, signed, height)
-            return "" if allowed else "not-authorised"
+            if _is_signed_by_recovery_key(history, signed, height):
+                return ""
+            return "" if _is_signed_by_other_offices(history, signed, height) else "not-authorised"
         case _:
             assert_never(change)
 
 
-def _by_old(history: KeyHistory, signed: SignedChange) -> bool:
-    """True if the old key signed the change and is not revoked."""
+def _is_signed_by_old_key(history: KeyHistory, signed: SignedChange) -> bool:
+    """Return whether the old key signed the change and is not revoked."""
     change = signed.change
-    revoked = any(one.revoked for one in history.tenures[change.office, change.role] if one.key == change.old)
-    return not revoked and _signed(history, signed, change.office, change.old, signed.by_old)
+    is_revoked = any(
+        tenure.revoked for tenure in history.tenures[change.office, change.role] if tenure.key == change.old
+    )
+    return not is_revoked and _is_signed_with(history, signed, change.office, change.old, signed.by_old)
 
 
-def _by_recovery(history: KeyHistory, signed: SignedChange, height: Height) -> bool:
+def _is_signed_by_recovery_key(history: KeyHistory, signed: SignedChange, height: Height) -> bool:
     key = history.key_at(signed.change.office, KeyRole.RECOVERY, height)
-    return key is not None and _signed(history, signed, signed.change.office, key, signed.by_recovery)
+    return key is not None and _is_signed_with(history, signed, signed.change.office, key, signed.by_recovery)
 
 
-def _by_others(history: KeyHistory, signed: SignedChange, height: Height) -> bool:
-    """Two thirds of all other offices; one without a key counts as one that does not agree."""
-    others = {office for office, _ in history.tenures} - {signed.change.office}
+def _is_signed_by_other_offices(history: KeyHistory, signed: SignedChange, height: Height) -> bool:
+    """Return whether two thirds of all other offices signed. An office without a key counts as not signing."""
+    other_offices = {office for office, _ in history.tenures} - {signed.change.office}
     keys = history.keys_at(KeyRole.EVENT, height)
-    agreed = sum(
-        office in others and office in keys and _signed(history, signed, office, keys[office], signature)
+    signer_count = sum(
+        office in other_offices and office in keys and _is_signed_with(history, signed, office, keys[office], signature)
         for office, signature in signed.by_others.items()
     )
-    return bool(others) and 3 * agreed >= 2 * len(others)
+    return bool(other_offices) and 3 * signer_count >= 2 * len(other_offices)
 
 
-def _signed(history: KeyHistory, signed: SignedChange, office: OfficeId, key: bytes, signature: bytes) -> bool:
+def _is_signed_with(history: KeyHistory, signed: SignedChange, office: OfficeId, key: bytes, signature: bytes) -> bool:
     return signed_with(key, history.network, office, signed.change.purpose, signed.change.statement(), signature)

@@ -13,34 +13,43 @@ from ipchain.identity.keys import Signer
 class KeyRing:
     """Signers by public key. None stands for the initial key, which entries do not name.
 
-    `every` signs for any other key; the replay of a recording uses it because it has no real keys.
+    `first` signs with the initial key. `fallback` signs for every key that the ring lacks; the replay of a recording
+    uses it because it has no real keys.
     """
 
-    __slots__ = ("_every", "_signers", "_watch")
+    __slots__ = ("_fallback", "_signers", "_wrap")
 
-    def __init__(self, first: Signer | None, every: Signer | None = None) -> None:
+    def __init__(self, first: Signer | None, fallback: Signer | None = None) -> None:
         self._signers: dict[bytes | None, Signer] = {} if first is None else {None: first}
-        self._every = every
-        self._watch: Callable[[Signer], Signer] | None = None
+        self._fallback = fallback
+        self._wrap: Callable[[Signer], Signer] | None = None
 
-    def signer_for(self, named: bytes | None) -> Signer | None:
-        """Return the signer of this key; None if the office does not hold it or `named` is empty."""
-        signer = None if named == b"" else self._signers.get(named, self._every)
-        return signer if signer is None or self._watch is None else self._watch(signer)
+    def signer_for(self, key: bytes | None) -> Signer | None:
+        """Return the signer of this key, or None if the office does not hold it or `key` is empty."""
+        if key == b"":
+            return None
+        signer = self._signers.get(key, self._fallback)
+        if signer is None or self._wrap is None:
+            return signer
+        return self._wrap(signer)
 
-    def watched(self, watch: Callable[[Signer], Signer]) -> "KeyRing":
-        """Return a live view of this ring that wraps each signer with `watch`."""
-        seen = KeyRing(None, self._every)
-        seen._signers, seen._watch = self._signers, watch
-        return seen
+    def watched(self, wrap: Callable[[Signer], Signer]) -> "KeyRing":
+        """Return a live view of this ring that passes each signer through `wrap`."""
+        view = KeyRing(None, self._fallback)
+        view._signers = self._signers
+        view._wrap = wrap
+        return view
 
     def put(self, key: bytes, signer: Signer) -> None:
         """Add a key."""
         self._signers[key] = signer
 
-    def unknown_to(self, ledger: Collection[bytes]) -> Signer | None:
+    def unknown_to(self, keys_on_ledger: Collection[bytes]) -> Signer | None:
         """Return the signer of a key that is not on the ledger yet, if there is one."""
-        return next((signer for key, signer in self._signers.items() if key is not None and key not in ledger), None)
+        for key, signer in self._signers.items():
+            if key is not None and key not in keys_on_ledger:
+                return signer
+        return None
 
     def lose(self) -> None:
         """Remove all keys, as after a loss or theft."""

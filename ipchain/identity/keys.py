@@ -35,7 +35,7 @@ class Signer(Protocol):
         ...
 
     def sign(self, purpose: str, statement: bytes) -> Signature:
-        """The office's signature, 64 bytes, over the statement for this purpose."""
+        """Return the office's signature, 64 bytes, over the statement for this purpose."""
         ...
 
     def about(self, height: Height) -> "Signer":
@@ -47,7 +47,7 @@ class Verifier(Protocol):
     """Knows every member's public key and checks signatures; holds no secret."""
 
     def verify(self, office: OfficeId, purpose: str, statement: bytes, signature: bytes) -> bool:
-        """True when this office signed exactly this statement for this purpose. Never raises."""
+        """Return whether this office signed exactly this statement for this purpose. Never raises."""
         ...
 
     def forged(
@@ -69,8 +69,8 @@ def forged_one_by_one(
 ) -> tuple[int, ...]:
     """Implement `Verifier.forged` by verifying each signature."""
     return tuple(
-        place
-        for place, (office, signature) in enumerate(zip(offices, signatures, strict=True))
+        index
+        for index, (office, signature) in enumerate(zip(offices, signatures, strict=True))
         if not verifier.verify(office, purpose, statement, signature)
     )
 
@@ -88,8 +88,8 @@ class _Domains(dict[str, bytes]):
         self._network = network
 
     def __missing__(self, purpose: str) -> bytes:
-        found = self[purpose] = domain(self._network, purpose)
-        return found
+        prefix = self[purpose] = domain(self._network, purpose)
+        return prefix
 
 
 class Ed25519Signer:
@@ -105,12 +105,12 @@ class Ed25519Signer:
         self._secret = seed + self.public_key  # as libsodium wants it
 
     def sign(self, purpose: str, statement: bytes) -> Signature:
-        """An Ed25519 signature over domain and statement."""
+        """Return an Ed25519 signature over the domain and the statement."""
         # Call the binding directly: `SigningKey.sign` adds 10 % overhead.
         return Signature(crypto_sign(self._domains[purpose] + statement, self._secret)[:SIGNATURE_BYTES])
 
     def about(self, height: Height) -> "Ed25519Signer":
-        """Itself: this key never changes."""
+        """Return self: this key never changes."""
         return self
 
     def __repr__(self) -> str:
@@ -130,7 +130,7 @@ class Ed25519Verifier:
         self._keys = {office: VerifyKey(key) for office, key in public_keys.items()}
 
     def verify(self, office: OfficeId, purpose: str, statement: bytes, signature: bytes) -> bool:
-        """False for an unknown office, a wrong length or a wrong signature."""
+        """Return whether the signature is valid. It is not if the office is unknown or the length is wrong."""
         key = self._keys.get(office)
         if key is None or len(signature) != SIGNATURE_BYTES:
             return False
@@ -143,28 +143,31 @@ class Ed25519Verifier:
     def forged(
         self, purpose: str, statement: bytes, offices: Sequence[OfficeId], signatures: Sequence[bytes]
     ) -> tuple[int, ...]:
-        """One by one: Ed25519 has no quicker way to check many."""
+        """Return the indices of the invalid signatures, verifying them one by one."""
         return forged_one_by_one(self, purpose, statement, offices, signatures)
 
     def about(self, height: Height) -> "Ed25519Verifier":
-        """Itself: these keys never change."""
+        """Return self: these keys never change."""
         return self
 
 
 def signed_with(key: bytes, network: str, office: OfficeId, purpose: str, statement: bytes, signature: bytes) -> bool:
-    """True when this public key made the signature. The key may be any bytes that a peer made up; this never raises."""
+    """Return whether this public key made the signature. Never raises, even if a peer sent a malformed key."""
     if len(key) != PUBLIC_KEY_BYTES:
         return False
     return Ed25519Verifier(network, {office: key}).verify(office, purpose, statement, signature)
 
 
 Signed = dict[bytes, tuple[bytes, dict[OfficeId, Signature]]]
-"""By statement: half the signature, which is the same for all, and the signatures by office."""
+"""For each statement: the second half of its ideal signature, which all signers share, and each office's signature.
+
+An ideal signature is a digest of network, signer and purpose, followed by a digest of the statement.
+"""
 
 MadeSignatures = dict[str, Signed]
-"""By purpose."""
+"""The ideal signatures made so far, by purpose."""
 
-_ENTRY: Final = "transaction"
+_ENTRY_PURPOSE: Final = "transaction"
 """The purpose of entries. Each has one signer, so their signatures are recorded by office, in far less memory."""
 
 
@@ -174,24 +177,24 @@ class IdealSignatures:
     Many offices sign the same statement, so signatures are grouped by statement and a quorum is compared at once.
     """
 
-    __slots__ = ("_entries", "_made", "_network", "_size_bytes")
+    __slots__ = ("_by_purpose", "_entries", "_network", "_size_bytes")
 
     def __init__(self, network: str, size_bytes: int = SIGNATURE_BYTES) -> None:
         self._size_bytes = size_bytes
         self._network = network
-        self._made: MadeSignatures = {}
+        self._by_purpose: MadeSignatures = {}
         self._entries: defaultdict[OfficeId, dict[bytes, Signature]] = defaultdict(dict)
 
     def signer(self, office: OfficeId) -> "IdealSigner":
         """Return the signer of this office."""
-        return IdealSigner(office, self._network, self._made, self._entries[office], self._size_bytes)
+        return IdealSigner(office, self._network, self._by_purpose, self._entries[office], self._size_bytes)
 
     def verify(self, office: OfficeId, purpose: str, statement: bytes, signature: bytes) -> bool:
-        """True if the office's signer made this signature for this purpose and statement."""
-        if purpose == _ENTRY:
+        """Return whether the office's signer made this signature for this purpose and statement."""
+        if purpose == _ENTRY_PURPOSE:
             return office in self._entries and self._entries[office].get(statement) == signature
         try:
-            return self._made[purpose][statement][1][office] == signature
+            return self._by_purpose[purpose][statement][1][office] == signature
         except KeyError:
             return False
 
@@ -200,10 +203,10 @@ class IdealSignatures:
     ) -> tuple[int, ...]:
         """Compare all signatures at once, and one by one only on a mismatch."""
         try:
-            if itemgetter(*offices)(self._made[purpose][statement][1]) == signatures:
+            if itemgetter(*offices)(self._by_purpose[purpose][statement][1]) == signatures:
                 return ()
         except (KeyError, TypeError):
-            pass  # somebody has not signed, or nobody is named
+            pass  # an office has not signed, or `offices` is empty
         return forged_one_by_one(self, purpose, statement, offices, signatures)
 
     def about(self, height: Height) -> "IdealSignatures":
@@ -220,42 +223,42 @@ class SigningVerifier:
         self._signers = signers
 
     def verify(self, office: OfficeId, purpose: str, statement: bytes, signature: bytes) -> bool:
-        """True if the office's signer makes this signature."""
+        """Return whether the office's signer produces this signature."""
         return office in self._signers and self._signers[office].sign(purpose, statement) == signature
 
     def forged(
         self, purpose: str, statement: bytes, offices: Sequence[OfficeId], signatures: Sequence[bytes]
     ) -> tuple[int, ...]:
-        """The places of the false signatures."""
+        """Return the indices of the invalid signatures."""
         return forged_one_by_one(self, purpose, statement, offices, signatures)
 
     def about(self, height: Height) -> "SigningVerifier":
-        """Return self: it knows only the first keys."""
+        """Return self: it knows only the initial keys."""
         return self
 
 
-def _half(told: bytes) -> bytes:
+def _hash_to_half_signature(data: bytes) -> bytes:
     """Return half of an ideal signature: the digest of signer and purpose, or of the statement."""
-    return hashlib.blake2b(told, digest_size=SIGNATURE_BYTES // 2).digest()
+    return hashlib.blake2b(data, digest_size=SIGNATURE_BYTES // 2).digest()
 
 
 class IdealSigner:
     """One office's signer of ideal signatures."""
 
-    __slots__ = ("_entries", "_made", "_network", "_own_bytes", "_purposes", "office")
+    __slots__ = ("_by_purpose", "_entries", "_network", "_purposes", "_signer_half_bytes", "office")
 
     def __init__(
         self,
         office: OfficeId,
         network: str,
-        made: MadeSignatures,
+        by_purpose: MadeSignatures,
         entries: dict[bytes, Signature] | None = None,
         size_bytes: int = SIGNATURE_BYTES,
     ) -> None:
-        self._own_bytes = size_bytes - SIGNATURE_BYTES // 2
+        self._signer_half_bytes = size_bytes - SIGNATURE_BYTES // 2
         self.office = office
         self._network = network
-        self._made = made
+        self._by_purpose = by_purpose
         self._entries = {} if entries is None else entries
         self._purposes: dict[str, tuple[bytes, Signed]] = {}
         """By purpose: this office's half of every signature, and what all offices have signed."""
@@ -263,16 +266,20 @@ class IdealSigner:
     def sign(self, purpose: str, statement: bytes) -> Signature:
         """Make a signature and record it."""
         if purpose not in self._purposes:
-            # The encoding carries lengths: two different triples never share one half.
-            half = _half(encode((self._network, self.office, purpose))).ljust(self._own_bytes)[: self._own_bytes]
-            self._purposes[purpose] = (half, self._made.setdefault(purpose, {}))
-        half, signed = self._purposes[purpose]
-        if purpose == _ENTRY:
-            return self._entries.setdefault(statement, Signature(half + _half(statement)))
-        known = signed.get(statement)
-        if known is None:
-            known = signed[statement] = (_half(statement), {})
-        return known[1].setdefault(self.office, Signature(half + known[0]))
+            # The encoding includes lengths, so different triples never give the same bytes.
+            signer_half = _hash_to_half_signature(encode((self._network, self.office, purpose)))
+            signer_half = signer_half.ljust(self._signer_half_bytes)[: self._signer_half_bytes]
+            self._purposes[purpose] = (signer_half, self._by_purpose.setdefault(purpose, {}))
+
+        signer_half, by_statement = self._purposes[purpose]
+        if purpose == _ENTRY_PURPOSE:
+            return self._entries.setdefault(statement, Signature(signer_half + _hash_to_half_signature(statement)))
+
+        record = by_statement.get(statement)
+        if record is None:
+            record = by_statement[statement] = (_hash_to_half_signature(statement), {})
+        statement_half, by_office = record
+        return by_office.setdefault(self.office, Signature(signer_half + statement_half))
 
     def about(self, height: Height) -> "IdealSigner":
         """Return self: ideal keys never change."""
@@ -280,5 +287,5 @@ class IdealSigner:
 
 
 def simulated_seed(seed: int, office: OfficeId) -> bytes:
-    """The key seed of an office in a simulation, 32 bytes. Its prefix keeps it off every real network."""
+    """Derive an office's 32-byte key seed for a simulation. The prefix separates it from the keys of real networks."""
     return hashlib.sha256(f"ipchain/simulated-key/{seed}/{office}".encode()).digest()

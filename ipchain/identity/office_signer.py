@@ -17,7 +17,7 @@ from ipchain.names import Height, OfficeId, Signature
 
 
 class PublicKeys(Struct, frozen=True):
-    """The public halves of one office's keys, 32 bytes each, all different. In the order of `KeyRole`."""
+    """One office's public keys in the order of `KeyRole`: 32 bytes each, and all different."""
 
     consensus: bytes
     event: bytes
@@ -29,7 +29,7 @@ class PublicKeys(Struct, frozen=True):
         invariant(len(keys) == len(KeyRole), "keys.one-key-one-role", event=self.event)
 
     def of(self, role: KeyRole) -> bytes:
-        """The key with this role."""
+        """Return the key with this role."""
         match role:
             case KeyRole.CONSENSUS:
                 return self.consensus
@@ -42,7 +42,7 @@ class PublicKeys(Struct, frozen=True):
 
 
 class OfficeSigner:
-    """Signs for one office, with the key that the purpose asks for. A `keys.Signer`."""
+    """A `keys.Signer` for one office that selects the key by the purpose of the signature."""
 
     __slots__ = ("_signers", "office")
 
@@ -55,15 +55,15 @@ class OfficeSigner:
         }
 
     def public_key(self, role: KeyRole) -> bytes:
-        """The public half of the consensus or the event key."""
+        """Return the public key of the consensus or the event role."""
         return self._signers[role].public_key
 
     def sign(self, purpose: str, statement: bytes) -> Signature:
-        """An Ed25519 signature over domain and statement. A purpose without a key is our own bug."""
+        """Sign the domain and the statement with Ed25519. Raise InvariantViolation for an unknown purpose."""
         return self._signers[role_of(purpose)].sign(purpose, statement)
 
     def about(self, height: Height) -> "OfficeSigner":
-        """Itself: these keys never change."""
+        """Return self: these keys never change."""
         return self
 
     def __repr__(self) -> str:
@@ -85,7 +85,7 @@ class MembersVerifier:
         }
 
     def verify(self, office: OfficeId, purpose: str, statement: bytes, signature: bytes) -> bool:
-        """False for an unknown office, another key, a wrong length or a wrong signature."""
+        """Return whether the office's key for this purpose made the signature."""
         return self._verifiers[role_of(purpose)].verify(office, purpose, statement, signature)
 
     def forged(

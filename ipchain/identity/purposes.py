@@ -16,7 +16,7 @@ from ipchain.errors import InvariantViolation
 
 
 class KeyRole(Enum):
-    """What one of an office's keys is for. The values are the words of key files."""
+    """What one of an office's keys is for. The values appear in key files."""
 
     CONSENSUS = "consensus"
     EVENT = "event"
@@ -41,7 +41,7 @@ ROLE_OF_PURPOSE: Final[Mapping[str, KeyRole]] = MappingProxyType(
         "border": KeyRole.EVENT,
     }
 )
-"""Purposes that an office signs while it runs."""
+"""The purposes for which an office signs while it is running, each with the role of the key that signs."""
 
 PUBLIC_KEYS_PURPOSE: Final = "public-keys"
 """Each key signs the office's public-key file, as proof of possession."""

@@ -29,23 +29,23 @@ class Member(Struct, frozen=True):
 
 
 class Membership:
-    """The members at one height, in the order of their codes. Seats are numbered 0, 1, 2, ... in that order.
+    """The members at one height, sorted by office code. A member's seat is its index in that order.
 
-    `observers` stand in the same order and have no seats.
+    `observers` are sorted in the same way and have no seats.
     """
 
     __slots__ = ("everyone", "members", "observers", "offices", "seat_of", "weights")
 
     def __init__(self, members: tuple[Member, ...], observers: tuple[Member, ...] = ()) -> None:
-        self.members = _in_order(members)
-        self.observers = _in_order(observers)
+        self.members = _sort_by_office(members)
+        self.observers = _sort_by_office(observers)
         self.offices: tuple[OfficeId, ...] = tuple(member.office for member in self.members)
         self.weights: tuple[int, ...] = tuple(member.weight for member in self.members)
         self.seat_of: dict[OfficeId, int] = {office: seat for seat, office in enumerate(self.offices)}
-        self.everyone: tuple[OfficeId, ...] = tuple(sorted(one.office for one in (*members, *observers)))
-        """Members and observers, in the order of their codes; it stays the same while offices come and go."""
+        self.everyone: tuple[OfficeId, ...] = tuple(sorted(member.office for member in (*members, *observers)))
+        """Members and observers, sorted by code. Admitting or expelling an office does not change it."""
         invariant(len(self.seat_of) == len(members) > 0, "roster.members-distinct", offices=self.offices)
-        overlap = [one.office for one in self.observers if one.office in self.seat_of]
+        overlap = [observer.office for observer in self.observers if observer.office in self.seat_of]
         invariant(not overlap, "roster.observers-have-no-seat", offices=overlap)
 
     def __len__(self) -> int:
@@ -55,34 +55,35 @@ class Membership:
         return office in self.seat_of
 
     def are_distinct(self, offices: Sequence[OfficeId]) -> bool:
-        """True if these are members, in the order of their seats and without duplicates."""
-        return _is_selection(self.offices, tuple(offices))
+        """Return whether these offices are all members, in seat order and without duplicates."""
+        return _is_sorted_subset(self.offices, tuple(offices))
 
     def peers_of(self, me: OfficeId) -> tuple[OfficeId, ...]:
-        """Everyone else, in the order of seats."""
+        """Return all other members, in seat order."""
         return tuple(office for office in self.offices if office != me)
 
     def seating(self, offices: Collection[OfficeId]) -> "Membership":
-        """The same offices, with these as members and the others as observers."""
+        """Return a membership in which these offices are the members and all others are observers."""
         everyone = (*self.members, *self.observers)
         return Membership(
-            tuple(one for one in everyone if one.office in offices),
-            tuple(one for one in everyone if one.office not in offices),
+            tuple(member for member in everyone if member.office in offices),
+            tuple(member for member in everyone if member.office not in offices),
         )
 
     def with_key(self, office: OfficeId, public_key: bytes) -> "Membership":
-        """The same offices in the same places, one of them with another key."""
+        """Return the same membership with a new public key for one office."""
 
-        def renewed(member: Member) -> Member:
+        def update_key(member: Member) -> Member:
             return replace(member, public_key=public_key) if member.office == office else member
 
-        return Membership(tuple(map(renewed, self.members)), tuple(map(renewed, self.observers)))
+        return Membership(tuple(map(update_key, self.members)), tuple(map(update_key, self.observers)))
 
 
 class Roster:
-    """The membership by height, as far as decisions on the ledger have settled it.
+    """The membership at each height, as far as decisions on the ledger have determined it.
 
-    `renewals` are the key changes of a consortium file that begin an epoch: last block, office and new key of each.
+    `renewals` are the key changes in a consortium file that begin an epoch, each as (last block before it, office,
+    new key).
     """
 
     __slots__ = ("_from_heights", "_memberships", "_renewals", "_renewed_after", "newest")
@@ -104,10 +105,13 @@ class Roster:
         changes = bisect_right(self._from_heights, height) - 1
         if not self._renewals:
             return changes
-        return changes + sum(one[0] <= height and not self._is_on_ledger(*one) for one in self._renewals)
+        return changes + sum(
+            after <= height and not self._is_renewal_on_ledger(after, office, key)
+            for after, office, key in self._renewals
+        )
 
     def is_renewed_after(self, height: Height) -> bool:
-        """True if the consortium file begins an epoch after this block. It is known before the block is."""
+        """Return whether the consortium file begins an epoch after this block. That is known before the block is."""
         return height in self._renewed_after
 
     def since(self, height: Height) -> Height:
@@ -116,11 +120,11 @@ class Roster:
 
     def until(self, height: Height) -> Height | None:
         """Return the first height of the next epoch; None if no change is known."""
-        following = bisect_right(self._from_heights, height)
-        return self._from_heights[following] if following < len(self._from_heights) else None
+        next_index = bisect_right(self._from_heights, height)
+        return self._from_heights[next_index] if next_index < len(self._from_heights) else None
 
     def change(self, from_height: Height, membership: Membership) -> None:
-        """Set the membership from this height (>= 1) on. The height follows all earlier changes or equals the last."""
+        """Set the membership from this height on. The height must be at least 1 and not precede the latest change."""
         invariant(from_height >= max(1, self._from_heights[-1]), "roster.changes-in-order", from_height=from_height)
         self.newest = membership
         if from_height == self._from_heights[-1]:
@@ -131,23 +135,26 @@ class Roster:
 
     def drop_changes_from(self, height: Height) -> None:
         """Forget the memberships that would begin at this height (>= 1) or later."""
-        kept = bisect_right(self._from_heights, height - 1)
-        del self._from_heights[kept:], self._memberships[kept:]
+        first_dropped = bisect_right(self._from_heights, height - 1)
+        del self._from_heights[first_dropped:], self._memberships[first_dropped:]
         self.newest = self._memberships[-1]
 
-    def _is_on_ledger(self, after: Height, office: OfficeId, key: bytes) -> bool:
-        """True if the file repeats a change with which the ledger has begun an epoch at the same block."""
-        before = self.at(max(0, after - 1)).members
-        return any(
-            (member.office, member.public_key) == (office, key) and all(member is not one for one in before)
-            for member in self.at(after).members
-        )
+    def _is_renewal_on_ledger(self, after: Height, office: OfficeId, key: bytes) -> bool:
+        """Return whether the file repeats a key change with which the ledger began an epoch at the same block."""
+        previous_members = self.at(max(0, after - 1)).members
+        for member in self.at(after).members:
+            if member.office != office or member.public_key != key:
+                continue
+            # A key change creates a new `Member`; unchanged members are the same objects.
+            if all(member is not previous for previous in previous_members):
+                return True
+        return False
 
 
 @lru_cache(maxsize=16)  # all offices check the signers of one certificate at about the same time
-def _is_selection(members: tuple[OfficeId, ...], offices: tuple[OfficeId, ...]) -> bool:
+def _is_sorted_subset(members: tuple[OfficeId, ...], offices: tuple[OfficeId, ...]) -> bool:
     return sorted(set(members).intersection(offices)) == list(offices)
 
 
-def _in_order(members: tuple[Member, ...]) -> tuple[Member, ...]:
+def _sort_by_office(members: tuple[Member, ...]) -> tuple[Member, ...]:
     return tuple(sorted(members, key=lambda member: member.office))

@@ -1,10 +1,10 @@
 """Bytes that must not leak: the seed of a signing key, or a passphrase.
 
-A `Secret` neither prints, formats, pickles, copies nor hashes, and compares in constant time. PyNaCl's own keys show
-their bytes in `str` and travel in a pickle, so they stay inside the signers of `keys`. Python cannot wipe memory
-reliably: what helps is that a secret is read once and lives in one object.
+A `Secret` hides its value when printed or formatted, cannot be pickled, copied or hashed, and compares in constant
+time. PyNaCl's own keys reveal their bytes in `str` and in a pickle, so they stay inside the signers of `keys`. Python
+cannot wipe memory reliably, so a secret is read once and lives in a single object.
 
-Not here: where secrets come from and how they rest on a disk (`ipchain.node.keys`).
+Not here: generating secrets and storing them on disk (`ipchain.node.keys`).
 """
 
 from hmac import compare_digest
