@@ -1,13 +1,15 @@
-"""The border of a ledger: executes `send`, `take` and `settle` for each of its links, and hash locks.
+"""Execute the entries that cross a ledger's links: `send`, `take`, `settle`, and those for hash locks.
 
-Only what took effect is listed. A packet with a believed proof always gets a reply, also when it is late or the law
-refuses it. A proof that is not believed gets none, so a forger cannot spend a packet. Expiry counts by the ledger time
-of the receiver. Any office may hand a proof in; the law and the register are those of the office in the packet.
+Each link has an outbox, a Merkle log of what this ledger sends to its peer; only what took effect is appended to it.
+A packet with a valid proof always gets a reply, even if it is late or the law refuses it. An invalid proof gets none,
+so a forger cannot use up a packet. Expiry is measured in the receiver's ledger time. Any office may submit a proof;
+the law and the register that apply are those of the office named in the packet.
 
-The border follows from the entries alone, so a restart rebuilds it. It changes the root only when it is used.
+The state of the `Border` follows from the entries alone, so a restart rebuilds it. It changes the state root only
+when it is used.
 
-Not here: what packets do to the registers (`exchange`), the news of shared records (`sharing`), decisions
-(`following`), identities (`registry`), and carrying proofs (`ipchain.ecosystem`).
+Not here: the effect of packets on the registers (`exchange`), updates of shared records (`sharing`), governance
+decisions (`following`), identities (`registry`), and relaying proofs (`ipchain.ecosystem`).
 """
 
 from collections.abc import Sequence
@@ -84,16 +86,16 @@ from ipchain.trace import (
 __all__ = ["ITEMS_SHOWN", "MOST_PACKET_BYTES", "Border", "Executed", "Happened", "LinkEnd", "is_late"]
 
 MOST_PACKET_BYTES: Final = 16 * 1024
-"""Half an entry. The other half has room for the path and 200 signatures."""
+"""Half the size limit of an entry. The other half has room for the Merkle path and 200 signatures."""
 
 Happened = BorderEvent | KeyChangeApplied
 
 Executed = tuple[Receipt, tuple[Happened, ...]]
-"""The receipt of an entry and its events. The office that records an event puts its own code in."""
+"""The receipt of an entry and its events. The office that records an event fills in its own code."""
 
 
 class _Entry(Struct, frozen=True):
-    """An entry in execution, with the ledger time of its block."""
+    """An entry being executed: its position on the ledger (`place`), its link, and its block's ledger time (`at`)."""
 
     signed: SignedTransaction
     place: EntryAt
@@ -102,12 +104,12 @@ class _Entry(Struct, frozen=True):
 
     @property
     def stamp(self) -> Stamp:
-        """The first fields of its events."""
+        """The leading fields of every trace event about this entry."""
         return NO_OFFICE, self.place.height, self.link, self.at, self.signed.name, self.signed.content.reference
 
 
 def is_late(packet: Packet, at: Micros) -> bool:
-    """True if the packet has expired at this ledger time of its receiver."""
+    """Return whether the packet has expired at this ledger time of its receiver."""
     return at >= packet.expires_at
 
 
@@ -138,39 +140,44 @@ class Border:
         """The offices that are or were members."""
         self._exchange = Exchange(registers)
         self._reviews: list[Open] = []
+        """The entries that will end the reviews begun since the last `take_reviews`."""
         self._adopted: set[str] = set()
-        """The versions that motions have adopted."""
-        self._ends = {
-            link.id: LinkEnd(
-                link, Outbox(link, Signers(0, tuple(sorted(link.notaries or validators)))), Inbox(link), Locks(link)
-            )
-            for link in links
-        }
+        """The version strings that `upgrade` motions have adopted."""
+        self._ends: dict[str, LinkEnd] = {}
+        for link in links:
+            initial_signers = Signers(0, tuple(sorted(link.notaries or validators)))
+            self._ends[link.id] = LinkEnd(link, Outbox(link, initial_signers), Inbox(link), Locks(link))
         invariant(len(self._ends) == len(links), "border.links-distinct", links=[link.id for link in links])
         self._sharing = Sharing(self._ends, registers, self._exchange)
         self.has_links: Final = bool(links)
 
     def end(self, link: str) -> LinkEnd | None:
-        """The state of the link with this name. Read-only."""
+        """Return the state of the named link, which must not be modified, or None if there is no such link."""
         return self._ends.get(link)
 
     def execute(self, height: Height, index: int, at: Micros, signed: SignedTransaction) -> Executed:
-        """Execute a readable entry with a verb of the border, in a block with the ledger time `at`."""
+        """Execute an entry that has one of the border's verbs, in a block with the ledger time `at`."""
         refusal = self._registers.open_entry(signed)
         if refusal == "repeated":
             return self._registers.repeated(signed), ()
-        act = _act_of(signed)
-        place = EntryAt(height, index, signed.digest, signed.content.office)
-        entry = _Entry(signed, place, "" if act is None or isinstance(act, HolderAct) else act.link, at)
+
+        act = _decode_act(signed)
+        position = EntryAt(height, index, signed.digest, signed.content.office)
+        link_id = "" if act is None or isinstance(act, HolderAct) else act.link
+        entry = _Entry(signed, position, link_id, at)
         if refusal or act is None:
             return self._close(entry, Refused(refusal or "unreadable")), ()
         if isinstance(act, HolderAct):
             return self._enter_holder(entry, act)
+
         end = self._ends.get(act.link)
         if isinstance(act, Take | Settle):
-            return self._refuse_proof(entry, "unknown-link") if end is None else self._receive(entry, end, act)
+            if end is None:
+                return self._refuse_proof(entry, "unknown-link")
+            return self._receive(entry, end, act)
         if end is None:
-            return self._close(entry, Refused("unknown-link"), act.right if isinstance(act, Send) else NO_RIGHT), ()
+            right_id = act.right if isinstance(act, Send) else NO_RIGHT
+            return self._close(entry, Refused("unknown-link"), right_id), ()
         match act:
             case Send():
                 return self._send(entry, end, act)
@@ -184,110 +191,149 @@ class Border:
                 return self._release(entry, end, act.number)
 
     def list_members(self, height: Height, at: Micros, constitution: Constitution) -> list[BorderEvent]:
-        """List a handover on each link whose signers, or their event keys, have changed."""
-        events: list[BorderEvent] = []
+        """Append a `Handover` to the outbox of each link whose signers, or their event keys, have changed."""
         members = constitution.members
         self._seated.update(members)
         expelled = self._seated.difference(members) if self._registers.has(clauses.SHARED_RECORDS) else ()
+
+        events: list[BorderEvent] = []
         for end in self._ends.values():
-            before, offices = (
-                end.outbox.signers,
-                tuple(sorted({*(end.outbox.notaries or constitution.validators)}.difference(expelled))),
-            )
-            keys = tuple((one, key) for one in offices if (key := self._keys.rotated_event_key(one)) is not None)
-            if (offices, keys) != (before.offices, before.keys):
-                number, epoch = len(end.outbox.items), before.epoch + 1
-                end.outbox.append(Handover(number, Signers(epoch, offices, keys)), height, at)
-                events.append(MembersListed(NO_OFFICE, height, end.link.id, at, number, epoch, offices))
+            candidates = set(end.outbox.notaries or constitution.validators)
+            offices = tuple(sorted(candidates.difference(expelled)))
+            keys = self._list_rotated_keys(offices)
+            current_signers = end.outbox.signers
+            if offices == current_signers.offices and keys == current_signers.keys:
+                continue
+
+            number = len(end.outbox.items)
+            epoch = current_signers.epoch + 1
+            end.outbox.append(Handover(number, Signers(epoch, offices, keys)), height, at)
+            events.append(MembersListed(NO_OFFICE, height, end.link.id, at, number, epoch, offices))
         return events
 
+    def _list_rotated_keys(self, offices: tuple[OfficeId, ...]) -> tuple[tuple[OfficeId, bytes], ...]:
+        keys = []
+        for office in offices:
+            key = self._keys.rotated_event_key(office)
+            if key is not None:
+                keys.append((office, key))
+        return tuple(keys)
+
     def adopt(self, height: Height, at: Micros, version: str) -> list[BorderEvent]:
-        """Follow a motion that adopted this version. If it names the signers of a link, that opens again."""
+        """Apply an adopted `upgrade` motion. If its version string names the signers of a link, reopen that link."""
         self._adopted.add(version)
-        change = change_in(version) if self._registers.has(clauses.SHARED_RECORDS) else None
-        if change and (end := self._ends.get(change.link)):
-            if change.notaries and end.link.notaries:
-                end.outbox.notaries = change.notaries
-            if change.signatures:
-                end.inbox.need(change.signatures)
-        if announced := self._sharing.announce_edition(height, at):
-            return announced
-        link, signers = named_in(version) or ("", None)
-        if signers is None or link not in self._ends:
+        if self._registers.has(clauses.SHARED_RECORDS):
+            self._apply_link_change(version)
+        if announcements := self._sharing.announce_edition(height, at):
+            return announcements
+
+        link_id, signers = named_in(version) or ("", None)
+        if signers is None or link_id not in self._ends:
             return []
-        end, stamp = self._ends[link], (NO_OFFICE, height, link, at, "", "")
+        end = self._ends[link_id]
         end.inbox.reopen(signers, at)
-        events: list[BorderEvent] = [MembersBelieved(*stamp[:4], signers.epoch, signers.offices, ())]
-        if link in self._registers.neighbours.shares:
-            events += (
-                end.post(self._registers, stamp, end.next_packet("again")),
-                *self._sharing.list_again(end, stamp),
-            )
+        events: list[BorderEvent] = [
+            MembersBelieved(NO_OFFICE, height, link_id, at, signers.epoch, signers.offices, ())
+        ]
+        if link_id in self._registers.neighbours.shares:
+            # Ask the peer to resend its record items, and resend ours.
+            stamp = (NO_OFFICE, height, link_id, at, "", "")
+            events.append(end.post(self._registers, stamp, end.next_packet("again")))
+            events += self._sharing.list_again(end, stamp)
         return events
+
+    def _apply_link_change(self, version: str) -> None:
+        """Change a link's notaries or its required signatures, if the version string asks for that."""
+        change = change_in(version)
+        if change is None or change.link not in self._ends:
+            return
+        end = self._ends[change.link]
+        if change.notaries and end.link.notaries:
+            end.outbox.notaries = change.notaries
+        if change.signatures:
+            end.inbox.need(change.signatures)
 
     def announce_key(
         self, height: Height, index: int, at: Micros, signed: SignedTransaction, change: KeyChange
     ) -> list[BorderEvent]:
-        """On a registry, tell all other ledgers of the key change that this entry made."""
+        """If this ledger is the identity registry, notify the other ledgers of the key change that this entry made."""
         notice = self.identities.notice_of(change)
         entry = _Entry(signed, EntryAt(height, index, signed.digest, signed.content.office), "", at)
         return [] if notice is None else self._announce(entry, "key", notice)
 
     def publish(self, height: Height, at: Micros) -> list[BorderEvent]:
-        """After a block: list what other ledgers must hear of it."""
+        """After a block, send the other ledgers the requests and record updates that result from it."""
         return self._sharing.publish(height, at)
 
-    # ---- the three entries -----------------------------------------------------------------------
+    # ---- send, take and settle -------------------------------------------------------------------
 
     def _send(self, entry: _Entry, end: LinkEnd, act: Send) -> Executed:
-        link, office = end.link, entry.place.office
+        link = end.link
         if reason := end.inbox.refusal(entry.at):
             return self._close(entry, Refused(reason), act.right), ()
-        if bool(act.hashlock) != (link.hash_lock and act.kind == "title"):
+        needs_hashlock = link.hash_lock and act.kind == "title"
+        if bool(act.hashlock) != needs_hashlock:
             return self._close(entry, Refused("other-mechanism"), act.right), ()
-        sent, notice = None, None
+
+        request: Sent | None = None
+        notice: Decision | None = None
         if act.kind == "decision":
             decision = self.following.decision(act.entry)
             if isinstance(decision, str):
                 return self._close(entry, Refused(decision)), ()
             notice = decision
         elif act.kind in ABOUT_RIGHTS:
-            judged = self._exchange.send(act, ABOUT_RIGHTS[act.kind], entry.place)
-            if isinstance(judged, Refused):
-                return self._close(entry, judged, act.right), ()
-            sent = judged
+            result = self._exchange.send(act, ABOUT_RIGHTS[act.kind], entry.place)
+            if isinstance(result, Refused):
+                return self._close(entry, result, act.right), ()
+            request = result
         elif act.kind != "heartbeat":
-            return self._close(entry, Refused("unreadable")), ()  # the other kinds leave by themselves
-        dossier = sent.dossier if sent else None
-        number, expires_at = len(end.outbox.items), entry.at + link.expires_us
+            return self._close(entry, Refused("unreadable")), ()  # only the border itself sends the other kinds
+
         packet = Packet(
-            number, link.id, link.here, act.kind, office, act.to_office, expires_at, dossier, act.hashlock, notice
+            number=len(end.outbox.items),
+            link=link.id,
+            sender=link.here,
+            kind=act.kind,
+            from_office=entry.place.office,
+            to_office=act.to_office,
+            expires_at=entry.at + link.expires_us,
+            dossier=request.dossier if request else None,
+            hashlock=act.hashlock,
+            notice=notice,
         )
-        is_request = sent is not None and (act.kind == "title" or sent.licence is not None)
-        if sent is not None and is_request and link.id in self._registers.neighbours.shares:
-            return self._send_with_items(entry, end, packet, sent)
+        if request is not None:
+            is_title_or_licence = act.kind == "title" or request.licence is not None
+            if is_title_or_licence and link.id in self._registers.neighbours.shares:
+                return self._send_with_items(entry, end, packet, request)
         if size_bytes(packet) > MOST_PACKET_BYTES:
             return self._close(entry, Refused("packet-too-long"), act.right), ()
+
         event = end.post(self._registers, entry.stamp, packet)
         self._sharing.note_dossier(packet)
-        return self._close(entry, sent.ruling if sent else None, packet.right), (event,)
+        return self._close(entry, request.ruling if request else None, packet.right), (event,)
 
-    def _send_with_items(self, entry: _Entry, end: LinkEnd, packet: Packet, sent: Sent) -> Executed:
-        """Items need signatures, so those of a title under a hash lock go in a packet of their own."""
-        name, reference = packet.right, entry.signed.content.reference.partition("/to/")[0]
-        if size_bytes((packet, reference, sent.licence)) > MOST_PACKET_BYTES - PIECE_BYTES:
-            return self._close(entry, Refused("packet-too-long"), name), ()
+    def _send_with_items(self, entry: _Entry, end: LinkEnd, packet: Packet, request: Sent) -> Executed:
+        """Send a request together with the record items that the peer lacks.
+
+        Items need a signed proof and a hash-locked title has none, so its items go in a separate packet.
+        """
+        right_id = packet.right
+        reference = entry.signed.content.reference.partition("/to/")[0]
+        if size_bytes((packet, reference, request.licence)) > MOST_PACKET_BYTES - PIECE_BYTES:
+            return self._close(entry, Refused("packet-too-long"), right_id), ()
+
         receipt = self._exchange.close(
-            entry.place, entry.signed, name, NO_OFFICE, RequestDecision(sent.ruling), None, reference
+            entry.place, entry.signed, right_id, NO_OFFICE, RequestDecision(request.ruling), None, reference
         )
         if packet.hashlock:
-            return receipt, (
-                end.post(self._registers, entry.stamp, packet),
-                *self._sharing.list_news(end, unsigned(entry.stamp), name),
-            )
-        return receipt, tuple(self._sharing.request(end, entry.stamp, name, packet, reference, sent.licence))
+            packet_event = end.post(self._registers, entry.stamp, packet)
+            item_events = self._sharing.list_news(end, unsigned(entry.stamp), right_id)
+            return receipt, (packet_event, *item_events)
+        return receipt, tuple(self._sharing.request(end, entry.stamp, right_id, packet, reference, request.licence))
 
     def _receive(self, entry: _Entry, end: LinkEnd, act: Take | Settle) -> Executed:
+        """Verify a submitted proof, and process the packet, reply or handover that it proves."""
         try:
             proof = decode(act.proof, Proof)
         except EncodingError:
@@ -299,35 +345,42 @@ class Border:
             return self._refuse_proof(entry, "out-of-order")
         if reason := end.inbox.admit(proof, entry.at):
             return self._refuse_proof(entry, reason)
+
         match item:
             case Packet():
                 return self._take(entry, end, item, proof)
             case Reply():
                 return self._settle(entry, end, item, proof)
             case Handover(_, signers):
-                event = MembersBelieved(*entry.stamp[:4], signers.epoch, signers.offices, proof.signers)
-                return self._close(entry, None), (event,) if end.inbox.follow(signers) else ()
+                receipt = self._close(entry, None)
+                if not end.inbox.follow(signers):
+                    return receipt, ()
+                return receipt, (MembersBelieved(*entry.stamp[:4], signers.epoch, signers.offices, proof.signers),)
 
     def _take(self, entry: _Entry, end: LinkEnd, packet: Packet, proof: Proof) -> Executed:
-        copied, arrived = self._sharing.copy(entry.stamp, entry.place, packet)
-        is_reviewed = packet.kind == "extension" and packet.to_office in end.link.reviewers
-        if is_reviewed and copied is not None and not copied.reason and not is_late(packet, entry.at):
+        """Copy the packet's record items, then answer the packet or hold it for a clerk's review."""
+        copied, copy_events = self._sharing.copy(entry.stamp, entry.place, packet)
+        needs_review = packet.kind == "extension" and packet.to_office in end.link.reviewers
+        has_valid_items = copied is not None and not copied.reason
+        if needs_review and has_valid_items and not is_late(packet, entry.at):
             end.in_review[packet.number] = packet
-            self._reviews.append(_review_of(packet))
+            self._reviews.append(_build_review_entry(packet))
             receipt = self._exchange.close(entry.place, entry.signed, packet.right, NO_OFFICE, None, copied)
-            held = PacketHeld(*entry.stamp, *about_packet(packet), packet.to_office, proof.head.epoch, proof.signers)
-            return receipt, (*arrived, held)
+            event = PacketHeld(*entry.stamp, *about_packet(packet), packet.to_office, proof.head.epoch, proof.signers)
+            return receipt, (*copy_events, event)
+
         receipt, events = self._answer(entry, end, packet, copied, proof)
-        return receipt, (*arrived, *events)
+        return receipt, (*copy_events, *events)
 
     def take_reviews(self) -> list[Open]:
-        """For each extension that has come since the last call: what its office enters when the clerk is through."""
-        reviews, self._reviews = self._reviews, []
+        """Return, for each extension held since the last call, the entry that its office submits after the review."""
+        reviews = self._reviews
+        self._reviews = []
         return reviews
 
     def _end_review(self, entry: _Entry, end: LinkEnd, act: Open) -> Executed:
         packet = end.in_review[act.packet.number]
-        if act != _review_of(packet):
+        if act != _build_review_entry(packet):
             return self._close(entry, Refused("unknown-packet")), ()
         if entry.place.office != packet.to_office:
             return self._close(entry, Refused("not-designated"), packet.right), ()
@@ -336,38 +389,48 @@ class Border:
     def _answer(
         self, entry: _Entry, end: LinkEnd, packet: Packet, copied: Copied | None, proof: Proof | None
     ) -> Executed:
-        """Judge a packet and list the reply. Without a `proof` it comes from its review, and was in time."""
-        is_locked = packet.hashlock or (end.link.hash_lock and packet.kind == "title")
-        happened: Sequence[Happened] = ()
-        judged: RequestDecision | None
+        """Decide on a packet and append the reply. `proof` is None after a review, when expiry no longer counts."""
+        further_events: Sequence[Happened] = ()
+        decision: RequestDecision | None
         if proof is None:
-            judged = self._exchange.judge(packet, entry.place)
-        elif packet.notice is None:
-            judged = RequestDecision(Refused("other-mechanism")) if is_locked else self._judge(entry, packet, copied)
+            decision = self._exchange.judge(packet, entry.place)
+        elif packet.notice is not None:
+            refusal, further_events = self._take_notice(entry, end.link, packet)
+            decision = RequestDecision(refusal) if refusal else None
+        elif packet.hashlock or (end.link.hash_lock and packet.kind == "title"):
+            decision = RequestDecision(Refused("other-mechanism"))
         else:
-            refused, happened = self._take_notice(entry, end.link, packet)
-            judged = RequestDecision(refused) if refused else None
-        reason, name, office = judged.ruling.reason if judged else "", packet.right, packet.to_office
-        self._registers.shown_by_others.add(name)
-        about = (entry.place, entry.signed, name, office, judged, copied, reference_of(packet))
-        reply, stamp = Reply(len(end.outbox.items), packet.number, packet.digest, reason), unsigned(entry.stamp)
-        if copied is None or copied.reason or name not in self._registers.records:
+            decision = self._judge(entry, packet, copied)
+        reason = decision.ruling.reason if decision else ""
+        right_id = packet.right
+        self._registers.shown_by_others.add(right_id)
+
+        # A plain reply is appended before the entry is recorded. One that may carry record items is appended after.
+        reply = Reply(len(end.outbox.items), packet.number, packet.digest, reason)
+        border_stamp = unsigned(entry.stamp)
+        is_plain_reply = copied is None or bool(copied.reason) or right_id not in self._registers.records
+        if is_plain_reply:
             end.put(self._registers, entry.stamp, reply)
-            receipt = self._exchange.close(*about)
-        else:
-            receipt = self._exchange.close(*about)
-            reply, happened = self._sharing.reply(end, stamp, name, reply)
+        receipt = self._exchange.close(
+            entry.place, entry.signed, right_id, packet.to_office, decision, copied, reference_of(packet)
+        )
+        if not is_plain_reply:
+            reply, further_events = self._sharing.reply(end, border_stamp, right_id, reply)
+
         if packet.kind == "edition" and not reason:
             self._sharing.note_edition(end.link.id)
         elif packet.kind == "again" and not reason:
-            happened = self._sharing.list_again(end, stamp)
-        signed = (proof.head.epoch, proof.signers) if proof else (0, ())
+            further_events = self._sharing.list_again(end, border_stamp)
+
+        epoch, signers = (proof.head.epoch, proof.signers) if proof else (0, ())
         event = PacketTaken(
-            *entry.stamp, *about_packet(packet), office, packet.expires_at, reason, reply.number, *signed
-        )
-        return receipt, (event, *happened)
+            *entry.stamp, *about_packet(packet), packet.to_office, packet.expires_at, reason, reply.number,
+            epoch, signers,
+        )  # fmt: skip
+        return receipt, (event, *further_events)
 
     def _judge(self, entry: _Entry, packet: Packet, copied: Copied | None = None) -> RequestDecision | None:
+        """Decide on the packet's request. Return None for a valid packet that carries no request."""
         if is_late(packet, entry.at):
             return RequestDecision(Refused("too-late"))
         if copied is not None and copied.reason:
@@ -376,34 +439,43 @@ class Border:
             return RequestDecision(Refused("other-mechanism"))
         if packet.kind in {"heartbeat", *OF_THE_BORDER}:
             return None if packet.dossier is None else RequestDecision(Refused("unreadable"))
-        judged = self._exchange.judge(packet, entry.place)
-        if not isinstance(judged.ruling, Refused):
+
+        decision = self._exchange.judge(packet, entry.place)
+        if not isinstance(decision.ruling, Refused):
             self._sharing.note_dossier(packet)
-        return judged
+        return decision
 
     def _settle(self, entry: _Entry, end: LinkEnd, reply: Reply, proof: Proof) -> Executed:
-        """The items of a reply count also if its packet was given up."""
+        """Process the reply to a packet of this ledger. Its record items count even if the packet was released."""
         packet = end.unsettled.get(reply.answers)
-        copied, arrived = self._sharing.copy(entry.stamp, entry.place, reply)
+        copied, copy_events = self._sharing.copy(entry.stamp, entry.place, reply)
         if packet is None or packet.digest != reply.packet:
-            name, refused = arrived[0].right if arrived else NO_RIGHT, RequestDecision(Refused("unknown-packet"))
-            receipt = self._exchange.close(entry.place, entry.signed, RightId(name), NO_OFFICE, refused, copied)
-            return receipt, (*arrived, ProofRefused(*entry.stamp, "unknown-packet"))
+            right_id = RightId(copy_events[0].right) if copy_events else NO_RIGHT
+            decision = RequestDecision(Refused("unknown-packet"))
+            receipt = self._exchange.close(entry.place, entry.signed, right_id, NO_OFFICE, decision, copied)
+            return receipt, (*copy_events, ProofRefused(*entry.stamp, "unknown-packet"))
+
         del end.unsettled[reply.answers]
-        reason = reply.reason if not reply.reason or reply.reason in REASONS else "reason-unknown"
-        receipt, events = self._note_answer(entry, packet, reason, proof.head.epoch, proof.signers, copied)
-        return receipt, (*arrived, *events)
+        reason = reply.reason
+        if reason and reason not in REASONS:
+            reason = "reason-unknown"
+        receipt, events = self._record_answer(entry, packet, reason, proof.head.epoch, proof.signers, copied)
+        return receipt, (*copy_events, *events)
 
     def _release(self, entry: _Entry, end: LinkEnd, number: int) -> Executed:
+        """Stop waiting for the reply to a packet, if a motion has allowed that."""
         if number not in end.unsettled:
             return self._close(entry, Refused("unknown-packet")), ()
+        packet = end.unsettled[number]
         if releasing(end.link.id, number) not in self._adopted:
-            return self._close(entry, Refused("not-released"), end.unsettled[number].right), ()
-        if self._registers.has(clauses.SHARED_RECORDS) and not is_late(end.unsettled[number], entry.at):
-            return self._close(entry, Refused("not-expired"), end.unsettled[number].right), ()
-        return self._note_answer(entry, end.unsettled.pop(number), "released")
+            return self._close(entry, Refused("not-released"), packet.right), ()
+        if self._registers.has(clauses.SHARED_RECORDS) and not is_late(packet, entry.at):
+            return self._close(entry, Refused("not-expired"), packet.right), ()
 
-    def _note_answer(
+        del end.unsettled[number]
+        return self._record_answer(entry, packet, "released")
+
+    def _record_answer(
         self,
         entry: _Entry,
         packet: Packet,
@@ -412,41 +484,52 @@ class Border:
         signers: tuple[OfficeId, ...] = (),
         copied: Copied | None = None,
     ) -> Executed:
-        judged = self._exchange.answered(packet, packet.right, reason, entry.place)
-        about = (packet.right, packet.from_office, judged, copied, reference_of(packet))
+        """Record the outcome of a packet that this ledger sent. `reason` is empty if the peer accepted it."""
+        decision = self._exchange.answered(packet, packet.right, reason, entry.place)
         event = PacketSettled(*entry.stamp, *about_packet(packet), packet.to_office, reason, epoch, signers)
-        return self._exchange.close(entry.place, entry.signed, *about), (event,)
+        receipt = self._exchange.close(
+            entry.place, entry.signed, packet.right, packet.from_office, decision, copied, reference_of(packet)
+        )
+        return receipt, (event,)
 
     # ---- decisions and identities ----------------------------------------------------------------
 
     def _take_notice(self, entry: _Entry, link: Link, packet: Packet) -> tuple[Refused | None, Sequence[Happened]]:
+        """Apply the peer's notice of a decision, a key or a holder. Return the refusal, if any, and the events."""
         if is_late(packet, entry.at):
             return Refused("too-late"), ()
         match packet.notice:
             case Decision() as decision if packet.kind == "decision":
-                reason = self.following.follow(link, decision, entry.place.height)
-                return Refused(reason) if reason else None, ()
+                if reason := self.following.follow(link, decision, entry.place.height):
+                    return Refused(reason), ()
+                return None, ()
             case KeyNotice() | HolderNotice() if link.registry != link.peer:
                 return Refused("not-the-registry"), ()
             case KeyNotice() as notice if packet.kind == "key":
                 return None, self.identities.take_key(notice, entry.place.height)
             case HolderNotice() as notice if packet.kind == "holder":
-                return None, [_named(entry, one) for one in self.identities.take_holders(notice)]
+                return None, [_build_holder_event(entry, record) for record in self.identities.take_holders(notice)]
             case _:
                 return Refused("unreadable"), ()
 
     def _enter_holder(self, entry: _Entry, act: HolderAct) -> Executed:
-        identities = self.identities
-        changed = identities.holders.enter(entry.place.office, act) if identities.is_registry else "not-the-registry"
-        if isinstance(changed, str):
-            return self._close(entry, Refused(changed)), ()
-        if not changed:
+        """Enrol, merge or split holders on the identity registry, and notify the other ledgers."""
+        if not self.identities.is_registry:
+            return self._close(entry, Refused("not-the-registry")), ()
+        result = self.identities.holders.enter(entry.place.office, act)
+        if isinstance(result, str):
+            return self._close(entry, Refused(result)), ()
+        if not result:
             return replace(self._close(entry, None), outcome="pending"), ()
-        sent = [event for notice in notices_of(changed) for event in self._announce(entry, "holder", notice)]
-        return self._close(entry, None), (*(_named(entry, one) for one in changed), *sent)
+
+        packet_events: list[BorderEvent] = []
+        for notice in notices_of(result):
+            packet_events += self._announce(entry, "holder", notice)
+        holder_events = [_build_holder_event(entry, record) for record in result]
+        return self._close(entry, None), (*holder_events, *packet_events)
 
     def _announce(self, entry: _Entry, kind: PacketKind, notice: KeyNotice | HolderNotice) -> list[BorderEvent]:
-        """List a notice on every link, also on one that sleeps or is stopped: it waits there."""
+        """Append a notice to the outbox of every link. On a link that is asleep or stopped, it waits there."""
         events: list[BorderEvent] = []
         for end in self._ends.values():
             if isinstance(notice, KeyNotice) and notice.office not in end.link.registered:
@@ -455,31 +538,36 @@ class Border:
             events.append(end.post(self._registers, replace(entry, link=end.link.id).stamp, packet))
         return events
 
-    # ---- the hash lock ---------------------------------------------------------------------------
+    # ---- hash locks ------------------------------------------------------------------------------
 
     def _lock(self, entry: _Entry, end: LinkEnd, packet: Packet) -> Receipt:
-        """The law is asked already now, so that the owner keeps the secret if it would refuse."""
-        reason = end.locks.refusal_to_lock(packet) or (
-            "" if entry.place.office == packet.to_office else "not-designated"
-        )
-        judged = None if reason else self._judge(entry, packet)
-        reason = judged.ruling.reason if judged else reason
+        """Lock an incoming title. The law is checked now, so that the owner need not reveal the secret in vain."""
+        reason = end.locks.refusal_to_lock(packet)
+        if not reason and entry.place.office != packet.to_office:
+            reason = "not-designated"
+        if not reason:
+            decision = self._judge(entry, packet)
+            reason = decision.ruling.reason if decision else ""
         if reason == "unknown-right":
-            reason = "out-of-order"  # the record is still on its way
+            reason = "out-of-order"  # the record has not arrived yet
         if reason:
             return self._close(entry, Refused(reason), packet.right)
+
         end.locks.lock(packet)
         return self._close(entry, None, packet.right)
 
     def _open(self, entry: _Entry, end: LinkEnd, packet: Packet, secret: bytes) -> Executed:
+        """Open a hash lock. The sender then settles the packet; the receiver takes it."""
         if reason := end.locks.open(packet, secret, entry.at):
             return self._close(entry, Refused(reason), packet.right), ()
         if packet.sender == end.link.here:
-            return self._note_answer(entry, packet, "" if secret else "too-late")
-        judged = self._judge(entry, packet)
-        reason = judged.ruling.reason if judged else ""
+            return self._record_answer(entry, packet, "" if secret else "too-late")
+
+        decision = self._judge(entry, packet)
+        reason = decision.ruling.reason if decision else ""
+        # A hash lock has no reply and no proof, hence no reply number, epoch or signers.
         event = PacketTaken(*entry.stamp, *about_packet(packet), packet.to_office, packet.expires_at, reason, -1, 0, ())
-        return self._exchange.close(entry.place, entry.signed, packet.right, packet.to_office, judged), (event,)
+        return self._exchange.close(entry.place, entry.signed, packet.right, packet.to_office, decision), (event,)
 
     # ---- results ---------------------------------------------------------------------------------
 
@@ -487,21 +575,22 @@ class Border:
         return self._close(entry, Refused(reason)), (ProofRefused(*entry.stamp, reason),)
 
     def _close(self, entry: _Entry, ruling: Ruling | None, right: RightId = NO_RIGHT) -> Receipt:
+        """Record the entry's result in the registers and return its receipt."""
         return self._registers.close_entry(entry.place, entry.signed, right, entry.place.office, ruling)
 
 
-def _review_of(packet: Packet) -> Open:
-    """The entry that ends the review of a packet. Its items came before, so it has none."""
+def _build_review_entry(packet: Packet) -> Open:
+    """Build the entry that ends a packet's review. It omits the record items, which were copied on arrival."""
     assert isinstance(packet, SharingPacket), packet
     return Open(packet.link, replace(packet, news=News(packet.right, -1, 0, 1, encode_items([]))))
 
 
-def _act_of(signed: SignedTransaction) -> BorderAct | None:
+def _decode_act(signed: SignedTransaction) -> BorderAct | None:
     try:
         return decode_border_act(signed.content.kind, signed.content.payload)
     except EncodingError:
         return None
 
 
-def _named(entry: _Entry, one: HolderRecord) -> HolderNamed:
-    return HolderNamed(*entry.stamp, one.record, one.office, one.party, one.holder, one.version)
+def _build_holder_event(entry: _Entry, record: HolderRecord) -> HolderNamed:
+    return HolderNamed(*entry.stamp, record.record, record.office, record.party, record.holder, record.version)

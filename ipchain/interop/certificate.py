@@ -3,12 +3,12 @@
 A certificate holds the entry, its Merkle path, the block header, the proof that the consortium decided the block (where
 the model has one), the issuer's signature over the header, and vouchers. The check needs only the roster.
 
-Votes prove that the entry is on the ledger, not that it took effect. A voucher is a member's signature that it did.
-Where the model tolerates liars, so many members must vouch that one of them is honest. Elsewhere the issuer's own
-voucher is enough; a verifier that holds the same height compares with its own ledger. A member that does not
-order the ledger issues certificates too, but only those who order vouch.
+The consensus votes prove that the entry is on the ledger, not that it took effect. A voucher is a member's signature
+attesting that it did. If the consensus model tolerates Byzantine members, enough members must vouch that at least one
+of them is honest. Otherwise the issuer's own voucher is enough. A verifier whose own ledger has reached the block
+also compares the two. Members that are not validators can issue certificates too, but only validators vouch.
 
-Not here: non-inclusion, headers of other ledgers.
+Not here: proofs of non-inclusion, and headers of other ledgers.
 """
 
 from collections.abc import Collection, Iterable
@@ -45,14 +45,16 @@ OTHER_LEDGER = "differs-from-own-ledger"
 NOT_PROVEN = "outcome-not-proven"
 VOUCHER_WRONG = "voucher-wrong"
 
-_TRUSTING_PROOFS = {one.certificate.struct for one in MODELS.values() if one.certificate and one.trust != "may lie"}
-"""Proofs that too few offices can make, such as the seal of a hub."""
+_NON_BYZANTINE_PROOFS = {
+    model.certificate.struct for model in MODELS.values() if model.certificate and model.trust != "may lie"
+}
+"""The types of proof that too few offices can produce to rule out Byzantine faults, such as a hub's seal."""
 
 
 class Certificate(Struct, frozen=True, array_like=True, tag=6):
-    """One entry with its proof. `proposer` and `proposed_at` complete what the batch's digest covers.
+    """One entry with its proof. `proposer` and `proposed_at` are needed to recompute the batch's digest.
 
-    `vouchers` are in the order of the offices' codes. Certificates of the first release have none.
+    `vouchers` are sorted by office code. Certificates of the first release have none.
     """
 
     issuer: OfficeId
@@ -68,21 +70,21 @@ class Certificate(Struct, frozen=True, array_like=True, tag=6):
 
     @property
     def size_bytes(self) -> int:
-        """How long the certificate is as canonical bytes."""
+        """The length of the certificate's canonical encoding."""
         return size_bytes(self)
 
     def with_voucher(self, office: OfficeId, signature: bytes) -> "Certificate":
-        """The certificate with this office's voucher."""
+        """Return the certificate with this office's voucher added."""
         return replace(self, vouchers=tuple(sorted({**dict(self.vouchers), office: signature}.items())))
 
 
 def vouch(block: Digest, index: int, signer: Signer) -> bytes:
-    """A member's signature that the entry at `index` of the block with this hash took effect."""
+    """Sign a member's statement that the entry at `index` of the block with this hash took effect."""
     return signer.sign(VOUCHER_PURPOSE, encode((block, index)))
 
 
 def issue(block: Block, proof: Proof | None, index: int, signer: Signer, *, vouches: bool = True) -> Certificate:
-    """The certificate of the entry at `index` of this block, signed by the issuing office, with its voucher or none."""
+    """Issue the certificate of the entry at `index` of this block. With `vouches`, the issuer adds its voucher."""
     bodies = [entry.body for entry in block.batch.entries]
     return Certificate(
         issuer=signer.office,
@@ -102,7 +104,7 @@ def check(
     certificate: Certificate,
     members: Membership,
     verifier: Verifier,
-    own: Chain,
+    own_chain: Chain,
     *,
     needs_quorum: bool,
     issuers: Membership | None = None,
@@ -111,52 +113,64 @@ def check(
     trusts_members: bool = False,
     base: Height = 0,
 ) -> str:
-    """The reason code for which the certificate is invalid; empty when it is valid.
+    """Return the reason code for which the certificate is invalid, or an empty string if it is valid.
 
-    `members` decided the block; `issuers` are today's members, if they differ. `other_issuers` do not order, and cannot
-    vouch. `needs_quorum`: the model has proofs, so a certificate must carry one. `keys` says which event key was valid
-    at which height. `trusts_members`: the model has proofs but tolerates no liar, so one voucher is enough. `base`: the
-    proof counts heights from this refounding.
+    - `members` decided the block. `issuers` are the current members, if they differ.
+    - `other_issuers` are not validators: they may issue but not vouch.
+    - `needs_quorum`: the consensus model has proofs, so a certificate must carry one.
+    - `keys` says which event key was valid at which height.
+    - `trusts_members`: the model has proofs but tolerates no Byzantine member, so one voucher is enough.
+    - `base`: the height at which the ledger was refounded. The proof counts heights from there.
     """
     header = certificate.header
-    if certificate.issuer not in (issuers or members) and certificate.issuer not in other_issuers:
+    current_members = issuers or members
+    if certificate.issuer not in current_members and certificate.issuer not in other_issuers:
         return ISSUER_UNKNOWN
-    vouches = verifier.verify if keys is None else partial(keys.vouches, verifier)
-    if not vouches(certificate.issuer, PURPOSE, header.digest, certificate.signature):
+    verify_with_current_key = verifier.verify if keys is None else partial(keys.vouches, verifier)
+    if not verify_with_current_key(certificate.issuer, PURPOSE, header.digest, certificate.signature):
         return ISSUER_NOT_SIGNED
-    # An entry is checked with the key of its time; the issuer's signature above needs the current key.
-    then = verifier.about(header.height)
+
+    # The entry and the proof are verified with the keys that were valid at the block's height.
+    block_verifier = verifier.about(header.height)
     try:
-        if not is_signed_by_its_office(certificate.entry, then):
+        if not is_signed_by_its_office(certificate.entry, block_verifier):
             return ENTRY_NOT_SIGNED
         if keys is not None and keys.fault(certificate.entry.content, header.height):
             return ENTRY_NOT_SIGNED
     except EncodingError:
         return ENTRY_NOT_SIGNED
+
     if not is_member(
         certificate.entry.body, certificate.index, header.entry_count, certificate.path, header.entries_root
     ):
         return NOT_IN_BLOCK
     if batch_digest(certificate.proposer, certificate.proposed_at, header.entries_root) != header.batch:
         return BATCH_NOT_IN_HEADER
-    voted = RenumberedVerifier(then, base) if base else then
-    if needs_quorum and not proves(certificate.proof, header.height - base, header.batch, members, voted):
+
+    tolerates_byzantine = needs_quorum and not trusts_members
+    vote_verifier = RenumberedVerifier(block_verifier, base) if base else block_verifier
+    if needs_quorum and not proves(certificate.proof, header.height - base, header.batch, members, vote_verifier):
         return NOT_DECIDED
-    if needs_quorum and not trusts_members and type(certificate.proof) in _TRUSTING_PROOFS:
+    if tolerates_byzantine and type(certificate.proof) in _NON_BYZANTINE_PROOFS:
         return NOT_DECIDED
-    if header.height <= own.height and own.at(header.height).header.digest != header.digest:
+    if header.height <= own_chain.height and own_chain.at(header.height).header.digest != header.digest:
         return OTHER_LEDGER
-    today = issuers or members
-    offices = [office for office, _ in certificate.vouchers]
+
+    vouching_offices = [office for office, _ in certificate.vouchers]
     statement = encode((header.digest, certificate.index))
-    if offices != sorted(set(offices)) or not all(
-        office in today and vouches(office, VOUCHER_PURPOSE, statement, signature)
-        for office, signature in certificate.vouchers
-    ):
+    if vouching_offices != sorted(set(vouching_offices)):
         return VOUCHER_WRONG
-    needed = weak_certificate(_weight(today, today.offices)) if needs_quorum and not trusts_members else 1
-    return "" if offices and _weight(today, offices) >= needed else NOT_PROVEN
+    for office, signature in certificate.vouchers:
+        if office not in current_members or not verify_with_current_key(office, VOUCHER_PURPOSE, statement, signature):
+            return VOUCHER_WRONG
+
+    required_weight = 1
+    if tolerates_byzantine:
+        required_weight = weak_certificate(_sum_weights(current_members, current_members.offices))
+    if not vouching_offices or _sum_weights(current_members, vouching_offices) < required_weight:
+        return NOT_PROVEN
+    return ""
 
 
-def _weight(members: Membership, offices: Iterable[OfficeId]) -> int:
+def _sum_weights(members: Membership, offices: Iterable[OfficeId]) -> int:
     return sum(members.members[members.seat_of[office]].weight for office in offices)

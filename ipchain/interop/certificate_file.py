@@ -5,12 +5,12 @@
     ls0B1q...
     -----END IPCHAIN CERTIFICATE-----
 
-The form follows RFC 7468: base64 between two lines. Line ends, spaces, quotation marks of e-mail and any text around
-the two lines carry no meaning. The file has no public key that a verifier would use.
+The format follows RFC 7468: base64 between a BEGIN and an END line. Line endings, spaces, e-mail quoting (`>`) and
+any text outside those lines are ignored. The file contains no public key that a verifier would use.
 
-The issuer signs all of it but the vouchers, so that the holder can collect those afterwards.
+The issuer signs everything except the vouchers, so that the holder can collect those afterwards.
 
-Not here: whether it is genuine (`consortium_keys`).
+`consortium_keys` checks whether a certificate is genuine.
 """
 
 import base64
@@ -34,7 +34,7 @@ from ipchain.text_files import text_in
 SUFFIX: Final = ".certificate.txt"
 PURPOSE: Final = "extract"
 MOST_BYTES: Final = 1024 * 1024
-"""Of a certificate file or a keys file."""
+"""The size limit of a certificate file or a keys file."""
 
 NO_CERTIFICATE: Final = "no-certificate"
 SEVERAL: Final = "several-certificates"
@@ -48,11 +48,11 @@ _END: Final = "-----END IPCHAIN CERTIFICATE-----"
 _VERSION: Final = "Version: 1"
 _LINE_LENGTH: Final = 64
 _LINE_END: Final = re.compile(r"[\r\n]+")
-_MARGIN: Final = "> \t\xa0"
+_MARGIN_CHARACTERS: Final = "> \t\xa0"
 
 
 class NotRead(IpchainError):
-    """The bytes are no certificate. `reason` is the code."""
+    """The bytes cannot be read as a certificate. `reason` is the reason code."""
 
     def __init__(self, reason: str) -> None:
         super().__init__(reason)
@@ -60,9 +60,9 @@ class NotRead(IpchainError):
 
 
 class Extract(Struct, frozen=True, array_like=True, tag=470, forbid_unknown_fields=True):
-    """What the issuer's copy of the ledger, up to `height`, showed of a right on the legal date `day` (an ordinal).
+    """A register extract: the state of a right in the issuer's ledger at `height`, on the legal date `day`.
 
-    `interests` are pledges, seizures and insolvencies: kind and holder.
+    `day` is a date's ordinal. `interests` are pledges, seizures and insolvencies, each as kind and holder.
     """
 
     height: Height
@@ -79,7 +79,7 @@ class Extract(Struct, frozen=True, array_like=True, tag=470, forbid_unknown_fiel
 
 
 class CertificateFile(Struct, frozen=True):
-    """What the file holds. `signature` is the issuer's, over `statement`."""
+    """The contents of a certificate file. `signature` is the issuer's, over `statement`."""
 
     network: str
     certificate: Certificate
@@ -88,16 +88,16 @@ class CertificateFile(Struct, frozen=True):
 
     @property
     def statement(self) -> bytes:
-        """The certificate without its vouchers, and the extract."""
+        """The bytes that the issuer signs: the certificate without its vouchers, and the extract."""
         return encode((replace(self.certificate, vouchers=()), self.extract))
 
     def with_voucher(self, office: OfficeId, signature: bytes) -> "CertificateFile":
-        """The file with this office's voucher."""
+        """Return the file with this office's voucher added."""
         return replace(self, certificate=self.certificate.with_voucher(office, signature))
 
 
 class _Written(Struct, frozen=True, array_like=True, tag=471, forbid_unknown_fields=True):
-    """`proof` names the model whose proof the certificate carries; empty if it carries none."""
+    """The encoded body of the file. `proof` names the consensus model of the certificate's proof, or is empty."""
 
     network: str
     proof: str
@@ -106,7 +106,7 @@ class _Written(Struct, frozen=True, array_like=True, tag=471, forbid_unknown_fie
     signature: bytes
 
 
-_PROOFS: Final = {"": type(None)} | {
+_PROOF_TYPES: Final = {"": type(None)} | {
     name: model.certificate.struct for name, model in MODELS.items() if model.certificate
 }
 
@@ -114,52 +114,71 @@ _PROOFS: Final = {"": type(None)} | {
 def with_extract(
     network: str, certificate: Certificate, view: RightView, height: Height, on: date, signer: Signer
 ) -> CertificateFile:
-    """The certificate with an extract from this view, signed by its issuer."""
-    interests = tuple((one.sort, one.holder) for one, _ in view.interests)
+    """Combine the certificate with an extract from this view of the right, and sign both as the issuer."""
+    interests = tuple((interest.sort, interest.holder) for interest, _ in view.interests)
     extract = Extract(
-        height, on.toordinal(), view.right, view.kind.value, view.words, view.owners, view.statuses, view.licensees,
-        tuple(dict.fromkeys(interests)), view.frozen_at, view.title == "here",
-    )  # fmt: skip
+        height=height,
+        day=on.toordinal(),
+        right=view.right,
+        kind=view.kind.value,
+        words=view.words,
+        owners=view.owners,
+        statuses=view.statuses,
+        licensees=view.licensees,
+        interests=tuple(dict.fromkeys(interests)),
+        frozen_at=view.frozen_at,
+        is_title_here=view.title == "here",
+    )
     unsigned = CertificateFile(network, certificate, extract, b"")
     return replace(unsigned, signature=signer.sign(PURPOSE, unsigned.statement))
 
 
 def certificate_text(file: CertificateFile) -> bytes:
-    """The bytes of the file: ASCII in short lines."""
-    proof = next(name for name, kind in _PROOFS.items() if type(file.certificate.proof) is kind)
-    written = _Written(file.network, proof, encode(file.certificate), file.extract, file.signature)
-    text = base64.b64encode(encode(written)).decode()
-    lines = (text[at : at + _LINE_LENGTH] for at in range(0, len(text), _LINE_LENGTH))
+    """Return the bytes of the file: ASCII in short lines."""
+    model = next(name for name, proof_type in _PROOF_TYPES.items() if type(file.certificate.proof) is proof_type)
+    body = _Written(file.network, model, encode(file.certificate), file.extract, file.signature)
+    text = base64.b64encode(encode(body)).decode()
+    lines = (text[start : start + _LINE_LENGTH] for start in range(0, len(text), _LINE_LENGTH))
     return "\n".join((_BEGIN, _VERSION, *lines, _END, "")).encode()
 
 
 def read_certificate(raw: bytes) -> CertificateFile:
-    """The one certificate in these bytes. Raises NotRead."""
+    """Parse the single certificate in these bytes. Raises NotRead."""
     if len(raw) > MOST_BYTES:
         raise NotRead(TOO_LARGE)
-    lines = [line for line in (one.strip(_MARGIN) for one in _LINE_END.split(text_in(raw))) if line]
+    text = _extract_base64(text_in(raw))
+
+    try:
+        body_bytes = base64.b64decode(text, validate=True)
+        body = decode(body_bytes, _Written)
+        typed_certificate = decode(body.certificate, _define_certificate_type(body.proof))
+        certificate = Certificate(*astuple(typed_certificate))
+    except (ValueError, KeyError, EncodingError, MemoryError) as error:  # an array may claim any length
+        raise NotRead(DAMAGED) from error
+    is_canonical = base64.b64encode(body_bytes).decode() == text
+    if not is_canonical or certificate.header.height < 1:
+        raise NotRead(DAMAGED)
+    return CertificateFile(body.network, certificate, body.extract, body.signature)
+
+
+def _extract_base64(text: str) -> str:
+    """Return the base64 text between the version line and the END line, without spaces. Raises NotRead."""
+    stripped_lines = (line.strip(_MARGIN_CHARACTERS) for line in _LINE_END.split(text))
+    lines = [line for line in stripped_lines if line]
     if lines.count(_BEGIN) != 1:
         raise NotRead(SEVERAL if _BEGIN in lines else NO_CERTIFICATE)
+
     lines = lines[lines.index(_BEGIN) + 1 :]
     if _END not in lines:
         raise NotRead(CUT_SHORT)
     if lines[0] != _VERSION:
         raise NotRead(OTHER_VERSION if re.fullmatch(r"Version: [0-9]+", lines[0]) else DAMAGED)
-    text = "".join("".join(lines[1 : lines.index(_END)]).split(" "))
-    try:
-        body = base64.b64decode(text, validate=True)
-        written = decode(body, _Written)
-        certificate = Certificate(*astuple(decode(written.certificate, _certificate_with(written.proof))))
-    except (ValueError, KeyError, EncodingError, MemoryError) as error:  # an array may claim any length
-        raise NotRead(DAMAGED) from error
-    if base64.b64encode(body).decode() != text or certificate.header.height < 1:
-        raise NotRead(DAMAGED)
-    return CertificateFile(written.network, certificate, written.extract, written.signature)
+    return "".join(lines[1 : lines.index(_END)]).replace(" ", "")
 
 
 @lru_cache
-def _certificate_with(proof: str) -> Any:
-    """A decoder needs the type of the proof."""
+def _define_certificate_type(model: str) -> Any:
+    """Define a subclass of `Certificate` whose `proof` has this model's type, which the decoder needs to know."""
     return defstruct(
-        "Certificate", [("proof", _PROOFS[proof])], bases=(Certificate,), tag=Certificate.__struct_config__.tag
+        "Certificate", [("proof", _PROOF_TYPES[model])], bases=(Certificate,), tag=Certificate.__struct_config__.tag
     )

@@ -1,12 +1,13 @@
-"""What an outsider needs to check certificates: a consortium's members, weights and public keys over time.
+"""Verify certificates as an outsider, from a JSON file of a consortium's members, weights and public keys over time.
 
-The verifier gets it from somebody he trusts, never from a certificate. Its file is JSON. Time is counted in blocks.
+The verifier obtains that file from a trusted source, never from a certificate. Time is counted in blocks.
 
-A block is checked with the members and keys of its time. The issuer must be a member today and sign with today's key,
-because a thief or a former member can backdate anything. A voucher also counts under a key that its office has retired
-as planned. One that no longer counts does no harm while enough others do. See docs/certificate-format.md.
+A block is checked against the members and keys of its time. The issuer must be a current member and sign with its
+current key, because a thief or a former member can backdate anything. A voucher also counts under a key that its
+office has retired as planned. A voucher that no longer counts is harmless as long as enough others do. See
+docs/certificate-format.md.
 
-Not here: the rules of the check (`certificate.check`), and the words for its result (`ipchain.report.verification`).
+Not here: the core checks (`certificate`), and the text that reports the result (`ipchain.report.verification`).
 """
 
 from collections import defaultdict
@@ -33,7 +34,7 @@ from ipchain.text_files import text_in
 
 SUFFIX: Final = ".keys.json"
 SIMULATED: Final = "simulated/"
-"""How the network of a run is named. Every signature covers the name, and no real network has a slash in it."""
+"""The prefix of a simulated network's name. Every signature covers the name, and no real network has a slash in it."""
 
 OTHER_NETWORK: Final = "other-network"
 EXTRACT_NOT_SIGNED: Final = "extract-signature-wrong"
@@ -54,7 +55,7 @@ class Seats(Struct, frozen=True, forbid_unknown_fields=True, omit_defaults=True)
 class Key(Struct, frozen=True, forbid_unknown_fields=True, omit_defaults=True):
     """A public key in hexadecimal, with the fields of its `Tenure`.
 
-    `retired`: an event key that was replaced as planned, like all that its office has replaced since.
+    `retired` marks an event key that was replaced as planned, if every later replacement by its office was planned too.
     """
 
     office: _Code
@@ -68,9 +69,10 @@ class Key(Struct, frozen=True, forbid_unknown_fields=True, omit_defaults=True):
 
 
 class ConsortiumKeys(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, omit_defaults=True):
-    """`height` is the last block of which it knows; None for a consortium file, which knows of none.
+    """The contents of a keys file.
 
-    `members` order the ledger. `other_members` only issue certificates, as `former_other_members` did.
+    `height` is the last block that it covers; None if it was made from a consortium file, which covers no block.
+    `members` are the validators. `other_members` only issue certificates, as `former_other_members` once did.
     """
 
     version: Literal[1] = msgspec.field(name="ipchain-keys")
@@ -85,146 +87,175 @@ class ConsortiumKeys(Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
     keys: tuple[Key, ...]
 
     def __post_init__(self) -> None:
-        firsts = [one.from_block for one in self.members]
-        if firsts[:1] != [1] or firsts != sorted(set(firsts)):
+        first_blocks = [seats.from_block for seats in self.members]
+        if first_blocks[:1] != [1] or first_blocks != sorted(set(first_blocks)):
             raise ValueError("'members' must begin with block 1 and rise")
 
     @property
     def is_of_a_run(self) -> bool:
-        """True if the secret keys follow from a seed, so that anybody can sign with them."""
+        """True for a simulated network, whose secret keys derive from a seed, so that anybody can sign with them."""
         return self.network.startswith(SIMULATED)
 
     def seats_at(self, height: Height) -> Seats:
-        """The members who decide this block (>= 1)."""
-        return next(one for one in reversed(self.members) if one.from_block <= height)
+        """Return the members who decide the block at this height (>= 1)."""
+        return next(seats for seats in reversed(self.members) if seats.from_block <= height)
 
     def history(self) -> KeyHistory:
-        """The keys by office and role."""
+        """Build the history of the keys by office and role."""
         tenures = defaultdict[tuple[OfficeId, KeyRole], list[Tenure]](list)
-        for one in self.keys:
-            tenures[one.office, one.role].append(
-                Tenure(bytes.fromhex(one.key), one.from_block, one.until_block, False, one.revoked, one.contested_after)
+        for key in self.keys:
+            tenure = Tenure(
+                key=bytes.fromhex(key.key),
+                from_height=key.from_block,
+                until_height=key.until_block,
+                revoked=key.revoked,
+                contested_after=key.contested_after,
             )
-        return KeyHistory(self.network, {place: tuple(held) for place, held in tenures.items()})
+            tenures[key.office, key.role].append(tenure)
+        return KeyHistory(self.network, {owner: tuple(periods) for owner, periods in tenures.items()})
 
 
 def seats_of(roster: Roster) -> Iterator[Seats]:
-    """Each membership of the roster."""
+    """Yield each successive membership of the roster."""
     height: Height | None = 0
     while height is not None:
-        yield Seats(height + 1, {one.office: one.weight for one in roster.at(height).members})
+        yield Seats(height + 1, {member.office: member.weight for member in roster.at(height).members})
         height = roster.until(height)
 
 
 def keys_in(history: KeyHistory) -> Iterator[Key]:
-    """The keys of the history that sign certificates and votes."""
+    """Yield the keys in the history that sign votes and certificates."""
     for office in sorted({office for office, _ in history.tenures}):
         for role in (KeyRole.CONSENSUS, KeyRole.EVENT):
-            held = history.tenures[office, role]
-            for place, one in enumerate(held):
+            tenures = history.tenures[office, role]
+            for index, tenure in enumerate(tenures):
                 yield Key(
-                    office, role, one.key.hex(), one.from_height, one.until_height, one.revoked, one.contested_after,
-                    retired=role is KeyRole.EVENT and _is_retired(*held[place:]),
-                )  # fmt: skip
+                    office=office,
+                    role=role,
+                    key=tenure.key.hex(),
+                    from_block=tenure.from_height,
+                    until_block=tenure.until_height,
+                    revoked=tenure.revoked,
+                    contested_after=tenure.contested_after,
+                    retired=role is KeyRole.EVENT and _is_retired(tenure, tenures[index + 1 :]),
+                )
 
 
-def _is_retired(key: Tenure, *later: Tenure) -> bool:
-    """A later theft counts too: the thief may have found the old keys beside the new one."""
-    return bool(later) and not key.revoked and all(one.succeeds and not one.revoked for one in later)
+def _is_retired(tenure: Tenure, later_tenures: Sequence[Tenure]) -> bool:
+    """Return whether this key was replaced as planned, and no later key was lost or revoked.
+
+    A later theft matters because the thief may have found the old keys beside the new one.
+    """
+    if not later_tenures or tenure.revoked:
+        return False
+    return all(later.succeeds and not later.revoked for later in later_tenures)
 
 
 def keys_text(keys: ConsortiumKeys) -> bytes:
-    """The bytes of the keys file."""
+    """Return the bytes of the keys file."""
     return msgspec.json.format(msgspec.json.encode(keys), indent=2) + b"\n"
 
 
 def read_keys(raw: bytes) -> ConsortiumKeys:
-    """The keys in a keys file. Raises msgspec.DecodeError."""
+    """Parse a keys file. Raises msgspec.DecodeError."""
     return msgspec.json.decode(text_in(raw), type=ConsortiumKeys)
 
 
 def fault_of(file: CertificateFile, keys: ConsortiumKeys) -> str:
-    """The reason code for which these keys do not confirm the certificate; empty if they do."""
+    """Return the reason code for which these keys do not confirm the certificate, or an empty string if they do."""
     if file.network != keys.network:
         return OTHER_NETWORK
-    if reason := _fault_by_any_key(file, keys) or contradiction(file, of_a_run=keys.is_of_a_run):
+    if reason := _check_with_any_key(file, keys):
         return reason
-    shown, today = file.certificate, keys.members[-1].weights
-    now = _Signatures(keys.history(), lambda one: one.until_height is None)
-    if not (
-        shown.issuer in {*today, *keys.other_members}
-        and now.verify(shown.issuer, certificate.PURPOSE, shown.header.digest, shown.signature)
-        and now.verify(shown.issuer, certificate_file.PURPOSE, file.statement, file.signature)
-    ):
+    if reason := contradiction(file, of_a_run=keys.is_of_a_run):
+        return reason
+
+    cert = file.certificate
+    current_weights = keys.members[-1].weights
+    current_keys = _FilteredVerifier(keys.history(), lambda tenure: tenure.until_height is None)
+    if cert.issuer not in current_weights and cert.issuer not in keys.other_members:
         return SIGNER_CHANGED
-    counted = vouched_by(file, keys)
-    needed = weak_certificate(sum(today.values())) if MODELS[keys.model].trust == "may lie" else 1
-    if sum(today[office] for office in counted) >= needed:
+    if not current_keys.verify(cert.issuer, certificate.PURPOSE, cert.header.digest, cert.signature):
+        return SIGNER_CHANGED
+    if not current_keys.verify(cert.issuer, certificate_file.PURPOSE, file.statement, file.signature):
+        return SIGNER_CHANGED
+
+    vouching_offices = vouched_by(file, keys)
+    tolerates_byzantine = MODELS[keys.model].trust == "may lie"
+    required_weight = weak_certificate(sum(current_weights.values())) if tolerates_byzantine else 1
+    if sum(current_weights[office] for office in vouching_offices) >= required_weight:
         return ""
-    return certificate.NOT_PROVEN if len(counted) == len(shown.vouchers) else SIGNER_CHANGED
+    return certificate.NOT_PROVEN if len(vouching_offices) == len(cert.vouchers) else SIGNER_CHANGED
 
 
 def vouched_by(file: CertificateFile, keys: ConsortiumKeys) -> tuple[OfficeId, ...]:
-    """The offices whose vouchers count: today's validators, with today's key or one retired after the block."""
+    """List the current validators that vouched with their current key, or with one retired after the block."""
     header = file.certificate.header
-    counting = tuple(
-        one for one in keys.keys if one.until_block is None or (one.retired and one.until_block > header.height)
+    accepted_keys = tuple(
+        key for key in keys.keys if key.until_block is None or (key.retired and key.until_block > header.height)
     )
-    signatures = _Signatures(msgspec.structs.replace(keys, keys=counting).history(), lambda _: True)
+    accepted_history = msgspec.structs.replace(keys, keys=accepted_keys).history()
+    verifier = _FilteredVerifier(accepted_history, lambda _: True)
+
     statement = encode((header.digest, file.certificate.index))
     return tuple(
         office
         for office, signature in file.certificate.vouchers
         if office in keys.members[-1].weights
-        and signatures.verify(office, certificate.VOUCHER_PURPOSE, statement, signature)
+        and verifier.verify(office, certificate.VOUCHER_PURPOSE, statement, signature)
     )
 
 
-def _fault_by_any_key(file: CertificateFile, keys: ConsortiumKeys) -> str:
-    """What is wrong even if issuer and vouchers may be former members, with any key that they ever had."""
-    shown, model = file.certificate, MODELS[keys.model]
-    height, ever = shown.header.height, _Signatures(keys.history(), lambda _: True)
+def _check_with_any_key(file: CertificateFile, keys: ConsortiumKeys) -> str:
+    """Return a fault that remains even if former members may issue and vouch, with any key they ever had."""
+    cert = file.certificate
+    model = MODELS[keys.model]
+    height = cert.header.height
+    any_key = _FilteredVerifier(keys.history(), lambda _: True)
     reason = certificate.check(
-        shown,
-        _membership(keys.seats_at(height).weights),
-        ever,
+        cert,
+        _build_membership(keys.seats_at(height).weights),
+        any_key,
         Chain(),
         needs_quorum=model.proves,
-        issuers=_membership({office: 1 for seats in keys.members for office in seats.weights}),
+        issuers=_build_membership({office: 1 for seats in keys.members for office in seats.weights}),
         other_issuers=keys.other_members + keys.former_other_members,
         trusts_members=model.trust != "may lie",
         base=max((base for base in keys.refounded_after if base < height), default=0),
     )
     if reason not in {"", certificate.NOT_PROVEN}:
         return reason
-    # `check` leaves three things to an office's own ledger: the key that an entry names, the model, and who is the hub.
-    entry = shown.entry
-    if not ever.about(height).verify(entry.content.office, transaction.PURPOSE, entry.body, entry.signature):
+
+    # That check relies on an office's own ledger for the key that an entry names, the model, and who the hub is.
+    # An outsider has no ledger, so these are checked here.
+    entry = cert.entry
+    if not any_key.about(height).verify(entry.content.office, transaction.PURPOSE, entry.body, entry.signature):
         return certificate.ENTRY_NOT_SIGNED
-    if type(shown.proof) is not (model.certificate.struct if model.certificate else type(None)):
+    expected_proof_type = model.certificate.struct if model.certificate else type(None)
+    if type(cert.proof) is not expected_proof_type:
         return certificate.NOT_DECIDED
-    if keys.model == "hub" and certified_by(shown.proof) != (keys.seats_at(height).hub,):
+    if keys.model == "hub" and certified_by(cert.proof) != (keys.seats_at(height).hub,):
         return certificate.NOT_DECIDED
-    if not ever.verify(shown.issuer, certificate_file.PURPOSE, file.statement, file.signature):
+    if not any_key.verify(cert.issuer, certificate_file.PURPOSE, file.statement, file.signature):
         return EXTRACT_NOT_SIGNED
     return ""
 
 
-def _membership(weights: dict[OfficeId, int]) -> Membership:
+def _build_membership(weights: dict[OfficeId, int]) -> Membership:
     return Membership(tuple(Member(office, weight=weight) for office, weight in weights.items()))
 
 
-class _Signatures(Struct, frozen=True):
-    """A `keys.Verifier` that accepts the keys of a history that `count`."""
+class _FilteredVerifier(Struct, frozen=True):
+    """A `keys.Verifier` that accepts those keys of a history for which `counts` returns True."""
 
     history: KeyHistory
     counts: Callable[[Tenure], bool]
 
     def verify(self, office: OfficeId, purpose: str, statement: bytes, signature: bytes) -> bool:
         return any(
-            signed_with(one.key, self.history.network, office, purpose, statement, signature)
-            for one in self.history.tenures.get((office, role_of(purpose)), ())
-            if self.counts(one)
+            signed_with(tenure.key, self.history.network, office, purpose, statement, signature)
+            for tenure in self.history.tenures.get((office, role_of(purpose)), ())
+            if self.counts(tenure)
         )
 
     def forged(
@@ -232,8 +263,8 @@ class _Signatures(Struct, frozen=True):
     ) -> tuple[int, ...]:
         return forged_one_by_one(self, purpose, statement, offices, signatures)
 
-    def about(self, height: Height) -> "_Signatures":
-        """The keys of that block, and later ones unless revoked: see `key_history.HistoricalVerifier`."""
-        return _Signatures(
-            self.history, lambda one: one.holds_at(height) or (one.from_height > height and not one.revoked)
+    def about(self, height: Height) -> "_FilteredVerifier":
+        """Accept the keys valid at this height, and later ones unless revoked. See `key_history.HistoricalVerifier`."""
+        return _FilteredVerifier(
+            self.history, lambda tenure: tenure.holds_at(height) or (tenure.from_height > height and not tenure.revoked)
         )

@@ -1,9 +1,10 @@
-"""Decisions that cross a link: what the sender vouches for, and the test of the receiver.
+"""Governance decisions that cross a link: what the sending ledger attests, and the test that the receiver applies.
 
 A decision that passes the test is in force at the receiver from its next block on, like one of its own. The quota is
-the receiver's at the moment it judges. Of two decisions about one thing, the earlier never follows the later.
+the one in force at the receiver when it applies the test. Decisions are numbered in the order in which they took
+effect (`Decision.place`), so an older one is never followed after a newer one on the same subject.
 
-Not here: how often the test is passed (`ipchain.governance.fit`).
+Not here: how often decisions pass the test (`ipchain.governance.fit`).
 """
 
 from ipchain.governance.council import Council, Enacted
@@ -15,66 +16,80 @@ from ipchain.interop.link import Link, is_about_a_link
 from ipchain.interop.packets import Decision
 from ipchain.names import Height
 
-_NOTHING_TO_CHANGE = frozenset({"", "office-unknown", "office-is-member"})
-"""A decision about an office that has no seat here, or has it already, is followed and changes nothing."""
+_ACCEPTABLE_FAULTS = frozenset({"", "office-unknown", "office-is-member"})
+"""Results of validation that do not prevent following a decision.
+
+A decision about an office that is not a member here, or already is one, is followed and changes nothing.
+"""
 
 
 class Following:
-    """One office's replica, for all links of its ledger."""
+    """Tracks the decisions that a ledger can send and those that it has followed, over all its links."""
 
-    __slots__ = ("_council", "_followed", "_newest", "_places")
+    __slots__ = ("_council", "_followed", "_newest_by_subject", "_positions")
 
     def __init__(self, council: Council) -> None:
         self._council = council
-        self._places: dict[str, int] = {}
-        """The motions of this ledger that took effect, numbered in that order."""
-        self._newest: dict[tuple[str, ...], int] = {}
-        """The place of the newest of them on each matter."""
+        self._positions: dict[str, int] = {}
+        """The position of each motion of this ledger that took effect, in the order of taking effect."""
+        self._newest_by_subject: dict[tuple[str, ...], int] = {}
+        """The position of the newest such motion on each subject."""
         self._followed: dict[tuple[str, ...], int] = {}
-        """By link and matter: the place of the newest decision that this ledger followed."""
+        """By link and subject: the position of the newest decision of the peer that this ledger followed."""
 
     def enacted(self, decision: Enacted) -> None:
-        """Note a decision that took effect. One that this ledger only followed is not passed on."""
-        if not decision.obstacle and not decision.is_followed:
-            self._places[decision.motion] = self._newest[_matter(decision.content)] = len(self._places)
+        """Record a decision that took effect. One that this ledger merely followed is not passed on."""
+        if decision.obstacle or decision.is_followed:
+            return
+        position = len(self._positions)
+        self._positions[decision.motion] = position
+        self._newest_by_subject[_get_subject(decision.content)] = position
 
     def decision(self, motion: str) -> Decision | str:
-        """A motion of this ledger with the ballots so far; or the reason why it cannot be sent."""
-        poll, place = self._council.poll(motion), self._places.get(motion)
-        if poll is None or place is None:
+        """Build the notice of an adopted motion with its ballots so far, or return why it cannot be sent."""
+        poll = self._council.poll(motion)
+        position = self._positions.get(motion)
+        if poll is None or position is None:
             return "not-adopted"
-        if place < self._newest[_matter(poll.motion.content)]:
+        if position < self._newest_by_subject[_get_subject(poll.motion.content)]:
             return "decision-replaced"
-        yes, no = (tuple(sorted(one.office for one in poll.ballots if one.choice == word)) for word in ("yes", "no"))
-        return Decision(motion, poll.motion.content, place, len(poll.electorate.members), yes, no)
+
+        yes_voters = tuple(sorted(ballot.office for ballot in poll.ballots if ballot.choice == "yes"))
+        no_voters = tuple(sorted(ballot.office for ballot in poll.ballots if ballot.choice == "no"))
+        return Decision(motion, poll.motion.content, position, len(poll.electorate.members), yes_voters, no_voters)
 
     def follow(self, link: Link, decision: Decision, height: Height) -> str:
-        """Adopt a decision of the peer in the block at this height; or return why not."""
+        """Adopt the peer's decision in the block at this height. Return the reason for refusing, or an empty string."""
         if reason := self.refusal(link, decision):
             return reason
-        self._followed[link.id, *_matter(decision.content)] = decision.place
+        self._followed[link.id, *_get_subject(decision.content)] = decision.place
         self._council.follow(decision.motion, decision.content, height)
         return ""
 
     def refusal(self, link: Link, decision: Decision) -> str:
-        """Why this ledger does not follow; empty if it does."""
-        content, constitution = decision.content, self._council.constitution
+        """Return why this ledger does not follow the decision, or an empty string if it does."""
+        content = decision.content
+        constitution = self._council.constitution
         kind = KIND_OF[type(content)]
         test = dict(link.follows).get(kind)
-        # Whom a ledger believes is never another ledger's decision.
-        if test is None or (isinstance(content, Upgrade) and is_about_a_link(content.version)):
+        if test is None:
             return "not-followed-here"
-        last = self._followed.get((link.id, *_matter(content)), -1)
-        if decision.place <= last:
-            return "followed-before" if decision.place == last else "decision-replaced"
-        yes, cast = len(set(decision.yes)), len({*decision.yes, *decision.no})
-        if yes < offices_needed(test, constitution.rule_for(kind), decision.members, cast):
+        if isinstance(content, Upgrade) and is_about_a_link(content.version):
+            return "not-followed-here"  # another ledger never decides whose signatures this one trusts
+
+        last_position = self._followed.get((link.id, *_get_subject(content)), -1)
+        if decision.place <= last_position:
+            return "followed-before" if decision.place == last_position else "decision-replaced"
+
+        yes_count = len(set(decision.yes))
+        cast_count = len({*decision.yes, *decision.no})
+        if yes_count < offices_needed(test, constitution.rule_for(kind), decision.members, cast_count):
             return "votes-not-enough-here"
-        return "" if fault_in(constitution, content) in _NOTHING_TO_CHANGE else "impossible-here"
+        return "" if fault_in(constitution, content) in _ACCEPTABLE_FAULTS else "impossible-here"
 
 
-def _matter(content: Content) -> tuple[str, ...]:
-    """A later decision on the same matter replaces an earlier one."""
+def _get_subject(content: Content) -> tuple[str, ...]:
+    """Return a key for what the decision is about. A later decision on the same subject replaces an earlier one."""
     match content:
         case ChangeWeight():
             return "weight", content.office, content.chamber

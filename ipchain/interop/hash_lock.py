@@ -1,11 +1,11 @@
-"""The hash time lock: a baseline that moves a title without proofs, and has a known hole.
+"""Hashed time locks: a baseline mechanism that moves a title between ledgers without proofs, and has a known flaw.
 
-The owner locks the title at the sender under the hash of a secret, and the addressed office locks it at the receiver.
-The secret opens the receiver's lock until the packet expires, and is then public. It opens the sender's lock for as
-long again. After that the sender takes the title back by its clock. So a sender that stands still past its lock has
-the title, and the receiver has it too.
+The owner locks the title on the sending ledger under the hash of a secret, and the addressed office locks it on the
+receiving ledger. The secret opens the receiver's lock until the packet expires, and using it makes it public. It
+opens the sender's lock for twice as long. After that the sender takes the title back by its own clock. So if the
+sending ledger stalls until its lock has lapsed, both ledgers end up with the title.
 
-Not here: the entries (`border`).
+`border` executes the entries.
 """
 
 from ipchain.encoding import digest
@@ -25,7 +25,7 @@ class Locks:
         self._opened: set[Digest] = set()
 
     def refusal_to_lock(self, packet: Packet) -> str:
-        """Why the receiver does not lock this packet; empty if it may."""
+        """Return why the receiver cannot lock this packet, or an empty string if it can."""
         link = self._link
         if not (link.hash_lock and packet.kind == "title" and packet.hashlock):
             return "other-mechanism"
@@ -38,16 +38,24 @@ class Locks:
         self._locked.add(packet.digest)
 
     def open(self, packet: Packet, secret: bytes, at: Micros) -> str:
-        """Open a lock at this ledger time, with its secret or because it has lapsed; or return why it stays."""
+        """Open a lock with its secret or, at the sender, because it has lapsed.
+
+        Return the reason for refusing, or an empty string on success. `at` is the ledger time.
+        """
         if packet.digest not in self._locked:
             return "unknown-packet"
         if packet.digest in self._opened:
             return "taken-before"
-        is_own = packet.sender == self._link.here
-        has_lapsed = at >= packet.expires_at + (self._link.expires_us if is_own else 0)
-        if secret and has_lapsed:
-            return "too-late"
-        if not (digest(secret) == packet.hashlock if secret else is_own and has_lapsed):
+
+        is_sender = packet.sender == self._link.here
+        extra_time_us = self._link.expires_us if is_sender else 0
+        has_lapsed = at >= packet.expires_at + extra_time_us
+        if secret:
+            if has_lapsed:
+                return "too-late"
+            if digest(secret) != packet.hashlock:
+                return "lock-holds"
+        elif not (is_sender and has_lapsed):
             return "lock-holds"
         self._opened.add(packet.digest)
         return ""

@@ -1,8 +1,8 @@
-"""What came to a ledger over one link, and whom it believes.
+"""What a ledger has received over one link, and whose signatures it trusts.
 
-Only the newest known signers are believed. A link sleeps when its newest proof is too old by the sender's own signed
-time, so an expelled office is believed no longer than that. It stops when two believed proofs contradict each other.
-Either way it waits for a motion of this ledger that names the signers anew.
+Only the newest known set of signers is trusted. A link falls asleep when its newest proof is too old by the sender's
+own signed time, which limits how long an expelled office stays trusted. It stops when two valid proofs contradict
+each other (equivocation). In both cases it stays closed until a motion of this ledger names the peer's signers anew.
 """
 
 from typing import Final
@@ -18,9 +18,15 @@ LATEST_SHOWN: Final = 64
 
 
 class Inbox:
-    """One office's replica. The peer's items below `missing` are entered, and those in `entered`. All are read-only."""
+    """One office's replica of the receiving side of a link. The public attributes are read-only.
 
-    __slots__ = ("_heard_at", "_is_stopped", "_link", "_said", "believed", "entered", "latest", "missing")
+    - `believed`: the peer's signers that this ledger trusts.
+    - `missing`: the number of the first item of the peer that has not been received.
+    - `entered`: the numbers of the later items that have been received.
+    - `latest`: the number and digest of the most recently received items.
+    """
+
+    __slots__ = ("_is_stopped", "_last_heard_at", "_link", "_signed_claims", "believed", "entered", "latest", "missing")
 
     def __init__(self, link: Link) -> None:
         self._link = link
@@ -28,44 +34,50 @@ class Inbox:
         self.missing = 0
         self.entered: set[int] = set()
         self.latest: tuple[tuple[int, Digest], ...] = ()
-        self._heard_at = link.since_us
+        self._last_heard_at = link.since_us
         self._is_stopped = False
-        self._said: dict[tuple[str, int], Digest] = {}
-        """What the peer has signed: the root of each size, each item, and the reply to each packet."""
+        self._signed_claims: dict[tuple[str, int], Digest] = {}
+        """The digests that the peer has signed: the root at each size, each item, and the reply to each packet."""
 
     @property
     def needed(self) -> int:
-        """How many of the believed offices must sign."""
+        """How many of the trusted offices must sign."""
         return self._link.needed_of(self.believed)
 
     def need(self, signatures: int) -> None:
-        """Ask for so many signatures from now on."""
+        """Require this many signatures from now on."""
         self._link = self._link.needing(signatures)
 
     def state(self, at: Micros) -> LinkState:
-        """The state of the link at this ledger time."""
+        """Return the state of the link at this ledger time."""
         if self._is_stopped:
             return "stopped"
-        within_us = self._link.heard_within_us
-        return "asleep" if within_us and at - self._heard_at > within_us else "open"
+        timeout_us = self._link.heard_within_us
+        if timeout_us and at - self._last_heard_at > timeout_us:
+            return "asleep"
+        return "open"
 
     def refusal(self, at: Micros) -> str:
-        """Why nothing crosses at this ledger time; empty if the link is open."""
+        """Return why nothing can cross the link at this ledger time, or an empty string if it is open."""
         state = self.state(at)
         return "" if state == "open" else f"link-{state}"
 
     def admit(self, proof: Proof, at: Micros) -> str:
-        """Count the item of a proof as entered; or return why it is refused."""
-        if reason := self.refusal(at) or proofs.fault_of(proof, self._link, self.believed):
+        """Verify a proof and mark its item as received. Return the reason for refusing it, or an empty string."""
+        if reason := self.refusal(at):
+            return reason
+        if reason := proofs.fault_of(proof, self._link, self.believed):
             return reason
         if self.contradicts(proof):
             self._is_stopped = True
             return "two-stories"
-        self._heard_at = max(self._heard_at, min(proof.head.time, at))
+
+        self._last_heard_at = max(self._last_heard_at, min(proof.head.time, at))
         if self.was_entered(proof.item.number):
             return "taken-before"
         if self.is_early(proof.item):
             return "out-of-order"
+
         self.entered.add(proof.item.number)
         self.latest = (*self.latest[1 - LATEST_SHOWN :], (proof.item.number, digest_of(proof.item)))
         while self.missing in self.entered:
@@ -74,31 +86,37 @@ class Inbox:
         return ""
 
     def is_early(self, item: Item) -> bool:
-        """True if the item names an earlier one about its right, which has not come."""
+        """Return whether the item depends on an earlier one about the same right that has not arrived."""
         news = news_in(item)
         return news is not None and not self.was_entered(news.after)
 
     def was_entered(self, number: int) -> bool:
-        """True if the peer's item with this number came before."""
+        """Return whether the peer's item with this number was already received."""
         return number < self.missing or number in self.entered
 
     def contradicts(self, proof: Proof) -> bool:
-        """Remember what a believed proof says. True if an earlier one said something else."""
-        item, digest = proof.item, digest_of(proof.item)
-        says = {("root", proof.head.size): proof.head.root, ("item", item.number): digest}
+        """Record the claims of a valid proof, and return whether an earlier proof contradicts one of them."""
+        item = proof.item
+        item_digest = digest_of(item)
+        claims = {("root", proof.head.size): proof.head.root, ("item", item.number): item_digest}
         if isinstance(item, Reply):
-            says["reply", item.answers] = digest
-        return any(self._said.setdefault(about, said) != said for about, said in says.items())
+            claims["reply", item.answers] = item_digest
+        return any(self._signed_claims.setdefault(subject, digest) != digest for subject, digest in claims.items())
 
     def follow(self, signers: Signers) -> bool:
-        """Believe the signers of a handover if they are the next ones. A motion may have named later ones."""
+        """Trust the signers of a handover if their epoch is the next one, and return whether it is.
+
+        It may not be, because a motion can have named the signers of a later epoch.
+        """
         if signers.epoch != self.believed.epoch + 1:
             return False
         self.believed = signers
         return True
 
     def reopen(self, signers: Signers, at: Micros) -> None:
-        """Believe these signers from now on. What was entered stays entered."""
-        self.believed, self._heard_at, self._is_stopped = signers, at, False
-        self._said.clear()
+        """Reopen the link and trust these signers from now on. Received items stay received."""
+        self.believed = signers
+        self._last_heard_at = at
+        self._is_stopped = False
+        self._signed_claims.clear()
         self.latest = ()

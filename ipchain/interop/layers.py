@@ -1,8 +1,11 @@
-"""The four layers of interoperability, the layer of each reason code, and pass rates over the layers.
+"""The four layers of interoperability, the layer of each reason code, and the pass rate of each layer.
 
-An exchange passes the layers of the European Interoperability Framework from below. `technical`: it arrived in time,
-could be read and was signed. `semantic`: the receiver has a field and a code for its content. `organisational`: the
-receiver was entitled to act, and answered in time. `legal`: its law allows it.
+An exchange passes through the layers of the European Interoperability Framework from the bottom up:
+
+- `technical`: it arrived in time, could be read, and was signed.
+- `semantic`: the receiver has a field and a code for its content.
+- `organisational`: the receiver was entitled to act, and answered in time.
+- `legal`: the receiver's law allows it.
 
 An exchange stops at the lowest layer that refuses it. Each rate counts the exchanges that reached that layer, so the
 product of all four is the share that got through. A test checks that every reason code has exactly one layer.
@@ -22,15 +25,15 @@ from msgspec import Struct
 from ipchain.consensus.authority import refusals as authority
 from ipchain.consensus.hotstuff import refusals as hotstuff
 from ipchain.consensus.hub import refusals as hub
-from ipchain.consensus.pbft import refusals
-from ipchain.consensus.raft import reasons
+from ipchain.consensus.pbft import refusals as pbft
+from ipchain.consensus.raft import reasons as raft
 from ipchain.consensus.tendermint import refusals as tendermint
 from ipchain.errors import InvariantViolation
-from ipchain.interop import certificate as proof
+from ipchain.interop import certificate
 
 
 class Layer(Enum):
-    """The layers, from below."""
+    """The layers, lowest first."""
 
     TECHNICAL = "technical"
     SEMANTIC = "semantic"
@@ -39,7 +42,7 @@ class Layer(Enum):
 
 
 class Family(Enum):
-    """Where a reason code comes from; one word can stand in two lists and mean two things."""
+    """The list that a reason code belongs to. The same code can mean different things in two lists."""
 
     RIGHTS = "rights"
     GOVERNANCE = "governance"
@@ -109,7 +112,7 @@ _PLACES: Final[Mapping[Family, Mapping[Layer, tuple[str, ...]]]] = {
             "contract-later",
         ),
     },
-    # How offices decide together is organisation; what their motions say must still be understood.
+    # Joint decision-making is organisational, but understanding the content of a motion is semantic.
     Family.GOVERNANCE: {
         Layer.TECHNICAL: ("unreadable",),
         Layer.SEMANTIC: (
@@ -124,17 +127,19 @@ _PLACES: Final[Mapping[Family, Mapping[Layer, tuple[str, ...]]]] = {
     Family.ADMISSION: {Layer.TECHNICAL: ("known", "unreadable", "not-signed", "too-long", "mempool-full", "no-key")},
     Family.CERTIFICATE: {
         Layer.TECHNICAL: (
-            proof.ISSUER_NOT_SIGNED, proof.ENTRY_NOT_SIGNED, proof.NOT_IN_BLOCK, proof.BATCH_NOT_IN_HEADER,
-            proof.OTHER_LEDGER, proof.VOUCHER_WRONG,
+            certificate.ISSUER_NOT_SIGNED, certificate.ENTRY_NOT_SIGNED, certificate.NOT_IN_BLOCK,
+            certificate.BATCH_NOT_IN_HEADER, certificate.OTHER_LEDGER, certificate.VOUCHER_WRONG,
         ),
-        Layer.ORGANISATIONAL: (proof.ISSUER_UNKNOWN, proof.NOT_DECIDED, proof.NOT_PROVEN, "no-certificate"),
+        Layer.ORGANISATIONAL: (
+            certificate.ISSUER_UNKNOWN, certificate.NOT_DECIDED, certificate.NOT_PROVEN, "no-certificate",
+        ),
     },
     Family.PROTOCOL: {
         Layer.TECHNICAL: tuple(
             sorted(
-                reasons.SUSPICIOUS
-                | reasons.ORDINARY
-                | refusals.ALL
+                raft.SUSPICIOUS
+                | raft.ORDINARY
+                | pbft.ALL
                 | hub.ALL
                 | hotstuff.ALL
                 | tendermint.ALL
@@ -152,20 +157,20 @@ _PLACES: Final[Mapping[Family, Mapping[Layer, tuple[str, ...]]]] = {
 
 LAYER_OF: Final[Mapping[Family, Mapping[str, Layer]]] = MappingProxyType(
     {
-        family: MappingProxyType({code: layer for layer, codes in places.items() for code in codes})
-        for family, places in _PLACES.items()
+        family: MappingProxyType({code: layer for layer, codes in codes_by_layer.items() for code in codes})
+        for family, codes_by_layer in _PLACES.items()
     }
 )
-"""The layer of every reason code, by the list it comes from."""
+"""The layer of every reason code, by family."""
 
 HARMLESS: Final = frozenset(
     {
         "known",
-        *reasons.ORDINARY,
-        refusals.VIEW_AHEAD,
-        refusals.ABOVE_WINDOW,
-        refusals.VIEW_TOO_FAR,
-        refusals.NOT_WANTED,
+        *raft.ORDINARY,
+        pbft.VIEW_AHEAD,
+        pbft.ABOVE_WINDOW,
+        pbft.VIEW_TOO_FAR,
+        pbft.NOT_WANTED,
         hotstuff.OTHER_EPOCH,
         hotstuff.NOT_WANTED,
         tendermint.HEIGHT_AHEAD,
@@ -176,9 +181,9 @@ HARMLESS: Final = frozenset(
 
 
 def layer_of(code: str, *families: Family) -> Layer:
-    """The layer at which this code stops things; the first of the families that knows it decides.
+    """Return the layer of a reason code, according to the first of these families that has it.
 
-    Raises InvariantViolation for a code of none of them: the lists are closed.
+    Raise InvariantViolation if none has it: the lists are closed.
     """
     for family in families:
         layer = LAYER_OF[family].get(code)
@@ -188,9 +193,9 @@ def layer_of(code: str, *families: Family) -> Layer:
 
 
 class Handed(Struct, frozen=True):
-    """One exchange. `stopped` is the layer that refused it, None when it got through.
+    """The outcome of one exchange. `stopped` is the layer that refused it, or None if it got through.
 
-    `unjudged` are layers whose result is unknown; they let it through and do not count it.
+    `unjudged` are the layers whose result is unknown. They let it through, and leave it out of their rate.
     """
 
     stopped: Layer | None
@@ -207,26 +212,27 @@ class Passed(Struct, frozen=True):
 
     @property
     def rate(self) -> Fraction | None:
-        """Passed by reached; None where the layer saw nothing."""
+        """The share of the exchanges reaching this layer that passed it; None if none reached it."""
         return Fraction(self.passed, self.reached) if self.reached else None
 
 
-def pass_rates(handed: Sequence[Handed]) -> tuple[Passed, ...]:
-    """The counts of each layer, from below. A stopped exchange does not reach the layers above."""
-    order = tuple(Layer)
-    rates: list[Passed] = []
-    for height, layer in enumerate(order):
-        here = [one for one in handed if one.stopped is None or order.index(one.stopped) >= height]
-        judged = [one for one in here if layer not in one.unjudged]
-        passed = sum(one.stopped is not layer for one in judged)
-        rates.append(Passed(layer, len(judged), passed, len(here) - len(judged)))
-    return tuple(rates)
+def pass_rates(outcomes: Sequence[Handed]) -> tuple[Passed, ...]:
+    """Count the exchanges at each layer, lowest first. A stopped exchange does not reach the layers above."""
+    counts = []
+    reached = list(outcomes)
+    for layer in Layer:
+        judged = [outcome for outcome in reached if layer not in outcome.unjudged]
+        passed_count = sum(outcome.stopped is not layer for outcome in judged)
+        counts.append(Passed(layer, len(judged), passed_count, len(reached) - len(judged)))
+        reached = [outcome for outcome in reached if outcome.stopped is not layer]
+    return tuple(counts)
 
 
 class Score(Struct, frozen=True):
-    """The interoperability score: `strict` the product of the four rates, `weakest` the smallest, with its layer.
+    """The interoperability score. It is never a mean of the rates.
 
-    Both are None where a layer saw nothing: nothing can be said of the whole then. Never a mean.
+    `strict` is the product of the four rates, `weakest` the smallest rate, and `link` the layer that has it. All are
+    None if a layer has no rate, because the overall result is then unknown.
     """
 
     strict: Fraction | None
@@ -235,9 +241,9 @@ class Score(Struct, frozen=True):
 
 
 def score(rates: Sequence[Passed]) -> Score:
-    """The score over the rates of all layers."""
-    known = [(one.rate, one.layer) for one in rates if one.rate is not None]
-    if len(known) < len(tuple(Layer)):
+    """Compute the score from the rates of all layers."""
+    known_rates = [(counts.rate, counts.layer) for counts in rates if counts.rate is not None]
+    if len(known_rates) < len(Layer):
         return Score(None, None, None)
-    weakest, link = min(known, key=lambda one: one[0])
-    return Score(prod((rate for rate, _ in known), start=Fraction(1)), weakest, link)
+    weakest_rate, weakest_layer = min(known_rates, key=lambda rate_and_layer: rate_and_layer[0])
+    return Score(prod((rate for rate, _ in known_rates), start=Fraction(1)), weakest_rate, weakest_layer)

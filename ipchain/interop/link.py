@@ -1,4 +1,4 @@
-"""One ledger's end of a link: its configuration, what an outsider sees of it, and the motions about it."""
+"""A link between two ledgers as one end sees it: its configuration, its public view, and the motions about it."""
 
 import re
 from collections.abc import Callable, Iterable
@@ -20,17 +20,19 @@ LinkState = Literal["open", "asleep", "stopped"]
 
 @replaceable
 class Link(Struct, frozen=True):
-    """A link as the ledger `here` has it. All offices of that ledger have the same values.
+    """The configuration of a link on the ledger `here`. All offices of that ledger have the same values.
 
-    - `members`: who signs for `peer` at the ledger time `since_us`. `needed`: how many of so many must sign.
-    - `verifier` knows their first keys. `network` is the name that their signatures cover.
-    - `expires_us`: how long a packet from here may take, by the peer's ledger time.
-    - `heard_within_us`: the link sleeps once its newest proof is older than this; 0 for never.
-    - `notaries`: the offices that sign for this ledger in the place of its members.
-    - `hash_lock`: titles move by hash time locks, and not by proofs.
-    - `follows`: the peer's kinds of decision that this ledger follows, each with its test.
-    - `reviewers`: the offices here whose clerks take time for an extension.
-    - `registry`: the end that keeps the identities, if one does. `registered` are the offices that sit on both ends.
+    - `members`: the offices that sign for `peer` at the ledger time `since_us`.
+    - `needed`: maps the number of signing offices to the number of signatures required.
+    - `verifier` knows their initial keys. `network` is the name that their signatures cover.
+    - `expires_us`: how long a packet from here may take, in the peer's ledger time.
+    - `heard_within_us`: the link falls asleep once its newest proof is older than this; 0 means never.
+    - `notaries`: the offices that sign for this ledger instead of its members.
+    - `hash_lock`: titles move by hashed time locks instead of proofs.
+    - `follows`: the peer's kinds of decision that this ledger follows, each with the test that it must pass.
+    - `reviewers`: the offices on this ledger whose clerks take time to review an extension.
+    - `registry`: the ledger that is the identity registry, if either is.
+    - `registered`: the offices that are members of both ledgers.
     - `neighbours`: the other ledgers, and what is shared with them. It is the same on all links of `here`.
     """
 
@@ -53,20 +55,21 @@ class Link(Struct, frozen=True):
     reviewers: tuple[OfficeId, ...] = ()
 
     def needed_of(self, signers: Signers) -> int:
-        """How many of these offices must sign."""
+        """Return how many of these offices must sign."""
         return max(1, self.needed(len(signers.offices)))
 
     def needing(self, signatures: int) -> "Link":
-        """The link with this number of signatures, however many offices sign."""
+        """Return a copy that requires this fixed number of signatures, however many signers there are."""
         return replace(self, needed=lambda _: signatures)
 
 
 class LinkView(Struct, frozen=True, array_like=True):
-    """One office's copy of a link.
+    """One office's view of a link, as shown to outsiders.
 
-    `size` items have left, and `items` are some of them. `needed` of `believed` must sign what comes. Of the peer's
-    list, all items below `missing` are entered here, and those in `entered`. `latest` has the number and digest of
-    the last ones, so that anybody can see whether the peer has told this ledger another story.
+    - `size`: the number of items in the outbox. `items` are a page of them.
+    - `believed`: the peer's trusted signers, of whom `needed` must sign a proof.
+    - `missing`, `entered`: the peer's items that were received are those numbered below `missing`, and `entered`.
+    - `latest`: the number and digest of the last items received, so that anybody can detect equivocation by the peer.
     """
 
     size: int
@@ -79,31 +82,32 @@ class LinkView(Struct, frozen=True, array_like=True):
     latest: tuple[tuple[int, Digest], ...] = ()
 
 
-_NAMING: Final = re.compile(r"link (\S+) epoch ([0-9]{1,9})((?: [A-Z0-9]{2,3}(?::(?:[0-9a-f]{64})?)?)+)")
+_SIGNERS_PATTERN: Final = re.compile(r"link (\S+) epoch ([0-9]{1,9})((?: [A-Z0-9]{2,3}(?::(?:[0-9a-f]{64})?)?)+)")
 
 
 def naming(link: str, epoch: int, members: Iterable[OfficeId], keys: Iterable[tuple[OfficeId, bytes]] = ()) -> str:
-    """The version of an `upgrade` that names the peer's signers anew, as in `link bridge epoch 2 EE EM MT`."""
-    changed = {office: f":{key.hex()}" for office, key in keys}
-    return f"link {link} epoch {epoch} " + " ".join(office + changed.get(office, "") for office in members)
+    """Format the version string of an `upgrade` that names the peer's signers: `link bridge epoch 2 EE EM MT`."""
+    key_suffixes = {office: f":{key.hex()}" for office, key in keys}
+    return f"link {link} epoch {epoch} " + " ".join(office + key_suffixes.get(office, "") for office in members)
 
 
 def releasing(link: str, number: int) -> str:
-    """The version of an `upgrade` that allows giving up the packet with this number."""
+    """Format the version string of an `upgrade` that allows abandoning the packet with this number."""
     return f"link {link} release {number}"
 
 
 def is_about_a_link(version: str) -> bool:
-    """True for the versions that `naming`, `releasing` and `LinkChange` make."""
+    """Return whether the version string has the prefix of `naming`, `releasing` and `LinkChange`."""
     return version.startswith("link ")
 
 
 def named_in(version: str) -> tuple[str, Signers] | None:
-    """The link and its signers; None for a version that names none."""
-    found = _NAMING.fullmatch(version)
-    if found is None:
+    """Parse the link and its signers from a string made by `naming`. Return None for any other version string."""
+    match = _SIGNERS_PATTERN.fullmatch(version)
+    if match is None:
         return None
-    named = [word.partition(":") for word in found[3].split()]
-    offices = sorted({OfficeId(office) for office, _, _ in named})
-    keys = {OfficeId(office): bytes.fromhex(key) for office, colon, key in named if colon}
-    return found[1], Signers(int(found[2]), tuple(offices), tuple(sorted(keys.items())))
+    link_id, epoch, signer_list = match.groups()
+    signer_fields = [word.partition(":") for word in signer_list.split()]
+    offices = sorted({OfficeId(office) for office, _, _ in signer_fields})
+    keys = {OfficeId(office): bytes.fromhex(key) for office, colon, key in signer_fields if colon}
+    return link_id, Signers(int(epoch), tuple(offices), tuple(sorted(keys.items())))

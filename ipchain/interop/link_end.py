@@ -1,6 +1,6 @@
-"""One ledger's end of a link: what it has listed, what it has taken, and what waits for an answer.
+"""One ledger's end of a link: what it has sent, what it has received, and what awaits a reply.
 
-Not here: the entries that change it (`border`), and the news that it lists by itself (`sharing`).
+Not here: the entries that change it (`border`), and the record updates that it sends automatically (`sharing`).
 """
 
 from typing import Final
@@ -28,13 +28,17 @@ from ipchain.trace import (
 ITEMS_SHOWN: Final = 64
 
 Stamp = tuple[OfficeId, Height, str, Micros, str, str]
-"""(no office, height, link, ledger time, entry, reference). What no entry listed has neither of the last two."""
+"""The leading fields of a trace event: `NO_OFFICE`, height, link, ledger time, entry digest and reference.
+
+The last two are empty for an event that no entry caused.
+"""
 
 
 class LinkEnd(Struct, frozen=True):
-    """The state of one link on this ledger. `unsettled` are the packets that wait for a reply, by number.
+    """The state of one link on this ledger.
 
-    `in_review` are the peer's packets that wait for a clerk here.
+    `unsettled` are this ledger's packets that await a reply, and `in_review` the peer's packets that await a clerk's
+    review here. Both are keyed by packet number.
     """
 
     link: Link
@@ -45,8 +49,10 @@ class LinkEnd(Struct, frozen=True):
     in_review: dict[int, Packet] = {}
 
     def view(self, start: int, at: Micros) -> LinkView:
-        """What an outsider is told at this ledger time, with the items from the number `start` on."""
-        items, inbox, start = self.outbox.items, self.inbox, max(0, start)
+        """Build the public view at the ledger time `at`, with a page of outbox items from the number `start`."""
+        items = self.outbox.items
+        inbox = self.inbox
+        start = max(0, start)
         return LinkView(
             size=len(items),
             items=tuple(items[start : start + ITEMS_SHOWN]),
@@ -59,12 +65,12 @@ class LinkEnd(Struct, frozen=True):
         )
 
     def next_packet(self, kind: PacketKind) -> Packet:
-        """The next packet of the list, from no office to none, and without an expiry."""
+        """Build a packet with the next outbox number, no sending or receiving office, and no expiry."""
         link = self.link
         return Packet(len(self.outbox.items), link.id, link.here, kind, NO_OFFICE, NO_OFFICE, NEVER_EXPIRES, None)
 
     def post(self, registers: Registers, stamp: Stamp, packet: Packet) -> PacketSent:
-        """List a packet, which then waits for its reply or its secret."""
+        """Append a packet to the outbox. It then awaits its reply or, under a hash lock, its secret."""
         if packet.hashlock:
             self.locks.lock(packet)
         else:
@@ -73,16 +79,17 @@ class LinkEnd(Struct, frozen=True):
         return PacketSent(*stamp, *about_packet(packet), packet.from_office, packet.to_office, packet.expires_at)
 
     def put(self, registers: Registers, stamp: Stamp, item: Item) -> None:
-        """List an item, and mix the list into the root of the registers."""
-        root = self.outbox.append(item, stamp[1], stamp[3])
+        """Append an item to the outbox, and mix the outbox's new root into the state root of the registers."""
+        _, height, _, ledger_time, _, _ = stamp
+        root = self.outbox.append(item, height, ledger_time)
         registers.mix_into_root(digest_of((self.link.id, root)))
 
 
 def unsigned(stamp: Stamp) -> Stamp:
-    """The stamp of what the border lists by itself at the same moment."""
+    """Return the stamp without its entry and reference, for items that the border sends of its own accord."""
     return *stamp[:4], "", ""
 
 
 def about_packet(packet: Packet) -> tuple[int, str, str, str]:
-    """The fields by which an event names a packet."""
+    """Return the fields by which a trace event identifies a packet."""
     return packet.number, packet.digest.hex(), packet.kind, packet.subject

@@ -1,9 +1,9 @@
-"""Every ordered pair of offices: mapping coverage, kappa and round-trip loss, for one kind of right.
+"""Measure mapping coverage, Cohen's kappa and round-trip loss for every ordered pair of offices, for one kind of right.
 
-The loss is taken over specimens of the sending office, one in each state of its life cycle, every field filled; so
-it depends on the two profiles, the common model and the status table, and on no run.
+The loss is measured on specimen records of the sending office: one in each state of its life cycle, with every field
+filled. So it depends on the two legal profiles, the common model and the status table, but not on any run.
 
-Not here: the loss of the rights of a run (`ipchain.metrics.interoperability`).
+Not here: the loss for the actual rights of a run (`ipchain.metrics.interoperability`).
 """
 
 from collections.abc import Sequence
@@ -23,14 +23,14 @@ from ipchain.rights.lifecycle import LifeCycle, State
 
 
 class Agreed(Struct, frozen=True):
-    """How well two offices' codes fit, on one basis."""
+    """How well two offices' status codes agree, on one `Basis`."""
 
     coverage: Coverage
     kappa: Kappa
 
 
 class Pair(Struct, frozen=True):
-    """From `sender` to `receiver`: how their codes fit on both bases, and what a record loses there and back."""
+    """The metrics from `sender` to `receiver`: agreement of status codes on each `Basis`, and round-trip loss."""
 
     sender: OfficeId
     receiver: OfficeId
@@ -40,7 +40,7 @@ class Pair(Struct, frozen=True):
 
 
 class Partner(Struct, frozen=True):
-    """One office with everything an exchange needs of it."""
+    """An office as a party to an exchange of records. `sources` are its status codes on `Basis.SOURCES`."""
 
     office: OfficeId
     cycle: LifeCycle | None
@@ -48,21 +48,21 @@ class Partner(Struct, frozen=True):
     side: Side
 
     def states(self) -> tuple[State, ...]:
-        """The states that a right can stand in at this office, in the order of its table."""
+        """Return the states that a right can rest in at this office, in the order of its life-cycle table."""
         return resting_states(self.cycle) if self.cycle is not None else ()
 
 
 def partner(profile: LegalProfile, kind: Kind, model: CommonModel, table: StatusTable) -> Partner:
-    """The office as a partner for rights of this kind."""
+    """Build the office's `Partner` for rights of this kind."""
     form = form_of(profile, kind, model)
     cycle = office_law(profile).kinds[kind].cycle if form.kept else None
-    codes = codes_of(table, profile.office, kind, cycle, Basis.MODEL)
-    sources = codes_of(table, profile.office, kind, cycle, Basis.SOURCES)
-    return Partner(profile.office, cycle, sources, side_of(form, codes, table))
+    model_codes = codes_of(table, profile.office, kind, cycle, Basis.MODEL)
+    source_codes = codes_of(table, profile.office, kind, cycle, Basis.SOURCES)
+    return Partner(profile.office, cycle, source_codes, side_of(form, model_codes, table))
 
 
 def pair(sender: Partner, receiver: Partner, model: CommonModel) -> Pair:
-    """The figures of one ordered pair."""
+    """Compute the metrics of one ordered pair."""
     trips = (there_and_back(record, sender.side, model, receiver.side) for record in specimens(sender))
     return Pair(
         sender.office,
@@ -76,27 +76,31 @@ def pair(sender: Partner, receiver: Partner, model: CommonModel) -> Pair:
 def all_pairs(
     profiles: Sequence[LegalProfile], model: CommonModel, table: StatusTable, kind: Kind = Kind.TRADE_MARK
 ) -> tuple[Pair, ...]:
-    """All ordered pairs of different offices: n (n - 1) of them, by sender in the order given, then by receiver."""
+    """Measure all n (n - 1) ordered pairs of different offices, by sender and then receiver in the order given."""
     partners = [partner(profile, kind, model, table) for profile in profiles]
-    # Invented offices share one law, so most pairs of a large consortium have the same figures.
-    laws = [nameless(one) for one in partners]
-    alike = [laws.index(one) for one in laws]
-    known: dict[tuple[int, int], Pair] = {}
+
+    # Invented offices share one law, so most pairs of a large consortium have equal metrics. Compute those once.
+    laws = list(map(nameless, partners))
+    law_ids = [laws.index(law) for law in laws]
+    cache: dict[tuple[int, int], Pair] = {}
     pairs = []
-    for (first, sender), (second, receiver) in permutations(zip(alike, partners, strict=True), 2):
-        if (first, second) not in known:
-            known[first, second] = pair(sender, receiver, model)
-        pairs.append(replace(known[first, second], sender=sender.office, receiver=receiver.office))
+    for (sender_law, sender), (receiver_law, receiver) in permutations(zip(law_ids, partners, strict=True), 2):
+        cache_key = (sender_law, receiver_law)
+        if cache_key not in cache:
+            cache[cache_key] = pair(sender, receiver, model)
+        pairs.append(replace(cache[cache_key], sender=sender.office, receiver=receiver.office))
     return tuple(pairs)
 
 
-def nameless(one: Partner) -> Partner:
-    """The partner without its office, so that two with one law are equal."""
-    nobody, side = OfficeId(""), one.side
-    side = replace(side, form=replace(side.form, office=nobody), codes=replace(side.codes, office=nobody))
-    return Partner(nobody, one.cycle, replace(one.sources, office=nobody), side)
+def nameless(original: Partner) -> Partner:
+    """Return the partner without its office code, so that two partners with the same law are equal."""
+    no_office = OfficeId("")
+    form = replace(original.side.form, office=no_office)
+    codes = replace(original.side.codes, office=no_office)
+    side = replace(original.side, form=form, codes=codes)
+    return Partner(no_office, original.cycle, replace(original.sources, office=no_office), side)
 
 
-def specimens(one: Partner) -> list[Record]:
-    """One record of the office in each state of its life cycle."""
-    return [specimen(one.side.form, state) for state in one.states()]
+def specimens(sender: Partner) -> list[Record]:
+    """Build one record of the office for each state of its life cycle."""
+    return [specimen(sender.side.form, state) for state in sender.states()]

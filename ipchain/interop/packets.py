@@ -1,9 +1,9 @@
-"""What leaves a ledger over a link, and the three entries of a crossing: `send`, `take` and `settle`.
+"""The items that a ledger sends over a link, and the three entries of a crossing: `send`, `take` and `settle`.
 
-A packet is sent on one ledger and taken on the other. Taking always leaves a reply, which the sender settles. So nobody
-proves an absence, and a title goes home only on a reply.
+A packet is sent on one ledger and taken on the other. Taking it always produces a reply, which the sender settles.
+So no proof of absence is ever needed, and a title returns to the sender only on a reply.
 
-Not here: proofs (`proofs`), and what the entries do (`border`).
+Not here: proofs (`proofs`), and executing the entries (`border`).
 """
 
 from typing import Final, Literal
@@ -20,16 +20,17 @@ from ipchain.rights.crossing import Dossier
 PacketKind = Literal[
     "extension", "licence", "title", "heartbeat", "decision", "key", "holder", "items", "again", "edition"
 ]
-"""A heartbeat carries nothing. It and its reply keep a link awake. `again` asks the other end for all its items.
+"""What a packet carries.
 
-`edition` says that the sender has adopted the edition 2027-01.
+A `heartbeat` carries nothing; it and its reply keep a link awake. `again` asks the peer to resend all its record
+items. `edition` announces that the sender has adopted the edition 2027-01.
 """
 
 OF_THE_BORDER: Final = frozenset({"items", "again", "edition"})
-"""The kinds that a border lists by itself."""
+"""The kinds of packet that a border sends of its own accord."""
 
 NEVER_EXPIRES: Final[Micros] = 2**62
-"""The expiry of items, and of a registry's packets: a revocation is never too late."""
+"""The expiry of record items and of the identity registry's packets: a revocation is never too late."""
 
 NO_OFFICE: Final = OfficeId("")
 NO_RIGHT: Final = RightId("")
@@ -47,7 +48,11 @@ class Signers(Struct, frozen=True, array_like=True):
 
 
 class Decision(Struct, frozen=True, array_like=True, tag=287):
-    """A motion that took effect at the sender, as its `place`-th. `members` is their number when it was proposed."""
+    """A motion that took effect on the sending ledger.
+
+    `place` is its position among the motions that took effect there, and `members` the number of members when it was
+    proposed.
+    """
 
     motion: str
     content: Content
@@ -58,7 +63,10 @@ class Decision(Struct, frozen=True, array_like=True, tag=287):
 
 
 class KeyNotice(Struct, frozen=True, array_like=True, tag=288):
-    """The registry's `version`-th change left the event key `valid`, and `revoked` one. Either may be empty."""
+    """The identity registry's change number `version` to an office's event key.
+
+    `valid` is the key in force after the change and `revoked` the key that it revoked. Either may be empty.
+    """
 
     office: OfficeId
     version: int
@@ -73,13 +81,13 @@ class HolderNotice(Struct, frozen=True, array_like=True, tag=289):
 
 
 Notice = Decision | KeyNotice | HolderNotice
-"""What a packet brings that is about no right."""
+"""The payload of a packet that does not concern a right."""
 
 
 class Packet(Struct, frozen=True, array_like=True, tag=270):
-    """A request of one office to an office of the other ledger. It is too late at the ledger time `expires_at`.
+    """A request from one office to an office of the other ledger. It expires at the ledger time `expires_at`.
 
-    A title with a `hashlock` crosses by locks, without proofs (`hash_lock`).
+    A title with a `hashlock` crosses by hashed time locks, without proofs (`hash_lock`).
     """
 
     number: int
@@ -95,17 +103,17 @@ class Packet(Struct, frozen=True, array_like=True, tag=270):
 
     @property
     def digest(self) -> Digest:
-        """Identifies the packet on both ledgers."""
+        """The digest, which identifies the packet on both ledgers."""
         return digest_of(self)
 
     @property
     def right(self) -> RightId:
-        """The right that it is about; empty for a heartbeat or a notice."""
+        """The right that the packet concerns; empty for a heartbeat or a notice."""
         return NO_RIGHT if self.dossier is None else self.dossier.right
 
     @property
     def subject(self) -> str:
-        """The right, the motion, the office whose key changed, or the first record."""
+        """The name of what the packet concerns: the right, the motion, the office whose key changed, or a record."""
         match self.notice:
             case Decision(motion):
                 return motion
@@ -118,7 +126,10 @@ class Packet(Struct, frozen=True, array_like=True, tag=270):
 
 
 class Reply(Struct, frozen=True, array_like=True, tag=271):
-    """What came of the other ledger's packet with the number `answers`. `reason` is empty if it took effect."""
+    """The reply to the other ledger's packet with the number `answers` and the digest `packet`.
+
+    `reason` is the reason for refusing it, and empty if it took effect.
+    """
 
     number: int
     answers: int
@@ -127,9 +138,10 @@ class Reply(Struct, frozen=True, array_like=True, tag=271):
 
 
 class News(Struct, frozen=True, array_like=True):
-    """Encoded items of a right's record, or the `piece`-th of their `pieces`.
+    """A record update: the encoded items of a right's record, or piece number `piece` of `pieces` of them.
 
-    It is not taken before the item with the number `after`; -1 names none. `again`: the link was reopened.
+    It is accepted only after the outbox item with the number `after`; -1 means no dependency. `again` is True if it is
+    resent because the link was reopened.
     """
 
     right: RightId = NO_RIGHT
@@ -141,9 +153,9 @@ class News(Struct, frozen=True, array_like=True):
 
 
 class SharingPacket(Packet, frozen=True, array_like=True, tag=281):
-    """A packet with news, since the edition 2027-01. `reference` names its request at the sender.
+    """A packet with a record update, since the edition 2027-01. `reference` identifies its request at the sender.
 
-    A recognition brings the `licence` as it was first entered.
+    A request to recognise a licence carries the `licence` as it was first entered.
     """
 
     news: News = News()
@@ -152,12 +164,12 @@ class SharingPacket(Packet, frozen=True, array_like=True, tag=281):
 
     @property
     def right(self) -> RightId:
-        """The right that it is about."""
+        """The right that the packet concerns."""
         return self.news.right
 
 
 class SharingReply(Reply, frozen=True, array_like=True, tag=282):
-    """A reply with the items that the sender of the packet lacks."""
+    """A reply with the record items that the sender of the packet lacks."""
 
     news: News = News()
 
@@ -170,23 +182,23 @@ class Handover(Struct, frozen=True, array_like=True, tag=272):
 
 
 Item = Packet | SharingPacket | Reply | SharingReply | Handover
-"""An item on the list of what left over a link. `number` is its place, from 0."""
+"""An item in the outbox of a link. Its `number` is its index there, from 0."""
 
 
 def reference_of(packet: Packet) -> str:
-    """The name of a packet's request at its sender; empty before the edition 2027-01."""
+    """Return the reference of a packet's request at its sender; empty before the edition 2027-01."""
     return packet.reference if isinstance(packet, SharingPacket) else ""
 
 
 def news_in(item: Item) -> News | None:
-    """The news that an item of the list brings, if any."""
+    """Return the record update that an outbox item carries, if any."""
     return item.news if isinstance(item, SharingPacket | SharingReply) else None
 
 
 class Send(Struct, frozen=True, array_like=True, tag=273):
-    """Put a packet on the list. For a licence, `entry` is the digest of its entry in hexadecimal.
+    """Append a packet to the outbox.
 
-    For a decision, it is the name of the motion.
+    For a licence, `entry` is the hexadecimal digest of the licence's entry. For a decision, it is the motion's name.
     """
 
     link: str
@@ -198,30 +210,30 @@ class Send(Struct, frozen=True, array_like=True, tag=273):
 
 
 class Take(Struct, frozen=True, array_like=True, tag=274):
-    """Hand in the encoded proof of a packet or a handover."""
+    """Submit the encoded proof of a packet or a handover."""
 
     link: str
     proof: bytes
 
 
 class Settle(Struct, frozen=True, array_like=True, tag=275):
-    """Hand in the encoded proof of a reply."""
+    """Submit the encoded proof of a reply."""
 
     link: str
     proof: bytes
 
 
 class Lock(Struct, frozen=True, array_like=True, tag=278):
-    """The addressed office says that the other ledger has locked this title."""
+    """The addressed office states that the other ledger has locked this title."""
 
     link: str
     packet: Packet
 
 
 class Open(Struct, frozen=True, array_like=True, tag=279):
-    """Open the lock on a title with its secret. Without one, the sender takes back a title whose lock has lapsed.
+    """Open the lock on a title with its secret. Without a secret, the sender takes back a title whose lock has lapsed.
 
-    For an extension that waits for its review, the addressed office has it judged.
+    The addressed office also submits this entry to end the review of an extension and have it decided.
     """
 
     link: str
@@ -230,7 +242,7 @@ class Open(Struct, frozen=True, array_like=True, tag=279):
 
 
 class Release(Struct, frozen=True, array_like=True, tag=280):
-    """Give up waiting for the reply to a packet, as a motion has allowed. The other ledger may have taken it."""
+    """Stop waiting for the reply to a packet, as a motion has allowed. The other ledger may still have taken it."""
 
     link: str
     number: int

@@ -1,9 +1,12 @@
-"""The proof that an item has left a ledger: its Merkle path, under a head that enough members have signed.
+"""The proof that a ledger has sent an item: its Merkle path, under an outbox head that enough members have signed.
 
-Votes cover the order of a block, not what came of its entries. So members sign the head of the list on request, after
-execution. That works under every model, and changes no consensus message.
+Consensus votes cover the order of a block's entries, not their results. So members sign the head of the outbox on
+request, after execution. That works under every consensus model and changes no consensus message.
 
-Not here: the list (`outbox`), and whether an item was entered before (`inbox`).
+Each `fault_of_*` function returns a reason code, or an empty string if its check passes. `trusted` are the signers
+of the sending ledger that the receiver currently trusts.
+
+Not here: the outbox (`outbox`), and whether an item was received before (`inbox`).
 """
 
 from msgspec import Struct
@@ -21,7 +24,7 @@ PURPOSE = "border"
 
 
 class Head(Struct, frozen=True, array_like=True, tag=276):
-    """What members sign: the root of the first `size` items. The last of them left at this height and ledger time."""
+    """What members sign: the Merkle root of the first `size` items. The last was sent at `height` and `time`."""
 
     link: str
     sender: str
@@ -34,7 +37,7 @@ class Head(Struct, frozen=True, array_like=True, tag=276):
 
 
 class Proof(Struct, frozen=True, array_like=True, tag=277):
-    """An item under a head. `signatures` are in the order of the offices' codes."""
+    """An item with its Merkle path under a signed head. `signatures` are sorted by office code."""
 
     head: Head
     item: Item
@@ -43,17 +46,19 @@ class Proof(Struct, frozen=True, array_like=True, tag=277):
 
     @property
     def signers(self) -> tuple[OfficeId, ...]:
-        """The offices that are said to have signed."""
+        """The offices whose signatures the proof claims to carry."""
         return tuple(office for office, _ in self.signatures)
 
 
 def request_for(proof: Proof) -> Take | Settle:
-    """The entry that hands a proof in at its receiver."""
-    return (Settle if isinstance(proof.item, Reply) else Take)(proof.head.link, encode(proof))
+    """Build the entry that submits a proof to the receiving ledger."""
+    if isinstance(proof.item, Reply):
+        return Settle(proof.head.link, encode(proof))
+    return Take(proof.head.link, encode(proof))
 
 
 def notice_in(payload: bytes) -> Notice | None:
-    """The notice that a `take` with this payload hands in, if any. It checks nothing."""
+    """Return the notice that a `take` with this payload submits, if any. The proof is not verified."""
     try:
         item = decode(decode(payload, Take).proof, Proof).item
     except EncodingError:
@@ -61,79 +66,81 @@ def notice_in(payload: bytes) -> Notice | None:
     return item.notice if isinstance(item, Packet) else None
 
 
-def fault_of(proof: Proof, link: Link, believed: Signers) -> str:
-    """Why the receiving end of a link does not believe a proof; empty if it does."""
+def fault_of(proof: Proof, link: Link, trusted: Signers) -> str:
+    """Return why the receiving end of a link rejects a proof, or an empty string if it is valid."""
     return (
         fault_of_link(proof.head, link)
-        or fault_of_epoch(proof.head, believed)
-        or fault_of_count(proof, link, believed)
-        or fault_of_signatures(proof, link, believed)
+        or fault_of_epoch(proof.head, trusted)
+        or fault_of_count(proof, link, trusted)
+        or fault_of_signatures(proof, link, trusted)
         or fault_of_path(proof)
     )
 
 
 def fault_of_link(head: Head, link: Link) -> str:
-    """The head must be made for this link and this direction."""
+    """Check that the head was made for this link and this direction."""
     return "" if (head.link, head.sender, head.receiver) == (link.id, link.peer, link.here) else "other-link"
 
 
-def fault_of_epoch(head: Head, believed: Signers) -> str:
-    """Only the newest known members are believed, also about old items."""
-    if head.epoch == believed.epoch:
+def fault_of_epoch(head: Head, trusted: Signers) -> str:
+    """Check that the head is of the trusted epoch. Only the newest known signers count, even for old items."""
+    if head.epoch == trusted.epoch:
         return ""
-    return "old-members" if head.epoch < believed.epoch else "members-unknown"
+    return "old-members" if head.epoch < trusted.epoch else "members-unknown"
 
 
-def fault_of_count(proof: Proof, link: Link, believed: Signers) -> str:
-    """Enough different offices must be named."""
-    return "" if len(set(proof.signers)) >= link.needed_of(believed) else "too-few-signatures"
+def fault_of_count(proof: Proof, link: Link, trusted: Signers) -> str:
+    """Check that the proof names enough distinct offices."""
+    return "" if len(set(proof.signers)) >= link.needed_of(trusted) else "too-few-signatures"
 
 
-def fault_of_signatures(proof: Proof, link: Link, believed: Signers) -> str:
-    """Every signature must be a member's, also one that is not needed."""
+def fault_of_signatures(proof: Proof, link: Link, trusted: Signers) -> str:
+    """Check that every signature is a trusted signer's, including those beyond the required number."""
     signers = proof.signers
-    if not set(signers) <= set(believed.offices):
+    if not set(signers) <= set(trusted.offices):
         return "members-unknown"
     if list(signers) != sorted(set(signers)):
         return "signature-wrong"
-    statement, keys = encode(proof.head), dict(believed.keys)
+
+    statement = encode(proof.head)
+    rotated_keys = dict(trusted.keys)
     for office, signature in proof.signatures:
-        if not (
-            signed_with(keys[office], link.network, office, PURPOSE, statement, signature)
-            if office in keys
-            else link.verifier.verify(office, PURPOSE, statement, signature)
-        ):
+        if office in rotated_keys:
+            is_valid = signed_with(rotated_keys[office], link.network, office, PURPOSE, statement, signature)
+        else:
+            is_valid = link.verifier.verify(office, PURPOSE, statement, signature)
+        if not is_valid:
             return "signature-wrong"
     return ""
 
 
 def fault_of_path(proof: Proof) -> str:
-    """The item must stand at its number under the signed root."""
-    listed = is_member(encode(proof.item), proof.item.number, proof.head.size, proof.path, proof.head.root)
-    return "" if listed else "not-on-the-list"
+    """Check that the Merkle path puts the item at its number under the signed root."""
+    is_included = is_member(encode(proof.item), proof.item.number, proof.head.size, proof.path, proof.head.root)
+    return "" if is_included else "not-on-the-list"
 
 
 class Collector:
-    """Gathers the signatures of single members on one item. `link` and `believed` are the receiver's."""
+    """Collects the signatures of individual members on one item. `link` and `trusted` are the receiver's."""
 
-    __slots__ = ("_believed", "_link", "_signatures")
+    __slots__ = ("_link", "_signatures", "_trusted")
 
-    def __init__(self, link: Link, believed: Signers) -> None:
+    def __init__(self, link: Link, trusted: Signers) -> None:
         self._link = link
-        self._believed = believed
+        self._trusted = trusted
         self._signatures: dict[Head, dict[OfficeId, bytes]] = {}
 
     def add(self, proof: Proof) -> Proof | None:
-        """Return the whole proof once enough members have signed one head. A false answer is left out."""
-        link, believed = self._link, self._believed
+        """Add a member's proof, ignoring an invalid one. Return the combined proof once enough have signed a head."""
         if (
-            fault_of_link(proof.head, link)
-            or fault_of_epoch(proof.head, believed)
-            or fault_of_signatures(proof, link, believed)
+            fault_of_link(proof.head, self._link)
+            or fault_of_epoch(proof.head, self._trusted)
+            or fault_of_signatures(proof, self._link, self._trusted)
             or fault_of_path(proof)
         ):
             return None
-        gathered = self._signatures.setdefault(proof.head, {})
-        gathered.update(proof.signatures)
-        whole = replace(proof, signatures=tuple(sorted(gathered.items())))
-        return None if fault_of_count(whole, link, believed) else whole
+
+        signatures = self._signatures.setdefault(proof.head, {})
+        signatures.update(proof.signatures)
+        combined_proof = replace(proof, signatures=tuple(sorted(signatures.items())))
+        return None if fault_of_count(combined_proof, self._link, self._trusted) else combined_proof

@@ -1,9 +1,10 @@
-"""What a ledger publishes on each link: the items of a record that the other end lacks, in order.
+"""Decide what a ledger publishes on each link: the items of a right's record that the peer lacks, in order.
 
-A right is published on every link that it has crossed, and so are its basis and its divisions. What came over one link
-is passed on over the others. Items that do not fit into one packet go in pieces, and count when the last has come.
+A right is published on every link that it has crossed, and so are its basis and its divisions. What arrived over one
+link is forwarded over the others. An update that does not fit into one packet is split into pieces, and takes effect
+when the last piece has arrived.
 
-Not here: the items (`ipchain.rights.shared_record`), and what is done with those that come (`exchange`).
+Not here: the items themselves (`ipchain.rights.shared_record`), and applying received items (`exchange`).
 """
 
 from collections.abc import Iterable, Iterator
@@ -16,100 +17,127 @@ from ipchain.rights.register import Registers
 from ipchain.rights.shared_record import Kept
 
 PIECE_BYTES: Final = 8 * 1024
-"""Half of what a packet may have. The other half is for the request."""
+"""Half the size limit of a packet. The other half is for the request."""
 
 
 class Publisher:
-    """One office's replica."""
+    """Tracks which record items the peer of each link already has."""
 
-    __slots__ = ("_known", "_last", "_registers")
+    __slots__ = ("_last_numbers", "_peer_ranks", "_registers")
 
     def __init__(self, registers: Registers) -> None:
         self._registers = registers
         links = (registers.neighbours.later or registers.neighbours).shares
-        self._known: dict[str, dict[RightId, dict[Key, tuple[int, str]]]] = {link: {} for link in links}
-        """By link and right: the rank of each item that the other end has, or that is on its way there."""
-        self._last: dict[tuple[str, str], int] = {}
-        """By link and undivided right: the number of the last item on the list that brings news of it."""
+        self._peer_ranks: dict[str, dict[RightId, dict[Key, tuple[int, str]]]] = {link: {} for link in links}
+        """By link and right: the rank of each item that the peer has, or that has been sent to it."""
+        self._last_numbers: dict[tuple[str, str], int] = {}
+        """By link and undivided right: the outbox number of the latest update about it."""
 
-    def follow(self, link: str, name: RightId) -> list[RightId]:
-        """Publish a right on this link from now on. Returns the other rights that begin to travel with it."""
-        found, known = [name], self._known[link]
-        known.setdefault(name, {})
-        for one in found:
-            for other in self._registers.relatives(one):
-                if other not in known and other in self._registers.records:
-                    known[other] = {}
-                    found.append(other)
-        return found[1:]
+    def follow(self, link: str, right_id: RightId) -> list[RightId]:
+        """Publish a right on this link from now on. Return the related rights that are newly published with it."""
+        published = self._peer_ranks[link]
+        published.setdefault(right_id, {})
+        queue = [right_id]
+        for current_id in queue:  # breadth-first: the queue grows during the loop
+            for relative in self._registers.relatives(current_id):
+                if relative not in published and relative in self._registers.records:
+                    published[relative] = {}
+                    queue.append(relative)
+        return queue[1:]
 
-    def links_of(self, name: RightId) -> Iterator[str]:
-        """The links on which a record is published. Its renewing office needs it too, and any office its deposits."""
-        record, right = self._registers.records[name], self._registers.right(name)
+    def links_of(self, right_id: RightId) -> Iterator[str]:
+        """Yield the links on which a right's record is published.
+
+        They include the link to the office that renews it and, if it has deposits, the links that carry deposits.
+        """
+        record = self._registers.records[right_id]
+        right = self._registers.right(right_id)
         neighbours = self._registers.neighbours
         international = record.value(INTERNATIONAL)
-        to_renew = neighbours.link_to.get(international.keeper) if international else None
-        for_deposits = neighbours.deposit_links if right is None or right.items.deposits else ()
-        for link, known in self._known.items():
-            if name in known or (right and right.divided_from in known) or link == to_renew or link in for_deposits:
+        renewal_link = neighbours.link_to.get(international.keeper) if international else None
+        deposit_links = neighbours.deposit_links if right is None or right.items.deposits else ()
+
+        for link, published in self._peer_ranks.items():
+            is_published = right_id in published or (right is not None and right.divided_from in published)
+            if is_published or link == renewal_link or link in deposit_links:
                 yield link
 
-    def designated_abroad(self, kept: Kept) -> Iterator[tuple[str, OfficeId]]:
-        """The offices of other ledgers that these items ask to take the right, each with its link."""
-        right, link_to = self._registers.right(kept.right), self._registers.neighbours.link_to
-        for item in kept.items:
-            asked = item.content.designation if item.sort == "designation" and item.value else None
-            if asked and right and asked.office in link_to and asked in right.awaiting and not asked.inherits:
-                yield link_to[asked.office], asked.office
+    def designated_abroad(self, kept_items: Kept) -> Iterator[tuple[str, OfficeId]]:
+        """Yield the link and office of each designation in these items that an office on another ledger must answer."""
+        right = self._registers.right(kept_items.right)
+        link_to = self._registers.neighbours.link_to
+        for item in kept_items.items:
+            if item.sort != "designation" or not item.value:
+                continue
+            designation = item.content.designation
+            if not designation or right is None:
+                continue
+            if designation.office in link_to and designation in right.awaiting and not designation.inherits:
+                yield link_to[designation.office], designation.office
 
-    def heard(self, link: str, name: RightId, items: Iterable[RecordItem]) -> None:
-        """The other end has these items."""
-        known = self._known[link].setdefault(name, {})
-        known.update({item.key: max(item.rank, known.get(item.key, item.rank)) for item in items})
+    def heard(self, link: str, right_id: RightId, items: Iterable[RecordItem]) -> None:
+        """Record that the peer has these items."""
+        ranks = self._peer_ranks[link].setdefault(right_id, {})
+        ranks.update({item.key: max(item.rank, ranks.get(item.key, item.rank)) for item in items})
 
     def forget(self, link: str) -> list[RightId]:
-        """The other end may have lost anything. Returns the rights of the link."""
-        for known in self._known[link].values():
-            known.clear()
-        return list(self._known[link])
+        """Assume that the peer has lost all items. Return the rights that are published on the link."""
+        for ranks in self._peer_ranks[link].values():
+            ranks.clear()
+        return list(self._peer_ranks[link])
 
-    def lacking(self, link: str, name: RightId, asked: OfficeId | None = None) -> list[RecordItem]:
-        """What the link shares and its other end lacks. A request to an office also brings what that must know."""
-        known, shares = self._known[link][name], self._registers.neighbours.shares[link]
+    def lacking(self, link: str, right_id: RightId, addressee: OfficeId | None = None) -> list[RecordItem]:
+        """List the items that the link shares and the peer lacks.
 
-        def goes(item: RecordItem) -> bool:
-            if is_shared(item.sort, shares) or (item.key == TITLE and (asked is not None or TITLE not in known)):
+        A request to the office `addressee` also carries the title and that office's designation.
+        """
+        ranks = self._peer_ranks[link][right_id]
+        shares = self._registers.neighbours.shares[link]
+
+        def should_send(item: RecordItem) -> bool:
+            if is_shared(item.sort, shares):
+                return True
+            if item.key == TITLE and (addressee is not None or TITLE not in ranks):
                 return True
             if item.sort != "designation":
                 return False
-            return item.key in known or (bool(item.value) and item.content.designation.office == asked)
+            return item.key in ranks or (bool(item.value) and item.content.designation.office == addressee)
 
-        items = self._registers.records[name].items.values()
-        return [item for item in items if item.rank > known.get(item.key, (0, "")) and goes(item)]
+        items = self._registers.records[right_id].items.values()
+        return [item for item in items if item.rank > ranks.get(item.key, (0, "")) and should_send(item)]
 
-    def pieces(self, link: str, name: RightId, items: list[RecordItem], number: int, *, again: bool) -> list[News]:
-        """The news of these items, for the places on the list from `number` on. There is at least one."""
-        self.heard(link, name, items)
-        raw, about = encode_items(items), (link, name.partition("/")[0])
-        cut = [raw[start : start + PIECE_BYTES] for start in range(0, len(raw), PIECE_BYTES)] or [b""]
-        before = [self._last.get(about, -1), *range(number, number + len(cut))]
-        self._last[about] = before[-1]
-        return [News(name, before[place], place, len(cut), piece, again) for place, piece in enumerate(cut)]
+    def pieces(
+        self, link: str, right_id: RightId, items: list[RecordItem], first_number: int, *, again: bool
+    ) -> list[News]:
+        """Split these items into one or more updates, which must get the outbox numbers from `first_number` on."""
+        self.heard(link, right_id, items)
+        encoded = encode_items(items)
+        chunks = [encoded[start : start + PIECE_BYTES] for start in range(0, len(encoded), PIECE_BYTES)] or [b""]
+
+        # Each update names the previous one about the same undivided right, so that they are applied in order.
+        undivided_id = right_id.partition("/")[0]
+        previous_number = self._last_numbers.get((link, undivided_id), -1)
+        updates = []
+        for index, chunk in enumerate(chunks):
+            updates.append(News(right_id, previous_number, index, len(chunks), chunk, again))
+            previous_number = first_number + index
+        self._last_numbers[link, undivided_id] = previous_number
+        return updates
 
 
 class Pieces:
-    """Joins the pieces of long news, which are taken in order."""
+    """Reassembles record updates that were split into pieces. The pieces arrive in order."""
 
-    __slots__ = ("_begun",)
+    __slots__ = ("_incomplete",)
 
     def __init__(self) -> None:
-        self._begun: dict[tuple[str, RightId], list[bytes]] = {}
+        self._incomplete: dict[tuple[str, RightId], list[bytes]] = {}
 
     def add(self, link: str, news: News) -> bytes | None:
-        """The encoded items once their last piece has come, else None."""
-        earlier = self._begun.pop((link, news.right), [])
-        begun = [*(earlier if news.piece else ()), news.items]
+        """Add a piece. Return the encoded items if it is the last one, otherwise None."""
+        earlier_chunks = self._incomplete.pop((link, news.right), [])
+        chunks = [*earlier_chunks, news.items] if news.piece else [news.items]
         if news.piece + 1 >= news.pieces:
-            return b"".join(begun)
-        self._begun[link, news.right] = begun
+            return b"".join(chunks)
+        self._incomplete[link, news.right] = chunks
         return None

@@ -1,7 +1,7 @@
 """A right as one office records it: the values of its fields in this office's register.
 
-A record is made from the right on the ledger, on a legal date. It leaves out fields that the right lacks, such as an
-unclaimed priority. A specimen has every field that the office's form holds or may hold.
+A record is built from the right on the ledger, as of a legal date. It leaves out fields that the right lacks, such as
+an unclaimed priority. A specimen is an invented record with every field that the office's form holds or may hold.
 
 Not here: what another office can hold of it (`record_form`), and the conversion (`round_trip`).
 """
@@ -31,7 +31,7 @@ class Key(Struct, frozen=True, order=True):
 
 
 class Record(Struct, frozen=True):
-    """What one office has on record of one right."""
+    """The field values that one office has on record for one right."""
 
     office: OfficeId
     kind: Kind
@@ -39,11 +39,15 @@ class Record(Struct, frozen=True):
 
 
 def record_of(right: Right, office: OfficeId, on: date) -> Record | None:
-    """The office's record of the right on a legal date; None when it has no entry in that register."""
+    """Build the office's record of the right on a legal date. Return None if the right is not in that register."""
     part = right.part(office, on)
     if part is None:
         return None
+
     owners = right.title.owners()
+    owner_shares = ""
+    if len(owners) > 1:
+        owner_shares = "; ".join(f"{numerator}/{denominator}" for _, numerator, denominator in owners)
     values = {
         "right": right.id,
         "kind": right.kind.value,
@@ -54,7 +58,7 @@ def record_of(right: Right, office: OfficeId, on: date) -> Record | None:
         "nice_classes": " ".join(str(number) for number in right.scope),
         "ipc": " ".join(right.ipc),
         "owner": "; ".join(owner for owner, _, _ in owners),
-        "owner_shares": "; ".join(f"{over}/{under}" for _, over, under in owners) if len(owners) > 1 else "",
+        "owner_shares": owner_shares,
         "priority": right.priority_of,
         STATUS: part.state.value,
         "opposition_until": _day(part.stated(part.opposable_until)),
@@ -63,16 +67,16 @@ def record_of(right: Right, office: OfficeId, on: date) -> Record | None:
         "divided_from": right.divided_from,
         "restriction": part.frozen_by,
     }
-    kept = {Key(name): value for name, value in values.items() if value}
+
+    fields = {Key(name): value for name, value in values.items() if value}
     for licence in right.licences:
         if licence.office == office:
-            kept.update((Key(name, licence.number), value) for name, value in _licence(licence) if value)
-    return Record(office, right.kind, kept)
+            fields.update((Key(name, licence.number), value) for name, value in _licence(licence) if value)
+    return Record(office, right.kind, fields)
 
 
 def specimen(form: OfficeForm, state: State) -> Record:
-    """A right in that state with every field that the form has, or may have, and one licence that it takes."""
-    refused = YES if form.refuses_exclusive else NO
+    """Build a record in this state, with every field that the form holds or may hold, and one recordable licence."""
     values: dict[Key, str] = {}
     for name, place in form.places.items():
         if place.held is Held.NO:
@@ -81,7 +85,7 @@ def specimen(form: OfficeForm, state: State) -> Record:
         values[key] = f"{name} of a specimen"
     values[Key(STATUS)] = state.value
     if Key(EXCLUSIVE, 1) in values:
-        values[Key(EXCLUSIVE, 1)] = YES if refused == NO else NO
+        values[Key(EXCLUSIVE, 1)] = NO if form.refuses_exclusive else YES
     return Record(form.office, form.kind, values)
 
 

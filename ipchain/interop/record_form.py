@@ -1,11 +1,11 @@
 """The common model of a record, and which of its fields each office's form can hold.
 
-The field names are ours, each with its place in WIPO's standards where one was read: an INID code (ST.60, ST.9), an
-element of ST.66 or ST.96. `nodes/standards/common-model.yaml` has these references with their confidence. WIPO calls a
-perfect conversion between its XML standards unrealistic (ST.96, Annex VI), so the loss is measured.
+The field names are ours. Where a source was found, a field refers to WIPO's standards: an INID code (ST.60, ST.9), or
+an element of ST.66 or ST.96. `nodes/standards/common-model.yaml` has these references with their confidence. WIPO
+calls a perfect conversion between its XML standards unrealistic (ST.96, Annex VI), so the loss is measured.
 
-Each field has a rule that reads one fact of the office's law: the form holds the field, does not, or it is `UNKNOWN`.
-Unknown fields are counted apart, never as held. Fields of another kind of right are not counted.
+Each field has a rule that reads one fact of the office's law and says whether the form holds the field: yes, no or
+unknown. Unknown fields are counted separately, never as held. Fields of another kind of right are not counted.
 
 Not here: values (`record`), and their conversion (`round_trip`).
 """
@@ -23,7 +23,7 @@ from ipchain.rights.periods import PRIORITY
 from ipchain.structs import replaceable
 
 STATUS: Final = "status"
-"""The one field whose values are translated from each office's codes into common words and back."""
+"""The only field whose values are translated, from each office's codes into common status words and back."""
 
 LICENCE: Final = "licence_"
 """The prefix of the fields that a record has once per licence."""
@@ -31,10 +31,10 @@ LICENCE: Final = "licence_"
 
 @replaceable
 class CommonField(Struct, frozen=True):
-    """One field. `meaning` is by language. References are None where none is known.
+    """One field of the common model. `meaning` is keyed by language. A reference is None where none is known.
 
-    `held_by` are offices of which a source says that their register holds, or does not hold, this field, where the
-    office's profile has no such fact.
+    `held_by` has what a source says about whether an office's register holds this field, for offices whose legal
+    profile does not settle it.
     """
 
     name: str
@@ -58,16 +58,20 @@ class Held(Enum):
 
 
 class Place(Struct, frozen=True):
-    """The answer for one field, and the fact it rests on; None where it rests on the kind of right, or on nothing."""
+    """Whether a form holds one field, and the legal fact behind that answer.
+
+    `fact` is None if the answer follows from the kind of right alone, or is unknown.
+    """
 
     held: Held
     fact: Fact[object] | None = None
 
 
 class OfficeForm(Struct, frozen=True):
-    """One office's form for one kind of right. `places` is empty where the office keeps no such rights.
+    """One office's form for one kind of right. `places` is empty if the office does not register that kind.
 
-    `refuses_exclusive` is the sort of licence that the register takes no entry of; None: it takes both.
+    `refuses_exclusive` is True if the register does not record exclusive licences, False if it does not record
+    non-exclusive ones, and None if it makes no such distinction.
     """
 
     office: OfficeId
@@ -77,133 +81,139 @@ class OfficeForm(Struct, frozen=True):
 
     @property
     def kept(self) -> bool:
-        """True when the office keeps this kind of right."""
+        """True if the office registers this kind of right."""
         return bool(self.places)
 
 
 Rule = Callable[[LegalProfile, Kind], Place | None]
-"""From an office's law and a kind of right to the place of a field; None: such rights do not have the field."""
+"""Maps an office's law and a kind of right to the place of a field, or to None if such rights lack the field."""
 
 
 def form_of(profile: LegalProfile, kind: Kind, model: CommonModel) -> OfficeForm:
-    """The office's form for rights of the kind."""
+    """Build the office's form for rights of this kind."""
     if profile.is_known and (kind not in profile.protection or kind not in profile.opposition):
         return OfficeForm(profile.office, kind, {})
+
     places: dict[str, Place] = {}
     for name, rule in RULES.items():
-        place = rule(profile, kind) if profile.is_known or name not in _BY_LAW else Place(Held.UNKNOWN)
+        can_apply_rule = profile.is_known or name not in _LAW_DEPENDENT_FIELDS
+        place = rule(profile, kind) if can_apply_rule else Place(Held.UNKNOWN)
         if place is None:
             continue
-        said = model[name].held_by.get(profile.office) if name in model else None
-        if place.held is Held.UNKNOWN and said is not None:
-            place = _answered(said)
+        sourced_fact = model[name].held_by.get(profile.office) if name in model else None
+        if place.held is Held.UNKNOWN and sourced_fact is not None:
+            place = _place_from_fact(sourced_fact)
         places[name] = place
-    refused = [fact.value.exclusive for fact in profile.licence.unrecordable if fact.value.kind is kind]
-    return OfficeForm(profile.office, kind, places, refused[0] if len(refused) == 1 else None)
+
+    unrecordable = [fact.value.exclusive for fact in profile.licence.unrecordable if fact.value.kind is kind]
+    refuses_exclusive = unrecordable[0] if len(unrecordable) == 1 else None
+    return OfficeForm(profile.office, kind, places, refuses_exclusive)
 
 
-def _answered(fact: Fact[bool] | None) -> Place:
+def _place_from_fact(fact: Fact[bool] | None) -> Place:
     if fact is None:
         return Place(Held.UNKNOWN)
     return Place(Held.YES if fact.value else Held.NO, fact)
 
 
-def _always(_profile: LegalProfile, _kind: Kind) -> Place:
+def _always_held(_profile: LegalProfile, _kind: Kind) -> Place:
     return Place(Held.YES)
 
 
-def _unsaid(_profile: LegalProfile, _kind: Kind) -> Place:
+def _always_unknown(_profile: LegalProfile, _kind: Kind) -> Place:
     return Place(Held.UNKNOWN)
 
 
-def _of_kinds(*kinds: Kind) -> Rule:
+def _held_for_kinds(*kinds: Kind) -> Rule:
     return lambda _profile, kind: Place(Held.YES) if kind in kinds else None
 
 
-def _opposition(profile: LegalProfile, kind: Kind) -> Place:
+def _check_opposition(profile: LegalProfile, kind: Kind) -> Place:
     opposition = profile.opposition[kind]
     if opposition.mode.value is OppositionMode.NONE:
         return Place(Held.NO, opposition.mode)
     return Place(Held.YES, opposition.window) if opposition.window is not None else Place(Held.UNKNOWN)
 
 
-def _term(profile: LegalProfile, kind: Kind) -> Place:
+def _check_term(profile: LegalProfile, kind: Kind) -> Place:
     return Place(Held.YES, profile.protection[kind].term)
 
 
-def _grace(profile: LegalProfile, kind: Kind) -> Place:
+def _check_grace_period(profile: LegalProfile, kind: Kind) -> Place:
     protection = profile.protection[kind]
     if not protection.renewable.value:
         return Place(Held.NO, protection.renewable)
     return Place(Held.YES, protection.grace) if protection.grace is not None else Place(Held.UNKNOWN)
 
 
-def _divided(profile: LegalProfile, kind: Kind) -> Place:
-    return _answered(profile.fact("transfer.partial_goods", kind))
+def _check_division(profile: LegalProfile, kind: Kind) -> Place:
+    return _place_from_fact(profile.fact("transfer.partial_goods", kind))
 
 
-def _licence(profile: LegalProfile, kind: Kind) -> Place:
-    return _answered(profile.fact("licence.recordable", kind))
+def _check_licence(profile: LegalProfile, kind: Kind) -> Place:
+    return _place_from_fact(profile.fact("licence.recordable", kind))
 
 
-def _if_recordable(rule: Rule) -> Rule:
-    """A register that takes no licences has no place for anything about them."""
+def _if_licences_recordable(rule: Rule) -> Rule:
+    """Apply the rule only if the register records licences. Otherwise it has no place for any of their details."""
 
-    def place(profile: LegalProfile, kind: Kind) -> Place | None:
-        licence = _licence(profile, kind)
-        return rule(profile, kind) if licence.held is Held.YES else licence
+    def find_place(profile: LegalProfile, kind: Kind) -> Place | None:
+        licence_place = _check_licence(profile, kind)
+        return rule(profile, kind) if licence_place.held is Held.YES else licence_place
 
-    return place
-
-
-def _exclusive(profile: LegalProfile, kind: Kind) -> Place:
-    """A register that treats exclusive licences otherwise than others must know which is which."""
-    for sort in profile.licence.unrecordable:
-        if sort.value.kind is kind:
-            return Place(Held.YES, sort)
-    blocks = profile.fact("licence.exclusivity_blocks", kind)
-    return Place(Held.YES, blocks) if blocks and blocks.value else Place(Held.UNKNOWN)
+    return find_place
 
 
-def _territory(profile: LegalProfile, kind: Kind) -> Place:
-    return _answered(profile.fact("licence.partial_territory", kind))
+def _check_exclusivity(profile: LegalProfile, kind: Kind) -> Place:
+    """Treat the field as held if the law distinguishes exclusive licences, since the register must then mark them."""
+    for unrecordable in profile.licence.unrecordable:
+        if unrecordable.value.kind is kind:
+            return Place(Held.YES, unrecordable)
+    exclusivity_blocks = profile.fact("licence.exclusivity_blocks", kind)
+    return (
+        Place(Held.YES, exclusivity_blocks) if exclusivity_blocks and exclusivity_blocks.value else Place(Held.UNKNOWN)
+    )
 
 
-def _sublicence(profile: LegalProfile, kind: Kind) -> Place:
-    return _answered(profile.fact("licence.sublicence", kind))
+def _check_licence_territory(profile: LegalProfile, kind: Kind) -> Place:
+    return _place_from_fact(profile.fact("licence.partial_territory", kind))
+
+
+def _check_sublicence(profile: LegalProfile, kind: Kind) -> Place:
+    return _place_from_fact(profile.fact("licence.sublicence", kind))
 
 
 RULES: Final[Mapping[str, Rule]] = MappingProxyType(
     {
-        "right": _always,
-        "kind": _always,
-        "origin": _always,
-        "number": _always,
-        "filed_on": _always,
-        "words": _always,
-        "nice_classes": _of_kinds(Kind.TRADE_MARK),
-        "ipc": _of_kinds(Kind.PATENT, Kind.UTILITY_MODEL),
-        "owner": _always,
-        "owner_shares": _unsaid,
-        "priority": _of_kinds(*(kind for _, kind in PRIORITY)),
-        "status": _always,
-        "opposition_until": _opposition,
-        "expires_on": _term,
-        "grace_until": _grace,
-        "divided_from": _divided,
-        "restriction": _unsaid,
-        "licence_licensor": _licence,
-        "licence_licensee": _licence,
-        "licence_begins": _licence,
-        "licence_until": _licence,
-        "licence_exclusive": _if_recordable(_exclusive),
-        "licence_territory": _if_recordable(_territory),
-        "licence_sublicence": _if_recordable(_sublicence),
+        "right": _always_held,
+        "kind": _always_held,
+        "origin": _always_held,
+        "number": _always_held,
+        "filed_on": _always_held,
+        "words": _always_held,
+        "nice_classes": _held_for_kinds(Kind.TRADE_MARK),
+        "ipc": _held_for_kinds(Kind.PATENT, Kind.UTILITY_MODEL),
+        "owner": _always_held,
+        "owner_shares": _always_unknown,
+        "priority": _held_for_kinds(*(kind for _, kind in PRIORITY)),
+        "status": _always_held,
+        "opposition_until": _check_opposition,
+        "expires_on": _check_term,
+        "grace_until": _check_grace_period,
+        "divided_from": _check_division,
+        "restriction": _always_unknown,
+        "licence_licensor": _check_licence,
+        "licence_licensee": _check_licence,
+        "licence_begins": _check_licence,
+        "licence_until": _check_licence,
+        "licence_exclusive": _if_licences_recordable(_check_exclusivity),
+        "licence_territory": _if_licences_recordable(_check_licence_territory),
+        "licence_sublicence": _if_licences_recordable(_check_sublicence),
     }
 )
-"""The rule of each field that a right has on this ledger. A field without a rule is in no record."""
+"""The rule for each field that a right has on this ledger. A field without a rule appears in no record."""
 
-_BY_LAW: Final = frozenset(
+_LAW_DEPENDENT_FIELDS: Final = frozenset(
     ("opposition_until", "expires_on", "grace_until", "divided_from", *(name for name in RULES if "licence" in name))
 )
-"""The fields whose rule reads the office's file."""
+"""The fields whose rule reads the office's legal profile."""

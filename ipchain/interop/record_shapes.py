@@ -1,4 +1,4 @@
-"""Counts the records of registers by their shape, which decides what a record loses on a round trip."""
+"""Count the records in registers by their shape. Records of one shape lose the same fields on a round trip."""
 
 from collections import Counter
 from collections.abc import Mapping, Sequence
@@ -18,33 +18,37 @@ _VALUE_DEPENDENT: Final = frozenset({STATUS, EXCLUSIVE})
 
 
 class Shape(Struct, frozen=True):
-    """What decides the loss of a record: its office and kind, and its fields as (name, licence, telling value)."""
+    """The parts of a record that determine its round-trip loss.
+
+    `fields` are (name, licence number, value). The value is empty unless the loss depends on it.
+    """
 
     office: OfficeId
     kind: Kind
     fields: tuple[tuple[str, int, str], ...]
 
     def record(self) -> Record:
-        """A record of this shape."""
+        """Build a record of this shape."""
         values = {Key(name, licence): value or f"a {name}" for name, licence, value in self.fields}
         return Record(self.office, self.kind, values)
 
 
 def shape_of(record: Record) -> Shape:
-    """The shape of a record."""
-    fields = [
-        (key.field, key.licence, value if key.field in _VALUE_DEPENDENT else "") for key, value in record.values.items()
-    ]
+    """Return the shape of a record."""
+    fields = []
+    for key, value in record.values.items():
+        relevant_value = value if key.field in _VALUE_DEPENDENT else ""
+        fields.append((key.field, key.licence, relevant_value))
     return Shape(record.office, record.kind, tuple(sorted(fields)))
 
 
 def shapes(registers: Registers, offices: Sequence[OfficeId], on: date) -> Mapping[Shape, int]:
-    """How many records of each shape the offices have on a legal date."""
-    found: Counter[Shape] = Counter()
-    here = set(offices)
-    for name in registers.rights():
-        right = registers.right(name)
-        assert right is not None, name
-        records = (record_of(right, part.office, on) for part in right.parts_on(on) if part.office in here)
-        found.update(shape_of(record) for record in records if record is not None)
-    return found
+    """Count the records of each shape that these offices have on a legal date."""
+    counts: Counter[Shape] = Counter()
+    selected_offices = set(offices)
+    for right_id in registers.rights():
+        right = registers.right(right_id)
+        assert right is not None, right_id
+        records = (record_of(right, part.office, on) for part in right.parts_on(on) if part.office in selected_offices)
+        counts.update(shape_of(record) for record in records if record is not None)
+    return counts

@@ -1,11 +1,11 @@
-"""The registry of identities at a border: what it tells the other ledgers, and what they keep of it.
+"""The identity registry at a ledger's border: what it announces to the other ledgers, and what they store of that.
 
-The registry is a ledger like any other. Each change of an event key or of a holder there leaves over all its links,
-without anybody asking. Such a packet never expires, and says the state after the change with a version. So packets
-may come late and in any order, and an old one never brings a key back.
+The registry is a ledger like any other. Each change of an event key or of a holder there is sent automatically over
+all its links. Such a packet never expires, and carries the state after the change with a version number. So packets
+may arrive late and in any order, and an old one never restores a key.
 
 Source: the identity network of Hyperledger Weaver (`rfcs/models/identity/iin.md`), a ledger apart from those it serves.
-Not here: who may change a key (`ipchain.identity.key_history`), and who is one holder (`ipchain.identity.holders`).
+Not here: who may change a key (`ipchain.identity.key_history`), and matching holders (`ipchain.identity.holders`).
 """
 
 from collections.abc import Iterator, Sequence
@@ -20,38 +20,46 @@ from ipchain.ledger.key_registry import KeyChangeApplied, KeyRegistry
 from ipchain.names import Height, OfficeId
 
 RECORDS_IN_A_PACKET: Final = 8
-"""So many of the longest records fit."""
+"""This many records of the maximum length fit into one packet."""
 
 
 class Identities:
-    """One office's replica. On the registry it has the `holders`; elsewhere `copied` has what was heard of them."""
+    """One office's replica of the identities.
 
-    __slots__ = ("_kept_elsewhere", "_keys", "_versions", "copied", "holders", "is_registry")
+    On the registry, `holders` has the right holders. On other ledgers, `copied` has the records received from it.
+    """
+
+    __slots__ = ("_keys", "_managed_by_registry", "_versions", "copied", "holders", "is_registry")
 
     def __init__(self, links: Sequence[Link], keys: KeyRegistry) -> None:
         self.is_registry: Final = any(link.registry == link.here for link in links)
         self.holders: Final = Holders()
         self.copied: Final[dict[str, HolderRecord]] = {}
         self._keys = keys
-        self._kept_elsewhere = {one for link in links if link.registry == link.peer for one in link.registered}
+        self._managed_by_registry = {
+            office for link in links if link.registry == link.peer for office in link.registered
+        }
+        """The offices whose event keys are managed by a registry on another ledger."""
         self._versions: dict[OfficeId, int] = {}
         """How many changes of each office's event key the registry has made, as far as this ledger knows."""
 
     def is_kept_elsewhere(self, change: KeyChange) -> bool:
-        """True if only the registry may make this change. Else a thief could replace the stolen key here."""
-        return change.role is KeyRole.EVENT and change.office in self._kept_elsewhere
+        """Return whether only the registry may make this change. Otherwise a thief could rotate a stolen key here."""
+        return change.role is KeyRole.EVENT and change.office in self._managed_by_registry
 
     def notice_of(self, change: KeyChange) -> KeyNotice | None:
-        """What the other ledgers must hear of a change that this one has just made."""
+        """Build the notice of a key change that this ledger has just made. Return None if none is to be sent."""
         if not self.is_registry or change.role is not KeyRole.EVENT:
             return None
-        version = self._versions[change.office] = self._versions.get(change.office, 0) + 1
-        valid = self._keys.rotated_event_key(change.office) or b""
-        return KeyNotice(change.office, version, valid, change.old if isinstance(change, RevokeKey) else b"")
+        version = self._versions.get(change.office, 0) + 1
+        self._versions[change.office] = version
+        valid_key = self._keys.rotated_event_key(change.office) or b""
+        revoked_key = change.old if isinstance(change, RevokeKey) else b""
+        return KeyNotice(change.office, version, valid_key, revoked_key)
 
     def take_key(self, notice: KeyNotice, height: Height) -> list[KeyChangeApplied]:
-        """Apply a notice from the next block on. An old one can still revoke, but makes no key valid."""
-        if notice.office not in self._kept_elsewhere:
+        """Apply a notice from the next block on. An outdated one can still revoke a key, but never makes one valid."""
+        if notice.office not in self._managed_by_registry:
             return []
         is_newest = notice.version > self._versions.get(notice.office, 0)
         if is_newest:
@@ -59,14 +67,17 @@ class Identities:
         return self._keys.follow(notice.office, notice.valid if is_newest else None, notice.revoked, height)
 
     def take_holders(self, notice: HolderNotice) -> Iterator[HolderRecord]:
-        """Keep the records that are newer than the copy, and yield them."""
-        for one in notice.records:
-            if one.record not in self.copied or self.copied[one.record].version < one.version:
-                self.copied[one.record] = one
-                yield one
+        """Store the records that are newer than our copies, and yield them."""
+        for holder_record in notice.records:
+            if (
+                holder_record.record not in self.copied
+                or self.copied[holder_record.record].version < holder_record.version
+            ):
+                self.copied[holder_record.record] = holder_record
+                yield holder_record
 
 
 def notices_of(records: Sequence[HolderRecord]) -> Iterator[HolderNotice]:
-    """Changed records, in as few packets as fit."""
+    """Split changed records into as few notices as the packet size allows."""
     for start in range(0, len(records), RECORDS_IN_A_PACKET):
         yield HolderNotice(tuple(records[start : start + RECORDS_IN_A_PACKET]))

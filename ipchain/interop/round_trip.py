@@ -1,9 +1,9 @@
 """Round-trip loss: a record goes from one office through the common model to another and back.
 
-Each direction is a separate conversion. An office's status code becomes the common word. A word becomes the first code
-of the other office's life cycle that has this word by the model's rule too, else the first that has it at all. A field
-that the receiver cannot hold is dropped. Where no source says whether it can, or which word a code has, the value
-becomes `UNSAID`.
+Each direction is a separate conversion. An office's status code is converted to its common status word. A word is
+converted to the first of the receiver's codes that has this word both at that office and by the model's default rule,
+or else to the first that has it at all. A field that the receiver cannot hold is dropped. If no source says whether it
+can, or which word a code has, the value becomes `UNSAID`.
 
 The loss is 1 - equal / fields, so unknown values count as lost; `least` counts only certain losses. The true loss lies
 between the two.
@@ -36,27 +36,31 @@ Values = Mapping[Key, str | Unsaid]
 
 
 class Side(Struct, frozen=True):
-    """One office as a partner of an exchange: its form and its codes for one kind of right."""
+    """One side of an exchange: an office's form and its status codes for one kind of right."""
 
     form: OfficeForm
     codes: Codes
     word_codes: Mapping[Word, str]
-    """The code by which this office would say each common word that it can say."""
+    """The code that this office uses for each common status word, where it has one."""
 
 
 def side_of(form: OfficeForm, codes: Codes, table: StatusTable) -> Side:
-    """The office's side, with the code it would use for each word."""
-    by_word: dict[Word, str] = {}
-    for natural in (True, False):
+    """Build the office's side, choosing one code for each common status word."""
+    code_by_word: dict[Word, str] = {}
+    # Codes that have their default word take precedence, so they get the first pass.
+    for wants_default in (True, False):
         for code in codes.codes:
             word = codes.word(code)
-            if word is not None and _is_natural(code, word, table) is natural:
-                by_word.setdefault(word, code)
-    return Side(form, codes, by_word)
+            if word is not None and _is_default_word(code, word, table) is wants_default:
+                code_by_word.setdefault(word, code)
+    return Side(form, codes, code_by_word)
 
 
 class Trip(Struct, frozen=True):
-    """What came back: so many fields `equal`, `lost` and `unsaid`. `gone` names the lost ones, each once, in order."""
+    """The result of a round trip: how many fields came back `equal`, were `lost`, or became unknown (`unsaid`).
+
+    `gone` names the lost fields, each once and in order.
+    """
 
     equal: int
     lost: int
@@ -65,91 +69,94 @@ class Trip(Struct, frozen=True):
 
     @property
     def fields(self) -> int:
-        """How many fields went out."""
+        """The number of fields that were sent."""
         return self.equal + self.lost + self.unsaid
 
     @property
     def loss(self) -> Fraction | None:
-        """1 - equal / fields, 0 to 1; None where nothing went out."""
+        """1 - equal / fields, from 0 to 1; None if no field was sent."""
         return 1 - Fraction(self.equal, self.fields) if self.fields else None
 
     def times(self, count: int) -> "Trip":
-        """So many trips like this one."""
+        """Return the sum of `count` round trips like this one."""
         return Trip(self.equal * count, self.lost * count, self.unsaid * count, self.gone)
 
     @property
     def least(self) -> Fraction | None:
-        """Lost / fields: the part of the loss that is certain; None where nothing went out."""
+        """The certain part of the loss, lost / fields; None if no field was sent."""
         return Fraction(self.lost, self.fields) if self.fields else None
 
 
 def there_and_back(record: Record, home: Side, model: CommonModel, via: Side | None = None) -> Trip:
-    """The record of `home` through the common model and back; with `via`, through that office's form in between."""
-    own = in_form(record.values, home)
-    travelling = to_common(own, home, model)
+    """Convert a record of `home` to the common model and back. With `via`, pass it through that office's form too."""
+    original = in_form(record.values, home)
+    common = to_common(original, home, model)
     if via is not None:
-        travelling = to_common(from_common(travelling, via), via, model)
-    back = from_common(travelling, home)
-    equal = {key for key, value in own.items() if value is not UNSAID and back.get(key) == value}
-    unsaid = {key for key in own if key not in equal and back.get(key, "") is UNSAID}
-    lost = [key for key in own if key not in equal and key not in unsaid]
-    return Trip(len(equal), len(lost), len(unsaid), tuple(dict.fromkeys(key.field for key in lost)))
+        common = to_common(from_common(common, via), via, model)
+    returned = from_common(common, home)
+
+    equal = {key for key, value in original.items() if value is not UNSAID and returned.get(key) == value}
+    unknown = {key for key in original if key not in equal and returned.get(key, "") is UNSAID}
+    lost = [key for key in original if key not in equal and key not in unknown]
+    return Trip(len(equal), len(lost), len(unknown), tuple(dict.fromkeys(key.field for key in lost)))
 
 
 def together(trips: Iterable[Trip]) -> Trip:
-    """Several trips as one."""
-    equal = lost = unsaid = 0
-    gone: dict[str, None] = {}
+    """Add up several round trips."""
+    equal = lost = unknown = 0
+    lost_fields: dict[str, None] = {}
     for trip in trips:
-        equal, lost, unsaid = equal + trip.equal, lost + trip.lost, unsaid + trip.unsaid
-        gone.update(dict.fromkeys(trip.gone))
-    return Trip(equal, lost, unsaid, tuple(gone))
+        equal += trip.equal
+        lost += trip.lost
+        unknown += trip.unsaid
+        lost_fields.update(dict.fromkeys(trip.gone))
+    return Trip(equal, lost, unknown, tuple(lost_fields))
 
 
 def in_form(values: Values, side: Side) -> Values:
-    """The values that the office's form holds; `UNSAID` where that is unknown."""
-    refused = _refused_licences(values, side)
-    kept: dict[Key, str | Unsaid] = {}
+    """Keep the values that the office's form holds. Where that is unknown, the value becomes `UNSAID`."""
+    unrecordable_licences = _list_unrecordable_licences(values, side)
+    form_values: dict[Key, str | Unsaid] = {}
     for key, value in values.items():
         place = side.form.places.get(key.field)
-        if place is None or place.held is Held.NO or key.licence in refused:
+        if place is None or place.held is Held.NO or key.licence in unrecordable_licences:
             continue
-        kept[key] = value if place.held is Held.YES else UNSAID
-    return kept
+        form_values[key] = value if place.held is Held.YES else UNSAID
+    return form_values
 
 
-def to_common(own: Values, side: Side, model: CommonModel) -> Values:
-    """An office's values in the common model: fields that it names, the status as a common word."""
-    named = {key: value for key, value in own.items() if key.field in model}
-    status = named.get(Key(STATUS))
+def to_common(office_values: Values, side: Side, model: CommonModel) -> Values:
+    """Convert an office's values to the common model: keep the fields that it has, and translate the status."""
+    common_values = {key: value for key, value in office_values.items() if key.field in model}
+    status = common_values.get(Key(STATUS))
     if isinstance(status, str):
         word = side.codes.word(status)
-        named[Key(STATUS)] = UNSAID if word is None else word.value
-    return named
+        common_values[Key(STATUS)] = UNSAID if word is None else word.value
+    return common_values
 
 
 def from_common(common: Values, side: Side) -> Values:
-    """Common values in an office's form: fields it has a place for, the word as one of its codes if it has one."""
-    kept = dict(in_form(common, side))
-    status = kept.get(Key(STATUS))
+    """Convert common values to an office's form: keep the fields that it holds, and translate or drop the status."""
+    office_values = dict(in_form(common, side))
+    status = office_values.get(Key(STATUS))
     if isinstance(status, str):
         code = side.word_codes.get(Word(status))
         if code is None:
-            del kept[Key(STATUS)]
+            del office_values[Key(STATUS)]
         else:
-            kept[Key(STATUS)] = code
-    return kept
+            office_values[Key(STATUS)] = code
+    return office_values
 
 
-def _refused_licences(values: Values, side: Side) -> frozenset[int]:
-    """The numbers of the licences of a sort that this register takes no entry of."""
-    sort = side.form.refuses_exclusive
-    if sort is None:
+def _list_unrecordable_licences(values: Values, side: Side) -> frozenset[int]:
+    """Return the numbers of the licences that this register does not record, because of their exclusivity."""
+    refuses_exclusive = side.form.refuses_exclusive
+    if refuses_exclusive is None:
         return frozenset()
-    word = YES if sort else NO
-    return frozenset(key.licence for key, value in values.items() if key.field == EXCLUSIVE and value == word)
+    refused_value = YES if refuses_exclusive else NO
+    return frozenset(key.licence for key, value in values.items() if key.field == EXCLUSIVE and value == refused_value)
 
 
-def _is_natural(code: str, word: Word, table: StatusTable) -> bool:
-    """True when the rule of the model gives the state of this code the same word."""
+def _is_default_word(code: str, word: Word, table: StatusTable) -> bool:
+    """Return whether the model's default rule gives this word to the state that the code names."""
     return any(state.value == code and rule.value is word for state, rule in table.states.items())

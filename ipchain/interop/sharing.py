@@ -1,9 +1,10 @@
-"""What a border lists so that linked ledgers have the same records, since the edition 2027-01.
+"""Keep the records of rights the same on linked ledgers, as the edition 2027-01 of the law provides.
 
-After each block it lists the items that other ledgers lack. Requests and replies take such items along.
-A ledger that adopts the edition says so on each link, and publishes there once the other end has said the same.
+After each block, the border sends the record items that other ledgers lack, as updates (`News`). Requests and replies
+carry such items too. A ledger that adopts the edition announces that on each link, and publishes on the link once the
+peer has announced the same. Until then, rights cross as dossiers. To send an item is to append it to the outbox.
 
-Not here: which items an end lacks (`publishing`), and what they do to the registers (`exchange`).
+Not here: which items a peer lacks (`publishing`), and their effect on the registers (`exchange`).
 """
 
 from collections.abc import Mapping
@@ -39,17 +40,17 @@ from ipchain.trace import (
 
 
 class Sharing:
-    """One office's replica, for all links of its ledger."""
+    """One office's replica of the state of record sharing, for all links of its ledger."""
 
     __slots__ = (
         "_changed",
-        "_crossed",
+        "_dossier_rights",
         "_ends",
         "_exchange",
         "_has_announced",
-        "_new_peers",
         "_publisher",
         "_registers",
+        "_upgraded_links",
     )
 
     def __init__(self, ends: Mapping[str, LinkEnd], registers: Registers, exchange: Exchange) -> None:
@@ -58,147 +59,187 @@ class Sharing:
         self._exchange = exchange
         self._publisher = Publisher(registers)
         self._changed: dict[RightId, None] = {}
-        """The rights of which this block brought or sent items."""
+        """An ordered set of the rights whose record items were written or received in this block."""
         self._has_announced = False
-        self._new_peers: set[str] = set()
-        """The links whose other end has adopted the edition 2027-01."""
-        self._crossed: dict[str, dict[RightId, None]] = {link: {} for link in ends}
+        self._upgraded_links: set[str] = set()
+        """The links whose peer has adopted the edition 2027-01."""
+        self._dossier_rights: dict[str, dict[RightId, None]] = {link: {} for link in ends}
         """By link: the rights that crossed it as dossiers, and are not published on it yet."""
 
     def announce_edition(self, height: Height, at: Micros) -> list[BorderEvent]:
-        """Say on each link that this ledger has adopted the edition 2027-01, if it just has."""
-        if (
-            self._has_announced
-            or not self._registers.neighbours.later
-            or not self._registers.has(clauses.SHARED_RECORDS)
-        ):
+        """Announce on each link that this ledger has adopted the edition 2027-01, if it has just done so."""
+        if self._has_announced or not self._registers.neighbours.later:
             return []
+        if not self._registers.has(clauses.SHARED_RECORDS):
+            return []
+
         self._has_announced = True
-        stamps = ((end, (NO_OFFICE, height, link, at, "", "")) for link, end in self._ends.items())
-        return [end.post(self._registers, stamp, end.next_packet("edition")) for end, stamp in stamps]
+        events: list[BorderEvent] = []
+        for link, end in self._ends.items():
+            stamp = (NO_OFFICE, height, link, at, "", "")
+            events.append(end.post(self._registers, stamp, end.next_packet("edition")))
+        return events
 
     def note_edition(self, link: str) -> None:
-        """The other end of this link has adopted the edition 2027-01."""
-        self._new_peers.add(link)
+        """Record that the peer on this link has adopted the edition 2027-01."""
+        self._upgraded_links.add(link)
 
     def publish(self, height: Height, at: Micros) -> list[BorderEvent]:
-        """After a block: ask the offices of other ledgers that it designated, and list the items that others lack."""
+        """After a block, send requests to the foreign offices that it designated, and the items that peers lack."""
         events = self._begin_sharing(height, at) if self._has_announced else []
-        for kept in self._registers.take_kept():
-            events.append(ItemsKept(NO_OFFICE, height, "", at, kept.right, kept.reference, encode_items(kept.items)))
-            self._changed[kept.right] = None
-            for link, office in self._publisher.designated_abroad(kept):
-                end, stamp = self._ends[link], (NO_OFFICE, height, link, at, "", f"{kept.reference}/to/{office}")
-                asking = {"from_office": kept.at.office, "to_office": office, "expires_at": at + end.link.expires_us}
-                packet = replace(end.next_packet("extension"), **asking)
-                events += self.request(end, stamp, kept.right, packet, kept.reference)
-        changed, self._changed = self._changed, {}
-        for name in changed:
-            for link in self._publisher.links_of(name):
-                events += self.list_news(self._ends[link], (NO_OFFICE, height, link, at, "", ""), name)
+
+        for change in self._registers.take_kept():
+            encoded_items = encode_items(change.items)
+            events.append(ItemsKept(NO_OFFICE, height, "", at, change.right, change.reference, encoded_items))
+            self._changed[change.right] = None
+            for link, office in self._publisher.designated_abroad(change):
+                end = self._ends[link]
+                stamp = (NO_OFFICE, height, link, at, "", f"{change.reference}/to/{office}")
+                packet = replace(
+                    end.next_packet("extension"),
+                    from_office=change.at.office,
+                    to_office=office,
+                    expires_at=at + end.link.expires_us,
+                )
+                events += self.request(end, stamp, change.right, packet, change.reference)
+
+        changed_rights = self._changed
+        self._changed = {}
+        for right_id in changed_rights:
+            for link in self._publisher.links_of(right_id):
+                events += self.list_news(self._ends[link], (NO_OFFICE, height, link, at, "", ""), right_id)
         return events
 
     def note_dossier(self, packet: Packet) -> None:
-        """Remember a right that crosses as a dossier, until its link publishes."""
-        if packet.dossier is not None and self._registers.neighbours.later and packet.link in self._crossed:
-            self._crossed[packet.link][packet.right] = None
+        """Remember a right that crosses as a dossier, so that it is published once its link shares records."""
+        if packet.dossier is not None and self._registers.neighbours.later and packet.link in self._dossier_rights:
+            self._dossier_rights[packet.link][packet.right] = None
 
     def is_too_early(self, link: str, news: News | None) -> bool:
-        """True for items that come before the link publishes here, or before a dossier has become a record."""
+        """Return whether an update arrives before the link shares records, or before a dossier has become a record."""
         if news is None or not self._has_announced:
             return False
-        is_dossier = news.right in self._crossed[link] and self._registers.right(news.right) is not None
-        return link not in self._registers.neighbours.shares or (
-            is_dossier and news.right not in self._registers.records
-        )
+        is_dossier = news.right in self._dossier_rights[link] and self._registers.right(news.right) is not None
+        if link not in self._registers.neighbours.shares:
+            return True
+        return is_dossier and news.right not in self._registers.records
 
     def _begin_sharing(self, height: Height, at: Micros) -> list[BorderEvent]:
-        """On each link whose ends are both under the edition 2027-01, follow the rights that crossed as dossiers."""
-        registers, events = self._registers, list[BorderEvent]()
-        for link in sorted(self._new_peers):
-            crossed = self._crossed[link]
-            names = tuple(name for name in crossed if (right := registers.right(name)) and right.abroad)
-            is_new = link not in registers.neighbours.shares
-            if names or is_new:
-                registers.begin_sharing(link, names)
-                events.append(SharingBegan(NO_OFFICE, height, link, at, names))
-            for name in names:
-                del crossed[name]
-                self._changed.update(dict.fromkeys((name, *self._publisher.follow(link, name))))
-            if is_new:
-                deposited = (one.record for one in registers.deposits.values())
-                self._changed.update(dict.fromkeys(name for name in deposited if name in registers.records))
+        """On each link with both ends under the edition 2027-01, publish the rights that crossed as dossiers."""
+        registers = self._registers
+        events: list[BorderEvent] = []
+        for link in sorted(self._upgraded_links):
+            dossier_rights = self._dossier_rights[link]
+            right_ids = tuple(filter(self._is_also_abroad, dossier_rights))
+            is_new_link = link not in registers.neighbours.shares
+            if right_ids or is_new_link:
+                registers.begin_sharing(link, right_ids)
+                events.append(SharingBegan(NO_OFFICE, height, link, at, right_ids))
+
+            for right_id in right_ids:
+                del dossier_rights[right_id]
+                relatives = self._publisher.follow(link, right_id)
+                self._changed.update(dict.fromkeys((right_id, *relatives)))
+            if is_new_link:
+                for deposit in registers.deposits.values():
+                    if deposit.record in registers.records:
+                        self._changed[deposit.record] = None
         return events
 
+    def _is_also_abroad(self, right_id: RightId) -> bool:
+        right = self._registers.right(right_id)
+        return right is not None and bool(right.abroad)
+
     def copy(self, stamp: Stamp, at: EntryAt, item: Item) -> tuple[Copied | None, list[ItemsCopied]]:
-        """Keep the items that a packet or reply brings. The newer ones are passed on after the block."""
-        news, link = news_in(item), stamp[2]
-        copied = self._exchange.copy(link, news, at) if news is not None else None
-        if news is None or copied is None:
+        """Store the record items that a packet or reply carries. The newer ones are forwarded after the block.
+
+        The result is None if it carries no update, or pieces of the update are still missing.
+        """
+        news = news_in(item)
+        if news is None:
             return None, []
+        _, _, link, _, _, _ = stamp
+        copied = self._exchange.copy(link, news, at)
+        if copied is None:
+            return None, []
+
         if not copied.reason:
             self._publisher.heard(link, news.right, copied.items)
             self._changed[news.right] = None
-        newer = tuple((one.key, one.version) for one in copied.newer)
-        return copied, [ItemsCopied(*stamp[:4], news.right, item.number, newer)]
+        new_versions = tuple((record_item.key, record_item.version) for record_item in copied.newer)
+        return copied, [ItemsCopied(*stamp[:4], news.right, item.number, new_versions)]
 
-    def list_news(self, end: LinkEnd, stamp: Stamp, name: RightId, *, again: bool = False) -> list[BorderEvent]:
-        """List what the other end lacks of a right and its relatives."""
-        events = self._list_relatives(end, stamp, name)
-        if items := self._publisher.lacking(end.link.id, name):
-            news = self._list_all_but_last(end, stamp, name, items, events, again=again)
-            events += (end.post(self._registers, stamp, self._items_packet(end, news)), _listed(end, stamp, name))
+    def list_news(self, end: LinkEnd, stamp: Stamp, right_id: RightId, *, again: bool = False) -> list[BorderEvent]:
+        """Send the items of a right and its related rights that the peer lacks."""
+        events = self._send_relatives(end, stamp, right_id)
+        if items := self._publisher.lacking(end.link.id, right_id):
+            last_piece = self._send_all_but_last(end, stamp, right_id, items, events, again=again)
+            events.append(end.post(self._registers, stamp, self._build_items_packet(end, last_piece)))
+            events.append(_build_listed_event(end, stamp, right_id))
         return events
 
-    def _list_relatives(self, end: LinkEnd, stamp: Stamp, name: RightId) -> list[BorderEvent]:
-        return [event for one in self._publisher.follow(end.link.id, name) for event in self.list_news(end, stamp, one)]
+    def _send_relatives(self, end: LinkEnd, stamp: Stamp, right_id: RightId) -> list[BorderEvent]:
+        relatives = self._publisher.follow(end.link.id, right_id)
+        return [event for relative in relatives for event in self.list_news(end, stamp, relative)]
 
     def list_again(self, end: LinkEnd, stamp: Stamp) -> list[BorderEvent]:
-        """List every item of the link again, after it was reopened."""
-        names = self._publisher.forget(end.link.id)
-        return [event for name in names for event in self.list_news(end, stamp, name, again=True)]
+        """Resend every record item of the link, after it was reopened."""
+        right_ids = self._publisher.forget(end.link.id)
+        return [event for right_id in right_ids for event in self.list_news(end, stamp, right_id, again=True)]
 
     def request(
-        self, end: LinkEnd, stamp: Stamp, name: RightId, packet: Packet, reference: str, licence: License | None = None
-    ) -> list[BorderEvent]:
-        """List a request behind, and with, the items that the other end lacks."""
-        events = self._list_relatives(end, unsigned(stamp), name)
-        items = self._publisher.lacking(end.link.id, name, packet.to_office)
-        news = self._list_all_but_last(end, unsigned(stamp), name, items, events)
-        fields = asdict(replace(packet, number=len(end.outbox.items)))
-        sent = end.post(
-            self._registers, stamp, SharingPacket(**fields, news=news, reference=reference, licence=licence)
-        )
-        return [*events, sent, _listed(end, stamp, name)]
-
-    def reply(self, end: LinkEnd, stamp: Stamp, name: RightId, reply: Reply) -> tuple[Reply, list[BorderEvent]]:
-        """List a reply behind, and with, the items that the other end lacks."""
-        events: list[BorderEvent] = []
-        if items := self._publisher.lacking(end.link.id, name):
-            news = self._list_all_but_last(end, stamp, name, items, events)
-            reply = SharingReply(len(end.outbox.items), reply.answers, reply.packet, reply.reason, news)
-        end.put(self._registers, stamp, reply)
-        return reply, [*events, _listed(end, stamp, name)] if items else events
-
-    def _list_all_but_last(
         self,
         end: LinkEnd,
         stamp: Stamp,
-        name: RightId,
+        right_id: RightId,
+        packet: Packet,
+        reference: str,
+        licence: License | None = None,
+    ) -> list[BorderEvent]:
+        """Send the items that the peer lacks and then a request, which carries the last piece of them."""
+        events = self._send_relatives(end, unsigned(stamp), right_id)
+        items = self._publisher.lacking(end.link.id, right_id, packet.to_office)
+        last_piece = self._send_all_but_last(end, unsigned(stamp), right_id, items, events)
+
+        fields = asdict(replace(packet, number=len(end.outbox.items)))
+        request = SharingPacket(**fields, news=last_piece, reference=reference, licence=licence)
+        events.append(end.post(self._registers, stamp, request))
+        events.append(_build_listed_event(end, stamp, right_id))
+        return events
+
+    def reply(self, end: LinkEnd, stamp: Stamp, right_id: RightId, reply: Reply) -> tuple[Reply, list[BorderEvent]]:
+        """Send the items that the peer lacks and then a reply with their last piece. Return the reply as sent."""
+        events: list[BorderEvent] = []
+        items = self._publisher.lacking(end.link.id, right_id)
+        if not items:
+            end.put(self._registers, stamp, reply)
+            return reply, events
+
+        last_piece = self._send_all_but_last(end, stamp, right_id, items, events)
+        reply = SharingReply(len(end.outbox.items), reply.answers, reply.packet, reply.reason, last_piece)
+        end.put(self._registers, stamp, reply)
+        events.append(_build_listed_event(end, stamp, right_id))
+        return reply, events
+
+    def _send_all_but_last(
+        self,
+        end: LinkEnd,
+        stamp: Stamp,
+        right_id: RightId,
         items: list[RecordItem],
         events: list[BorderEvent],
         *,
         again: bool = False,
     ) -> News:
-        """List the pieces of long news, with their `events`. Returns the last, which the caller must list next."""
-        *pieces, last = self._publisher.pieces(end.link.id, name, items, len(end.outbox.items), again=again)
-        events.extend(end.post(self._registers, stamp, self._items_packet(end, piece)) for piece in pieces)
-        return last
+        """Send all pieces of an update but the last, and add to `events`. The caller must send the last one next."""
+        *pieces, last_piece = self._publisher.pieces(end.link.id, right_id, items, len(end.outbox.items), again=again)
+        events.extend(end.post(self._registers, stamp, self._build_items_packet(end, piece)) for piece in pieces)
+        return last_piece
 
-    def _items_packet(self, end: LinkEnd, news: News) -> Packet:
+    def _build_items_packet(self, end: LinkEnd, news: News) -> Packet:
         return SharingPacket(**asdict(end.next_packet("items")), news=news)
 
 
-def _listed(end: LinkEnd, stamp: Stamp, name: RightId) -> ItemsListed:
-    """The event for the news that was listed last."""
-    return ItemsListed(*stamp[:4], name, len(end.outbox.items) - 1)
+def _build_listed_event(end: LinkEnd, stamp: Stamp, right_id: RightId) -> ItemsListed:
+    """Build the trace event for the update that was appended to the outbox last."""
+    return ItemsListed(*stamp[:4], right_id, len(end.outbox.items) - 1)

@@ -1,9 +1,9 @@
-"""Status labels of offices, their common words, and how far two offices agree on them.
+"""Offices' status labels for trade marks, the common status word of each, and how far two offices agree on them.
 
-Two offices may use one label for two things; `nodes/standards/trademark-status.yaml` gives the source of every row.
-There are two bases. `SOURCES` has only the rows that were read, so most labels are unknown. `MODEL` is what the
-simulator would send: each state of the office's life cycle with the office's own row where there is one, else with the
-word that IPAS, WIPO's software for offices, gives that state.
+Two offices may use one label for different things. `nodes/standards/trademark-status.yaml` gives the source of every
+row, that is, of every mapping from a label to a word. Agreement is measured on two bases. `SOURCES` uses only the
+sourced rows, so most labels are unknown. `MODEL` is what the simulator would send: each state of the office's life
+cycle, with the office's own row if there is one, or else the word that IPAS, WIPO's software for offices, gives it.
 
 Not here: reading the file (`ipchain.scenario.data.standards`).
 """
@@ -34,7 +34,7 @@ class Word(Enum):
 
 
 class Basis(Enum):
-    """What a word rests on: rows that were read, or those and the rule of the model for the rest."""
+    """What the mapping from codes to words rests on: sourced rows only, or also the model's default rule."""
 
     SOURCES = "sources"
     MODEL = "model"
@@ -45,7 +45,7 @@ Rows = Mapping[str, Fact[Word]]
 
 
 class Label(Struct, frozen=True):
-    """One raw label. `meaning` is shared by labels that say the same; `state` is the state it names in our tables."""
+    """A label as an office writes it. Synonyms share a `meaning`; `state` is the life-cycle state that it names."""
 
     key: str
     text: Fact[str]
@@ -55,11 +55,14 @@ class Label(Struct, frozen=True):
 
 @replaceable
 class StatusTable(Struct, frozen=True):
-    """All that is known of the status labels of trade marks.
+    """Everything known about the status labels of trade marks.
 
-    `complete` are the offices to be compared with one another. `st66` are the codes of WIPO ST.66 by number. `offices`
-    has the rows that were read, `ipas` those of the software, by its own status names. `states` is the rule of the
-    model. `raw_states` says how many states an office publishes at all, `remarks` what else was read of its codes.
+    - `complete`: the offices to be compared with one another.
+    - `st66`: the status codes of WIPO ST.66, by number.
+    - `offices`: the sourced rows of each office. `ipas`: those of IPAS, by its own status names.
+    - `raw_states`: how many states an office publishes in total.
+    - `remarks`: what else the sources say about an office's codes.
+    - `states`: the model's default rule, which gives each life-cycle state a word.
     """
 
     words: Mapping[Word, Fact[Word]]
@@ -76,9 +79,11 @@ class StatusTable(Struct, frozen=True):
 class Codes(Struct, frozen=True):
     """The status codes of one office for one kind of right.
 
-    `codes` are the states a right can stand in, in the order of the life cycle's table, then what the office's labels
-    say beside them: a state of another life cycle, or the key of a label that names none. `words` has those whose
-    common word is known. `used` is how many codes the office uses: those here, or as many as it is read to publish.
+    `codes` begins with the states that a right can rest in, in the order of the life-cycle table. The office's other
+    labels follow, each as the state of another life cycle that it names, or else as its key.
+
+    `words` has the codes whose common word is known. `used` is how many codes the office uses: those listed, or the
+    number that a source gives.
     """
 
     office: OfficeId
@@ -87,49 +92,53 @@ class Codes(Struct, frozen=True):
     used: int
 
     def word(self, code: str) -> Word | None:
-        """The common word of the code; None where it is unknown."""
-        known = self.words.get(code)
-        return None if known is None else known.value
+        """Return the common word of the code, or None if it is unknown."""
+        fact = self.words.get(code)
+        return None if fact is None else fact.value
 
 
 def codes_of(table: StatusTable, office: OfficeId, kind: Kind, cycle: LifeCycle | None, basis: Basis) -> Codes:
-    """The office's codes for rights of the kind that run through `cycle`; None: the office keeps no such rights.
+    """Build the office's codes for a kind of right. `cycle` is None if the office does not register that kind.
 
-    The labels are those of trade marks; for other kinds there are only the states, and no row was read.
+    Labels are known only for trade marks. Other kinds have just the states of their life cycle, and no sourced rows.
     """
     rows = table.offices.get(office, {}) if kind is Kind.TRADE_MARK and cycle is not None else {}
     states = resting_states(cycle) if cycle is not None else ()
     words: dict[str, Fact[Word]] = {}
     if basis is Basis.MODEL:
         words.update((state.value, table.states[state]) for state in states if state in table.states)
-    others: list[str] = []
-    for key, row in rows.items():
-        named = table.labels[key].state
-        code = named.value.value if named is not None else key
+
+    extra_codes: list[str] = []
+    for label_key, row in rows.items():
+        state_fact = table.labels[label_key].state
+        code = state_fact.value.value if state_fact is not None else label_key
         words[code] = row
-        if named is None or named.value not in states:
-            others.append(code)
-    codes = (*(state.value for state in states), *sorted(others))
-    published = table.raw_states.get(office) if kind is Kind.TRADE_MARK and basis is Basis.SOURCES else None
-    return Codes(office, codes, words, published.value if published is not None else len(codes))
+        if state_fact is None or state_fact.value not in states:
+            extra_codes.append(code)
+    codes = (*(state.value for state in states), *sorted(extra_codes))
+
+    used_count = len(codes)
+    if kind is Kind.TRADE_MARK and basis is Basis.SOURCES and office in table.raw_states:
+        used_count = table.raw_states[office].value
+    return Codes(office, codes, words, used_count)
 
 
 def resting_states(cycle: LifeCycle) -> tuple[State, ...]:
-    """The states in which a right can stand, in the order of the table; not those that filing only passes through.
+    """List the states that a right can rest in, in table order, without those that a filing only passes through.
 
-    A state that only a revocation or a missed duty leads to is left out, so that the measures are the same under every
-    edition.
+    States that only a revocation or a missed duty leads to are left out too, so that the metrics are the same under
+    every edition of the law.
     """
-    passed = {State.NONE}
+    transient_states = {State.NONE}
     state = State.NONE
     for event in cycle.opening:
         row = cycle.row(state, event)
         assert row is not None, (cycle.name, state, event)
-        passed.add(state)
+        transient_states.add(state)
         state = row.to
-    left_out = {Event.CANCEL, Event.DUTY_MISSED}
-    reached = {row.to for row in cycle.rows if row.event not in left_out and row.to is not row.state}
-    return tuple(state for state in cycle.states() if state in reached - passed)
+    ignored_events = {Event.CANCEL, Event.DUTY_MISSED}
+    reachable_states = {row.to for row in cycle.rows if row.event not in ignored_events and row.to is not row.state}
+    return tuple(state for state in cycle.states() if state in reachable_states - transient_states)
 
 
 NO_COMMON_CODE: Final = "no-common-code"
@@ -137,21 +146,21 @@ ONE_WORD_ONLY: Final = "one-word-only"
 
 
 class Coverage(Struct, frozen=True):
-    """`mapped` of `used` codes; 0 <= mapped <= used."""
+    """Mapping coverage: `mapped` of the `used` codes can be translated; 0 <= mapped <= used."""
 
     mapped: int
     used: int
 
     @property
     def share(self) -> Fraction | None:
-        """Mapped by used; None where the office uses no code."""
+        """The share of the used codes that are mapped; None if the office uses no code."""
         return Fraction(self.mapped, self.used) if self.used else None
 
 
 class Kappa(Struct, frozen=True):
-    """Cohen's kappa, -1 <= value <= 1, over so many `items`; None with the reason `why` where it is not defined.
+    """Cohen's kappa over `items` rated items. `value` is from -1 to 1, or None with the reason code `why`.
 
-    `agreed` and `expected` are the observed and the chance share; None without items.
+    `agreed` is the observed agreement and `expected` the agreement expected by chance; both are None without items.
     """
 
     value: Fraction | None
@@ -162,40 +171,42 @@ class Kappa(Struct, frozen=True):
 
 
 def coverage(sender: Codes, receiver: Codes) -> Coverage:
-    """How many of the sender's codes both offices have a word for."""
+    """Count the sender's codes for which both offices have a common word."""
     return Coverage(sum(code in sender.words and code in receiver.words for code in sender.codes), sender.used)
 
 
-def kappa(one: Codes, other: Codes) -> Kappa:
-    """How far two offices give the same words to the codes that both have a word for."""
-    shared = [code for code in one.codes if code in one.words and code in other.words]
-    return cohens_kappa([(one.words[code].value, other.words[code].value) for code in shared])
+def kappa(first: Codes, second: Codes) -> Kappa:
+    """Measure how far two offices give the same word to the codes for which both have one."""
+    shared_codes = [code for code in first.codes if code in first.words and code in second.words]
+    return cohens_kappa([(first.words[code].value, second.words[code].value) for code in shared_codes])
 
 
 def cohens_kappa(ratings: Sequence[tuple[Word, Word]]) -> Kappa:
-    """Kappa of two raters who both rated each item, as (word of one, word of the other).
+    """Compute Cohen's kappa from the two raters' words for each item.
 
     Kappa is (o - e) / (1 - e), where o is the share of equal words and e the share expected by chance (Cohen,
-    Educational and Psychological Measurement 20, 1960). Without items, or with e = 1, it is None with the reason.
+    Educational and Psychological Measurement 20, 1960). It is undefined without items, or if e = 1.
     """
-    items = len(ratings)
-    if not items:
+    item_count = len(ratings)
+    if not item_count:
         return Kappa(None, NO_COMMON_CODE, 0)
-    firsts = Counter(first for first, _ in ratings)
-    seconds = Counter(second for _, second in ratings)
-    agreed = Fraction(sum(first is second for first, second in ratings), items)
-    expected = Fraction(sum(count * seconds[word] for word, count in firsts.items()), items * items)
+    first_counts = Counter(first for first, _ in ratings)
+    second_counts = Counter(second for _, second in ratings)
+    observed = Fraction(sum(first is second for first, second in ratings), item_count)
+    expected = Fraction(
+        sum(count * second_counts[word] for word, count in first_counts.items()), item_count * item_count
+    )
     if expected == 1:
-        return Kappa(None, ONE_WORD_ONLY, items, agreed, expected)
-    return Kappa((agreed - expected) / (1 - expected), "", items, agreed, expected)
+        return Kappa(None, ONE_WORD_ONLY, item_count, observed, expected)
+    return Kappa((observed - expected) / (1 - expected), "", item_count, observed, expected)
 
 
 IPAS: Final = "IPAS"
-"""How the software is named beside the offices' codes."""
+"""The name of WIPO's software where it is listed beside the codes of offices."""
 
 
 class Mapped(Struct, frozen=True):
-    """One row: `label` as it is written, at an office (or IPAS), with its word and what that rests on."""
+    """One row: a `label` as written at an office or in IPAS (`where`), and its common word with the source."""
 
     label: str
     where: str
@@ -203,14 +214,14 @@ class Mapped(Struct, frozen=True):
 
 
 class Conflict(Struct, frozen=True):
-    """Rows of one meaning, which should all have the same word; in the order of the labels, then of the places."""
+    """Rows with one meaning, which should all have the same word. They are ordered by label, then by office."""
 
     meaning: str
     rows: tuple[Mapped, ...]
 
     @property
     def words(self) -> tuple[Word, ...]:
-        """The different words, in the order of `Word`."""
+        """The distinct words of the rows, in the order of `Word`."""
         present = {row.word.value for row in self.rows}
         return tuple(word for word in Word if word in present)
 
@@ -221,10 +232,10 @@ class Conflict(Struct, frozen=True):
 
 
 def conflicts(table: StatusTable, among: Collection[OfficeId] | None = None) -> tuple[Conflict, ...]:
-    """All groups of labels with one meaning but several common words, in the order of the labels.
+    """Find the groups of labels that have one meaning but several common words, in the order of the labels.
 
-    This finds one label with two words at two offices, two synonyms with two words at one office, and an office that
-    differs from IPAS. It does not say which is right. `among` keeps only the rows of these offices and of IPAS.
+    This finds a label with different words at two offices, synonyms with different words at one office, and an office
+    that differs from IPAS. It does not say which is right. `among` keeps only the rows of these offices and of IPAS.
     """
     return tuple(group for group in group_by_meaning(table, among) if group.is_contradictory)
 
@@ -232,17 +243,19 @@ def conflicts(table: StatusTable, among: Collection[OfficeId] | None = None) -> 
 def group_by_meaning(table: StatusTable, among: Collection[OfficeId] | None = None) -> tuple[Conflict, ...]:
     """Group the rows by the meaning of their labels. A meaning with fewer than two rows cannot be compared."""
     meanings = dict.fromkeys(label.meaning.value for label in table.labels.values())
-    groups = (Conflict(meaning, tuple(_rows(table, meaning, among))) for meaning in meanings)
+    groups = (Conflict(meaning, tuple(_list_mappings(table, meaning, among))) for meaning in meanings)
     return tuple(group for group in groups if len(group.rows) > 1)
 
 
-def _rows(table: StatusTable, meaning: str, among: Collection[OfficeId] | None) -> Iterator[Mapped]:
+def _list_mappings(table: StatusTable, meaning: str, among: Collection[OfficeId] | None) -> Iterator[Mapped]:
     for label in table.labels.values():
-        if label.meaning.value == meaning:
-            for office in sorted(table.offices):
-                row = table.offices[office].get(label.key)
-                if row is not None and (among is None or office in among):
-                    yield Mapped(label.text.value, office, row)
-    software = table.ipas.get(meaning)
-    if software is not None:
-        yield Mapped(meaning, IPAS, software)
+        if label.meaning.value != meaning:
+            continue
+        for office in sorted(table.offices):
+            row = table.offices[office].get(label.key)
+            if row is not None and (among is None or office in among):
+                yield Mapped(label.text.value, office, row)
+
+    ipas_row = table.ipas.get(meaning)
+    if ipas_row is not None:
+        yield Mapped(meaning, IPAS, ipas_row)

@@ -73,7 +73,7 @@ MISTAKES = (
     own_edit("G16", "hub", "the buyer of a pledged right disposes of it without the pledgee",
              interests._concerned, " or not right.title.share_of(interest.debtor)", ""),
     own_edit("G17", "ledgers", "a valid signature counts although its office is not among the believed signers",
-             proofs.fault_of_signatures, "not set(signers) <= set(believed.offices)", "False"),
+             proofs.fault_of_signatures, "not set(signers) <= set(trusted.offices)", "False"),
     own_edit("G18", "ledgers", "the sender takes a refusal under the receiver's law for an acceptance",
              Exchange.answered, "packet.to_office, case, taken=not reason",
              'packet.to_office, case, taken=reason not in {*NOT_JUDGED, "released"}'),
@@ -93,8 +93,8 @@ HARMLESS = (
     own_edit("G24", "hub", "the holders of a deposit are listed by their codes, not in the order of handing out",
              deposits.hand_out, "dict.fromkeys((*held.holders, *added))", "sorted({*held.holders, *added})"),
     own_edit("G25", "ledgers", "the Merkle path of a proof is checked before its signatures",
-             proofs.fault_of, "or fault_of_signatures(proof, link, believed)\n        or fault_of_path(proof)",
-             "or fault_of_path(proof)\n        or fault_of_signatures(proof, link, believed)"),
+             proofs.fault_of, "or fault_of_signatures(proof, link, trusted)\n        or fault_of_path(proof)",
+             "or fault_of_path(proof)\n        or fault_of_signatures(proof, link, trusted)"),
 )  # fmt: skip
 
 BY_ID = {one.id: one for one in (*MISTAKES, *HARMLESS, *EARLIER)}
