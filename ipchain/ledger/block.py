@@ -84,8 +84,8 @@ class Block(Struct, frozen=True, array_like=True, tag=5, gc=False):
 
     def drop_cached(self) -> None:
         """Free the cached fields of header, batch and entries."""
-        for part in (self.header, self.batch, *self.batch.entries):
-            drop_cached(part)
+        for struct in (self.header, self.batch, *self.batch.entries):
+            drop_cached(struct)
 
 
 def batch_digest(proposer: OfficeId, proposed_at: Micros, entries_root: Digest) -> Digest:

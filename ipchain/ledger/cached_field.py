@@ -13,22 +13,22 @@ Struct = TypeVar("Struct")
 class cached_field(Generic[Value]):  # noqa: N801 - reads as the property that it makes
     """A property of a struct with `dict=True`. It must depend on nothing but the struct's fields."""
 
-    def __init__(self, work: Callable[[Any], Value]) -> None:
-        self._work = work
-        self._name = work.__name__
-        self.__doc__ = work.__doc__
+    def __init__(self, compute: Callable[[Any], Value]) -> None:
+        self._compute = compute
+        self._name = compute.__name__
+        self.__doc__ = compute.__doc__
 
     @overload
-    def __get__(self, struct: None, kind: type) -> Self: ...
+    def __get__(self, struct: None, owner: type) -> Self: ...
 
     @overload
-    def __get__(self, struct: object, kind: type) -> Value: ...
+    def __get__(self, struct: object, owner: type) -> Value: ...
 
-    def __get__(self, struct: object | None, kind: type) -> Self | Value:
+    def __get__(self, struct: object | None, owner: type) -> Self | Value:
         if struct is None:
             return self
         # This descriptor has no setter, so later lookups find the instance attribute first.
-        value = struct.__dict__[self._name] = self._work(struct)
+        value = struct.__dict__[self._name] = self._compute(struct)
         return value
 
 
@@ -41,7 +41,7 @@ def with_cached(struct: Struct, **values: object) -> Struct:
 def drop_cached(struct: object) -> None:
     """Free the cached fields. Each is computed again if it is read."""
     # Even an empty dictionary takes 64 bytes, and a frozen struct refuses `del struct.__dict__`.
-    for kind in type(struct).__mro__:
-        if "__dict__" in vars(kind):
-            vars(kind)["__dict__"].__delete__(struct)
+    for cls in type(struct).__mro__:
+        if "__dict__" in vars(cls):
+            vars(cls)["__dict__"].__delete__(struct)
             return

@@ -35,9 +35,12 @@ def _no_archive(height: Height) -> Block:
 
 
 class Chain:
-    """The blocks of one office, from height 1 without a gap. `older` reads evicted blocks."""
+    """The blocks of one office, from height 1 without a gap.
 
-    __slots__ = ("_blocks", "_built", "_first", "_older", "head")
+    `older` reads back an evicted block. `built` is a cache through which the chains of one simulation share blocks.
+    """
+
+    __slots__ = ("_block_cache", "_blocks", "_first_in_memory", "_read_evicted", "head")
 
     def __init__(
         self,
@@ -46,10 +49,10 @@ class Chain:
         older: Callable[[Height], Block] = _no_archive,
     ) -> None:
         self._blocks: list[Block] = []
-        self._first: Height = 1
+        self._first_in_memory: Height = 1
         """Height of the oldest block in memory. The newest block is never evicted."""
-        self._older = older
-        self._built = built
+        self._read_evicted = older
+        self._block_cache = built
         self.head: Digest = GENESIS
         """Hash of the newest block."""
         for block in blocks:
@@ -58,15 +61,15 @@ class Chain:
     @property
     def height(self) -> Height:
         """Height of the newest block, 0 when empty."""
-        return self._first - 1 + len(self._blocks)
+        return self._first_in_memory - 1 + len(self._blocks)
 
     def next_time(self, batch: Batch) -> Micros:
-        """The ledger time of the block this batch would become: it grows strictly, whatever a proposer's clock says."""
-        earlier = self._blocks[-1].header.time if self._blocks else -1
-        return batch.proposed_at if batch.proposed_at > earlier else earlier + 1
+        """Return the ledger time of the block that this batch would become. It increases whatever a proposer claims."""
+        previous_time = self._blocks[-1].header.time if self._blocks else -1
+        return batch.proposed_at if batch.proposed_at > previous_time else previous_time + 1
 
     def next_header(self, batch: Batch, state_root: Digest) -> Header:
-        """The header this batch gets as next block."""
+        """Build the header that this batch would get as the next block."""
         return Header(
             height=self.height + 1,
             previous=self.head,
@@ -79,24 +82,25 @@ class Chain:
 
     def extend(self, batch: Batch, state_root: Digest) -> Block:
         """Build the next block from this batch, append it and return it. Chains that share `built` share blocks."""
-        parts = (self.head, batch.digest, state_root)
-        block = None if self._built is None else self._built.get(parts)
+        cache_key = (self.head, batch.digest, state_root)
+        block = None if self._block_cache is None else self._block_cache.get(cache_key)
         if block is None:
             block = Block(self.next_header(batch, state_root), batch)
-            if self._built is not None:
-                self._built[parts] = block
+            if self._block_cache is not None:
+                self._block_cache[cache_key] = block
         self._blocks.append(block)
         self.head = block.header.digest
         return block
 
     def append(self, block: Block) -> None:
-        """Add the next block. Raises ForkDetected when this height is taken by another one."""
+        """Add the next block, or ignore a known one. Raises ForkDetected if it conflicts with this chain."""
         header = block.header
         if header.height <= self.height:
-            held = self.at(header.height).header.digest
-            if held != header.digest:
-                raise ForkDetected(header.height, held.hex(), header.digest.hex())
+            stored_digest = self.at(header.height).header.digest
+            if stored_digest != header.digest:
+                raise ForkDetected(header.height, stored_digest.hex(), header.digest.hex())
             return
+
         invariant(header.height == self.height + 1, "chain.no-gap", height=header.height, held=self.height)
         if header.previous != self.head:
             raise ForkDetected(header.height - 1, self.head.hex(), header.previous.hex())
@@ -111,15 +115,17 @@ class Chain:
         self.head = header.digest
 
     def at(self, height: Height) -> Block:
-        """The block at this height; 1 <= height <= self.height."""
-        return self._blocks[height - self._first] if height >= self._first else self._older(height)
+        """Return the block at this height; 1 <= height <= self.height."""
+        if height < self._first_in_memory:
+            return self._read_evicted(height)
+        return self._blocks[height - self._first_in_memory]
 
     def evict(self, up_to: Height) -> None:
         """Drop the blocks up to this height from memory; up_to < self.height."""
         invariant(up_to < self.height, "chain.holds-its-newest-block", up_to=up_to, height=self.height)
-        if up_to >= self._first:
-            del self._blocks[: up_to + 1 - self._first]
-            self._first = up_to + 1
+        if up_to >= self._first_in_memory:
+            del self._blocks[: up_to + 1 - self._first_in_memory]
+            self._first_in_memory = up_to + 1
 
     def __iter__(self) -> Iterator[Block]:
         return map(self.at, range(1, self.height + 1))

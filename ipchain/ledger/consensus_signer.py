@@ -1,8 +1,7 @@
-"""Signs and verifies protocol messages with the consensus key that is valid at each height.
+"""Sign and verify protocol messages with the consensus key that is valid at each height.
 
 A change of a consensus key is a ledger entry. It applies from the next epoch on, because a quorum must not change while
-it forms. Signatures of the old key stay valid for older blocks and are invalid for later ones. `first` verifies the
-initial keys.
+it forms. Signatures of the old key stay valid for older blocks and are invalid for later ones.
 
 Not here: authorising a change (`ipchain.identity.key_history`), and the start of epochs (`ipchain.office.epochs`).
 """
@@ -51,10 +50,12 @@ class ConsensusSigner:
 
         The key may not be valid for votes yet, or not be on the ledger yet.
         """
-        ever = self._keys.history.tenures.get((self.office, KeyRole.CONSENSUS), ())
-        known = ever[-1] if ever and not ever[-1].revoked else None
-        held = self._ring.signer_for(known.key) if known is not None else None
-        return held or self._ring.unknown_to({one.key for one in ever})
+        tenures = self._keys.history.tenures.get((self.office, KeyRole.CONSENSUS), ())
+        if tenures and not tenures[-1].revoked:
+            signer = self._ring.signer_for(tenures[-1].key)
+            if signer is not None:
+                return signer
+        return self._ring.unknown_to({tenure.key for tenure in tenures})
 
     def _signer(self) -> Signer | None:
         height = self._keys.height + 1 if self._height is None else self._height
@@ -66,18 +67,19 @@ class ConsensusVerifier:
 
     __slots__ = ("_first", "_height", "_keys")
 
-    def __init__(self, first: Verifier, keys: KeyRegistry, height: Height | None = None) -> None:
-        self._first = first
+    def __init__(self, initial_verifier: Verifier, keys: KeyRegistry, height: Height | None = None) -> None:
+        self._first = initial_verifier
         self._keys = keys
         self._height = height
 
     def verify(self, office: OfficeId, purpose: str, statement: bytes, signature: bytes) -> bool:
-        """True if the valid key made this signature."""
+        """Return whether the office's valid key made this signature."""
         keys = self._keys
         if office not in keys.consensus_key_changed_at or role_of(purpose) is not KeyRole.CONSENSUS:
             return self._first.verify(office, purpose, statement, signature)
         height = keys.height + 1 if self._height is None else self._height
-        return _is_signed(self._first, keys, keys.consensus_key(office, height), office, purpose, statement, signature)
+        key = keys.consensus_key(office, height)
+        return _verify_with_key(self._first, keys, key, office, purpose, statement, signature)
 
     def forged(
         self, purpose: str, statement: bytes, offices: Sequence[OfficeId], signatures: Sequence[bytes]
@@ -89,32 +91,33 @@ class ConsensusVerifier:
 
     def about(self, height: Height) -> Verifier:
         """Return the verifier for the block at this height."""
-        first = self._first.about(height)
-        if first is self._first and not self._keys.consensus_key_changed_at:
+        initial_verifier = self._first.about(height)
+        if initial_verifier is self._first and not self._keys.consensus_key_changed_at:
             return self
-        return ConsensusVerifier(first, self._keys, height)
+        return ConsensusVerifier(initial_verifier, self._keys, height)
 
 
 class KeysUsed:
-    """A `keys.Verifier` that accepts any key an office ever had, and records which one signed.
+    """A `keys.Verifier` that accepts any key that an office ever had, and records in `seen` which one signed.
 
-    It serves observation only; `ConsensusVerifier` decides validity. `awaited` is a key not yet on the ledger.
+    It is only for observation; `ConsensusVerifier` decides validity. `awaited` is a key that is not on the ledger yet.
     """
 
     __slots__ = ("_awaited", "_first", "_keys", "seen")
 
-    def __init__(self, first: Verifier, keys: KeyRegistry, awaited: bytes = b"") -> None:
+    def __init__(self, initial_verifier: Verifier, keys: KeyRegistry, awaited: bytes = b"") -> None:
         self._awaited = (awaited,) if awaited else ()
-        self._first = uncounted(first)
+        self._first = uncounted(initial_verifier)
         self._keys = keys
         self.seen: dict[OfficeId, bytes] = {}
 
     def verify(self, office: OfficeId, purpose: str, statement: bytes, signature: bytes) -> bool:
-        """True if any of the office's keys made this signature."""
-        ever = self._keys.all_consensus_keys(office)
-        for key in (*self._awaited, *reversed(ever[1:]), None):
-            if _is_signed(self._first, self._keys, key, office, purpose, statement, signature):
-                self.seen[office] = key or ever[0] if ever else b""
+        """Return whether any of the office's keys made this signature."""
+        all_keys = self._keys.all_consensus_keys(office)
+        # Try the newest first. None stands for the initial key.
+        for key in (*self._awaited, *reversed(all_keys[1:]), None):
+            if _verify_with_key(self._first, self._keys, key, office, purpose, statement, signature):
+                self.seen[office] = (key or all_keys[0]) if all_keys else b""
                 return True
         return False
 
@@ -129,8 +132,8 @@ class KeysUsed:
         return self
 
 
-def _is_signed(
-    first: Verifier,
+def _verify_with_key(
+    initial_verifier: Verifier,
     keys: KeyRegistry,
     key: bytes | None,
     office: OfficeId,
@@ -138,7 +141,8 @@ def _is_signed(
     statement: bytes,
     signature: bytes,
 ) -> bool:
+    """Verify the signature against `key`, or against the office's initial key if `key` is None."""
     if key is None:
-        return first.verify(office, purpose, statement, signature)
-    count_check(first)
+        return initial_verifier.verify(office, purpose, statement, signature)
+    count_check(initial_verifier)
     return signed_with(key, keys.history.network, office, purpose, statement, signature)

@@ -1,4 +1,4 @@
-"""The digests of the executed entries, kept once for all offices of a simulation that executed them in one order."""
+"""The set of executed entries' digests, stored once for all simulated offices that executed them in the same order."""
 
 from collections.abc import Sequence
 
@@ -6,42 +6,49 @@ from ipchain.names import Digest
 
 
 class ExecutedEntries:
-    """One office's set of digests. `order` is shared: it has the place of each digest, as the foremost office saw it.
+    """One office's set of digests, stored as a prefix of a sequence that all offices share.
 
-    The office has the first `_count` of them. From where it deviates, it keeps a set of its own.
+    `order` maps each digest to its position in that sequence, and is extended by whichever office is furthest ahead.
+    Once this office diverges from the sequence, it keeps its further digests in a private set.
     """
 
-    __slots__ = ("_count", "_order", "_own")
+    __slots__ = ("_diverged", "_order", "_prefix_length")
 
     def __init__(self, order: dict[Digest, int]) -> None:
         self._order = order
-        self._count = 0
-        self._own: set[Digest] = set()
+        self._prefix_length = 0
+        self._diverged: set[Digest] = set()
 
     def __contains__(self, digest: object) -> bool:
-        return self._order.get(digest, self._count) < self._count or digest in self._own  # type: ignore[call-overload]
+        # A digest that is not in the shared order gets a position just outside the prefix.
+        position = self._order.get(digest, self._prefix_length)  # type: ignore[call-overload]
+        return position < self._prefix_length or digest in self._diverged
 
     def __len__(self) -> int:
-        return self._count + len(self._own)
+        return self._prefix_length + len(self._diverged)
 
     def add(self, digest: Digest) -> None:
         """Add a digest."""
-        if not self._own and self._count == len(self._order):
-            self._order.setdefault(digest, self._count)
-        if not self._own and self._order.get(digest) == self._count:
-            self._count += 1
+        if not self._diverged and self._prefix_length == len(self._order):
+            self._order.setdefault(digest, self._prefix_length)
+        if not self._diverged and self._order.get(digest) == self._prefix_length:
+            self._prefix_length += 1
         elif digest not in self:
-            self._own.add(digest)
+            self._diverged.add(digest)
 
     def add_block(self, digests: Sequence[Digest], shared: int | None) -> None:
-        """Add the new digests of a block. `shared` is that of an office which has added them to an equal set."""
-        if shared == self._count + len(digests) and not self._own:
-            self._count += len(digests)
+        """Add the new digests of a block.
+
+        `shared` is the value of that property at an office that has already added them to an equal set. If it fits,
+        only the prefix needs to grow.
+        """
+        if shared == self._prefix_length + len(digests) and not self._diverged:
+            self._prefix_length += len(digests)
         else:
             for digest in digests:
                 self.add(digest)
 
     @property
     def shared(self) -> int | None:
-        """How many digests of the shared order it has; None if it has others too."""
-        return None if self._own else self._count
+        """The length of this office's prefix of the shared order; None if it has diverged."""
+        return None if self._diverged else self._prefix_length

@@ -1,4 +1,4 @@
-"""Keeps one copy of an immutable value that recurs in many entries or blocks, as `sys.intern` does for strings."""
+"""Keep one copy of an immutable value that recurs in many entries or blocks, as `sys.intern` does for strings."""
 
 from collections.abc import Hashable
 from functools import lru_cache
@@ -8,7 +8,7 @@ Value = TypeVar("Value", bound=Hashable)
 
 
 def interned(value: Value) -> Value:
-    """An equal value that was recently passed here, or else this one. Equal values must be interchangeable."""
+    """Return an equal value that was recently passed here, or else this one. Equal values must be interchangeable."""
     return value
 
 

@@ -33,7 +33,7 @@ KEY_FAULTS: Final = frozenset({KEY_UNKNOWN, KEY_TOO_EARLY, KEY_REPLACED, KEY_REV
 """The reasons for which an entry's key is invalid."""
 
 BY_FILE: Final = "key-by-file"
-"""The model has no epochs, so a consensus key can change only in the consortium file."""
+"""The refusal if the consensus model has no epochs: a consensus key can then change only in the consortium file."""
 
 NextEpoch = Callable[[Height], Height]
 """Maps the height of a membership decision to the first height of its epoch, which is always greater."""
@@ -48,16 +48,17 @@ class KeyChangeApplied(Struct, frozen=True):
 
 
 class KeyRegistry:
-    """One office's replica. Its owner sets `height` to the last block; the other attributes are read-only.
+    """One office's replica of all offices' keys. Its owner sets `height` to the last block; the rest is read-only.
 
-    Without `next_epoch` no consensus key can change. The attributes are not properties because every entry reads them.
+    `first` is the initial history. Without `next_epoch`, no consensus key can change. The attributes are not properties
+    because every entry reads them.
     """
 
     __slots__ = (
+        "_event_key_changed_at",
         "_next_epoch",
         "_reading_key_changed",
         "_renewals",
-        "_since",
         "consensus_key_changed_at",
         "event_keys_unchanged",
         "height",
@@ -71,11 +72,11 @@ class KeyRegistry:
         """All keys and their periods of validity."""
         self._renewals = list(renewals)
         self._next_epoch = next_epoch
-        self._since: dict[OfficeId, Height] = {}
-        """From which block on entries of these offices name their key."""
+        self._event_key_changed_at: dict[OfficeId, Height] = {}
+        """For each office that changed its event key: the height from which its entries must name their key."""
         self.height: Height = 0
         self.event_keys_unchanged = True
-        """True while no entry has changed an event key: every entry is signed with the first one."""
+        """True while no entry has changed an event key, so that every entry is signed with an initial key."""
         self.consensus_key_changed_at: dict[OfficeId, Height] = {}
         """For each office that changed or lost its consensus key, the height of the first change."""
         self._reading_key_changed: set[OfficeId] = set()
@@ -83,14 +84,15 @@ class KeyRegistry:
 
     def fault(self, content: Transaction, height: Height) -> str:
         """Return why the entry's key is invalid at this height; empty if valid. Does not verify the signature."""
-        named = isinstance(content, KeyedTransaction)
-        since = self._since.get(content.office)
+        names_key = isinstance(content, KeyedTransaction)
+        since = self._event_key_changed_at.get(content.office)
         if since is None:
-            return KEY_UNKNOWN if named else ""
-        self._enter_renewals(height)
-        if not named and height < since:
+            return KEY_UNKNOWN if names_key else ""
+
+        self._apply_renewals(height)
+        if not names_key and height < since:
             return ""
-        tenure = self._named_by(content, since)
+        tenure = self._find_signing_tenure(content, since)
         if tenure is None:
             return KEY_UNKNOWN
         if height < tenure.from_height:
@@ -100,29 +102,31 @@ class KeyRegistry:
         return KEY_REVOKED if tenure.revoked else KEY_REPLACED
 
     def history_now(self) -> KeyHistory:
-        """`history` with the changes of the consortium file that apply to the next block."""
-        self._enter_renewals(self.height + 1)
+        """Return `history`, including the changes in the consortium file that apply to the next block."""
+        self._apply_renewals(self.height + 1)
         return self.history
 
     def fault_now(self, content: Transaction) -> str:
-        """`fault` for the next block."""
+        """Return `fault` for the next block."""
         return self.fault(content, self.height + 1)
 
     def rotated_event_key(self, office: OfficeId) -> bytes | None:
         """Return the key for the office's next entry: None means the initial key, empty bytes mean no key."""
-        return self._event_key_at(office, self.height + 1) if office in self._since else None
+        return self._event_key_at(office, self.height + 1) if office in self._event_key_changed_at else None
 
     def _event_key_at(self, office: OfficeId, height: Height) -> bytes | None:
-        if height < self._since.get(office, height + 1):
+        if height < self._event_key_changed_at.get(office, height + 1):
             return None
-        self._enter_renewals(height)
+        self._apply_renewals(height)
         return self.history.key_at(office, KeyRole.EVENT, height) or b""
 
     def judge(self, signed: SignedChange, height: Height) -> tuple[KeyHistory, str]:
         """Return the history after this change in the block at `height`, or the reason for refusing it."""
-        self._enter_renewals(height)
-        begins = self.begins(signed.change.role, height)
-        return (self.history, BY_FILE) if begins is None else changed(self.history, signed, height, begins)
+        self._apply_renewals(height)
+        from_height = self.begins(signed.change.role, height)
+        if from_height is None:
+            return self.history, BY_FILE
+        return changed(self.history, signed, height, from_height)
 
     def begins(self, role: KeyRole, height: Height) -> Height | None:
         """Return the first height at which a change entered at `height` applies; None if it cannot be entered."""
@@ -133,34 +137,39 @@ class KeyRegistry:
     def take(self, history: KeyHistory, signed: SignedChange, height: Height) -> Height:
         """Adopt the history that `judge` returned. Returns the first height at which the change applies."""
         self.history = history
-        office, role = signed.change.office, signed.change.role
-        begins = self.begins(role, height)
-        assert begins is not None, signed
+        office = signed.change.office
+        role = signed.change.role
+        from_height = self.begins(role, height)
+        assert from_height is not None, signed
         if role is KeyRole.EVENT:
-            self._since.setdefault(office, begins)
+            self._event_key_changed_at.setdefault(office, from_height)
             self.event_keys_unchanged = False
         elif role is KeyRole.CONSENSUS:
-            self.consensus_key_changed_at.setdefault(office, begins)
+            self.consensus_key_changed_at.setdefault(office, from_height)
         elif role is KeyRole.READING:
             self._reading_key_changed.add(office)
-        return begins
+        return from_height
 
     def follow(self, office: OfficeId, valid: bytes | None, revoked: bytes, height: Height) -> list[KeyChangeApplied]:
-        """Apply a registry's word on an event key, entered at `height`. See `key_history.followed`."""
+        """Apply the identity registry's notice about an event key, entered at `height`.
+
+        `valid` is the office's key from the next block on: empty if it has none, None if unchanged. `revoked` is the
+        key to revoke, or empty.
+        """
         self.history, changes = followed(self.history, office, valid, revoked, height + 1)
         if changes:
-            self._since.setdefault(office, height + 1)
+            self._event_key_changed_at.setdefault(office, height + 1)
             self.event_keys_unchanged = False
         return [KeyChangeApplied(change, height + 1) for change in changes]
 
     def vouches(self, verifier: Verifier, office: OfficeId, purpose: str, statement: bytes, signature: bytes) -> bool:
-        """True when the office signed this with the event key that it has now."""
+        """Return whether the office signed this with its current event key."""
         return self.signed_at(self.height + 1, verifier, office, purpose, statement, signature)
 
     def signed_at(
         self, height: Height, verifier: Verifier, office: OfficeId, purpose: str, statement: bytes, signature: bytes
     ) -> bool:
-        """True when the office signed this with its event key for the block at this height."""
+        """Return whether the office signed this with its event key for the block at this height."""
         key = self._event_key_at(office, height)
         if key is None:
             return verifier.verify(office, purpose, statement, signature)
@@ -168,56 +177,58 @@ class KeyRegistry:
         return signed_with(key, self.history.network, office, purpose, statement, signature)
 
     def is_signed_with(self, key: bytes, content: Transaction) -> bool:
-        """True if the entry is signed with this event key. Only for offices whose key has changed."""
-        since = self._since.get(content.office)
-        tenure = None if since is None else self._named_by(content, since)
+        """Return whether the entry is signed with this event key. Only for offices whose key has changed."""
+        since = self._event_key_changed_at.get(content.office)
+        tenure = None if since is None else self._find_signing_tenure(content, since)
         return tenure is not None and tenure.key == key
 
-    def readers(self, first: Mapping[OfficeId, bytes]) -> Mapping[OfficeId, bytes]:
-        """Return the current reading keys; `first` has the initial ones."""
+    def readers(self, initial_keys: Mapping[OfficeId, bytes]) -> Mapping[OfficeId, bytes]:
+        """Return the current reading key of each office that has one."""
         if not self._reading_key_changed:
-            return first
-        self._enter_renewals(self.height + 1)
-        now = {
-            office: self.history.key_at(office, KeyRole.READING, self.height + 1)
-            for office in self._reading_key_changed
-        }
-        kept = {office: key for office, key in first.items() if office not in now}
-        return kept | {office: key for office, key in now.items() if key is not None}
+            return initial_keys
+
+        self._apply_renewals(self.height + 1)
+        keys = {office: key for office, key in initial_keys.items() if office not in self._reading_key_changed}
+        for office in self._reading_key_changed:
+            current_key = self.history.key_at(office, KeyRole.READING, self.height + 1)
+            if current_key is not None:
+                keys[office] = current_key
+        return keys
 
     # ---- consensus keys --------------------------------------------------------------------------
 
     def consensus_key(self, office: OfficeId, height: Height) -> bytes | None:
-        """The consensus key that counts for the block at this height: None for the first one, nothing for none."""
+        """Return the consensus key for the block at this height: None means the initial key, empty bytes no key."""
         since = self.consensus_key_changed_at.get(office)
         if since is None or height < since:
             return None
-        self._enter_renewals(self.height + 1)
+        self._apply_renewals(self.height + 1)
         return self.history.key_at(office, KeyRole.CONSENSUS, height) or b""
 
     def all_consensus_keys(self, office: OfficeId) -> tuple[bytes, ...]:
         """Return every consensus key that this office ever had."""
-        self._enter_renewals(self.height + 1)
-        return tuple(one.key for one in self.history.tenures.get((office, KeyRole.CONSENSUS), ()))
+        self._apply_renewals(self.height + 1)
+        return tuple(tenure.key for tenure in self.history.tenures.get((office, KeyRole.CONSENSUS), ()))
 
-    def _named_by(self, content: Transaction, since: Height) -> Tenure | None:
+    def _find_signing_tenure(self, content: Transaction, since: Height) -> Tenure | None:
         """Return the tenure of the entry's key. An entry that names none uses the last key before `since`."""
         tenures = self.history.tenures[content.office, KeyRole.EVENT]
         if isinstance(content, KeyedTransaction):
             if content.network != self.history.network:
                 return None
-            return next((one for one in tenures if one.key == content.key), None)
-        return next((one for one in tenures if one.holds_at(since - 1)), None)
+            return next((tenure for tenure in tenures if tenure.key == content.key), None)
+        return next((tenure for tenure in tenures if tenure.holds_at(since - 1)), None)
 
-    def _enter_renewals(self, height: Height) -> None:
+    def _apply_renewals(self, height: Height) -> None:
+        """Apply the consortium file's key changes that take effect at or before this height."""
         while self._renewals and self._renewals[0].after < height:
-            after, signed = self._renewals[0].after, self._renewals.pop(0).signed
-            # A file may repeat a change that the ledger already has; `changed` then refuses it.
-            self.history, _ = changed(self.history, signed, after, after + 1)
+            renewal = self._renewals.pop(0)
+            # A file may repeat a change that the ledger already has; it is then refused, which is harmless.
+            self.history, _ = changed(self.history, renewal.signed, renewal.after, renewal.after + 1)
 
 
 def brings_its_key(content: Transaction, signed: SignedChange) -> bool:
-    """True if a rotation is signed with its own new key, which is allowed because the office may have no other."""
+    """Return whether a rotation is signed with its own new key. That is allowed: the office may have no other."""
     change = signed.change
     return (
         isinstance(content, KeyedTransaction)

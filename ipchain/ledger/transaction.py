@@ -24,7 +24,8 @@ PURPOSE = "transaction"
 class Transaction(Struct, frozen=True, array_like=True, tag=1):
     """An office's request to the consortium.
 
-    `number` counts the office's submissions from 1; each (office, number) is used once. A note of the day has 0.
+    `number` counts the office's submissions from 1; each (office, number) is used once. A note of the day (the verb
+    `new-day`) has the number 0.
     `legal_date` is the calendar date at the office (`date.toordinal`).
     `reference` identifies the client's request, such as a step's id. Execution ignores it.
     """
@@ -55,13 +56,13 @@ class EndorsedTransaction(Transaction, frozen=True, array_like=True, tag=440):
 
 
 class EndorsedKeyedTransaction(KeyedTransaction, frozen=True, array_like=True, tag=441):
-    """The same under a later event key."""
+    """An endorsed transaction that is signed with a later event key."""
 
     endorsements: Endorsements
 
 
 def endorsements_of(content: Transaction) -> Endorsements:
-    """The endorsements that came with a transaction."""
+    """Return the endorsements of a transaction; empty if it has none."""
     return content.endorsements if isinstance(content, EndorsedTransaction | EndorsedKeyedTransaction) else ()
 
 
@@ -78,7 +79,7 @@ class SignedTransaction(Struct, frozen=True, array_like=True, tag=2, dict=True):
 
     @cached_field
     def is_signed_with_named_key(self) -> bool:
-        """True when the key that the body names signed it; False where it names none. Raises like `content`."""
+        """True if the key named in the body signed it; False if the body names none. Raises like `content`."""
         content = self.content
         if not isinstance(content, KeyedTransaction):
             return False
@@ -95,21 +96,21 @@ class SignedTransaction(Struct, frozen=True, array_like=True, tag=2, dict=True):
         return self.digest.hex()
 
 
-_EMPTY: Final = (OfficeId(""), 0, 0, "", "", b"")
-_FORMS: Final[dict[bytes, type[Transaction]]] = {
-    encode(one)[:2]: type(one)
-    for one in (
-        KeyedTransaction(*_EMPTY, "", b""),
-        EndorsedTransaction(*_EMPTY, ()),
-        EndorsedKeyedTransaction(*_EMPTY, "", b"", ()),
+_EMPTY_FIELDS: Final = (OfficeId(""), 0, 0, "", "", b"")
+_SUBCLASS_BY_PREFIX: Final[dict[bytes, type[Transaction]]] = {
+    encode(example)[:2]: type(example)
+    for example in (
+        KeyedTransaction(*_EMPTY_FIELDS, "", b""),
+        EndorsedTransaction(*_EMPTY_FIELDS, ()),
+        EndorsedKeyedTransaction(*_EMPTY_FIELDS, "", b"", ()),
     )
 }
-"""The longer forms by their first bytes: the field count, and the start of the tag."""
+"""The subclasses of `Transaction` by the first two bytes of their encoding: the field count, and the tag's start."""
 
 
 def transaction_of(body: bytes) -> Transaction:
     """Decode the body of an entry. Raises EncodingError."""
-    return decode(body, _FORMS.get(body[:2], Transaction))
+    return decode(body, _SUBCLASS_BY_PREFIX.get(body[:2], Transaction))
 
 
 def sign(transaction: Transaction, signer: Signer) -> SignedTransaction:
@@ -129,7 +130,7 @@ def sign_under(key: bytes | None, network: str, content: Transaction, signer: Si
 
 
 def is_signed_by_its_office(entry: SignedTransaction, verifier: Verifier) -> bool:
-    """True if the entry's office signed it, with the named key if there is one. The body must decode.
+    """Return whether the entry's office signed it, with the named key if there is one. The body must decode.
 
     `key_registry` decides whether that key is valid.
     """
