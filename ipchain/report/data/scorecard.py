@@ -1,15 +1,15 @@
-"""The scorecard: what this run says on the four streams of the task force, indicator by indicator.
+"""The scorecard: rates one run on indicators for the four workstreams of WIPO's blockchain task force.
 
-Each indicator has a value, a target, one word and the section that shows the evidence. Targets are this project's
-own, stated beside every value; there is no total and no ranking. What the run gave no occasion to see is not
-measured, and never counts as met.
+Each indicator has a value, a target, a rating, and a section of the page that shows the evidence. The targets are this
+project's own, and the page states them beside every value. There is no total and no ranking. An indicator that the run
+does not exercise is not measured, and never counts as met.
 
     met           the target is reached
     partly        the lower bound stated beside the target is reached
-    not-met       neither
-    not-measured  nothing in the run shows it
+    not-met       neither is reached
+    not-measured  the run has no evidence
 
-Source of the streams: WIPO CWS/9/7, Task 59. The words of the indicators and targets are those of the page.
+Source of the workstreams: WIPO CWS/9/7, Task 59. The page supplies the wording of the indicators and targets.
 """
 
 from collections.abc import Callable, Iterator
@@ -33,7 +33,7 @@ Word = Literal["met", "partly", "not-met", "not-measured"]
 Kind = Literal["of", "count", "share", "length", "verdict"]
 
 IN_TIME_US: Final = 10 * SECOND
-"""A request decided within this time is in time; the bound of the metric `availability`."""
+"""The latency target for a request. The metric `availability` uses the same bound."""
 
 DONE: Final = frozenset(
     {"final", "accepted", "issued", "valid", "answered", "jumped", "restarted", "upgraded", "adopted", "rejected"}
@@ -42,7 +42,11 @@ DONE: Final = frozenset(
 
 
 class Value(Struct, frozen=True):
-    """A figure: `of` first of second, `count` first, `share` first/second, `length` in us, `verdict` first checks."""
+    """The measured value of an indicator. `kind` says how to read it.
+
+    `of`: `first` out of `second`. `count`: `first`. `share`: `first` divided by `second`. `length`: a duration of
+    `first` microseconds. `verdict`: a guarantee that was checked `first` times.
+    """
 
     kind: Kind
     first: int
@@ -50,7 +54,10 @@ class Value(Struct, frozen=True):
 
 
 class Indicator(Struct, frozen=True, kw_only=True):
-    """One line of the scorecard. `evidence` is the id of a section of the page; `of` a verb where there is one."""
+    """One row of the scorecard.
+
+    `word` is its rating, and `evidence` the id of a section of the page. `of` is the verb of a `flows` row.
+    """
 
     id: str
     stream: Stream
@@ -61,271 +68,317 @@ class Indicator(Struct, frozen=True, kw_only=True):
 
 
 class Seen(Struct, frozen=True):
-    """The inputs of the indicators: the run, and the data of other sections."""
+    """The inputs of the indicators: the run, and the data of other sections of its page."""
 
     run: RunFacts
     power: PowerShown
     governance: Governance
     round_trip: tuple[int, int] | None = None
-    """Fields that came back equal, of all that went out."""
+    """The fields that survived a round-trip conversion unchanged, and all converted fields."""
     well_formed: tuple[int, int] | None = None
-    """Messages and entries that could be read, of those that were delivered."""
+    """The messages and entries that could be parsed, and all that were delivered."""
     deadlines: tuple[int, int] | None = None
-    """Claims that met their legal limit with the delay of consensus, of those that would have without it."""
+    """The claims that met their legal deadline despite the delay of consensus, and all that would have without it."""
 
     @property
-    def copy(self) -> Iterator[EntryExecuted]:
+    def entries(self) -> Iterator[EntryExecuted]:
         """The entries of the ledger in order, each once."""
         return (entry for _, entry in self.run.entries.values())
 
-    def guarantee(self, name: str) -> Verdict | None:
-        """The verdict on a guarantee at every moment, whether it was written down or is built in."""
-        written = {
-            one.id
-            for one in self.run.scenario.expect
-            if isinstance(one.check, Always) and one.check.guarantee == name and one.kind == "always"
+    def find_guarantee(self, name: str) -> Verdict | None:
+        """Find the verdict on a guarantee, whether an `always` expectation states it or it is built in."""
+        expectation_ids = {
+            expectation.id
+            for expectation in self.run.scenario.expect
+            if isinstance(expectation.check, Always)
+            and expectation.check.guarantee == name
+            and expectation.kind == "always"
         }
-        return next(
-            (one for one in self.run.result.verdicts if one.id in written or (one.built_in and one.id == name)), None
-        )
+        for verdict in self.run.result.verdicts:
+            if verdict.id in expectation_ids or (verdict.built_in and verdict.id == name):
+                return verdict
+        return None
 
-    def metric(self, name: str) -> Measurement:
-        """A metric of the run."""
-        return next(one for one in self.run.result.measurements if one.name == name)
-
-
-def gather_scorecard(seen: Seen) -> tuple[Indicator, ...]:
-    """Every indicator, by stream, in the order of the page."""
-    found: list[Indicator] = []
-    for stream, evidence, indicator in _INDICATORS:
-        name = indicator.__name__.removeprefix("_").replace("_", "-")
-        word, value = indicator(seen)
-        found.append(Indicator(id=name, stream=stream, word=word, value=value, evidence=evidence))
-    return (*found[:-_AFTER_FLOWS], *_flows(seen), *found[-_AFTER_FLOWS:])
+    def find_metric(self, name: str) -> Measurement:
+        """Find the run's measurement of a metric."""
+        return next(measurement for measurement in self.run.result.measurements if measurement.name == name)
 
 
-Judged = tuple[Word, Value | None]
-_UNSEEN: Final[Judged] = ("not-measured", None)
+_Result = tuple[Word, Value | None]
+_NOT_MEASURED: Final[_Result] = ("not-measured", None)
 
 
-def _part(done: int, of: int, *, partly_from: Fraction = Fraction(0)) -> Judged:
-    """Met for the whole, partly met above `partly_from`, not measured for a total of zero."""
-    if of == 0:
-        return _UNSEEN
-    share = Fraction(done, of)
-    return "met" if done == of else "partly" if share > partly_from else "not-met", Value("of", done, of)
+def gather_scorecard(inputs: Seen) -> tuple[Indicator, ...]:
+    """Rate every indicator, in the order of the page. The flows open the workstream of use cases."""
+    indicators: list[Indicator] = []
+    for stream, rows in _INDICATORS.items():
+        if stream == "use-cases":
+            indicators += _rate_flows(inputs)
+        for indicator_id, evidence, rate in rows:
+            rating, value = rate(inputs)
+            indicators.append(Indicator(id=indicator_id, stream=stream, word=rating, value=value, evidence=evidence))
+    return tuple(indicators)
 
 
-def _none(count: int) -> Judged:
-    return "met" if count == 0 else "not-met", Value("count", count)
+def _choose_rating(*, is_met: bool, is_partly_met: bool = False) -> Word:
+    if is_met:
+        return "met"
+    return "partly" if is_partly_met else "not-met"
 
 
-def _promise(verdict: Verdict | None) -> Judged:
+def _rate_successes(successes: int, total: int, *, partly_above: Fraction = Fraction(0)) -> _Result:
+    """Rate as met if all cases succeeded, and as partly met if their share exceeds `partly_above`."""
+    if total == 0:
+        return _NOT_MEASURED
+    rating = _choose_rating(is_met=successes == total, is_partly_met=Fraction(successes, total) > partly_above)
+    return rating, Value("of", successes, total)
+
+
+def _rate_violations(count: int) -> _Result:
+    """Rate a count whose target is zero."""
+    return _choose_rating(is_met=count == 0), Value("count", count)
+
+
+def _rate_guarantee(verdict: Verdict | None) -> _Result:
     if verdict is None or verdict.finding is Finding.NOT_TESTED:
-        return _UNSEEN
-    return "met" if verdict.finding is Finding.HOLDS else "not-met", Value("verdict", verdict.checks)
+        return _NOT_MEASURED
+    return _choose_rating(is_met=verdict.finding is Finding.HOLDS), Value("verdict", verdict.checks)
 
 
 # ---- regulation ----------------------------------------------------------------------------------
 
 
-def _legal_basis(seen: Seen) -> Judged:
-    steps = seen.run.scenario.steps
-    return _part(sum(bool(step.why) for step in steps), len(steps))
+def _rate_legal_basis(inputs: Seen) -> _Result:
+    """Rate the share of steps that state their basis under `why`."""
+    steps = inputs.run.scenario.steps
+    return _rate_successes(sum(bool(step.why) for step in steps), len(steps))
 
 
-def _right_reasons(seen: Seen) -> Judged:
-    """Refusals that the scenario expects with their reason."""
-    wanted = {one.id for one in seen.run.scenario.expect if isinstance(one.check, Outcome) and one.check.because}
-    findings = [one.finding for one in seen.run.result.verdicts if one.id in wanted and not one.built_in]
-    tested = [finding for finding in findings if finding is not Finding.NOT_TESTED]
-    return _part(sum(finding is Finding.HOLDS for finding in tested), len(tested))
+def _rate_refusal_reasons(inputs: Seen) -> _Result:
+    """Rate the share of expected refusals that were given for the expected reason."""
+    expectation_ids = {
+        expectation.id
+        for expectation in inputs.run.scenario.expect
+        if isinstance(expectation.check, Outcome) and expectation.check.because
+    }
+    verdicts = inputs.run.result.verdicts
+    findings = [verdict.finding for verdict in verdicts if verdict.id in expectation_ids and not verdict.built_in]
+    tested_findings = [finding for finding in findings if finding is not Finding.NOT_TESTED]
+    return _rate_successes(sum(finding is Finding.HOLDS for finding in tested_findings), len(tested_findings))
 
 
-def _one_owner(seen: Seen) -> Judged:
-    return _promise(seen.guarantee("one-owner"))
+def _rate_one_owner(inputs: Seen) -> _Result:
+    return _rate_guarantee(inputs.find_guarantee("one-owner"))
 
 
-def _time_limits(seen: Seen) -> Judged:
-    return _UNSEEN if seen.deadlines is None else _part(*seen.deadlines)
+def _rate_time_limits(inputs: Seen) -> _Result:
+    if inputs.deadlines is None:
+        return _NOT_MEASURED
+    return _rate_successes(*inputs.deadlines)
 
 
-def _personal_data(seen: Seen) -> Judged:
-    """Entries that carry a party's name in clear, and not only its identifier."""
-    names = [party.name.encode() for party in seen.run.scenario.parties if party.name and party.name != party.id]
-    if not names and not seen.run.scenario.holdings:
-        return _UNSEEN
-    # An import has the owners' names as the office's files give them.
-    return _none(sum(entry.verb == "import" or any(name in entry.body for name in names) for entry in seen.copy))
+def _rate_personal_data(inputs: Seen) -> _Result:
+    """Count the entries that carry a party's name in clear text, and not only its identifier."""
+    scenario = inputs.run.scenario
+    names = [party.name.encode() for party in scenario.parties if party.name and party.name != party.id]
+    if not names and not scenario.holdings:
+        return _NOT_MEASURED
+
+    exposing_entries = 0
+    for entry in inputs.entries:
+        # An import has the owners' names as the office's files give them.
+        if entry.verb == "import" or any(name in entry.body for name in names):
+            exposing_entries += 1
+    return _rate_violations(exposing_entries)
 
 
-def _corrections(seen: Seen) -> Judged:
-    """The ledger is append-only, so corrected entries remain if `nothing-lost` holds."""
-    corrections = sum(entry.verb == "correct" and entry.outcome == "final" for entry in seen.copy)
-    kept = seen.guarantee("nothing-lost")
-    if not corrections or kept is None or kept.finding is Finding.NOT_TESTED:
-        return _UNSEEN
-    return "met" if kept.finding is Finding.HOLDS else "not-met", Value("count", corrections)
+def _rate_corrections(inputs: Seen) -> _Result:
+    """Rate whether corrected entries stay on record. The ledger is append-only, so they do if `nothing-lost` holds."""
+    corrections = sum(entry.verb == "correct" and entry.outcome == "final" for entry in inputs.entries)
+    verdict = inputs.find_guarantee("nothing-lost")
+    if not corrections or verdict is None or verdict.finding is Finding.NOT_TESTED:
+        return _NOT_MEASURED
+    return _choose_rating(is_met=verdict.finding is Finding.HOLDS), Value("count", corrections)
 
 
 # ---- governance ----------------------------------------------------------------------------------
 
 
-def _veto_players(seen: Seen) -> Judged:
-    return _none(len(seen.power.blockers)) if seen.power.knows_blockers else _UNSEEN
+def _rate_veto_players(inputs: Seen) -> _Result:
+    if not inputs.power.knows_blockers:
+        return _NOT_MEASURED
+    return _rate_violations(len(inputs.power.blockers))
 
 
-def _largest_power(seen: Seen) -> Judged:
-    shares = [
-        member.shapley_shubik.value for body in seen.power.bodies for turn in body.turns for member in turn.members
-    ]
-    if not all(body.turns for body in seen.power.bodies):
-        return _UNSEEN
-    largest = max(shares)
-    word: Word = "met" if largest <= 1 / 3 else "partly" if largest <= 1 / 2 else "not-met"
-    return word, Value("share", round(largest * 10_000), 10_000)
+def _rate_largest_power(inputs: Seen) -> _Result:
+    """Rate the largest Shapley-Shubik index of any office. Not measured if a body is too large to analyse."""
+    bodies = inputs.power.bodies
+    if not all(body.turns for body in bodies):
+        return _NOT_MEASURED
+    largest = max(member.shapley_shubik.value for body in bodies for turn in body.turns for member in turn.members)
+    rating = _choose_rating(is_met=largest <= 1 / 3, is_partly_met=largest <= 1 / 2)
+    return rating, Value("share", round(largest * 10_000), 10_000)
 
 
-def _fewest_to_block(seen: Seen) -> Judged:
-    enough = seen.power.enough
-    if enough.block is None:
-        return _UNSEEN
-    return "met" if enough.block > 1 else "not-met", Value("of", enough.block, enough.voters)
+def _rate_fewest_to_block(inputs: Seen) -> _Result:
+    thresholds = inputs.power.enough
+    if thresholds.block is None:
+        return _NOT_MEASURED
+    return _choose_rating(is_met=thresholds.block > 1), Value("of", thresholds.block, thresholds.voters)
 
 
-def _fewest_to_decide(seen: Seen) -> Judged:
-    enough = seen.power.enough
-    if enough.decide is None:
-        return _UNSEEN
-    word: Word = "met" if 2 * enough.decide > enough.voters else "partly" if enough.decide > 1 else "not-met"
-    return word, Value("of", enough.decide, enough.voters)
+def _rate_fewest_to_decide(inputs: Seen) -> _Result:
+    thresholds = inputs.power.enough
+    if thresholds.decide is None:
+        return _NOT_MEASURED
+    needs_majority = 2 * thresholds.decide > thresholds.voters
+    rating = _choose_rating(is_met=needs_majority, is_partly_met=thresholds.decide > 1)
+    return rating, Value("of", thresholds.decide, thresholds.voters)
 
 
-def _decision_time(seen: Seen) -> Judged:
-    """Motions that had a result before their time was over."""
-    motions = seen.governance.motions
-    time = seen.metric("decision_time").value
-    if not motions or time is None:
-        return _UNSEEN
-    word, _ = _part(sum(motion.early for motion in motions), len(motions))
-    return word, Value("length", int(time))
+def _rate_decision_time(inputs: Seen) -> _Result:
+    """Rate the share of motions that were decided before their voting period ended, and give the decision time."""
+    motions = inputs.governance.motions
+    decision_time_us = inputs.find_metric("decision_time").value
+    if not motions or decision_time_us is None:
+        return _NOT_MEASURED
+    rating, _ = _rate_successes(sum(motion.early for motion in motions), len(motions))
+    return rating, Value("length", int(decision_time_us))
 
 
-def _participation(seen: Seen) -> Judged:
-    share = seen.metric("participation").value
+def _rate_participation(inputs: Seen) -> _Result:
+    share = inputs.find_metric("participation").value
     if share is None:
-        return _UNSEEN
-    word: Word = "met" if share >= Fraction(2, 3) else "partly" if share >= Fraction(1, 2) else "not-met"
-    return word, Value("share", share.numerator, share.denominator)
+        return _NOT_MEASURED
+    rating = _choose_rating(is_met=share >= Fraction(2, 3), is_partly_met=share >= Fraction(1, 2))
+    return rating, Value("share", share.numerator, share.denominator)
 
 
-def _rule_changes(seen: Seen) -> Judged:
-    adopted = [motion for motion in seen.governance.motions if motion.outcome == "adopted"]
-    return _part(sum(motion.enacted for motion in adopted), len(adopted))
+def _rate_rule_changes(inputs: Seen) -> _Result:
+    """Rate the share of adopted motions that were enacted."""
+    adopted_motions = [motion for motion in inputs.governance.motions if motion.outcome == "adopted"]
+    return _rate_successes(sum(motion.enacted for motion in adopted_motions), len(adopted_motions))
 
 
-def _single_points(seen: Seen) -> Judged:
-    """Offices whose loss stops the ledger, or that decide alone."""
-    dictators = {turn.dictator for body in seen.power.bodies for turn in body.turns if turn.dictator}
-    return _none(len(set(seen.power.weak.alone) | dictators))
+def _rate_single_points(inputs: Seen) -> _Result:
+    """Count the offices whose loss halts the ledger, or that can decide alone."""
+    dictators = {turn.dictator for body in inputs.power.bodies for turn in body.turns if turn.dictator}
+    return _rate_violations(len(set(inputs.power.weak.alone) | dictators))
 
 
 # ---- technical standards -------------------------------------------------------------------------
 
 
-def _schema_valid(seen: Seen) -> Judged:
-    return _UNSEEN if seen.well_formed is None else _part(*seen.well_formed)
+def _rate_schema_validity(inputs: Seen) -> _Result:
+    if inputs.well_formed is None:
+        return _NOT_MEASURED
+    return _rate_successes(*inputs.well_formed)
 
 
-def _office_codes(seen: Seen) -> Judged:
-    """Codes of ST.3, or those the scenario format keeps free for invented offices."""
-    codes = [office.code for office in seen.run.scenario.offices]
-    return _part(sum(is_office_code(code) for code in codes), len(codes))
+def _rate_office_codes(inputs: Seen) -> _Result:
+    """Rate the share of office codes that follow WIPO ST.3 or are reserved for invented offices."""
+    codes = [office.code for office in inputs.run.scenario.offices]
+    return _rate_successes(sum(is_office_code(code) for code in codes), len(codes))
 
 
-def _foreign_verification(seen: Seen) -> Judged:
-    """Certificates checked by an office that did not issue them."""
-    run = seen.run
+def _rate_foreign_verification(inputs: Seen) -> _Result:
+    """Rate the share of valid certificates among those that an office other than the issuer verified."""
+    run = inputs.run
     issuers = {event.step: event.office for _, event in run.events(CertificateIssued)}
-    checks = [
-        event.valid
-        for _, event in run.events(CertificateChecked)
-        if issuers.get(getattr(run.steps[event.step].act, "certificate_of", "")) not in {None, event.office}
-    ]
-    return _part(sum(checks), len(checks))
+    results = []
+    for _, verification in run.events(CertificateChecked):
+        certifying_step = getattr(run.steps[verification.step].act, "certificate_of", "")
+        issuer = issuers.get(certifying_step)
+        if issuer is not None and issuer != verification.office:
+            results.append(verification.valid)
+    return _rate_successes(sum(results), len(results))
 
 
-def _equal_after_faults(seen: Seen) -> Judged:
-    return _promise(seen.guarantee("registers-agree-after-faults"))
+def _rate_agreement_after_faults(inputs: Seen) -> _Result:
+    return _rate_guarantee(inputs.find_guarantee("registers-agree-after-faults"))
 
 
-def _mixed_versions(_seen: Seen) -> Judged:
-    """Not measured: all offices of a simulated run have the same version."""
-    return _UNSEEN
+def _rate_mixed_versions(_inputs: Seen) -> _Result:
+    """Report this as not measured, because all offices of a simulated run have the same version."""
+    return _NOT_MEASURED
 
 
 # ---- use cases -----------------------------------------------------------------------------------
 
 
-def _time_to_final(seen: Seen) -> Judged:
-    stats = seen.metric("time_to_final").stats
-    if "p95" not in stats:
-        return _UNSEEN
-    word: Word = "met" if stats["p95"] <= IN_TIME_US else "partly" if stats["median"] <= IN_TIME_US else "not-met"
-    return word, Value("length", int(stats["p95"]))
-
-
-def _decided_during_faults(seen: Seen) -> Judged:
-    share = seen.metric("availability").detail.get("during faults")
-    if share is None:
-        return _UNSEEN
-    word: Word = "met" if share >= Fraction(9, 10) else "partly" if share >= Fraction(1, 2) else "not-met"
-    return word, Value("share", share.numerator, share.denominator)
-
-
-def _equal_after_conversion(seen: Seen) -> Judged:
-    return _UNSEEN if seen.round_trip is None else _part(*seen.round_trip, partly_from=Fraction(1, 2))
-
-
-def _flows(seen: Seen) -> Iterator[Indicator]:
-    """How many steps of each verb ended as asked, or were refused as the scenario expects."""
-    expected = {
-        (one.check.step, one.check.outcome)
-        for one in seen.run.scenario.expect
-        if isinstance(one.check, Outcome) and one.kind == "outcome"
+def _rate_flows(inputs: Seen) -> Iterator[Indicator]:
+    """Rate, for each verb, the share of steps that succeeded or had the outcome that the scenario expects."""
+    expected_outcomes = {
+        (expectation.check.step, expectation.check.outcome)
+        for expectation in inputs.run.scenario.expect
+        if isinstance(expectation.check, Outcome) and expectation.kind == "outcome"
     }
-    asked: dict[str, list[bool]] = {}
-    for step in seen.run.scenario.steps:
-        outcome = seen.run.outcome(step.id)
-        asked.setdefault(step.verb, []).append(outcome in DONE or (step.id, outcome) in expected)
-    for verb, ends in asked.items():
-        word, value = _part(sum(ends), len(ends))
-        yield Indicator(id="flows", stream="use-cases", word=word, value=value, evidence="story", of=verb)
+    results_by_verb: dict[str, list[bool]] = {}
+    for step in inputs.run.scenario.steps:
+        outcome = inputs.run.outcome(step.id)
+        is_success = outcome in DONE or (step.id, outcome) in expected_outcomes
+        results_by_verb.setdefault(step.verb, []).append(is_success)
+
+    for verb, results in results_by_verb.items():
+        rating, value = _rate_successes(sum(results), len(results))
+        yield Indicator(id="flows", stream="use-cases", word=rating, value=value, evidence="story", of=verb)
 
 
-_INDICATORS: Final[tuple[tuple[Stream, str, Callable[[Seen], Judged]], ...]] = (
-    ("regulation", "story", _legal_basis),
-    ("regulation", "must-hold", _right_reasons),
-    ("regulation", "must-hold", _one_owner),
-    ("regulation", "interop", _time_limits),
-    ("regulation", "rights", _personal_data),
-    ("regulation", "rights", _corrections),
-    ("governance", "power", _veto_players),
-    ("governance", "power", _largest_power),
-    ("governance", "power", _fewest_to_block),
-    ("governance", "power", _fewest_to_decide),
-    ("governance", "governance", _decision_time),
-    ("governance", "governance", _participation),
-    ("governance", "governance", _rule_changes),
-    ("governance", "power", _single_points),
-    ("technical-standards", "interop", _schema_valid),
-    ("technical-standards", "reproduce", _office_codes),
-    ("technical-standards", "must-hold", _foreign_verification),
-    ("technical-standards", "must-hold", _equal_after_faults),
-    ("technical-standards", "measured", _mixed_versions),
-    ("use-cases", "latency", _time_to_final),
-    ("use-cases", "latency", _decided_during_faults),
-    ("use-cases", "interop", _equal_after_conversion),
-)
-_AFTER_FLOWS: Final = 3
-"""The indicators of the use cases that follow the flows."""
+def _rate_time_to_final(inputs: Seen) -> _Result:
+    stats = inputs.find_metric("time_to_final").stats
+    if "p95" not in stats:
+        return _NOT_MEASURED
+    value = Value("length", int(stats["p95"]))
+    if stats["p95"] <= IN_TIME_US:
+        return "met", value
+    rating: Word = "partly" if stats["median"] <= IN_TIME_US else "not-met"
+    return rating, value
+
+
+def _rate_availability_during_faults(inputs: Seen) -> _Result:
+    share = inputs.find_metric("availability").detail.get("during faults")
+    if share is None:
+        return _NOT_MEASURED
+    rating = _choose_rating(is_met=share >= Fraction(9, 10), is_partly_met=share >= Fraction(1, 2))
+    return rating, Value("share", share.numerator, share.denominator)
+
+
+def _rate_round_trip(inputs: Seen) -> _Result:
+    if inputs.round_trip is None:
+        return _NOT_MEASURED
+    return _rate_successes(*inputs.round_trip, partly_above=Fraction(1, 2))
+
+
+_INDICATORS: Final[dict[Stream, tuple[tuple[str, str, Callable[[Seen], _Result]], ...]]] = {
+    "regulation": (
+        ("legal-basis", "story", _rate_legal_basis),
+        ("right-reasons", "must-hold", _rate_refusal_reasons),
+        ("one-owner", "must-hold", _rate_one_owner),
+        ("time-limits", "interop", _rate_time_limits),
+        ("personal-data", "rights", _rate_personal_data),
+        ("corrections", "rights", _rate_corrections),
+    ),
+    "governance": (
+        ("veto-players", "power", _rate_veto_players),
+        ("largest-power", "power", _rate_largest_power),
+        ("fewest-to-block", "power", _rate_fewest_to_block),
+        ("fewest-to-decide", "power", _rate_fewest_to_decide),
+        ("decision-time", "governance", _rate_decision_time),
+        ("participation", "governance", _rate_participation),
+        ("rule-changes", "governance", _rate_rule_changes),
+        ("single-points", "power", _rate_single_points),
+    ),
+    "technical-standards": (
+        ("schema-valid", "interop", _rate_schema_validity),
+        ("office-codes", "reproduce", _rate_office_codes),
+        ("foreign-verification", "must-hold", _rate_foreign_verification),
+        ("equal-after-faults", "must-hold", _rate_agreement_after_faults),
+        ("mixed-versions", "measured", _rate_mixed_versions),
+    ),
+    "use-cases": (
+        ("time-to-final", "latency", _rate_time_to_final),
+        ("decided-during-faults", "latency", _rate_availability_during_faults),
+        ("equal-after-conversion", "interop", _rate_round_trip),
+    ),
+}
+"""By workstream: the id of each indicator, the section with its evidence, and the function that rates it."""

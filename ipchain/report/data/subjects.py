@@ -1,4 +1,8 @@
-"""What a question makes the picture show: the subject of the offices' bars, each office's answer, and further bars."""
+"""Decides what the picture on a run's page shows for a question.
+
+That is the subject of the offices' timeline bars, the answer at the end of each bar, and any extra bars for keys,
+motions and titles.
+"""
 
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
@@ -26,6 +30,7 @@ from ipchain.sentences.sentence import Count, Section, Sentence
 from ipchain.trace import EffectShown, KeyChanged
 
 Style = Literal["on", "past", "wait", "doubt", "off", "stop"]
+_StripChange = tuple[When, Style, LocalizedText]
 
 WHY_NOT: Final = {
     "not-made-without-entry": "no-without-entry",
@@ -34,15 +39,17 @@ WHY_NOT: Final = {
     "international-entry-ignored-by-declaration": "no-by-declaration",
     "note-only": "no-mere-note",
 }
-_OF_MOTIONS: Final[Mapping[str, Style]] = {"adopted": "on", "rejected": "stop", "lapsed": "off"}
-_OF_TITLES: Final[Mapping[str, Style]] = {"title": "on", "on-its-way": "wait", "doubled": "stop"}
-_MOST_STRIPS: Final = 4
+"""The sentence key for each reason why an act has no effect at an office."""
+
+_MOTION_STYLES: Final[Mapping[str, Style]] = {"adopted": "on", "rejected": "stop", "lapsed": "off"}
+_TITLE_STYLES: Final[Mapping[str, Style]] = {"title": "on", "on-its-way": "wait", "doubled": "stop"}
+_MAX_STRIPS: Final = 4
 
 say: Final = Section("picture")
 
 
 class OfficeAnswer(Struct, frozen=True):
-    """What stands at the end of an office's bar."""
+    """The answer at the end of an office's bar. `said` is its text."""
 
     said: LocalizedText
     is_unverified: bool = False
@@ -50,14 +57,14 @@ class OfficeAnswer(Struct, frozen=True):
 
 
 class Strip(Struct, frozen=True):
-    """A bar of something that is no office: a key, a motion, the place of a title."""
+    """An extra bar for something other than an office: a key, a motion, or the location of a title."""
 
     name: LocalizedText
-    changes: tuple[tuple[When, Style, LocalizedText], ...]
+    changes: tuple[_StripChange, ...]
 
 
 class Asking(Struct, frozen=True, kw_only=True):
-    """How the picture answers the question."""
+    """The parts of the picture that answer the question, apart from the offices' bars."""
 
     title: Annotated[LocalizedText | None, Meta(description="the right that the bars show")] = None
     column: Annotated[LocalizedText | None, Meta(description="the heading of the answers")] = None
@@ -68,239 +75,317 @@ class Asking(Struct, frozen=True, kw_only=True):
     strips: tuple[Strip, ...] = ()
 
 
-def short_day(day: date, first: date) -> Sentence:
-    """A date; with its year if that is not the year in which the run began."""
-    if day.year == first.year:
+def short_day(day: date, first_day: date) -> Sentence:
+    """Format a date. Omit the year if it is that of `first_day`, on which the run began."""
+    if day.year == first_day.year:
         return say("day", day=day.day, month=day.month)
     return say("day-of-year", day=day.day, month=day.month, year=str(day.year))
 
 
 class Subjects:
-    """The picture's reading of one question. `ledgers` are the tracks of each ledger."""
+    """Chooses the subject and the answers for one question. `tracks` covers the run, and `ledgers` each ledger."""
 
     def __init__(self, tracks: Tracks, ledgers: Sequence[Tracks], question: Question, split: Split | None) -> None:
-        self._tracks, self._ledgers, self._question, self._split = tracks, ledgers, question, split
-        self._run = run = tracks.run
-        self._then = run.as_of(question.as_of)
-        named = question.step or question.of or question.proposal
-        self.steps = [
-            one for one in run.steps.values() if one.id == named or (question.deal and one.deal == question.deal)
-        ]
-        self._rights = self._asked_rights()
+        self._tracks = tracks
+        self._ledgers = ledgers
+        self._question = question
+        self._split = split
+        self._run = tracks.run
+        self._run_as_of = self._run.as_of(question.as_of)
 
-    def _asked_rights(self) -> list[str]:
-        """The right of the question or of its steps, then the filings that share its priority."""
-        run, question, of_step = self._run, self._question, rights_of_steps(self._run.scenario)
-        rights = [one for one in (question.right, *(of_step[step.id] for step in self.steps)) if one]
-        if not rights and (question.kind == "owed" or (run.parts and question.kind == "always")):
-            rights = [name for name, _ in Counter(filter(None, of_step.values())).most_common(1)]
-        earlier = {right: one.priority_of for right, one in run.names.filings.items() if one.priority_of}
-        firsts = [earlier.get(right, right) for right in rights]
-        return list(dict.fromkeys((*rights, *firsts, *(later for later, first in earlier.items() if first in firsts))))
+        step_id = question.step or question.of or question.proposal
+        deal = question.deal
+        self.steps = [step for step in self._run.steps.values() if step.id == step_id or (deal and step.deal == deal)]
+        """The steps that the question is about."""
+        self._rights = self._list_rights_in_question()
 
-    def shown(self) -> tuple[Subject, Asking]:
-        """A split comes before any question. A question about no right shows who leads and where requests wait."""
-        question, step = self._question, next(iter(self.steps), None)
-        subject, asking = self._of_question(step)
+    def _list_rights_in_question(self) -> list[str]:
+        """List the right of the question or of its steps, then the filings that share its priority."""
+        run, question = self._run, self._question
+        right_by_step = rights_of_steps(run.scenario)
+        named_rights = [question.right, *(right_by_step[step.id] for step in self.steps)]
+        rights = [right for right in named_rights if right]
+
+        needs_a_right = question.kind == "owed" or (run.parts and question.kind == "always")
+        if not rights and needs_a_right:
+            step_counts = Counter(filter(None, right_by_step.values()))
+            rights = [right for right, _ in step_counts.most_common(1)]
+
+        priorities = {right: filing.priority_of for right, filing in run.names.filings.items() if filing.priority_of}
+        first_filings = [priorities.get(right, right) for right in rights]
+        later_filings = [right for right, first_filing in priorities.items() if first_filing in first_filings]
+        return list(dict.fromkeys((*rights, *first_filings, *later_filings)))
+
+    def choose(self) -> tuple[Subject, Asking]:
+        """Return the subject of the bars, and the answers with their headings and extra bars."""
+        question = self._question
+        step = next(iter(self.steps), None)
+        subject, asking = self._choose_subject(step)
         if question.as_of is not None and question.as_of < self._run.day and asking.limit is None:
             asking = replace(asking, limit=(question.as_of, say("asked-day").stored()))
-        office = asking.office or question.at_office or (step.office if question.step and step else "")
-        strips = (*asking.strips, *self._titles(), *(strip for one in self._ledgers for strip in _keys(one)))
-        is_of_one = subject.kind in {"owner", "status", "effect"} and not question.deal and self._rights
-        title = self._run.names.right(self._rights[0]).stored() if is_of_one else None
-        return subject, replace(asking, title=title, office=office, strips=strips[:_MOST_STRIPS])
 
-    def _of_question(self, step: Step | None) -> tuple[Subject, Asking]:
-        tracks, kind = self._tracks, self._question.kind
+        office_of_step = step.office if question.step and step else ""
+        office = asking.office or question.at_office or office_of_step
+
+        strips = [*asking.strips, *self._build_title_strips()]
+        for ledger in self._ledgers:
+            strips += _build_key_strips(ledger)
+
+        is_about_one_right = subject.kind in {"owner", "status", "effect"} and not question.deal and self._rights
+        title = self._run.names.right(self._rights[0]).stored() if is_about_one_right else None
+        return subject, replace(asking, title=title, office=office, strips=tuple(strips[:_MAX_STRIPS]))
+
+    def _choose_subject(self, step: Step | None) -> tuple[Subject, Asking]:
+        """Choose the subject. A split overrides any question; one about no right shows leaders and waiting requests."""
         if self._split is not None:
-            return next(one.ledger(self._split) for one in self._ledgers if one.run.split is self._split), Asking()
+            split_ledger = next(ledger for ledger in self._ledgers if ledger.run.split is self._split)
+            return split_ledger.trace_split(self._split), Asking()
         if step is not None and step.verb in {"propose", "vote"}:
-            return self._motion(step)
-        source = self._run.steps.get(step.act.source) if step and isinstance(step.act, Recognise) else None
-        if source is not None and source.verb == "propose":
-            subject, asking = self._motion(source)
-            return subject, replace(self._outcomes(), strips=asking.strips)
-        if kind == "legal_effect" and step is not None and (rows := self._effects(self._run, step)):
-            return tracks.effect(step.id, rows), self._binds(step)
+            return self._describe_motion(step)
+        if step is not None and isinstance(step.act, Recognise):
+            source = self._run.steps.get(step.act.source)
+            if source is not None and source.verb == "propose":
+                subject, asking = self._describe_motion(source)
+                return subject, replace(self._answer_outcome(), strips=asking.strips)
+        if step is not None and self._question.kind == "legal_effect":
+            effects = _list_effects(self._run, step)
+            if effects:
+                return self._tracks.trace_effect(step.id, effects), self._answer_legal_effect(step)
+
         if not self._rights:
-            return _merged([one.leader() for one in self._ledgers]), self._answers(step)
-        is_in_copies = kind in {"owner", "always", "confidential", "noticed"} or (
-            kind == "outcome" and len(self.steps) == 1 and step is not None and self._is_about_copies(step)
-        )
-        return tracks.owner(self._rights[0]) if is_in_copies else tracks.status(self._rights), self._answers(step)
+            subject = _merge_subjects([ledger.trace_leader() for ledger in self._ledgers])
+        elif self._is_about_ledger_copies():
+            subject = self._tracks.trace_owner(self._rights[0])
+        else:
+            subject = self._tracks.trace_status(self._rights)
+        return subject, self._answer(step)
 
-    def _is_about_copies(self, step: Step) -> bool:
-        """True if what each office's copy shows says more about the step than the state of the right."""
-        return step.verb in {"assign", "query"} or (not self._tracks.is_calendar and step.verb != "extend")
-
-    def _answers(self, step: Step | None) -> Asking:
+    def _is_about_ledger_copies(self) -> bool:
+        """Return whether the owner in each office's copy of the ledger says more here than the state of the right."""
         kind = self._question.kind
-        if kind in {"outcome", "confidential"} and step is not None:
-            return self._outcomes() if kind == "outcome" else self._readers(step)
+        if kind in {"owner", "always", "confidential", "noticed"}:
+            return True
+        if kind != "outcome" or len(self.steps) != 1:
+            return False
+        verb = self.steps[0].verb
+        return verb in {"assign", "query"} or (not self._tracks.is_calendar and verb != "extend")
+
+    def _answer(self, step: Step | None) -> Asking:
+        """Build each office's answer. The result is empty if this kind of question has no answer per office."""
+        kind = self._question.kind
+        if step is not None and kind == "outcome":
+            return self._answer_outcome()
+        if step is not None and kind == "confidential":
+            return self._answer_confidential(step)
         if not self._rights:
-            return self._waits()
-        readers = {"owner": self._owners, "status": self._in_force, "ranks_from": self._ranks, "settles": self._settled}
-        return readers[kind]() if kind in readers and self._rights[0] in self._then.law.rights else Asking()
+            return self._answer_longest_wait()
 
-    def _day(self, day: date | str) -> Sentence:
-        return short_day(date.fromisoformat(day) if isinstance(day, str) else day, self._tracks.start[0])
+        handlers = {
+            "owner": self._answer_owner,
+            "status": self._answer_status,
+            "ranks_from": self._answer_ranks_from,
+            "settles": self._answer_settles,
+        }
+        if kind in handlers and self._rights[0] in self._run_as_of.law.rights:
+            return handlers[kind]()
+        return Asking()
 
-    def _value(self, **slots: str) -> dict[str, object]:
-        """The value of the question with other slots; empty if it is not known."""
-        value = reply_to(self._then, replace(self._question, as_of=None, **slots)).value
+    def _format_day(self, day: date | str) -> Sentence:
+        if isinstance(day, str):
+            day = date.fromisoformat(day)
+        return short_day(day, self._tracks.start[0])
+
+    def _ask(self, **changed_fields: str) -> dict[str, object]:
+        """Answer the question with some of its fields changed. The result is empty if the answer is not known."""
+        value = reply_to(self._run_as_of, replace(self._question, as_of=None, **changed_fields)).value
         return value if isinstance(value, dict) else {}
 
     # ---- rights
 
-    def _owners(self) -> Asking:
-        """Only where the owner in law is not the one on the record; the bar itself names that one."""
-        run, right = self._then, self._rights[0]
-        title = self._value(at_office="").get(right)
-        found = {}
-        for office, owners in title["in_law"].items() if isinstance(title, dict) else ():
-            if isinstance(title, dict) and owners not in (title["record"], "contested"):
-                who = (
-                    clauses.question_clause(owners)
-                    if isinstance(owners, str)
-                    else clauses.join_with_and(map(run.names.party, owners))
-                )
-                found[office] = OfficeAnswer(
-                    say("in-law", owners=who).stored(), owner_is_unverified(run, office, right)
-                )
-        return Asking(column=say("owner").stored(), answers=found, names_owner=True)
+    def _answer_owner(self) -> Asking:
+        """Name the owner in law wherever it differs from the owner of record, whom the bar already names."""
+        run = self._run_as_of
+        right = self._rights[0]
+        title = self._ask(at_office="").get(right)
+        answers = {}
+        if isinstance(title, dict):
+            for office, owners in title["in_law"].items():
+                if owners in (title["record"], "contested"):
+                    continue
+                if isinstance(owners, str):
+                    owner_names = clauses.question_clause(owners)
+                else:
+                    owner_names = clauses.join_with_and(map(run.names.party, owners))
+                text = say("in-law", owners=owner_names).stored()
+                answers[office] = OfficeAnswer(text, owner_is_unverified(run, office, right))
+        return Asking(column=say("owner").stored(), answers=answers, names_owner=True)
 
-    def _in_force(self) -> Asking:
-        run, found = self._then, {}
-        for name in reversed(self._rights):
-            for office, one in self._value(right=name, at_office="").items():
-                assert isinstance(one, dict)
-                word = "until" if one["is"] == "yes" and one["day"] else one["is"]
-                said = say(f"is-{word}", **({"day": self._day(one["day"])} if word in {"until", "if-renewed"} else {}))
-                part = (right := run.law.rights[name]).part(OfficeId(office), run.day)
-                found[office] = OfficeAnswer(said.stored(), part is not None and state_is_unverified(run, right, part))
-        return Asking(column=say("ask-in-force").stored(), answers=found)
+    def _answer_status(self) -> Asking:
+        """Say whether the right is in force at each office, and until when."""
+        run = self._run_as_of
+        answers = {}
+        for right_id in reversed(self._rights):
+            for office, status in self._ask(right=right_id, at_office="").items():
+                assert isinstance(status, dict)
+                code = "until" if status["is"] == "yes" and status["day"] else status["is"]
+                if code in {"until", "if-renewed"}:
+                    text = say(f"is-{code}", day=self._format_day(status["day"]))
+                else:
+                    text = say(f"is-{code}")
 
-    def _ranks(self) -> Asking:
-        run, found = self._then, {}
-        for name in reversed(self._rights):
-            for life in run.law.lives(name):
-                if day := self._value(right=name, at_office=life.office).get("day"):
-                    early = date.fromisoformat(str(day)) if str(day) < life.filed_on else None
-                    found[str(life.office)] = OfficeAnswer(self._day(str(day)).stored(), ranks_from=early)
+                right = run.law.rights[right_id]
+                part = right.part(OfficeId(office), run.day)
+                is_unverified = part is not None and state_is_unverified(run, right, part)
+                answers[office] = OfficeAnswer(text.stored(), is_unverified)
+        return Asking(column=say("ask-in-force").stored(), answers=answers)
+
+    def _answer_ranks_from(self) -> Asking:
+        """Give the date from which the right ranks at each office, and mark the end of the priority period."""
+        run = self._run_as_of
+        answers = {}
+        for right in reversed(self._rights):
+            for life in run.law.lives(right):
+                if day := self._ask(right=right, at_office=life.office).get("day"):
+                    iso_date = str(day)
+                    priority_date = date.fromisoformat(iso_date) if iso_date < life.filed_on else None
+                    text = self._format_day(iso_date).stored()
+                    answers[str(life.office)] = OfficeAnswer(text, ranks_from=priority_date)
+
         office = self._question.at_office or run.law.rights[self._rights[0]].origin
-        last = next((one.last_day for one in run.claims if one.right == self._rights[0]), None)
-        limit = None if last is None else (last, say("last-day-of-priority").stored())
-        return Asking(column=say("ask-rank").stored(), answers=found, office=office, limit=limit)
+        last_day = next((claim.last_day for claim in run.claims if claim.right == self._rights[0]), None)
+        limit = None if last_day is None else (last_day, say("last-day-of-priority").stored())
+        return Asking(column=say("ask-rank").stored(), answers=answers, office=office, limit=limit)
 
-    def _settled(self) -> Asking:
-        doubted = {one.office for one in self._then.law.lives(self._rights[0]) if one.confidence == "unverified"}
-        words = {"open": say("is-not-yet"), "ended": say("never"), "unknown": say("is-unknown")}
-        found = {
-            office: OfficeAnswer((words.get(str(one)) or self._day(str(one))).stored(), office in doubted)
-            for office, one in self._value().items()
-        }
-        return Asking(column=say("ask-safe").stored(), answers=found)
+    def _answer_settles(self) -> Asking:
+        """Give the date on which the status of the right is settled at each office."""
+        lives = self._run_as_of.law.lives(self._rights[0])
+        unverified_offices = {life.office for life in lives if life.confidence == "unverified"}
+        texts_without_date = {"open": say("is-not-yet"), "ended": say("never"), "unknown": say("is-unknown")}
+        answers = {}
+        for office, value in self._ask().items():
+            text = texts_without_date.get(str(value)) or self._format_day(str(value))
+            answers[office] = OfficeAnswer(text.stored(), office in unverified_offices)
+        return Asking(column=say("ask-safe").stored(), answers=answers)
 
-    @staticmethod
-    def _effects(run: RunFacts, step: Step) -> list[EffectShown]:
-        """The effects of a step, and of those that take its entry to another ledger."""
-        heirs = (one for one in run.steps_naming(step.id) if isinstance(one.act, Recognise))
-        return list({row.office: row for one in (step, *heirs) for row in run.effects.get(one.id, ())}.values())
+    def _answer_legal_effect(self, step: Step) -> Asking:
+        """Say whether the step has legal effect at each office: since when, or why not."""
+        answers = {}
+        for effect in _list_effects(self._run_as_of, step):
+            if standing(effect) == "in-effect" and effect.since and self._tracks.is_calendar:
+                text = say("since", day=self._format_day(effect.since))
+            elif standing(effect) == "no-effect" and effect.reason in WHY_NOT:
+                text = say(WHY_NOT[effect.reason])
+            else:
+                text = say(f"binds-{standing(effect)}")
+            answers[str(effect.office)] = OfficeAnswer(text.stored(), effect_is_unverified(effect))
 
-    def _binds(self, step: Step) -> Asking:
-        found = {}
-        for row in self._effects(self._then, step):
-            said = say(f"binds-{standing(row)}")
-            if standing(row) == "in-effect" and row.since and self._tracks.is_calendar:
-                said = say("since", day=self._day(row.since))
-            elif standing(row) == "no-effect" and row.reason in WHY_NOT:
-                said = say(WHY_NOT[row.reason])
-            found[str(row.office)] = OfficeAnswer(said.stored(), effect_is_unverified(row))
-        return Asking(column=(say("ask-extend") if step.verb == "extend" else say("ask-binds")).stored(), answers=found)
+        heading = say("ask-extend") if step.verb == "extend" else say("ask-binds")
+        return Asking(column=heading.stored(), answers=answers)
 
-    def _titles(self) -> Iterator[Strip]:
-        """Where the title is, if it ever left its ledger."""
-        for right, places in title_places(self._run) if self._run.parts else ():
-            if right in self._rights[:1] and len({place[1:3] for place in places}) > 1:
-                changes = (
-                    (
-                        self._tracks.when(at),
-                        _OF_TITLES[tone],
-                        (say("on-ledger", name=on[0]) if tone == "title" else said).stored(),
-                    )
-                    for at, tone, on, said in places
-                )
-                yield Strip(say("the-title").stored(), tuple(changes))
+    def _build_title_strips(self) -> Iterator[Strip]:
+        """Yield a bar with the location of the title to the right in question, if it ever left its ledger."""
+        if not self._run.parts:
+            return
+        for right, locations in title_places(self._run):
+            has_moved = len({(tone, ledgers) for _, tone, ledgers, _ in locations}) > 1
+            if right not in self._rights[:1] or not has_moved:
+                continue
+            changes = []
+            for at_us, tone, ledgers, description in locations:
+                label = say("on-ledger", name=ledgers[0]) if tone == "title" else description
+                changes.append((self._tracks.add_date(at_us), _TITLE_STYLES[tone], label.stored()))
+            yield Strip(say("the-title").stored(), tuple(changes))
 
     # ---- steps, motions and the run
 
-    def _outcomes(self) -> Asking:
-        """How the step, or each step of the deal, ended at its office, and what the offices that it asked answered."""
-        found = {}
+    def _answer_outcome(self) -> Asking:
+        """Give the outcome of each step in question at its own office, and the responses of the offices it asked."""
+        outcomes = {}
         for step in self.steps:
             if step.office:
-                found[step.office] = Section("story")(self._run.ruling(step.id) or "undecided")
-            for office, word in self._run.results[step.id].by_office:
-                found[office] = Section("story")(word if word in {"accepted", "valid", "invalid"} else "refused")
-        return Asking(column=say("ask-outcome").stored(), answers=_plain(found))
+                outcomes[step.office] = Section("story")(self._run.ruling(step.id) or "undecided")
+            for office, response in self._run.results[step.id].by_office:
+                outcome = response if response in {"accepted", "valid", "invalid"} else "refused"
+                outcomes[office] = Section("story")(outcome)
+        return Asking(column=say("ask-outcome").stored(), answers=_build_answers(outcomes))
 
-    def _readers(self, step: Step) -> Asking:
-        tried = self._run.tried.get(step.id, ())
-        readers = {one.office for one in tried if one.came_of_it == "read"}
-        found = {one.office: say("is-yes" if one.office in readers else "is-no") for one in tried}
-        return Asking(column=say("ask-read").stored(), answers=_plain(found))
+    def _answer_confidential(self, step: Step) -> Asking:
+        """Say whether each office that tried to read the step's confidential text succeeded."""
+        attempts = self._run.tried.get(step.id, ())
+        readers = {attempt.office for attempt in attempts if attempt.came_of_it == "read"}
+        texts = {attempt.office: say("is-yes" if attempt.office in readers else "is-no") for attempt in attempts}
+        return Asking(column=say("ask-read").stored(), answers=_build_answers(texts))
 
-    def _motion(self, step: Step) -> tuple[Subject, Asking]:
-        name = step.act.proposal if isinstance(step.act, Vote) else step.id
-        ledger = next(one for one in self._ledgers if one.run is self._run.ledger_of(step))
-        if (motion := ledger.run.motions.get(name)) is None:
-            return ledger.leader(), Asking()
-        changes: list[tuple[When, Style, LocalizedText]] = [
-            (ledger.decided.get(name, ledger.start), "wait", say("vote-open").stored())
-        ]
+    def _describe_motion(self, step: Step) -> tuple[Subject, Asking]:
+        """Show the ballots and voting weights on the step's motion, or the leaders if the motion was never opened."""
+        motion_id = step.act.proposal if isinstance(step.act, Vote) else step.id
+        ledger = next(ledger for ledger in self._ledgers if ledger.run is self._run.ledger_of(step))
+        motion = ledger.run.motions.get(motion_id)
+        if motion is None:
+            return ledger.trace_leader(), Asking()
+
+        opening = ledger.decided.get(motion_id, ledger.start)
+        changes: list[_StripChange] = [(opening, "wait", say("vote-open").stored())]
         if motion.decided is not None and motion.decided_us is not None:
             outcome = motion.decided.outcome
-            changes.append((ledger.when(motion.decided_us), _OF_MOTIONS[outcome], Section("story")(outcome).stored()))
-        votes = {office: clauses.make_literal_clause(str(Count(count))) for office, count in motion.opened.entitled}
-        alone = self._value().get("alone") if self._question.kind == "power" else None
-        for office in alone if isinstance(alone, list) else ():
-            votes[office] = say("blocks-alone", votes=votes.get(office, "0"))
+            label = Section("story")(outcome).stored()
+            changes.append((ledger.add_date(motion.decided_us), _MOTION_STYLES[outcome], label))
         strip = Strip(say("the-motion").stored(), tuple(changes))
-        return ledger.ballot(name), Asking(column=say("votes").stored(), answers=_plain(votes), strips=(strip,))
 
-    def _waits(self) -> Asking:
-        longest: dict[OfficeId, tuple[int, bool]] = {}
-        for run in (one.run for one in self._ledgers):
-            for one in run.requests.values():
-                longest[one.office] = max(
-                    longest.get(one.office, (0, False)), (run.waited(one), one.decided_us is None)
-                )
-        found = {
-            office: say("wait-at-least" if is_open else "wait", time=clauses.round_duration(waited))
-            for office, (waited, is_open) in longest.items()
+        votes = {office: clauses.make_literal_clause(str(Count(count))) for office, count in motion.opened.entitled}
+        veto_players = self._ask().get("alone") if self._question.kind == "power" else None
+        if isinstance(veto_players, list):
+            for office in veto_players:
+                votes[office] = say("blocks-alone", votes=votes.get(office, "0"))
+
+        asking = Asking(column=say("votes").stored(), answers=_build_answers(votes), strips=(strip,))
+        return ledger.trace_ballots(motion_id), asking
+
+    def _answer_longest_wait(self) -> Asking:
+        """Give the longest wait of a request at each office. It is a lower bound if that request is still undecided."""
+        longest_waits: dict[OfficeId, tuple[int, bool]] = {}
+        for ledger in self._ledgers:
+            for request in ledger.run.requests.values():
+                wait = (ledger.run.waited(request), request.decided_us is None)
+                longest_waits[request.office] = max(longest_waits.get(request.office, (0, False)), wait)
+
+        texts = {
+            office: say("wait-at-least" if is_undecided else "wait", time=clauses.round_duration(waited_us))
+            for office, (waited_us, is_undecided) in longest_waits.items()
         }
-        return Asking(column=say("longest-wait").stored() if found else None, answers=_plain(found))
+        return Asking(column=say("longest-wait").stored() if texts else None, answers=_build_answers(texts))
 
 
-def _plain(said: Mapping[OfficeId, Sentence]) -> dict[str, OfficeAnswer]:
-    return {office: OfficeAnswer(one.stored()) for office, one in said.items()}
+def _list_effects(run: RunFacts, step: Step) -> list[EffectShown]:
+    """List the effect of a step at each office, including that of the steps that recognise it on another ledger."""
+    recognitions = [later_step for later_step in run.steps_naming(step.id) if isinstance(later_step.act, Recognise)]
+    effects = {effect.office: effect for source in (step, *recognitions) for effect in run.effects.get(source.id, ())}
+    return list(effects.values())
 
 
-def _merged(subjects: Sequence[Subject]) -> Subject:
-    return replace(subjects[0], tracks={office: track for one in subjects for office, track in one.tracks.items()})
+def _build_answers(texts: Mapping[OfficeId, Sentence]) -> dict[str, OfficeAnswer]:
+    return {office: OfficeAnswer(text.stored()) for office, text in texts.items()}
 
 
-def _keys(ledger: Tracks) -> Iterator[Strip]:
-    """Each key that a fault struck, until a new one took its place."""
+def _merge_subjects(subjects: Sequence[Subject]) -> Subject:
+    """Merge the subjects of several ledgers into one that has the tracks of all offices."""
+    tracks = {office: track for subject in subjects for office, track in subject.tracks.items()}
+    return replace(subjects[0], tracks=tracks)
+
+
+def _build_key_strips(ledger: Tracks) -> Iterator[Strip]:
+    """Yield a bar for each key that a fault affected, from the fault until the key was replaced."""
     run = ledger.run
     for span in run.faults:
-        if not isinstance(what := span.fault.what, KeyFault):
+        fault = span.fault.what
+        if not isinstance(fault, KeyFault):
             continue
-        changes: dict[str, tuple[When, Style, LocalizedText]] = {
-            what.event: (ledger.when(span.from_us), "stop", say(f"key-{what.event}").stored())
+        changes: dict[str, _StripChange] = {
+            fault.event: (ledger.add_date(span.from_us), "stop", say(f"key-{fault.event}").stored())
         }
-        for at, key in run.events(KeyChanged):
-            if (key.owner, key.role) == (what.office, what.role.value) and at >= span.from_us and "new" not in changes:
-                word = "new" if key.new else "revoked"
-                changes.setdefault(word, (ledger.when(at), "off", say(f"key-{word}").stored()))
-        yield Strip(say("key-of", office=run.names.office(what.office)).stored(), tuple(changes.values()))
+        for at_us, key_change in run.events(KeyChanged):
+            is_same_key = (key_change.owner, key_change.role) == (fault.office, fault.role.value)
+            if is_same_key and at_us >= span.from_us and "new" not in changes:
+                event = "new" if key_change.new else "revoked"
+                changes.setdefault(event, (ledger.add_date(at_us), "off", say(f"key-{event}").stored()))
+        yield Strip(say("key-of", office=run.names.office(fault.office)).stored(), tuple(changes.values()))

@@ -1,4 +1,4 @@
-"""Where each title was during a run with several ledgers: on one ledger, on its way, or in two places."""
+"""Follows the title to each right through a run with several ledgers: on one ledger, in transit, doubled or lost."""
 
 from collections.abc import Iterator
 from typing import Literal
@@ -16,58 +16,67 @@ from ipchain.trace import EntryExecuted, OnLedger, PacketSent, PacketSettled, Pa
 Tone = Literal["title", "on-its-way", "doubled"]
 
 Place = tuple[Micros, Tone, tuple[str, ...], Sentence]
-"""From when, how it is drawn, on which ledgers, and in words."""
+"""The start of a period, the style in which it is drawn, the ledgers that hold the title, and a description."""
 
 
 class _Title(Struct):
+    """The current owners and location of one title."""
+
     owners: Sentence
     ledgers: list[str] = field(default_factory=list)
     packets: set[str] = field(default_factory=set)
-    """Those that are on their way."""
+    """The packets in transit that carry the title."""
     awaited: dict[str, str] = field(default_factory=dict)
-    """By ledger: the packet whose refusal would bring the title back."""
+    """By sending ledger: the packet whose refusal would bring the title back."""
 
-    def follow(self, ledger: str, seen: PacketSent | PacketTaken | PacketSettled) -> None:
-        if isinstance(seen, PacketSent):
-            self.ledgers = [one for one in self.ledgers if one != ledger]
-            self.packets.add(seen.packet)
-            self.awaited[ledger] = seen.packet
-        elif isinstance(seen, PacketSettled) or not seen.reason:
-            self.packets.discard(seen.packet)
-            if isinstance(seen, PacketTaken) or (seen.reason and self.awaited.get(ledger) == seen.packet):
-                self.awaited.pop(ledger, None)
-                self.ledgers.append(ledger)
+    def observe(self, ledger: str, event: PacketSent | PacketTaken | PacketSettled) -> None:
+        """Move the title when this ledger sends a packet, accepts one, or settles one that it sent."""
+        if isinstance(event, PacketSent):
+            self.ledgers = [holder for holder in self.ledgers if holder != ledger]
+            self.packets.add(event.packet)
+            self.awaited[ledger] = event.packet
+            return
+        if isinstance(event, PacketTaken) and event.reason:
+            return  # refused: the title stays in transit until its sender settles the packet
 
-    def place(self, at: Micros) -> Place:
+        self.packets.discard(event.packet)
+        has_come_back = event.reason and self.awaited.get(ledger) == event.packet
+        if isinstance(event, PacketTaken) or has_come_back:
+            self.awaited.pop(ledger, None)
+            self.ledgers.append(ledger)
+
+    def describe_location(self, at_us: Micros) -> Place:
         ledgers = tuple(self.ledgers)
         if len(ledgers) + len(self.packets) > 1:
-            places = (*map(make_literal_clause, ledgers), *(answer_clause("mark-on-its-way") for _ in self.packets))
-            return at, "doubled", ledgers, answer_clause("mark-two-titles", places=join_with_and(places))
+            locations = (*map(make_literal_clause, ledgers), *(answer_clause("mark-on-its-way") for _ in self.packets))
+            return at_us, "doubled", ledgers, answer_clause("mark-two-titles", places=join_with_and(locations))
         if ledgers:
-            return at, "title", ledgers, answer_clause("mark-title", ledger=ledgers[0], owners=self.owners)
-        return (
-            (at, "on-its-way", (), answer_clause("mark-on-its-way"))
-            if self.packets
-            else (at, "doubled", (), answer_clause("mark-lost"))
-        )
+            return at_us, "title", ledgers, answer_clause("mark-title", ledger=ledgers[0], owners=self.owners)
+        if self.packets:
+            return at_us, "on-its-way", (), answer_clause("mark-on-its-way")
+        return at_us, "doubled", (), answer_clause("mark-lost")
 
 
 def title_places(run: RunFacts) -> Iterator[tuple[str, list[Place]]]:
-    """Each right with its places in turn. A filing, a sale and each turn of a move begins one."""
+    """Yield each right with the history of its title. A filing, an assignment and each stage of a move add a period."""
     titles: dict[str, _Title] = {}
-    places: dict[str, list[Place]] = {}
-    for at, event in run.events(OnLedger):
-        seen = event.seen
-        if type(seen) is EntryExecuted and kind_of(seen.verb).moves_title and seen.outcome in TAKES_EFFECT:
-            owners = join_with_and(run.names.party(party) for party, _, _ in seen.owners)
-            titles.setdefault(seen.right, _Title(owners, [event.ledger])).owners = owners
-        elif (
-            isinstance(seen, PacketSent | PacketTaken | PacketSettled) and seen.kind == "title" and seen.right in titles
-        ):
-            titles[seen.right].follow(event.ledger, seen)
+    histories: dict[str, list[Place]] = {}
+    for at_us, record in run.events(OnLedger):
+        event = record.seen
+        if type(event) is EntryExecuted and kind_of(event.verb).moves_title and event.outcome in TAKES_EFFECT:
+            owners = join_with_and(run.names.party(party) for party, _, _ in event.owners)
+            title = titles.setdefault(event.right, _Title(owners, [record.ledger]))
+            title.owners = owners
+        elif isinstance(event, PacketSent | PacketTaken | PacketSettled):
+            if event.kind != "title" or event.right not in titles:
+                continue
+            title = titles[event.right]
+            title.observe(record.ledger, event)
         else:
             continue
-        known, place = places.setdefault(seen.right, []), titles[seen.right].place(at)
-        if not known or known[-1][1:] != place[1:]:
-            known.append(place)
-    yield from places.items()
+
+        history = histories.setdefault(event.right, [])
+        location = title.describe_location(at_us)
+        if not history or history[-1][1:] != location[1:]:  # compare all but the time
+            history.append(location)
+    yield from histories.items()

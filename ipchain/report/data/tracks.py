@@ -1,7 +1,8 @@
-"""What each office shows over a run: the owner or status of a right, an act's effect, a ballot, its own condition.
+"""Builds the tracks that the picture on a run's page draws as one timeline bar per office.
 
-A track lists the changes at one office. A change has a legal date and a time of the run, because dates that lie inside
-a jump of the calendar share one time.
+A track lists how one thing changed at one office: the owner or status of a right, the legal effect of an act, a ballot,
+or the office's own condition. Each change has both a legal date and a simulated time, because all dates inside a jump
+of the calendar share one time.
 """
 
 from bisect import bisect_right
@@ -9,7 +10,7 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import date
 from operator import itemgetter
-from typing import Annotated, Final, Literal
+from typing import Annotated, Final, Literal, NamedTuple
 
 from msgspec import Meta, Struct
 
@@ -20,27 +21,24 @@ from ipchain.experiment.facts.split import Split
 from ipchain.names import DAY, SECOND, Micros, OfficeId
 from ipchain.report.data.rights import Owners
 from ipchain.report.timeline.conditions import OfficeConditions, Pair, find_affected_links
-from ipchain.trace import (
-    BlockCommitted,
-    EffectShown,
-    EntryExecuted,
-    Refounded,
-)
+from ipchain.trace import BlockCommitted, EffectShown, EntryExecuted, Refounded
 
 When = tuple[date, Micros]
+"""A legal date and a simulated time."""
 
 SubjectKind = Literal["owner", "status", "effect", "ballot", "ledger", "leader"]
 
 AT_ONCE: Final[Micros] = 5 * SECOND
-"""A request that takes longer waits, and an office that lacks an older entry is behind."""
+"""A request that takes longer is shown as waiting, and an office that lacks an older entry as behind."""
 
-_MOST_REIGNS: Final = 40
+_MAX_REIGNS: Final = 40
+"""The most periods of leadership that the bars show."""
 
-_OF_EFFECT: Final = {"in-effect": "effect", "no-effect": "no-effect"}
+_EFFECT_CODES: Final = {"in-effect": "effect", "no-effect": "no-effect"}
 
 
 class Change(Struct, frozen=True, array_like=True):
-    """From `when` on, an office shows this."""
+    """What an office shows from `when` until its next change."""
 
     when: When
     code: Annotated[str, Meta(description="a state, effect, choice, ledger or condition; empty: nothing")]
@@ -48,18 +46,24 @@ class Change(Struct, frozen=True, array_like=True):
 
 
 Track = tuple[Change, ...]
+"""The changes at one office, in time order."""
 
 
 class Subject(Struct, frozen=True):
-    """One thing that every office shows in its own way."""
+    """What the bars are about, such as the owner of a right, with one track for each office."""
 
     kind: SubjectKind
     name: Annotated[str, Meta(description="the right, or the step of the act or motion")]
     tracks: dict[str, Track]
 
+    def list_changes(self) -> Iterator[Change]:
+        """Yield the changes of all tracks, office by office."""
+        for track in self.tracks.values():
+            yield from track
+
 
 class Lines(Struct, frozen=True):
-    """The lines that one fault cuts or, without `is_cut`, disturbs."""
+    """A fault of the links between these pairs of offices. It cuts them if `is_cut`, and otherwise degrades them."""
 
     since_us: Micros
     until_us: Micros | None
@@ -67,213 +71,301 @@ class Lines(Struct, frozen=True):
     pairs: tuple[Pair, ...]
 
     def is_on(self, moment: Micros) -> bool:
-        """True while the fault is in force."""
+        """Return whether the fault is active at this time."""
         return self.since_us <= moment and (self.until_us is None or moment < self.until_us)
 
 
+class _Loss(NamedTuple):
+    """Entries that an office's copy of the ledger lost, through a rewrite or a refounding."""
+
+    office: OfficeId
+    entries: set[str]
+
+
 def change_at(track: Track, when: When) -> Change | None:
-    """The change that is in force."""
-    place = bisect_right(track, when, key=lambda change: change.when)
-    return track[place - 1] if place else None
+    """Find the change that is in force at this moment. None before the first change."""
+    position = bisect_right(track, when, key=lambda change: change.when)
+    return track[position - 1] if position else None
 
 
 class Tracks:
-    """Builds the tracks of a run on demand. With several ledgers, those of rights cover all, and the others one."""
+    """Builds the tracks of a run on demand.
+
+    If the run has several ledgers, the tracks of a right cover them all. The other tracks need an instance per ledger.
+    """
 
     def __init__(self, run: RunFacts) -> None:
         self.run = run
         self.offices = tuple(run.profiles)
         self.calendar = run.calendar
-        self.start = self.when(0)
+        self.start = self.add_date(0)
         self.is_calendar = run.day != self.start[0]
+        """Whether the run spans several legal days."""
         self.decided: dict[str, When] = {
-            step: (one.decided_on, one.decided_us)
-            for step, one in run.results.items()
-            if one.decided_on is not None and one.decided_us is not None
+            step_id: (result.decided_on, result.decided_us)
+            for step_id, result in run.results.items()
+            if result.decided_on is not None and result.decided_us is not None
         }
+        """When each step was decided."""
 
-    def when(self, moment: Micros) -> When:
-        """A time of the run with its date. A jump follows what causes it, so at its time the old date counts."""
-        return self.calendar.on(moment - 1) if moment else self.calendar.marks[0][1], moment
+    def add_date(self, at_us: Micros) -> When:
+        """Pair a simulated time with its legal date.
 
-    def reached(self, day: date) -> When:
-        """When the calendar reached this date, or jumped over it."""
-        marks = self.calendar.marks
+        The calendar jumps after the event that causes the jump, so at the time of a jump the old date applies.
+        """
+        day = self.calendar.on(at_us - 1) if at_us else self.calendar.marks[0][1]
+        return day, at_us
+
+    def _add_time(self, day: date) -> When:
+        """Pair a legal date with the simulated time at which the calendar reached it or jumped over it."""
+        marks = self.calendar.marks  # (time, date) of the start of the run and of each jump
         day = max(day, marks[0][1])
-        place = bisect_right(marks, day, key=lambda mark: mark[1])
-        since, first = marks[place - 1]
-        moment = max(since, (since // DAY + (day - first).days) * DAY)
-        return day, min(moment, self.run.end_us if place == len(marks) else marks[place][0])
+        next_mark = bisect_right(marks, day, key=lambda mark: mark[1])
+        mark_us, mark_day = marks[next_mark - 1]
 
-    def _executions(self, right: str) -> Sequence[Executed]:
+        midnight_us = (mark_us // DAY + (day - mark_day).days) * DAY
+        latest_us = self.run.end_us if next_mark == len(marks) else marks[next_mark][0]
+        return day, min(max(mark_us, midnight_us), latest_us)
+
+    # ---- the owner of a right
+
+    def trace_owner(self, right: str) -> Subject:
+        """Trace the owner of the right in each office's copy of the ledger, until the right has ended everywhere."""
+        executions = self._list_executions(right)
+        changes = list(self._list_owner_changes(executions))
+
+        state_tracks = _group_by_office(self._list_state_changes(right))
+        last_states = [track[-1] for track in state_tracks.values()]
+        if last_states and all(has_ended(state.code) for state in last_states):
+            end = max(last_states, key=lambda state: state.when)
+            changes = self._close_tracks(changes, end, executions)
+        return Subject("owner", right, _group_by_office(changes))
+
+    def _list_executions(self, right: str) -> Sequence[Executed]:
         if self.run.parts:
-            return [record for record in self.run.events(EntryExecuted) if record[1].right == right]
+            return [execution for execution in self.run.events(EntryExecuted) if execution[1].right == right]
         return self.run.executions.get(right, ())
 
-    def owner(self, right: str) -> Subject:
-        """Who owns the right in each office's copy of the ledger, until it has ended everywhere."""
-        executions = self._executions(right)
-        changes = list(self._owners(executions))
-        ends = [track[-1] for track in _by_office(self._states(right)).values()]
-        if ends and all(has_ended(one.code) for one in ends):
-            end = max(ends, key=lambda one: one.when)
-            # An office that is behind learns of an ending entry later, or never.
-            entry = next((one.entry for at, one in executions if self.when(at) == end.when), None)
-            learnt = {one.office: max(end.when, self.when(at)) for at, one in executions if one.entry == entry}
-            since = learnt or {office: end.when for office, _ in changes}
-            changes = [(office, one) for office, one in changes if office not in since or one.when < since[office]]
-            changes += [(office, Change(when, end.code)) for office, when in since.items()]
-        return Subject("owner", right, _by_office(changes))
+    def _list_owner_changes(self, executions: Sequence[Executed]) -> Iterator[tuple[OfficeId, Change]]:
+        """Replay the right's entries at each office. A copy that loses an entry shows the previous owners again."""
+        events: list[tuple[Micros, EntryExecuted | _Loss]] = [*executions, *self._list_losses(executions)]
+        title_chains: dict[OfficeId, list[EntryExecuted]] = {}  # the entries that changed the owners
 
-    def _owners(self, executions: Sequence[Executed]) -> Iterator[tuple[OfficeId, Change]]:
-        """A copy that loses an entry, by a rewrite or a refounding, shows the owners before it again."""
-        run = self.run
-        held: dict[OfficeId, list[EntryExecuted]] = {}
-        changes: list[tuple[Micros, EntryExecuted | tuple[OfficeId, set[str]]]] = [*executions]
-        for ledger in run.parts.values() or (run,):
-            entries = {one.entry for _, one in executions} & ledger.taken_back.keys()
-            changes += [
-                (ledger.taken_back[one], (office, {one})) for one in sorted(entries) for office in ledger.profiles
-            ]
-            for at, event in ledger.events(Refounded):
-                changes.append((at, (event.office, {one.entry for one in ledger.held.lost(event.step)})))
-        for at, what in sorted(changes, key=itemgetter(0)):
-            office = what[0] if isinstance(what, tuple) else what.office
-            before = held.get(office, [])
-            if isinstance(what, tuple):
-                held[office] = [one for one in before if one.entry not in what[1]]
-            elif what.owners and (not before or before[-1].owners != what.owners):
-                held[office] = [*before, what]
-            if held.get(office):
-                last = held[office][-1]
-                is_flawed = last.entry in run.contested or last.reference in run.flaws
-                yield office, Change(self.when(at), "contested" if is_flawed else "owner", last.owners)
-            elif before:
-                yield office, Change(self.when(at), "gone")
+        for at_us, event in sorted(events, key=itemgetter(0)):
+            old_chain = title_chains.get(event.office, [])
+            chain = old_chain
+            if isinstance(event, _Loss):
+                chain = [entry for entry in old_chain if entry.entry not in event.entries]
+            elif event.owners and (not old_chain or old_chain[-1].owners != event.owners):
+                chain = [*old_chain, event]
+            title_chains[event.office] = chain
 
-    def status(self, rights: Sequence[str]) -> Subject:
-        """State and owner in each office's own register, of the first of these rights that it has."""
+            if chain:
+                latest = chain[-1]
+                is_contested = latest.entry in self.run.contested or latest.reference in self.run.flaws
+                code = "contested" if is_contested else "owner"
+                yield event.office, Change(self.add_date(at_us), code, latest.owners)
+            elif old_chain:
+                yield event.office, Change(self.add_date(at_us), "gone")
+
+    def _list_losses(self, executions: Sequence[Executed]) -> Iterator[tuple[Micros, _Loss]]:
+        """Yield each rewrite that removed one of these entries, and each refounding."""
+        entries = {execution.entry for _, execution in executions}
+        for ledger in self.run.parts.values() or (self.run,):
+            for entry in sorted(entries & ledger.taken_back.keys()):
+                for office in ledger.profiles:
+                    yield ledger.taken_back[entry], _Loss(office, {entry})
+            for at_us, refounding in ledger.events(Refounded):
+                lost_entries = {execution.entry for execution in ledger.held.lost(refounding.step)}
+                yield at_us, _Loss(refounding.office, lost_entries)
+
+    def _close_tracks(
+        self, changes: Sequence[tuple[OfficeId, Change]], end: Change, executions: Sequence[Executed]
+    ) -> list[tuple[OfficeId, Change]]:
+        """Replace each office's changes from the end of the right onwards by that end.
+
+        If an entry ended the right, an office that is behind learns of it later, or never.
+        """
+        ending_entry = next((event.entry for at_us, event in executions if self.add_date(at_us) == end.when), None)
+        end_by_office = {
+            event.office: max(end.when, self.add_date(at_us))
+            for at_us, event in executions
+            if event.entry == ending_entry
+        }
+        if not end_by_office:
+            end_by_office = {office: end.when for office, _ in changes}
+
+        earlier_changes = [
+            (office, change)
+            for office, change in changes
+            if office not in end_by_office or change.when < end_by_office[office]
+        ]
+        return earlier_changes + [(office, Change(when, end.code)) for office, when in end_by_office.items()]
+
+    # ---- the status of a right, and the effect of an act
+
+    def trace_status(self, rights: Sequence[str]) -> Subject:
+        """Trace the state and owner in each office's own register, for the first of these rights that it holds."""
         tracks: dict[str, Track] = {}
         for right in reversed(rights):
-            owners = self.owner(right).tracks
-            for office, states in _by_office(self._states(right)).items():
-                tracks[office] = _by_office((office, one) for one in _with_owners(states, owners.get(office, ())))[
-                    office
-                ]
-            for office, waiting in self._waiting_filings(right):
-                if not (track := tracks.get(office, ())) or waiting.when < track[0].when:
-                    tracks[office] = (waiting, *track)
+            owner_tracks = self.trace_owner(right).tracks
+            for office, states in _group_by_office(self._list_state_changes(right)).items():
+                changes = _add_owners(states, owner_tracks.get(office, ()))
+                tracks[office] = _group_by_office((office, change) for change in changes)[office]
+
+            for office, filing in self._list_delayed_filings(right):
+                track = tracks.get(office, ())
+                if not track or filing.when < track[0].when:
+                    tracks[office] = (filing, *track)
         return Subject("status", rights[0], tracks)
 
-    def _waiting_filings(self, right: str) -> Iterator[tuple[str, Change]]:
+    def _list_delayed_filings(self, right: str) -> Iterator[tuple[str, Change]]:
+        """Yield each filing of the right that had to wait for the ledger and was not refused."""
         run = self.run
         for step in run.steps_on(right):
-            request = run.requests.get(step.id) if step.verb == "register" else None
+            if step.verb != "register":
+                continue
+            request = run.requests.get(step.id)
             if request and run.ruling(step.id) != "refused" and run.waited(request) > AT_ONCE:
                 yield step.office, Change((self.calendar.on(request.due_us), request.due_us), "filing-waits")
 
-    def _states(self, right: str) -> Iterator[tuple[str, Change]]:
-        executions = self._executions(right)
+    def _list_state_changes(self, right: str) -> Iterator[tuple[str, Change]]:
+        """Yield the states of the right in each register, each from the entry or the date that caused it."""
+        executions = self._list_executions(right)
         for life in self.run.law.lives(right):
-            own = [(self.when(at), one) for at, one in executions if one.signer == life.office]
-            entered = {(when[0], one.status_after): when for when, one in reversed(own)}
-            latest = own[0][0] if own else self.start
+            own_entries = [(self.add_date(at_us), event) for at_us, event in executions if event.signer == life.office]
+            # Reversed, so that the first entry wins among those with the same day and state.
+            entry_moments = {(when[0], event.status_after): when for when, event in reversed(own_entries)}
+            latest = own_entries[0][0] if own_entries else self.start
             for state, since in life.stays:
                 day = date.fromisoformat(since)
-                latest = max(latest, entered.get((day, state)) or self.reached(day))
+                latest = max(latest, entry_moments.get((day, state)) or self._add_time(day))
                 yield life.office, Change(latest, state)
 
-    def effect(self, step: str, rows: Sequence[EffectShown]) -> Subject:
-        """Whether the act binds others at each office; before that, the state of the right there."""
-        entered, tracks = self.decided.get(step) or self.start, _by_office(self._states(rows[0].right))
-        ends: dict[str, Change] = {self.run.steps[step].office or rows[0].recorded_at: Change(entered, "recorded")}
-        for row in rows:
-            since = date.fromisoformat(row.since) if row.since and self.is_calendar else entered[0]
-            when = self.decided.get(row.act, entered)
-            when = when if since == when[0] else self.reached(since)
-            if over := dict(row.facts).get("on"):
-                when = max(entered, self.reached(date.fromisoformat(over)))
-            ends[row.office] = Change(when, _OF_EFFECT.get(standing(row), f"{standing(row)}-effect"))
-        for office, end in ends.items():
-            tracks[office] = (*(change for change in tracks.get(office, ()) if change.when < end.when), end)
-        return Subject("effect", step, tracks)
+    def trace_effect(self, step_id: str, effects: Sequence[EffectShown]) -> Subject:
+        """Trace the state of the right at each office, followed by whether the act binds third parties there."""
+        recordal = self.decided.get(step_id) or self.start
+        tracks = _group_by_office(self._list_state_changes(effects[0].right))
 
-    def ballot(self, motion: str) -> Subject:
-        """Each office's ballot on the motion."""
-        taken = (one for one in self.run.ballots if one.motion == motion and one.choice)
-        changes = ((one.voter, Change(self.when(one.at_us), one.choice)) for one in taken)
-        return Subject("ballot", motion, _by_office(changes))
+        recording_office = self.run.steps[step_id].office or effects[0].recorded_at
+        last_changes: dict[str, Change] = {recording_office: Change(recordal, "recorded")}
+        for effect in effects:
+            code = _EFFECT_CODES.get(standing(effect), f"{standing(effect)}-effect")
+            last_changes[effect.office] = Change(self._find_start_of_effect(effect, recordal), code)
 
-    def ledger(self, split: Split) -> Subject:
-        """The side of each honest office, from its first block at or above the height of the split."""
-        changes, blocks = [], self.run.trace.only(BlockCommitted)
-        reached = {
-            block.office: at
-            for at, block in reversed(blocks)
+        for office, last_change in last_changes.items():
+            earlier_changes = [change for change in tracks.get(office, ()) if change.when < last_change.when]
+            tracks[office] = (*earlier_changes, last_change)
+        return Subject("effect", step_id, tracks)
+
+    def _find_start_of_effect(self, effect: EffectShown, recordal: When) -> When:
+        """Find the moment from which an office's bar shows this effect, or the lack of it."""
+        if end_date := dict(effect.facts).get("on"):
+            return max(recordal, self._add_time(date.fromisoformat(end_date)))
+
+        first_day = date.fromisoformat(effect.since) if effect.since and self.is_calendar else recordal[0]
+        decision = self.decided.get(effect.act, recordal)
+        return decision if first_day == decision[0] else self._add_time(first_day)
+
+    # ---- governance, consensus and faults
+
+    def trace_ballots(self, motion: str) -> Subject:
+        """Trace each office's ballot on the motion."""
+        changes = (
+            (ballot.voter, Change(self.add_date(ballot.at_us), ballot.choice))
+            for ballot in self.run.ballots
+            if ballot.motion == motion and ballot.choice
+        )
+        return Subject("ballot", motion, _group_by_office(changes))
+
+    def trace_split(self, split: Split) -> Subject:
+        """Trace the side of each honest office, from its first block at or above the height of the split."""
+        first_commit_us = {
+            block.office: at_us
+            for at_us, block in reversed(self.run.trace.only(BlockCommitted))
             if type(block) is BlockCommitted and block.height >= split.height
         }
-        for number, side in enumerate(split.sides, 1):
+        changes = []
+        for side_number, side in enumerate(split.sides, 1):
             for office in side.offices:
-                since = self.when(reached.get(office, split.at_us))
-                changes += [(office, Change(self.start, "whole")), (office, Change(since, str(number)))]
-        return Subject("ledger", "", _by_office(changes))
+                since = self.add_date(first_commit_us.get(office, split.at_us))
+                changes.append((office, Change(self.start, "whole")))
+                changes.append((office, Change(since, str(side_number))))
+        return Subject("ledger", "", _group_by_office(changes))
 
-    def leader(self) -> Subject:
-        """Where requests wait, and else who leads, unless the lead changes hands more often than a bar can show."""
-        run, reigns = self.run, self.run.leadership.reigns
-        spans = [(one.office, "leads", one.since, one.until) for one in (reigns if len(reigns) <= _MOST_REIGNS else ())]
-        slow = (one for one in run.requests.values() if run.waited(one) > AT_ONCE)
-        spans += [(one.office, "waits", one.due_us, one.decided_us) for one in slow]
-        edges = sorted(
-            (at, office, code, more)
-            for office, code, since, until in spans
-            for at, more in ((since, 1), (until, -1))
-            if at is not None and at < run.end_us
-        )
+    def trace_leader(self) -> Subject:
+        """Trace whether each office has waiting requests, or else leads, or else simply works."""
+        edges = []
+        for office, code, since_us, until_us in self._list_leading_and_waiting():
+            for at_us, increment in ((since_us, 1), (until_us, -1)):
+                if at_us is not None and at_us < self.run.end_us:
+                    edges.append((at_us, office, code, increment))
+
         changes = [(office, Change(self.start, "works")) for office in self.offices]
-        open_spans = Counter[tuple[str, str]]()
-        for at, office, code, more in edges:
-            open_spans[office, code] += more
-            shown = next((one for one in ("waits", "leads") if open_spans[office, one] > 0), "works")
-            changes.append((office, Change(self.when(at), shown)))
-        return Subject("leader", "", _by_office(changes))
+        open_periods = Counter[tuple[str, str]]()
+        for at_us, office, code, increment in sorted(edges):
+            open_periods[office, code] += increment
+            if open_periods[office, "waits"] > 0:
+                current_code = "waits"
+            elif open_periods[office, "leads"] > 0:
+                current_code = "leads"
+            else:
+                current_code = "works"
+            changes.append((office, Change(self.add_date(at_us), current_code)))
+        return Subject("leader", "", _group_by_office(changes))
 
-    def lines(self) -> tuple[Lines, ...]:
-        """The faults of lines that struck."""
-        lines = []
+    def _list_leading_and_waiting(self) -> Iterator[tuple[OfficeId, str, Micros, Micros | None]]:
+        """Yield the office, code, start and end of each period. Omit the leaders if they change too often to draw."""
+        reigns = self.run.leadership.reigns
+        if len(reigns) <= _MAX_REIGNS:
+            for reign in reigns:
+                yield reign.office, "leads", reign.since, reign.until
+        for request in self.run.requests.values():
+            if self.run.waited(request) > AT_ONCE:
+                yield request.office, "waits", request.due_us, request.decided_us
+
+    def list_link_faults(self) -> tuple[Lines, ...]:
+        """List the faults that affected links between the offices."""
+        link_faults = []
         for span in self.run.faults:
             is_cut, pairs = find_affected_links(span.fault, span.targets, self.offices)
             if pairs:
-                lines.append(Lines(span.from_us, span.ended_us, is_cut, pairs))
-        return tuple(lines)
+                link_faults.append(Lines(span.from_us, span.ended_us, is_cut, pairs))
+        return tuple(link_faults)
 
-    def conditions(self) -> dict[str, Track]:
-        """What is wrong with each office."""
+    def build_condition_tracks(self) -> dict[str, Track]:
+        """Build a track of what is wrong with each office. An office that is always healthy has none."""
         conditions = OfficeConditions(self.run.scenario)
         changes = [(office, Change(self.start, conditions.find_condition(office))) for office in self.offices]
-        for at, event in self.run.trace.only(*conditions.watches):
+        for at_us, event in self.run.trace.only(*conditions.watches):
             conditions.observe(event)
-            when = self.when(at)
+            when = self.add_date(at_us)
             changes += [(office, Change(when, conditions.find_condition(office))) for office in self.offices]
-        return _by_office(changes)
+        return _group_by_office(changes)
 
 
-def _with_owners(states: Track, owners: Track) -> Iterator[Change]:
-    """The states, each with the owners of its time. An office that was behind shows the first owners that it got."""
-    for when in sorted({one.when for one in (*states, *owners)}):
-        if state := change_at(states, when):
-            owner = change_at(owners, when) or next(iter(owners), state)
-            code = "contested" if owner.code == "contested" and not has_ended(state.code) else state.code
-            yield Change(when, code, () if has_ended(state.code) else owner.owners)
+def _add_owners(states: Track, owners: Track) -> Iterator[Change]:
+    """Merge a track of states with a track of owners. An office that was behind shows the first owners it received."""
+    for when in sorted({change.when for change in (*states, *owners)}):
+        state = change_at(states, when)
+        if state is None:
+            continue
+        if has_ended(state.code):
+            yield Change(when, state.code)
+            continue
+        ownership = change_at(owners, when) or next(iter(owners), state)
+        code = "contested" if ownership.code == "contested" else state.code
+        yield Change(when, code, ownership.owners)
 
 
-def _by_office(changes: Iterable[tuple[str, Change]]) -> dict[str, Track]:
-    """The tracks, without changes that change nothing. Of changes at one moment, the last counts."""
+def _group_by_office(changes: Iterable[tuple[str, Change]]) -> dict[str, Track]:
+    """Group changes into tracks, and drop those that change nothing. Of simultaneous changes, the last wins."""
     tracks: dict[str, list[Change]] = {}
     for office, change in changes:
         track = tracks.setdefault(office, [])
         if track and track[-1].when == change.when:
             track.pop()
-        if (change.code, change.owners) != ((track[-1].code, track[-1].owners) if track else ("", ())):
+        previous = (track[-1].code, track[-1].owners) if track else ("", ())
+        if (change.code, change.owners) != previous:
             track.append(change)
     return {office: tuple(track) for office, track in tracks.items() if track}

@@ -1,0 +1,163 @@
+"""Chooses the moments of a run that become the scenes of its picture (`ipchain.report.data.picture`).
+
+A moment is a step, the start or end of a fault, a new leader, or a date on which the law changes something.
+A step that is decided promptly has one moment, when its entry has reached the offices. A step that has to wait has two:
+its request and its decision.
+"""
+
+from bisect import bisect_right
+from collections.abc import Iterator
+from itertools import pairwise
+from typing import Final, Literal
+
+from msgspec import Struct
+from msgspec.structs import replace
+
+from ipchain.experiment.facts.split import Split
+from ipchain.names import Micros
+from ipchain.report.data.series import spread_out
+from ipchain.report.data.story import StepShown, Story
+from ipchain.report.data.tracks import AT_ONCE, Subject, Tracks, When
+from ipchain.trace import EntryExecuted
+
+MOST_SCENES: Final = 40
+
+SceneKind = Literal["step", "asked", "decided", "fault", "fault-ends", "key", "leader", "date", "split", "end"]
+
+# If a run has more moments than fit, those of higher rank are kept.
+_RANK_ROUTINE: Final = 0
+_RANK_NOTABLE: Final = 1
+_RANK_FAULT: Final = 2
+_RANK_QUESTION: Final = 3
+_RANK_ESSENTIAL: Final = 4
+
+_NOTABLE_OUTCOMES: Final = frozenset({"refused", "rejected", "invalid", "evidence", ""})  # empty: undecided
+
+
+class Moment(Struct, frozen=True):
+    """A candidate for a scene. `index` is that of the story's step, fault or key.
+
+    `shown_us` is the time by which the event had reached the offices, or 0. The scene is postponed until then.
+    """
+
+    when: When
+    kind: SceneKind
+    index: int = 0
+    rank: int = _RANK_ROUTINE
+    shown_us: Micros = 0
+
+    @property
+    def is_about_question(self) -> bool:
+        """Whether this moment belongs to a step that the question is about."""
+        return self.rank == _RANK_QUESTION
+
+
+def list_moments(
+    story: Story, tracks: Tracks, subject: Subject, split: Split | None, question_steps: set[str]
+) -> list[Moment]:
+    """List all candidates for a scene in time order. `question_steps` are the ids of the steps in question."""
+    run = tracks.run
+    moments = [*_list_fault_moments(story, tracks), *_list_step_moments(story, tracks, question_steps)]
+    if subject.kind == "leader" and not run.parts:
+        moments += _list_leader_changes(tracks)
+    if tracks.is_calendar:
+        moments += _list_legal_dates(subject, tracks)
+    if split is not None:
+        moments.append(_build_split_moment(split.at_us, subject, tracks))
+    moments.append(Moment((run.day, run.end_us), "end", rank=_RANK_ESSENTIAL))
+    return _schedule(moments, tracks)
+
+
+def select_moments(moments: list[Moment]) -> list[Moment]:
+    """Select at most `MOST_SCENES` moments, highest rank first. A rank that does not fit is sampled evenly."""
+    selected: list[int] = []
+    for rank in sorted({moment.rank for moment in moments}, reverse=True):
+        candidates = [index for index, moment in enumerate(moments) if moment.rank == rank]
+        free_slots = MOST_SCENES - len(selected)
+        if free_slots > 1:
+            selected += [candidates[index] for index in spread_out(len(candidates), free_slots)]
+        else:
+            selected += candidates[:free_slots]
+    return [moments[index] for index in sorted(selected)]
+
+
+def _list_fault_moments(story: Story, tracks: Tracks) -> Iterator[Moment]:
+    """Yield the start and end of each fault, and the end of each office's key."""
+    for index, fault in enumerate(story.faults):
+        if fault.began_us is not None:
+            yield Moment(tracks.add_date(fault.began_us), "fault", index, _RANK_FAULT)
+        if fault.ended_us is not None:
+            yield Moment(tracks.add_date(fault.ended_us), "fault-ends", index, _RANK_NOTABLE)
+    for index, key in enumerate(story.keys):
+        yield Moment(tracks.add_date(key.at_us), "key", index, _RANK_NOTABLE)
+
+
+def _list_step_moments(story: Story, tracks: Tracks, question_steps: set[str]) -> Iterator[Moment]:
+    if not story.steps:
+        return
+    execution_times: dict[str, list[Micros]] = {}
+    for at_us, event in tracks.run.events(EntryExecuted):
+        if event.reference in tracks.decided:
+            execution_times.setdefault(event.reference, []).append(at_us)
+
+    for index, step in enumerate(story.steps):
+        if step.due_us is None or step.verb == "jump":
+            continue
+        rank = _rank_step(step, question_steps)
+        has_to_wait = step.decided_us is None or step.decided_us - step.due_us > AT_ONCE
+        if has_to_wait:
+            yield Moment((tracks.calendar.on(step.due_us), step.due_us), "asked", index, rank)
+        if step.decided_us is not None:
+            cutoff_us = step.decided_us + AT_ONCE
+            replicated_us = max((at_us for at_us in execution_times.get(step.id, ()) if at_us <= cutoff_us), default=0)
+            kind: SceneKind = "decided" if has_to_wait else "step"
+            yield Moment(tracks.decided[step.id], kind, index, rank, replicated_us)
+
+
+def _rank_step(step: StepShown, question_steps: set[str]) -> int:
+    if step.id in question_steps:
+        return _RANK_QUESTION
+    return _RANK_NOTABLE if step.outcome in _NOTABLE_OUTCOMES else _RANK_ROUTINE
+
+
+def _list_leader_changes(tracks: Tracks) -> list[Moment]:
+    """List the changes of leader other than by rotation. List none if they are too frequent to be of interest."""
+    takeovers = [
+        reign
+        for previous_reign, reign in pairwise(tracks.run.leadership.reigns)
+        if not reign.follows and reign.office != previous_reign.office
+    ]
+    if len(takeovers) > MOST_SCENES // 4:
+        return []
+    return [Moment(tracks.add_date(reign.since), "leader") for reign in takeovers]
+
+
+def _list_legal_dates(subject: Subject, tracks: Tracks) -> Iterator[Moment]:
+    """Yield the dates inside a jump of the calendar on which the subject changes."""
+    for when in sorted({change.when for change in subject.list_changes()}):
+        _, at_us = when
+        is_inside_jump = when != tracks.add_date(at_us)
+        if is_inside_jump and when not in tracks.decided.values():
+            yield Moment(when, "date")
+
+
+def _build_split_moment(split_us: Micros, subject: Subject, tracks: Tracks) -> Moment:
+    """Build the moment at which the ledger split, to be shown once the offices have taken their sides."""
+    change_times = (change.when[1] for change in subject.list_changes())
+    settled_us = max((at_us for at_us in change_times if at_us <= split_us + AT_ONCE), default=0)
+    return Moment(tracks.add_date(split_us), "split", rank=_RANK_ESSENTIAL, shown_us=settled_us)
+
+
+def _schedule(moments: list[Moment], tracks: Tracks) -> list[Moment]:
+    """Sort the moments, and postpone each to its `shown_us`, but not past the next fault or into another day."""
+    boundaries = sorted(moment.when[1] for moment in moments if moment.kind in {"fault", "fault-ends", "end"})
+    latest = tracks.add_date(0)
+    scheduled = []
+    for moment in sorted(moments, key=lambda moment: moment.when):
+        day, at_us = moment.when
+        next_boundary = bisect_right(boundaries, at_us)
+        if next_boundary < len(boundaries):
+            at_us = min(moment.shown_us, boundaries[next_boundary] - 1)
+        latest = max(latest, moment.when, (day, at_us))
+        scheduled.append(replace(moment, when=latest))
+    return scheduled
