@@ -17,7 +17,7 @@ from ipchain.sentences.models import BEYOND, KEYS_BEYOND, NOBODY_LIED, model_cau
 
 
 class OfficeNamed(Struct, frozen=True):
-    """One office that takes part: its WIPO ST.3 code, its short name, and its names by language."""
+    """One participating office: its WIPO ST.3 code, its short name, and its names by language."""
 
     code: str
     name: str
@@ -27,7 +27,7 @@ class OfficeNamed(Struct, frozen=True):
 
 
 class PartyNamed(Struct, frozen=True):
-    """One invented party, its name as the scenario gives it, and its home office, if the scenario states one."""
+    """One fictitious party, with its name and home office as the scenario states them."""
 
     id: str
     name: str
@@ -35,7 +35,7 @@ class PartyNamed(Struct, frozen=True):
 
 
 class Named(Struct, frozen=True):
-    """What a picture needs of a `Head`, which a run with several ledgers does not have."""
+    """The part of a `Head` that the picture needs. A run with several ledgers has only this part."""
 
     language: str
     calendar: date
@@ -44,7 +44,7 @@ class Named(Struct, frozen=True):
 
 
 class Head(Struct, frozen=True, kw_only=True):
-    """The run as a whole."""
+    """The data for the header of a run's page. `promise` says what the consensus model guarantees."""
 
     scenario: str
     title: str
@@ -71,23 +71,30 @@ class Head(Struct, frozen=True, kw_only=True):
 
 
 def gather_named(scenario: Scenario) -> Named:
-    """The offices and parties of a scenario."""
-    return Named(
-        scenario.language,
-        scenario.calendar,
-        tuple(OfficeNamed(one.code, one.name, dict(one.names), one.city, one.invented) for one in scenario.offices),
-        tuple(PartyNamed(one.id, one.name, one.home) for one in scenario.parties),
+    """Collect the names of a scenario's offices and parties."""
+    offices = tuple(
+        OfficeNamed(office.code, office.name, dict(office.names), office.city, office.invented)
+        for office in scenario.offices
     )
+    parties = tuple(PartyNamed(party.id, party.name, party.home) for party in scenario.parties)
+    return Named(scenario.language, scenario.calendar, offices, parties)
 
 
 def gather_head(run: RunFacts, summary: Summary) -> Head:
     """Collect the header from the scenario and the summary."""
-    scenario, named = run.scenario, gather_named(run.scenario)
-    validators = validators_in_words(scenario)
-    translated = {
-        str(one): one for one in (model_caution(summary.model), *validators, BEYOND, KEYS_BEYOND, NOBODY_LIED)
-    }
-    lost = lost_vote_notices(scenario, run.trace, run.lost_votes)
+    scenario = run.scenario
+    names = gather_named(scenario)
+
+    # The summary has its cautions in English only. Find the translatable sentence for each.
+    validator_cautions = validators_in_words(scenario)
+    known_cautions = (model_caution(summary.model), *validator_cautions, BEYOND, KEYS_BEYOND, NOBODY_LIED)
+    sentences_by_text = {str(sentence): sentence for sentence in known_cautions}
+    cautions = summary.cautions[: 2 + len(validator_cautions)]
+
+    notices = (
+        *lost_vote_notices(scenario, run.trace, run.lost_votes),
+        *skip_notices(summary.skipped_us, summary.ended_at_us),
+    )
     return Head(
         scenario=scenario.name,
         title=scenario.title,
@@ -100,17 +107,15 @@ def gather_head(run: RunFacts, summary: Summary) -> Head:
         signatures=summary.made_from.signatures,
         overrides=scenario.overrides,
         calendar=scenario.calendar,
-        offices=named.offices,
-        parties=named.parties,
+        offices=names.offices,
+        parties=names.parties,
         model=summary.model,
         promise=ledger_promise(scenario.consensus, scenario.governance).stored(),
-        cautions=tuple(
-            localized(translated.get(caution, caution)) for caution in summary.cautions[: 2 + len(validators)]
-        ),
+        cautions=tuple(localized(sentences_by_text.get(caution, caution)) for caution in cautions),
         ended=summary.ended,
         ended_at_us=summary.ended_at_us,
         duration_us=summary.duration_us,
         trace_sha256=summary.trace_sha256,
         live=summary.live,
-        notices=tuple(map(localized, (*lost, *skip_notices(summary.skipped_us, summary.ended_at_us)))),
+        notices=tuple(map(localized, notices)),
     )

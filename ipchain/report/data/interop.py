@@ -1,4 +1,4 @@
-"""The interoperability figures of a run, from `ipchain.metrics.interoperability`.
+"""The data of the interoperability section of a run's page, converted from `ipchain.metrics.interoperability`.
 
 A share is stored as numerator and denominator, so that a page can show both. A denominator of 0 means not measured.
 """
@@ -22,7 +22,7 @@ from ipchain.sentences.localized import LocalizedText, in_every_language
 from ipchain.sentences.reasons import OF_REGISTERS, OF_VOTES
 
 MOST_OFFICES: Final = 20
-"""Offices in a table of pairs; a larger one cannot be read. The command `ipchain list pairs` has them all."""
+"""The most offices in a table of pairs; a larger one is unreadable. `ipchain list pairs` shows them all."""
 
 
 class Exact(Struct, frozen=True):
@@ -33,12 +33,12 @@ class Exact(Struct, frozen=True):
 
     @property
     def value(self) -> Fraction:
-        """As a number."""
+        """The fraction as a number."""
         return Fraction(self.numerator, self.denominator)
 
 
 class LayerShown(Struct, frozen=True, kw_only=True):
-    """One layer: how many items `reached` it, `passed` it, or could not be judged."""
+    """One layer of interoperability, such as the semantic: how many items reached it, passed it or were not judged."""
 
     layer: str
     reached: int
@@ -47,7 +47,7 @@ class LayerShown(Struct, frozen=True, kw_only=True):
 
 
 class StopShown(Struct, frozen=True, kw_only=True):
-    """Why things were stopped at a layer, and how many. `said` is the reason's sentence, where a list has one."""
+    """How many items failed at a layer for one reason. `said` explains the `code`, if that has a sentence."""
 
     layer: str
     code: str
@@ -56,7 +56,7 @@ class StopShown(Struct, frozen=True, kw_only=True):
 
 
 class KappaShown(Struct, frozen=True, kw_only=True):
-    """Cohen's kappa over so many codes; `value` None: not defined, for the reason `why`."""
+    """Cohen's kappa over `items` status codes. If it is undefined, `value` is None and `why` gives the reason."""
 
     value: Exact | None
     items: int
@@ -64,7 +64,11 @@ class KappaShown(Struct, frozen=True, kw_only=True):
 
 
 class PairShown(Struct, frozen=True, kw_only=True):
-    """From one office to another: coverage and kappa by rows that were read and in the model, and a specimen's loss."""
+    """How well one office's status codes and records convert to another's.
+
+    Coverage (`mapped` out of `used` codes) and kappa are given by the sources (`read_`) and by the model (`model_`).
+    `equal`, `lost` and `unsaid` count the fields of a specimen record after a round trip, as in `RouteShown`.
+    """
 
     sender: str
     receiver: str
@@ -80,7 +84,11 @@ class PairShown(Struct, frozen=True, kw_only=True):
 
 
 class RouteShown(Struct, frozen=True, kw_only=True):
-    """What the run's own records lose from one office through another and back; `gone` names the lost fields."""
+    """The round-trip loss of the run's own records, from one office to another and back.
+
+    Fields came back `equal`, were `lost`, or are `unsaid` because no source says whether they survive. `gone` names the
+    lost fields.
+    """
 
     sender: str
     receiver: str
@@ -91,7 +99,7 @@ class RouteShown(Struct, frozen=True, kw_only=True):
 
 
 class LabelShown(Struct, frozen=True, kw_only=True):
-    """One row of a contradiction between status labels. `here`: the office takes part in this run."""
+    """One of several status labels that contradict each other. `here` is true if its office takes part in this run."""
 
     meaning: str
     label: str
@@ -111,7 +119,10 @@ class ReaderShown(Struct, frozen=True, kw_only=True):
 
 
 class DeadlineShown(Struct, frozen=True, kw_only=True):
-    """Claims of one sort: all, those in time when due, those of them in time when final."""
+    """The claims under one sort of legal deadline.
+
+    `without` counts those that would be in time without the delay of consensus, and `met` those in time despite it.
+    """
 
     sort: str
     claims: int
@@ -122,9 +133,9 @@ class DeadlineShown(Struct, frozen=True, kw_only=True):
 class InteropShown(Struct, frozen=True, kw_only=True):
     """The interoperability of one run.
 
-    `handed` were handed over, `through` got through all layers. `strict` and `weakest` are None where a layer saw
-    nothing. Identity resolution has no field: parties have one name at all offices, so no run can show any.
-    `pairs` and `routes` are those among twenty offices at most. `other_routes` is the sum of the remaining routes.
+    Of `handed` exchanges, `through` passed all layers. The scores `strict` and `weakest` are None if a layer saw no
+    items. Identity resolution is not measured, because a party has the same name at all offices.
+    `pairs` and `routes` cover at most twenty offices. `other_routes` is the sum of the remaining routes.
     """
 
     offices: tuple[str, ...]
@@ -158,97 +169,105 @@ class InteropShown(Struct, frozen=True, kw_only=True):
 
     @property
     def round_trip(self) -> tuple[int, int]:
-        """Fields of this run's records that came back equal, of all that went out, over all routes."""
-        out = sum(route.equal + route.lost + route.unsaid for route in self.all_routes)
-        return sum(route.equal for route in self.all_routes), out
+        """The fields of this run's records that came back equal, and all fields sent, over all routes."""
+        equal_fields = sum(route.equal for route in self.all_routes)
+        all_fields = sum(route.equal + route.lost + route.unsaid for route in self.all_routes)
+        return equal_fields, all_fields
 
     @property
     def well_formed(self) -> tuple[int, int]:
-        """What could be read, of what was delivered. To be late, or badly signed, is no fault of the schema."""
-        stops = {one.code: one.count for one in self.stops if one.layer == Layer.TECHNICAL.value}
+        """The items that could be parsed, and all delivered items. A late or badly signed item is still well-formed."""
+        stops = {stop.code: stop.count for stop in self.stops if stop.layer == Layer.TECHNICAL.value}
         delivered = self.layers[0].reached - stops.get(NOT_DELIVERED, 0)
-        return delivered - sum(stops.get(code, 0) for code in SCHEMA_FAULTS), delivered
+        malformed = sum(stops.get(code, 0) for code in SCHEMA_FAULTS)
+        return delivered - malformed, delivered
 
     @property
     def deadline(self) -> tuple[int, int]:
-        """Claims in time when final, of those in time when due."""
-        return sum(one.met for one in self.deadlines), sum(one.without for one in self.deadlines)
+        """The claims that met their deadline, and all that would have without the delay of consensus."""
+        in_time = sum(row.met for row in self.deadlines)
+        in_time_without_delay = sum(row.without for row in self.deadlines)
+        return in_time, in_time_without_delay
 
 
 def gather_interop(result: Result) -> InteropShown:
-    """Keep what the page shows of the measures that also gave the run its metrics."""
+    """Collect the page's data from the same measurements that gave the run its interoperability metrics."""
     return shown(interoperability_of(result), load_standards())
 
 
-def shown(found: Interoperability, standards: Standards) -> InteropShown:
+def shown(measurements: Interoperability, standards: Standards) -> InteropShown:
     """Convert the measurements to page data."""
-    offices = found.offices
-    layers = found.layers
+    offices = measurements.offices
+    layers = measurements.layers
     score = layers.score
-    stale = found.staleness
-    first, senders = offices[:MOST_OFFICES], list(dict.fromkeys(home for home, _ in found.losses))[:MOST_OFFICES]
-    routes = {(home, via): found.losses[home, via] for home in senders for via in first if via != home}
-    others = [trip for route, trip in found.losses.items() if route not in routes]
+    staleness = measurements.staleness
+
+    losses = measurements.losses
+    listed_offices = offices[:MOST_OFFICES]
+    senders = list(dict.fromkeys(home for home, _ in losses))[:MOST_OFFICES]
+    routes = {(home, via): losses[home, via] for home in senders for via in listed_offices if via != home}
+    other_trips = [trip for route, trip in losses.items() if route not in routes]
+    pairs = [pair for pair in measurements.pairs if pair.sender in listed_offices and pair.receiver in listed_offices]
     return InteropShown(
         offices=offices,
         handed=layers.exchanges,
         through=layers.through,
         layers=tuple(
-            LayerShown(layer=one.layer.value, reached=one.reached, passed=one.passed, unjudged=one.unjudged)
-            for one in layers.rates
+            LayerShown(layer=rate.layer.value, reached=rate.reached, passed=rate.passed, unjudged=rate.unjudged)
+            for rate in layers.rates
         ),
         stops=tuple(
             StopShown(layer=layer.value, code=code, said=_reason(code), count=count)
             for (layer, code), count in layers.stops.items()
         ),
-        strict=_exact(score.strict),
-        weakest=_exact(score.weakest),
+        strict=_convert_fraction(score.strict),
+        weakest=_convert_fraction(score.weakest),
         link=score.link.value if score.link is not None else "",
-        messages=found.deliveries.sent,
-        messages_lost=found.deliveries.lost,
-        messages_refused=found.deliveries.refused,
-        pairs=tuple(_pair(pair) for pair in found.pairs if pair.sender in first and pair.receiver in first),
-        records=found.record_count,
-        routes=tuple(_route(route, trip, standards) for route, trip in routes.items()),
-        other_routes=_route(("", ""), together(others), standards) if others else None,
-        labels=_labels(standards, offices),
-        bound_us=found.divergence.bound_us,
-        rights=found.divergence.rights,
-        diverged=len(found.divergence.diverged),
-        behind=tuple(sorted({office for behind in found.divergence.diverged.values() for office in behind})),
-        stale_p95_us=None if stale.p95_us is None else int(stale.p95_us),
-        readers=tuple(ReaderShown(office=office, p95_us=int(age)) for office, age in stale.by_reader.items()),
-        deadlines=_deadlines(found),
+        messages=measurements.deliveries.sent,
+        messages_lost=measurements.deliveries.lost,
+        messages_refused=measurements.deliveries.refused,
+        pairs=tuple(map(_convert_pair, pairs)),
+        records=measurements.record_count,
+        routes=tuple(_convert_route(route, trip, standards) for route, trip in routes.items()),
+        other_routes=_convert_route(("", ""), together(other_trips), standards) if other_trips else None,
+        labels=_list_label_conflicts(standards, offices),
+        bound_us=measurements.divergence.bound_us,
+        rights=measurements.divergence.rights,
+        diverged=len(measurements.divergence.diverged),
+        behind=tuple(sorted({office for behind in measurements.divergence.diverged.values() for office in behind})),
+        stale_p95_us=None if staleness.p95_us is None else int(staleness.p95_us),
+        readers=tuple(ReaderShown(office=office, p95_us=int(age)) for office, age in staleness.by_reader.items()),
+        deadlines=_list_deadlines(measurements),
     )
 
 
-def _deadlines(found: Interoperability) -> tuple[DeadlineShown, ...]:
+def _list_deadlines(measurements: Interoperability) -> tuple[DeadlineShown, ...]:
     rows: list[DeadlineShown] = []
     for sort in Sort:
-        claims = [claim for claim in found.claims if claim.sort is sort]
-        kept = survival(claims)
+        claims = [claim for claim in measurements.claims if claim.sort is sort]
+        in_time = survival(claims)
         if claims:
-            rows.append(DeadlineShown(sort=sort.value, claims=len(claims), without=kept.without, met=kept.met))
+            rows.append(DeadlineShown(sort=sort.value, claims=len(claims), without=in_time.without, met=in_time.met))
     return tuple(rows)
 
 
-def _pair(pair: Pair) -> PairShown:
+def _convert_pair(pair: Pair) -> PairShown:
     return PairShown(
         sender=pair.sender,
         receiver=pair.receiver,
         read_mapped=pair.sources.coverage.mapped,
         read_used=pair.sources.coverage.used,
-        read_kappa=_kappa(pair.sources.kappa),
+        read_kappa=_convert_kappa(pair.sources.kappa),
         model_mapped=pair.model.coverage.mapped,
         model_used=pair.model.coverage.used,
-        model_kappa=_kappa(pair.model.kappa),
+        model_kappa=_convert_kappa(pair.model.kappa),
         equal=pair.trip.equal,
         lost=pair.trip.lost,
         unsaid=pair.trip.unsaid,
     )
 
 
-def _route(route: tuple[str, str], trip: Trip, standards: Standards) -> RouteShown:
+def _convert_route(route: tuple[str, str], trip: Trip, standards: Standards) -> RouteShown:
     meanings = (standards.model[name].meaning for name in trip.gone)
     return RouteShown(
         sender=route[0],
@@ -256,12 +275,12 @@ def _route(route: tuple[str, str], trip: Trip, standards: Standards) -> RouteSho
         equal=trip.equal,
         lost=trip.lost,
         unsaid=trip.unsaid,
-        gone=tuple(_field_meaning(meaning) for meaning in meanings),
+        gone=tuple(_localize_field_meaning(meaning) for meaning in meanings),
     )
 
 
-def _labels(standards: Standards, offices: Sequence[str]) -> tuple[LabelShown, ...]:
-    """Every contradiction of the table, whether or not its office takes part."""
+def _list_label_conflicts(standards: Standards, offices: Sequence[str]) -> tuple[LabelShown, ...]:
+    """List every contradiction in the table of status labels, whether or not its office takes part in the run."""
     return tuple(
         LabelShown(
             meaning=conflict.meaning,
@@ -278,15 +297,15 @@ def _labels(standards: Standards, offices: Sequence[str]) -> tuple[LabelShown, .
     )
 
 
-def _kappa(kappa: Kappa) -> KappaShown:
-    return KappaShown(value=_exact(kappa.value), items=kappa.items, why=kappa.why)
+def _convert_kappa(kappa: Kappa) -> KappaShown:
+    return KappaShown(value=_convert_fraction(kappa.value), items=kappa.items, why=kappa.why)
 
 
-def _exact(share: Fraction | None) -> Exact | None:
+def _convert_fraction(share: Fraction | None) -> Exact | None:
     return None if share is None else Exact(share.numerator, share.denominator)
 
 
-def _field_meaning(meaning: Mapping[str, str]) -> LocalizedText:
+def _localize_field_meaning(meaning: Mapping[str, str]) -> LocalizedText:
     return in_every_language(lambda language: meaning.get(language, ""))
 
 

@@ -1,9 +1,9 @@
-"""How far every office was behind, over the run: in entries, and in time.
+"""The data of the lag chart: how far each office's ledger was behind during a run, in entries and in time.
 
-An office is behind by the entries that have taken effect somewhere and not yet there; that is the metric
-`office_lag`. In time it is behind by the age of the oldest of them: how long ago that entry took effect elsewhere.
+The lag in entries counts those that have taken effect at some office but not yet at this one; that is the metric
+`office_lag`. The lag in time is the age of the oldest such entry: how long ago it took effect elsewhere.
 
-Not here: drawing and words (`ipchain.report.charts.lag`).
+`ipchain.report.charts.lag` draws the chart.
 """
 
 from bisect import bisect_right
@@ -22,14 +22,17 @@ POINTS: Final = 1_800
 """The total number of time slots for all offices, which gives a drawing of about 60 kB."""
 
 SLOTS: Final = (120, 600)
-"""Fewest and most parts for one office. 600 is one for each unit of the drawing's width."""
+"""The minimum and maximum number of time slots for one office. 600 is one for each unit of the drawing's width."""
+
+_Progress = tuple[Micros, int, int]
+"""A time, the number of entries that have taken effect anywhere by then, and the number at one office."""
 
 
 class OfficeLag(Struct, frozen=True, kw_only=True):
-    """One office. It was `most` entries behind at `most_at_us`; the greatest age was `oldest_us`, at `oldest_at_us`.
+    """The lag of one office. It peaked at `most` entries, and at an age of `oldest_us`.
 
-    `behind_since_us` and `level_again_us` bound the continuous lag around that peak. The latter is None if the office
-    was still `at_end` entries behind at the end. `down` lists the times it was stopped.
+    `behind_since_us` and `level_again_us` bound the continuous lag around the peak in entries. The latter is None if
+    the office never caught up. `at_end` is its lag in entries at the end. `down` lists when it was stopped.
     """
 
     office: OfficeId
@@ -47,7 +50,7 @@ class OfficeLag(Struct, frozen=True, kw_only=True):
 
 
 class Lag(Struct, frozen=True):
-    """All offices, in the order of the scenario. `slots`: into how many parts the run was cut for thinning."""
+    """The lag of all offices, in the order of the scenario. `slots` is the number of time slots for downsampling."""
 
     ended_us: Micros
     final_entries: int
@@ -57,84 +60,96 @@ class Lag(Struct, frozen=True):
 
 
 def gather_lag(run: RunFacts) -> Lag:
-    """The lag of every office, from the trace of the run."""
-    entries, end, offices = run.folded(Entries()), run.end_us, run.profiles
-    fewest, most = SLOTS
-    slots = min(most, max(fewest, POINTS // len(offices)))
+    """Compute the lag of every office from the trace of the run."""
+    entries = run.folded(Entries())
+    min_slots, max_slots = SLOTS
+    slots = min(max_slots, max(min_slots, POINTS // len(run.profiles)))
     return Lag(
-        ended_us=end,
+        ended_us=run.end_us,
         final_entries=len(entries.anywhere),
         slots=slots,
-        offices=tuple(_office(entries, office, end, slots, tuple(run.down[office])) for office in offices),
+        offices=tuple(
+            _measure_office(entries, office, run.end_us, slots, tuple(run.down[office])) for office in run.profiles
+        ),
         bands=bands_of(run),
     )
 
 
-def _office(entries: Entries, office: OfficeId, end: Micros, slots: int, down: tuple[Window, ...]) -> OfficeLag:
-    counts = list(_counts(entries.anywhere, entries.moments(office)))
-    behind = _entries_behind(counts)
-    ages = _ages(counts, entries.anywhere, end)
-    worst = max(range(len(behind)), key=lambda place: behind[place][1])
-    since, until = _stretch(behind, worst)
-    oldest_at, oldest = max(ages, key=lambda point: point[1])
+def _measure_office(
+    entries: Entries, office: OfficeId, end_us: Micros, slots: int, downtime: tuple[Window, ...]
+) -> OfficeLag:
+    progress = list(_list_progress(entries.anywhere, entries.moments(office)))
+    lags = _list_entry_lags(progress)
+    peak_index = max(range(len(lags)), key=lambda index: lags[index][1])
+    peak_at_us, peak_lag = lags[peak_index]
+    behind_since_us, caught_up_us = _find_lag_period(lags, peak_index)
+
+    ages = _list_ages(progress, entries.anywhere, end_us)
+    oldest_at_us, oldest_us = max(ages, key=lambda point: point[1])
     return OfficeLag(
         office=office,
-        most=behind[worst][1],
-        most_at_us=behind[worst][0],
-        behind_since_us=since,
-        level_again_us=until,
-        oldest_us=oldest,
-        oldest_at_us=oldest_at,
-        longest_us=longest_lag_us(entries, office, end),
-        at_end=behind[-1][1],
-        entries=thinned(behind, slots, end),
-        age=thinned(ages, slots, end),
-        down=down,
+        most=peak_lag,
+        most_at_us=peak_at_us,
+        behind_since_us=behind_since_us,
+        level_again_us=caught_up_us,
+        oldest_us=oldest_us,
+        oldest_at_us=oldest_at_us,
+        longest_us=longest_lag_us(entries, office, end_us),
+        at_end=lags[-1][1],
+        entries=thinned(lags, slots, end_us),
+        age=thinned(ages, slots, end_us),
+        down=downtime,
     )
 
 
-def _counts(front: Sequence[Micros], own: Sequence[Micros]) -> Iterator[tuple[Micros, int, int]]:
-    """(moment, entries that have taken effect anywhere by then, and at the office), at 0 and wherever one changes."""
-    ahead = held = now = 0
+def _list_progress(network_times: Sequence[Micros], office_times: Sequence[Micros]) -> Iterator[_Progress]:
+    """Yield the entry counts of the network and of the office, at time 0 and whenever either changes.
+
+    The arguments are the times at which the entries took effect anywhere, and at the office.
+    """
+    network_count = office_count = now = 0
     while True:
-        ahead, held = bisect_right(front, now, ahead), bisect_right(own, now, held)
-        yield now, ahead, held
-        if not (following := [*front[ahead : ahead + 1], *own[held : held + 1]]):
+        network_count = bisect_right(network_times, now, network_count)
+        office_count = bisect_right(office_times, now, office_count)
+        yield now, network_count, office_count
+
+        next_times = [*network_times[network_count : network_count + 1], *office_times[office_count : office_count + 1]]
+        if not next_times:
             return
-        now = min(following)
+        now = min(next_times)
 
 
-def _entries_behind(counts: Sequence[tuple[Micros, int, int]]) -> list[Point]:
-    """(moment, entries behind from then on), from 0 on; only where it changes."""
+def _list_entry_lags(progress: Sequence[_Progress]) -> list[Point]:
+    """List the office's lag in entries, at time 0 and whenever it changes."""
     points: list[Point] = []
-    for now, ahead, held in counts:
-        behind = max(0, ahead - held)
-        if not points or behind != points[-1][1]:
-            points.append((now, behind))
+    for now, network_count, office_count in progress:
+        lag = max(0, network_count - office_count)
+        if not points or lag != points[-1][1]:
+            points.append((now, lag))
     return points
 
 
-def _ages(counts: Sequence[tuple[Micros, int, int]], front: Sequence[Micros], end: Micros) -> list[Point]:
-    """(time, age in us of the oldest missing entry): the corners of a line with slope 1 or 0.
+def _list_ages(progress: Sequence[_Progress], network_times: Sequence[Micros], end_us: Micros) -> list[Point]:
+    """List the age of the oldest missing entry over time, as the corners of a line with slope 1 or 0.
 
     The age drops when the office executes that entry. A drop has a point at each end.
     """
     points: list[Point] = [(0, 0)]
-    missing: Micros | None = None
-    for now, ahead, held in counts:
-        then = front[held] if held < ahead else None
-        if then != missing:
-            points.append((now, 0 if missing is None else now - missing))
-            points.append((now, 0 if then is None else now - then))
-            missing = then
-    points.append((end, 0 if missing is None else end - missing))
-    return [point for place, point in enumerate(points) if not place or point != points[place - 1]]
+    missing_since: Micros | None = None
+    for now, network_count, office_count in progress:
+        next_missing_since = network_times[office_count] if office_count < network_count else None
+        if next_missing_since != missing_since:
+            points.append((now, 0 if missing_since is None else now - missing_since))
+            points.append((now, 0 if next_missing_since is None else now - next_missing_since))
+            missing_since = next_missing_since
+    points.append((end_us, 0 if missing_since is None else end_us - missing_since))
+    return [point for index, point in enumerate(points) if not index or point != points[index - 1]]
 
 
-def _stretch(behind: Sequence[Point], place: int) -> tuple[Micros, Micros | None]:
-    """The continuous period of lag that contains this point."""
-    first = place
-    while first and behind[first - 1][1]:
-        first -= 1
-    level = (at for at, value in behind[place:] if not value)
-    return behind[first][0], next(level, None)
+def _find_lag_period(lags: Sequence[Point], index: int) -> tuple[Micros, Micros | None]:
+    """Find the start and end of the continuous lag around this point. The end is None if the office never caught up."""
+    first_index = index
+    while first_index and lags[first_index - 1][1]:
+        first_index -= 1
+    caught_up_us = next((at_us for at_us, lag in lags[index:] if not lag), None)
+    return lags[first_index][0], caught_up_us

@@ -1,7 +1,7 @@
-"""Request latency, from the due time until the request's own office decided it.
+"""The data of the latency charts: the time from when a request is due until its own office decides it.
 
-The statistics are those of the metric `time_to_final`: effective requests, and open ones that have waited 10 s or more.
-They are given overall and by verb, office and faults. The points also include refused and open requests.
+The statistics are those of the metric `time_to_final`. They cover effective requests, and undecided ones that have
+waited 10 s or more: overall, by verb, by office, and during and outside faults. The scatter plot has all requests.
 """
 
 from collections.abc import Sequence
@@ -16,23 +16,27 @@ from ipchain.names import Micros
 from ipchain.report.data.series import Band, bands_of, spread_out, windows_during, windows_outside
 
 CURVE: Final = 300
-"""Points of one distribution curve: more cannot be told apart in a drawing."""
+"""The most points of one distribution curve. More cannot be told apart in a drawing."""
 
 POINTS: Final = 2_000
-"""Requests drawn one by one."""
+"""The most requests in the scatter plot."""
 
 SLOWEST: Final = 200
-"""Of these, the slowest, which are never left out."""
+"""The number of slowest requests that the scatter plot never omits."""
 
 Group = Literal["all", "verb", "office", "during-faults", "outside-faults"]
 Fate = Literal["final", "refused", "open"]
 
+_Timing = tuple[Micros, Micros, Fate]
+"""A request's due time, its latency or waiting time so far, and its outcome."""
+
 
 class Spread(Struct, frozen=True, kw_only=True):
-    """One group of requests. Times are in us; `p99_us` is None below 1,000 samples, and all are None without any.
+    """The latency distribution of one group of requests. `most_us` is the maximum.
 
-    `open` counts requests that were undecided at the end, whose times are lower bounds. `curve_us` and `curve_ranks`
-    sample the sorted values at equal steps of rank, from 1 to the maximum.
+    `p99_us` is None below 1,000 samples, and all statistics are None without any. `open` counts requests that were
+    undecided at the end, whose times are lower bounds. `curve_us` and `curve_ranks` sample the sorted values at equal
+    steps of rank, from 1 to the maximum.
     """
 
     group: Group
@@ -48,9 +52,9 @@ class Spread(Struct, frozen=True, kw_only=True):
 
 
 class Points(Struct, frozen=True, kw_only=True):
-    """Requests one by one, by due time: when due, how long until decided (or the run's end), and their fate.
+    """The scatter plot, by due time: when each request was due, how long it took or had waited, and its outcome.
 
-    `of` counts all requests; of more than 2,000 the 200 slowest are kept and the others at equal steps.
+    `of` counts all requests. If there are more than 2,000, the 200 slowest are kept and the others are sampled evenly.
     """
 
     due_us: tuple[Micros, ...]
@@ -60,7 +64,10 @@ class Points(Struct, frozen=True, kw_only=True):
 
 
 class Latency(Struct, frozen=True, kw_only=True):
-    """All cuts, `all` first. `refused` and `open` count requests of the whole run; `warm_up_us` is left out of cuts."""
+    """The latency of a run. The first of `spreads` covers all requests.
+
+    The distributions exclude the warm-up, while `refused` and `open` count the requests of the whole run.
+    """
 
     ended_us: Micros
     warm_up_us: Micros
@@ -72,83 +79,95 @@ class Latency(Struct, frozen=True, kw_only=True):
 
 
 def gather_latency(run: RunFacts) -> Latency:
-    """The times of all requests."""
+    """Collect the latency of all requests."""
     requests = run.timings
-    end, since = run.end_us, run.scenario.warm_up_us
+    end_us = run.end_us
+    warm_up_us = run.scenario.warm_up_us
     bands = bands_of(run)
-    fated = sorted((_fate(request, end) for request in requests), key=lambda one: one[0])
+    timings = sorted((_time_request(request, end_us) for request in requests), key=lambda timing: timing[0])
     return Latency(
-        ended_us=end,
-        warm_up_us=since,
-        refused=sum(fate == "refused" for _, _, fate in fated),
-        open=sum(fate == "open" for _, _, fate in fated),
-        spreads=_spreads(requests, bands, since, end),
-        points=_points(fated),
+        ended_us=end_us,
+        warm_up_us=warm_up_us,
+        refused=sum(outcome == "refused" for _, _, outcome in timings),
+        open=sum(outcome == "open" for _, _, outcome in timings),
+        spreads=_list_distributions(requests, bands, warm_up_us, end_us),
+        points=_build_scatter_plot(timings),
         bands=bands,
     )
 
 
-def _spreads(requests: Requests, bands: Sequence[Band], since: Micros, end: Micros) -> tuple[Spread, ...]:
+def _list_distributions(
+    requests: Requests, bands: Sequence[Band], since_us: Micros, end_us: Micros
+) -> tuple[Spread, ...]:
     samples: list[Sample] = []
-    unfinished: list[Sample] = []
+    undecided_samples: list[Sample] = []
     for request in requests:
-        taken = time_to_final(request, end)
-        if taken is not None:
-            sample = Sample(request.due, taken[1], taken[0], request.verb, request.office)
-            samples.append(sample)
-            if request.decided is None:
-                unfinished.append(sample)
-    whole = ((since, end + 1),)
-    cuts: list[tuple[Group, str, SampleFilter]] = [("all", "", SampleFilter(whole, end))]
+        observation = time_to_final(request, end_us)
+        if observation is None:
+            continue
+        latency_us, observed_at_us = observation
+        sample = Sample(request.due, observed_at_us, latency_us, request.verb, request.office)
+        samples.append(sample)
+        if request.decided is None:
+            undecided_samples.append(sample)
+
+    entire_run = ((since_us, end_us + 1),)
+    groups: list[tuple[Group, str, SampleFilter]] = [("all", "", SampleFilter(entire_run, end_us))]
     if bands:
-        cuts.append(("outside-faults", "", SampleFilter(windows_outside(bands, since, end), end, whole=True)))
-        cuts.append(("during-faults", "", SampleFilter(windows_during(bands, since, end), end)))
+        outside_faults = SampleFilter(windows_outside(bands, since_us, end_us), end_us, whole=True)
+        during_faults = SampleFilter(windows_during(bands, since_us, end_us), end_us)
+        groups += [("outside-faults", "", outside_faults), ("during-faults", "", during_faults)]
     verbs = sorted({sample.verb for sample in samples})
-    cuts += [("verb", verb, SampleFilter(whole, end, verb=verb)) for verb in verbs]
-    cuts += [("office", office, SampleFilter(whole, end, office=office)) for office in requests.offices]
-    return tuple(_spread(group, name, chosen(samples, cut), len(chosen(unfinished, cut))) for group, name, cut in cuts)
+    groups += [("verb", verb, SampleFilter(entire_run, end_us, verb=verb)) for verb in verbs]
+    groups += [("office", office, SampleFilter(entire_run, end_us, office=office)) for office in requests.offices]
+
+    return tuple(
+        _build_distribution(group, name, chosen(samples, sample_filter), len(chosen(undecided_samples, sample_filter)))
+        for group, name, sample_filter in groups
+    )
 
 
-def _spread(group: Group, name: str, latencies: Sequence[Micros], unfinished: int) -> Spread:
+def _build_distribution(group: Group, name: str, latencies: Sequence[Micros], undecided_count: int) -> Spread:
     values = sorted(latencies)
-    places = spread_out(len(values), CURVE)
+    curve_indices = spread_out(len(values), CURVE)
 
-    def percentile(per_cent: int) -> Micros | None:
-        """By nearest rank, like `metrics.metric.statistic`."""
-        return values[-(-per_cent * len(values) // 100) - 1] if values else None
+    def find_percentile(per_cent: int) -> Micros | None:
+        """Find a percentile by nearest rank, as `metrics.metric.statistic` does."""
+        rank = -(-per_cent * len(values) // 100)  # rounded up
+        return values[rank - 1] if values else None
 
     return Spread(
         group=group,
         name=name,
         samples=len(values),
-        open=unfinished,
-        p50_us=percentile(50),
-        p95_us=percentile(95),
-        p99_us=percentile(99) if len(values) >= P99_NEEDS else None,
-        most_us=percentile(100),
-        curve_us=tuple(values[place] for place in places),
-        curve_ranks=tuple(place + 1 for place in places),
+        open=undecided_count,
+        p50_us=find_percentile(50),
+        p95_us=find_percentile(95),
+        p99_us=find_percentile(99) if len(values) >= P99_NEEDS else None,
+        most_us=find_percentile(100),
+        curve_us=tuple(values[index] for index in curve_indices),
+        curve_ranks=tuple(index + 1 for index in curve_indices),
     )
 
 
-def _fate(request: Request, end: Micros) -> tuple[Micros, Micros, Fate]:
-    """A request's due time, latency or waiting time, and outcome."""
+def _time_request(request: Request, end_us: Micros) -> _Timing:
     if request.decided is None:
-        return request.due, max(0, end - request.due), "open"
-    fate: Fate = "final" if request.outcome in TAKES_EFFECT else "refused"
-    return request.due, request.decided - request.due, fate
+        return request.due, max(0, end_us - request.due), "open"
+    outcome: Fate = "final" if request.outcome in TAKES_EFFECT else "refused"
+    return request.due, request.decided - request.due, outcome
 
 
-def _points(fated: Sequence[tuple[Micros, Micros, Fate]]) -> Points:
-    """`fated` is in the order of due times."""
-    kept: Sequence[int] = range(len(fated))
-    if len(fated) > POINTS:
-        slowest = set(sorted(range(len(fated)), key=lambda place: fated[place][1], reverse=True)[:SLOWEST])
-        others = [place for place in range(len(fated)) if place not in slowest]
-        kept = sorted(slowest | {others[place] for place in spread_out(len(others), POINTS - SLOWEST)})
+def _build_scatter_plot(timings: Sequence[_Timing]) -> Points:
+    """Select the requests to plot. `timings` must be sorted by due time."""
+    indices: Sequence[int] = range(len(timings))
+    if len(timings) > POINTS:
+        slowest = set(sorted(indices, key=lambda index: timings[index][1], reverse=True)[:SLOWEST])
+        remaining = [index for index in indices if index not in slowest]
+        sampled = {remaining[position] for position in spread_out(len(remaining), POINTS - SLOWEST)}
+        indices = sorted(slowest | sampled)
     return Points(
-        due_us=tuple(fated[place][0] for place in kept),
-        took_us=tuple(fated[place][1] for place in kept),
-        fates=tuple(fated[place][2] for place in kept),
-        of=len(fated),
+        due_us=tuple(timings[index][0] for index in indices),
+        took_us=tuple(timings[index][1] for index in indices),
+        fates=tuple(timings[index][2] for index in indices),
+        of=len(timings),
     )

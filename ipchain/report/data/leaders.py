@@ -1,4 +1,4 @@
-"""The periods of leadership with their terms or views, and the time without a leader."""
+"""The data of the leaders chart: who led in which term or view, and the time without a leader."""
 
 from typing import Final
 
@@ -16,10 +16,11 @@ MOST_PERIODS: Final = 400
 """The most periods of leadership to draw and list. Later ones are only counted."""
 
 ROUND_SLOTS: Final = 600
+"""The number of time slots to which the series of rounds is downsampled."""
 
 
 class Led(Struct, frozen=True):
-    """One office led one round from `since_us` until `until_us`."""
+    """A period in which one office led one round, which the protocol may call a term or a view."""
 
     office: OfficeId
     round: int
@@ -28,9 +29,11 @@ class Led(Struct, frozen=True):
 
 
 class Leaders(Struct, frozen=True, kw_only=True):
-    """`led_us` is how long each office led, in the order of `offices`; with `vacant_us` it sums up to the run.
+    """The leadership of a run. `reigns` are the periods with a leader, and `vacancies` those without.
 
-    `rounds` is the highest round any office had entered by then. `with_leader` counts rounds that somebody led.
+    Both are truncated; `reigns_of` and `vacancies_of` are their full counts. `led_us` is how long each office led;
+    it is in the order of `offices`, and with `vacant_us` adds up to the run. `rounds` is the highest round that any
+    office had entered, over time. `with_leader` counts the rounds that had a leader.
     """
 
     ended_us: Micros
@@ -49,19 +52,22 @@ class Leaders(Struct, frozen=True, kw_only=True):
 
 
 def gather_leaders(run: RunFacts) -> Leaders:
-    """The leaders of a run, from its trace."""
-    rounds: list[Point] = []
+    """Collect the leaders of a run from its trace."""
+    highest_rounds: list[Point] = []
     for now, event in run.trace.only(LeaderChosen, RoundEntered):
-        if isinstance(event, LeaderChosen | RoundEntered) and (not rounds or event.round > rounds[-1][1]):
-            rounds.append((now, event.round))
-    end, leadership = run.end_us, run.leadership
+        if not isinstance(event, LeaderChosen | RoundEntered):
+            continue
+        if not highest_rounds or event.round > highest_rounds[-1][1]:
+            highest_rounds.append((now, event.round))
+
+    end_us = run.end_us
     reigns = [
-        Led(reign.office, reign.round, reign.since, end if reign.until is None else reign.until)
-        for reign in leadership.reigns
+        Led(reign.office, reign.round, reign.since, end_us if reign.until is None else reign.until)
+        for reign in run.leadership.reigns
     ]
-    vacancies = leadership.vacancies(end)
+    vacancies = run.leadership.vacancies(end_us)
     return Leaders(
-        ended_us=end,
+        ended_us=end_us,
         round_word=MODELS[run.scenario.consensus.model].round_word,
         offices=tuple(run.profiles),
         reigns=tuple(reigns[:MOST_PERIODS]),
@@ -69,9 +75,9 @@ def gather_leaders(run: RunFacts) -> Leaders:
         vacancies=vacancies[:MOST_PERIODS],
         vacancies_of=len(vacancies),
         led_us=tuple(run.led_us.values()),
-        vacant_us=sum(last - first for first, last in vacancies),
-        longest_vacant=max(vacancies, key=lambda gap: gap[1] - gap[0], default=None),
-        rounds=thinned(rounds, ROUND_SLOTS, end),
+        vacant_us=sum(stop - start for start, stop in vacancies),
+        longest_vacant=max(vacancies, key=lambda vacancy: vacancy[1] - vacancy[0], default=None),
+        rounds=thinned(highest_rounds, ROUND_SLOTS, end_us),
         with_leader=len({event.round for _, event in run.trace.only(LeaderChosen) if type(event) is LeaderChosen}),
         bands=bands_of(run),
     )

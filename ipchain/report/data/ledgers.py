@@ -1,4 +1,8 @@
-"""The data of the page of several ledgers, stored as `data/ledgers.json`: first sheet, lanes, and the tables' rows."""
+"""The data of the page of a run with several ledgers, stored as `data/ledgers.json`.
+
+Besides the first sheet and the tables, it holds a sequence diagram: one lane for each ledger, marks for events on a
+ledger, and arrows for the packets that the ledgers exchange.
+"""
 
 from collections.abc import Iterator
 from functools import partial
@@ -37,15 +41,15 @@ from ipchain.trace import OnLedger, PacketSettled, ProofCarried, ProofRefused
 
 FILE: Final = "data/ledgers.json"
 FOLDER: Final = "ledgers"
-"""Below it each ledger has a folder with its own page, summary, events and blocks."""
+"""Holds one subfolder for each ledger, with that ledger's own page, summary, events and blocks."""
 
 MOST_STEPS_DRAWN: Final = 40
-_MOST_FAULTS_DRAWN: Final = 12
-_MOST_TITLES_DRAWN: Final = 4
+_MAX_FAULTS_DRAWN: Final = 12
+_MAX_TITLES_DRAWN: Final = 4
 
 
 class Lane(Struct, frozen=True, kw_only=True):
-    """One ledger."""
+    """One ledger in the diagram. `promise` says what its consensus model guarantees."""
 
     name: str
     offices: tuple[LocalizedText, ...]
@@ -53,9 +57,9 @@ class Lane(Struct, frozen=True, kw_only=True):
 
 
 class Mark(Struct, frozen=True, kw_only=True):
-    """Something that happened on one ledger. `number` is that of its step, from 1; 0 for none.
+    """An event on one ledger. `number` is that of its step, counted from 1, or 0 if it belongs to none.
 
-    `peer` is the ledger from whose side it came, if any.
+    `peer` is the ledger from which the event came, if any.
     """
 
     at_us: Micros
@@ -67,7 +71,7 @@ class Mark(Struct, frozen=True, kw_only=True):
 
 
 class Arrow(Struct, frozen=True, kw_only=True):
-    """One packet, and its answer. Times are None for what never happened."""
+    """One packet between ledgers, and its acknowledgement. A time is None if that stage was never reached."""
 
     number: int
     sender: str
@@ -81,9 +85,9 @@ class Arrow(Struct, frozen=True, kw_only=True):
 
 
 class Span(Struct, frozen=True, kw_only=True):
-    """A fault of one ledger, or of the relayers between two; or who holds a title, and on which ledger.
+    """A period in the diagram: a fault of a ledger or of the relayers between two, or the location of a title.
 
-    `word` is a fault in one or two words.
+    `word` names a fault in one or two words.
     """
 
     from_us: Micros
@@ -95,14 +99,17 @@ class Span(Struct, frozen=True, kw_only=True):
 
 
 class TitleRow(Struct, frozen=True, kw_only=True):
-    """Who held the title to one right."""
+    """Who held the title to one right over time, and on which ledger."""
 
     right: LocalizedText
     spans: tuple[Span, ...]
 
 
 class StepRow(Struct, frozen=True, kw_only=True):
-    """One step. `ledgers` is its own ledger, or the sender and the receivers."""
+    """One row of the table of steps. `say` is the step's caption, and `became` its outcome.
+
+    `ledgers` is its own ledger, or the sender and the receivers.
+    """
 
     say: LocalizedText
     ledgers: tuple[str, ...]
@@ -110,7 +117,7 @@ class StepRow(Struct, frozen=True, kw_only=True):
 
 
 class LedgersData(Struct, frozen=True, kw_only=True):
-    """Everything that the page shows. `language` is that of the page, `authors_language` that of the file."""
+    """All data of the page. `language` is that of the page, and `authors_language` that of the scenario file."""
 
     schema: Literal["ipchain.ledgers/1"]
     language: Language
@@ -133,28 +140,30 @@ class LedgersData(Struct, frozen=True, kw_only=True):
 
 
 def as_json(data: LedgersData) -> bytes:
-    """The bytes of the file: UTF-8, controls and direction marks as JSON escapes."""
+    """Encode the data as UTF-8 JSON, with control characters and direction marks escaped."""
     return json_visible(json.encode(data)) + b"\n"
 
 
 def collect_ledgers_data(
     run: RunFacts, summary: Summary, language: Language, diagram: Diagram | None = None
 ) -> LedgersData:
-    """The data of a run with several ledgers."""
+    """Collect the data of a run with several ledgers."""
     scenario = run.scenario
-    numbers = {step.id: number for number, step in enumerate(scenario.steps[:MOST_STEPS_DRAWN], 1)}
-    arrows = tuple(_arrows(run, numbers))
-    faults = tuple(
-        Span(
-            from_us=one.from_us,
-            until_us=one.until_us,
-            ledgers=_struck(scenario, one.fault),
-            label=caption_fault(one.fault, run.scenario, run.names),
-            word=_word(one.fault, len(one.offices)).stored(),
-        )
-        for one in run.faults
+    step_numbers = {step.id: number for number, step in enumerate(scenario.steps[:MOST_STEPS_DRAWN], 1)}
+    arrows = tuple(_list_arrows(run, step_numbers))
+    marks = (
+        *_list_step_marks(run, step_numbers, {arrow.number for arrow in arrows}),
+        *_list_forged_proof_marks(run),
+        *islice(_list_incident_marks(run), _MAX_FAULTS_DRAWN),
     )
-    titles = tuple(_titles(run))
+    faults = tuple(_list_fault_spans(run))
+    titles = tuple(_list_title_rows(run))
+    is_drawn_whole = (
+        len(scenario.steps) <= MOST_STEPS_DRAWN
+        and len(faults) <= _MAX_FAULTS_DRAWN
+        and len(titles) <= _MAX_TITLES_DRAWN
+    )
+
     assert summary.answer is not None
     data = LedgersData(
         schema="ipchain.ledgers/1",
@@ -162,28 +171,14 @@ def collect_ledgers_data(
         authors_language=scenario.language,
         summary=summary,
         command=reproduce_run(summary, "scenario.yaml"),
-        lanes=tuple(
-            Lane(
-                name=one.name,
-                offices=tuple(run.names.office(code).stored() for code in one.offices),
-                promise=ledger_promise(one.consensus, one.governance).stored(),
-            )
-            for one in scenario.ledgers
-        ),
-        marks=(
-            *_marks(run, numbers, {arrow.number for arrow in arrows}),
-            *_proofs_not_believed(run),
-            *islice(_turns(run), _MOST_FAULTS_DRAWN),
-        ),
+        lanes=tuple(_list_lanes(run)),
+        marks=marks,
         arrows=arrows,
-        faults=faults[:_MOST_FAULTS_DRAWN],
-        titles=titles[:_MOST_TITLES_DRAWN],
-        is_drawn_whole=len(scenario.steps) <= MOST_STEPS_DRAWN
-        and len(faults) <= _MOST_FAULTS_DRAWN
-        and len(titles) <= _MOST_TITLES_DRAWN,
+        faults=faults[:_MAX_FAULTS_DRAWN],
+        titles=titles[:_MAX_TITLES_DRAWN],
+        is_drawn_whole=is_drawn_whole,
         steps=tuple(
-            StepRow(say=caption_step(step, run.scenario, run.names), ledgers=_way(run, step), became=_became(run, line))
-            for step, line in zip(scenario.steps, summary.answer.steps, strict=True)
+            _build_step_row(run, step, line) for step, line in zip(scenario.steps, summary.answer.steps, strict=True)
         ),
         diagram=diagram,
         must_hold=gather_must_hold(run, summary),
@@ -192,98 +187,163 @@ def collect_ledgers_data(
 
 
 def with_first_sheet(data: LedgersData, run: RunFacts) -> LedgersData:
-    """The data with the picture and the rows, which an earlier release did not store."""
-    story, answer = gather_story(run, data.summary), data.summary.answer
-    picture, sheet = gather_picture(run, story, answer), gather_first_sheet(run, answer)
-    return replace(data, named=gather_named(run.scenario), story=story, picture=picture, first_sheet=sheet)
+    """Add the first sheet and the picture, with the names and story that it needs. Earlier releases stored none."""
+    answer = data.summary.answer
+    story = gather_story(run, data.summary)
+    picture = gather_picture(run, story, answer)
+    first_sheet = gather_first_sheet(run, answer)
+    return replace(data, named=gather_named(run.scenario), story=story, picture=picture, first_sheet=first_sheet)
 
 
-def _became(run: RunFacts, line: StepLine) -> LocalizedText:
-    """A refusal has its reason in words here; the terminal shows only the code."""
-    code = run.results[line.step].reason
-    return answer_clause("link-line-why", became=line.became, reason=reason(code)).stored() if code else line.became
+def _list_lanes(run: RunFacts) -> Iterator[Lane]:
+    for ledger in run.scenario.ledgers:
+        yield Lane(
+            name=ledger.name,
+            offices=tuple(run.names.office(code).stored() for code in ledger.offices),
+            promise=ledger_promise(ledger.consensus, ledger.governance).stored(),
+        )
 
 
-def _word(fault: Fault, offices: int) -> Sentence:
+def _build_step_row(run: RunFacts, step: Step, line: StepLine) -> StepRow:
+    """Build a step's row. It explains the reason for a refusal, of which the terminal shows only the code."""
+    outcome = line.became
+    if code := run.results[line.step].reason:
+        outcome = answer_clause("link-line-why", became=line.became, reason=reason(code)).stored()
+    caption = caption_step(step, run.scenario, run.names)
+    return StepRow(say=caption, ledgers=_list_ledgers_of_step(run, step), became=outcome)
+
+
+def _list_ledgers_of_step(run: RunFacts, step: Step) -> tuple[str, ...]:
+    """List the ledger on which a step originates, followed by those to which it sends packets."""
+    if isinstance(step.act, Recognise):
+        return run.steps[step.act.source].ledger, step.ledger
+
+    scenario = run.scenario
+    foreign_offices = set(offices_abroad(step, scenario))
+    peers = {link.peer_of(step.ledger) for link in scenario.links if step.ledger in link.between}
+    if len(peers) > 1:
+        peers.discard(scenario.registry)
+    receivers = [
+        ledger.name for ledger in scenario.ledgers if ledger.name in peers and foreign_offices & set(ledger.offices)
+    ]
+    return step.ledger, *receivers
+
+
+# ---- faults and titles ---------------------------------------------------------------------------
+
+
+def _list_fault_spans(run: RunFacts) -> Iterator[Span]:
+    for span in run.faults:
+        yield Span(
+            from_us=span.from_us,
+            until_us=span.until_us,
+            ledgers=_list_affected_ledgers(run.scenario, span.fault),
+            label=caption_fault(span.fault, run.scenario, run.names),
+            word=_name_fault(span.fault, len(span.offices)).stored(),
+        )
+
+
+def _name_fault(fault: Fault, office_count: int) -> Sentence:
     if isinstance(fault.what, RelayFault):
         return answer_clause(f"mark-relay-{fault.what.how}")
     if isinstance(fault.what, KeyFault):
         return answer_clause(f"mark-key-{fault.what.event}")
-    return (
-        answer_clause("mark-crash", count=offices)
-        if fault.kind == "crash"
-        else answer_clause("mark-partition" if fault.kind == "partition" else "mark-fault")
-    )
+    if fault.kind == "crash":
+        return answer_clause("mark-crash", count=office_count)
+    return answer_clause("mark-partition" if fault.kind == "partition" else "mark-fault")
 
 
-def _struck(scenario: Scenario, fault: Fault) -> tuple[str, ...]:
-    what = fault.what
-    if isinstance(what, RelayFault):
-        return next(link.between for link in scenario.links if link.id == what.link)
+def _list_affected_ledgers(scenario: Scenario, fault: Fault) -> tuple[str, ...]:
+    details = fault.what
+    if isinstance(details, RelayFault):
+        return next(link.between for link in scenario.links if link.id == details.link)
     return (fault.ledger,)
 
 
-def _way(run: RunFacts, step: Step) -> tuple[str, ...]:
-    if isinstance(step.act, Recognise):
-        return run.steps[step.act.source].ledger, step.ledger
-    abroad = set(offices_abroad(step, run.scenario))
-    peers = {link.peer_of(step.ledger) for link in run.scenario.links if step.ledger in link.between}
-    peers -= {run.scenario.registry} if len(peers) > 1 else set()
-    return step.ledger, *(one.name for one in run.scenario.ledgers if one.name in peers and abroad & set(one.offices))
+def _list_title_rows(run: RunFacts) -> Iterator[TitleRow]:
+    for right, locations in title_places(run):
+        end_times = [*(from_us for from_us, *_ in locations[1:]), run.end_us]
+        spans = tuple(
+            Span(from_us=from_us, until_us=until_us, ledgers=ledgers, label=label.stored(), tone=tone)
+            for (from_us, tone, ledgers, label), until_us in zip(locations, end_times, strict=True)
+        )
+        yield TitleRow(right=run.names.right(right).stored(), spans=spans)
 
 
-_RESULTS: Final = {
+# ---- arrows --------------------------------------------------------------------------------------
+
+_SPECIFIC_RESULTS: Final = {
     ("decision", "mark-entered-by", ""): "mark-followed",
     ("decision", "mark-refused-by", "votes-not-enough-here"): "mark-too-few",
     ("key", "mark-entered-by", ""): "mark-key-ends",
 }
+"""By kind of packet, general sentence key and reason for refusal: a more specific sentence key."""
 
 
-def _arrows(run: RunFacts, numbers: dict[str, int]) -> Iterator[Arrow]:
+def _list_arrows(run: RunFacts, step_numbers: dict[str, int]) -> Iterator[Arrow]:
+    """Yield an arrow for each packet of a drawn step, and for each revocation of a key."""
     links = {link.id: link for link in run.scenario.links}
-    for one in run.journeys:
-        if (one.step not in numbers and not _is_revocation(one)) or one.sent.kind == "holder":
+    for journey in run.journeys:
+        is_drawn = journey.step in step_numbers or _is_revocation(journey)
+        if not is_drawn or journey.sent.kind == "holder":
             continue
-        receiver = links[one.sent.link].peer_of(one.sender)
-        office = run.names.office(one.sent.to_office) if one.sent.to_office else make_literal_clause(receiver)
-        key = "mark-unanswered" if one.taken_at is None else "mark-refused-by" if one.reason else "mark-entered-by"
+
+        receiver = links[journey.sent.link].peer_of(journey.sender)
+        label = answer_clause("mark-revocation" if _is_revocation(journey) else f"mark-packet-{journey.sent.kind}")
+        is_acknowledged = journey.taken_at is not None and journey.settled_as == journey.reason
         yield Arrow(
-            number=numbers.get(one.step, 0),
-            sender=one.sender,
+            number=step_numbers.get(journey.step, 0),
+            sender=journey.sender,
             receiver=receiver,
-            label=answer_clause("mark-revocation" if _is_revocation(one) else f"mark-packet-{one.sent.kind}").stored(),
-            result=answer_clause(
-                _RESULTS.get((one.sent.kind, key, one.reason), key), office=office, code=one.reason
-            ).stored(),
-            is_refused=bool(one.reason),
-            sent_us=one.sent_at,
-            taken_us=one.taken_at,
-            settled_us=one.settled_at if one.taken_at is not None and one.settled_as == one.reason else None,
+            label=label.stored(),
+            result=_describe_packet_result(run, journey, receiver).stored(),
+            is_refused=bool(journey.reason),
+            sent_us=journey.sent_at,
+            taken_us=journey.taken_at,
+            settled_us=journey.settled_at if is_acknowledged else None,
         )
 
 
-def _is_revocation(one: Journey) -> bool:
-    return one.sent.kind == "key" and one.sent.reference.endswith("/revoked")
+def _describe_packet_result(run: RunFacts, journey: Journey, receiver: str) -> Sentence:
+    packet = journey.sent
+    if journey.taken_at is None:
+        key = "mark-unanswered"
+    elif journey.reason:
+        key = "mark-refused-by"
+    else:
+        key = "mark-entered-by"
+    key = _SPECIFIC_RESULTS.get((packet.kind, key, journey.reason), key)
+
+    addressee = run.names.office(packet.to_office) if packet.to_office else make_literal_clause(receiver)
+    return answer_clause(key, office=addressee, code=journey.reason)
 
 
-def _marks(run: RunFacts, numbers: dict[str, int], with_arrow: set[int]) -> Iterator[Mark]:
-    """A mark for each step that was decided and sent no packet."""
-    for name, number in numbers.items():
-        step, decided = run.steps[name], run.results[name]
-        if number in with_arrow or (at := decided.decided_us) is None:
+def _is_revocation(journey: Journey) -> bool:
+    return journey.sent.kind == "key" and journey.sent.reference.endswith("/revoked")
+
+
+# ---- marks ---------------------------------------------------------------------------------------
+
+
+def _list_step_marks(run: RunFacts, step_numbers: dict[str, int], numbers_with_arrow: set[int]) -> Iterator[Mark]:
+    """Yield a mark for each step that was decided and sent no packet."""
+    for step_id, number in step_numbers.items():
+        step, result = run.steps[step_id], run.results[step_id]
+        if number in numbers_with_arrow or result.decided_us is None:
             continue
-        is_refused = decided.outcome in {"refused", "invalid"}
-        label = (
-            answer_clause("mark-refused", number=number, what=_short(run, step), code=decided.reason)
-            if is_refused
-            else _short(run, step)
-        )
-        label = answer_clause("mark-thief", what=label) if step.by_thief and not is_refused else label
-        yield Mark(at_us=at, ledger=_way(run, step)[0], number=number, label=label.stored(), is_refused=is_refused)
+
+        is_refused = result.outcome in {"refused", "invalid"}
+        label = _describe_step_briefly(run, step)
+        if is_refused:
+            label = answer_clause("mark-refused", number=number, what=label, code=result.reason)
+        elif step.by_thief:
+            label = answer_clause("mark-thief", what=label)
+
+        ledger = _list_ledgers_of_step(run, step)[0]
+        yield Mark(at_us=result.decided_us, ledger=ledger, number=number, label=label.stored(), is_refused=is_refused)
 
 
-def _short(run: RunFacts, step: Step) -> Sentence:
-    """A step in a few words."""
+def _describe_step_briefly(run: RunFacts, step: Step) -> Sentence:
     act = step.act
     if isinstance(act, Register):
         return answer_clause("mark-filed", right=run.names.right(act.right))
@@ -294,52 +354,44 @@ def _short(run: RunFacts, step: Step) -> Sentence:
     if isinstance(act, Propose):
         return make_literal_clause(run.names.written(partial(purpose_of, act.content)))
     if isinstance(act, Vote) and run.outcome(step.id) != "refused":
-        count = sum(choice == "yes" for _, choice in act.ballots)
-        return answer_clause("mark-vote", count=count, outcome=run.outcome(step.id))
+        yes_votes = sum(choice == "yes" for _, choice in act.ballots)
+        return answer_clause("mark-vote", count=yes_votes, outcome=run.outcome(step.id))
     if step.verb == "freeze":
         return answer_clause("mark-freeze", office=run.names.office(getattr(act, "at_office", "")))
     return answer_clause("mark-verb", verb=step.verb)
 
 
-def _proofs_not_believed(run: RunFacts) -> Iterator[Mark]:
-    """One mark for each end of a link that refused forged proofs, where it did so first."""
-    forged = {(one.ledger, one.reference) for _, one in run.events(ProofCarried) if one.how not in {"true", "repeated"}}
+def _list_forged_proof_marks(run: RunFacts) -> Iterator[Mark]:
+    """Yield one mark for each end of a link that refused forged proofs, at the time of its first refusal."""
+    forgeries = {
+        (proof.ledger, proof.reference)
+        for _, proof in run.events(ProofCarried)
+        if proof.how not in {"true", "repeated"}
+    }
     links = {link.id: link for link in run.scenario.links}
-    times: dict[tuple[str, str], list[Micros]] = {}
-    for at, event in run.events(OnLedger):
-        if type(event.seen) is ProofRefused and (event.ledger, event.seen.reference) in forged:
-            times.setdefault((event.ledger, links[event.seen.link].peer_of(event.ledger)), []).append(at)
-    for (ledger, peer), moments in times.items():
-        yield Mark(
-            at_us=moments[0],
-            ledger=ledger,
-            number=0,
-            label=answer_clause("mark-forged", count=len(moments)).stored(),
-            is_refused=True,
-            peer=peer,
-        )
+    refusal_times: dict[tuple[str, str], list[Micros]] = {}
+    for at_us, record in run.events(OnLedger):
+        event = record.seen
+        if type(event) is ProofRefused and (record.ledger, event.reference) in forgeries:
+            peer = links[event.link].peer_of(record.ledger)
+            refusal_times.setdefault((record.ledger, peer), []).append(at_us)
+
+    for (ledger, peer), times in refusal_times.items():
+        label = answer_clause("mark-forged", count=len(times))
+        yield Mark(at_us=times[0], ledger=ledger, number=0, label=label.stored(), is_refused=True, peer=peer)
 
 
-def _turns(run: RunFacts) -> Iterator[Mark]:
-    """A mark where a lie was entered, where a link stopped, and where a title was taken back without an answer."""
-    for at, ledger, _ in lies_entered(run):
-        yield Mark(at_us=at, ledger=ledger, number=0, label=answer_clause("mark-false-list").stored(), is_refused=True)
-    for at, event in run.events(OnLedger):
-        seen = event.seen
-        if type(seen) is ProofRefused and seen.reason == "two-stories":
-            yield Mark(
-                at_us=at, ledger=event.ledger, number=0, label=answer_clause("mark-stopped").stored(), is_refused=True
-            )
-        elif type(seen) is PacketSettled and seen.reason and not seen.signers:
-            label = answer_clause("mark-lapsed", code=seen.reason)
-            yield Mark(at_us=at, ledger=event.ledger, number=0, label=label.stored(), is_refused=True)
+def _list_incident_marks(run: RunFacts) -> Iterator[Mark]:
+    """Yield a mark where a forged proof was accepted, conflicting proofs halted a link, or a packet timed out."""
+    for at_us, ledger, _ in lies_entered(run):
+        yield _build_incident_mark(at_us, ledger, answer_clause("mark-false-list"))
+    for at_us, record in run.events(OnLedger):
+        event = record.seen
+        if type(event) is ProofRefused and event.reason == "two-stories":
+            yield _build_incident_mark(at_us, record.ledger, answer_clause("mark-stopped"))
+        elif type(event) is PacketSettled and event.reason and not event.signers:
+            yield _build_incident_mark(at_us, record.ledger, answer_clause("mark-lapsed", code=event.reason))
 
 
-def _titles(run: RunFacts) -> Iterator[TitleRow]:
-    for right, places in title_places(run):
-        ends = [*(at for at, *_ in places[1:]), run.end_us]
-        spans = tuple(
-            Span(from_us=at, until_us=until, ledgers=ledgers, label=label.stored(), tone=tone)
-            for (at, tone, ledgers, label), until in zip(places, ends, strict=True)
-        )
-        yield TitleRow(right=run.names.right(right).stored(), spans=spans)
+def _build_incident_mark(at_us: Micros, ledger: str, label: Sentence) -> Mark:
+    return Mark(at_us=at_us, ledger=ledger, number=0, label=label.stored(), is_refused=True)

@@ -1,4 +1,4 @@
-"""The legal results of a run: effects by office, settled statuses, deals, priority claims, licence conflicts.
+"""The data of the legal section of a run's page: effects by office, statuses, deals, priority, licence conflicts.
 
 The data are codes, dates and integers, so a page can word them in any language. A share is stored as numerator and
 denominator. `ipchain.rights.legal_effect` has the rules.
@@ -32,7 +32,7 @@ MOST_ACTS = 40
 
 
 class GroundShown(Struct, frozen=True, kw_only=True):
-    """The value in an office's file that an answer is based on."""
+    """The legal ground of an answer: a value in an office's profile, with its source. `leaf` is its key there."""
 
     leaf: str
     value: str
@@ -44,7 +44,7 @@ class GroundShown(Struct, frozen=True, kw_only=True):
 
 
 class EffectRow(Struct, frozen=True, kw_only=True):
-    """One act at one office."""
+    """The legal effect of one act at one office."""
 
     office: str
     route: str
@@ -60,12 +60,12 @@ class EffectRow(Struct, frozen=True, kw_only=True):
 
     @property
     def is_unverified(self) -> bool:
-        """True if any ground of the answer is unverified."""
+        """Whether any ground of the answer is unverified."""
         return any(ground.confidence == "unverified" for ground in self.grounds)
 
 
 class ActShown(Struct, frozen=True, kw_only=True):
-    """One act: a step that assigns, licenses or extends."""
+    """One assignment, licence or extension, with its effect at each office. `say` is its caption."""
 
     step: str
     say: LocalizedText
@@ -83,7 +83,7 @@ class ActShown(Struct, frozen=True, kw_only=True):
 
     @property
     def has(self) -> tuple[str, ...]:
-        """The offices where it has effect."""
+        """The offices at which the act has effect."""
         return tuple(row.office for row in self.rows if row.has_effect == "yes")
 
 
@@ -105,7 +105,7 @@ class LifeRow(Struct, frozen=True, kw_only=True):
 
 
 class DealShown(Struct, frozen=True, kw_only=True):
-    """A deal, and each of its steps with its result."""
+    """A deal of several steps. `steps` has the id, outcome and reason for refusal of each."""
 
     deal: str
     ending: str
@@ -113,7 +113,10 @@ class DealShown(Struct, frozen=True, kw_only=True):
 
 
 class ClaimShown(Struct, frozen=True, kw_only=True):
-    """A claim of priority."""
+    """A claim to the priority of the `earlier` filing.
+
+    It was submitted on `asked_on`, and the priority period ends on `last_day`. `taken` is true if it was accepted.
+    """
 
     step: str
     office: str
@@ -128,7 +131,10 @@ class ClaimShown(Struct, frozen=True, kw_only=True):
 
 
 class LegalShown(Struct, frozen=True, kw_only=True):
-    """The legal results of one run. A pair of integers is (count, total)."""
+    """The legal results of one run. A pair of integers is (count, total).
+
+    `left_out` counts the acts that did not fit. `whole_deals` counts the finished deals that were not left half done.
+    """
 
     acts: tuple[ActShown, ...]
     left_out: int
@@ -147,22 +153,22 @@ class LegalShown(Struct, frozen=True, kw_only=True):
 
 def gather_legal(run: RunFacts, story: Story) -> LegalShown:
     """Collect the legal results. Steps have the captions of the story."""
-    acts = tuple(_acts(run, story))
-    lives = sorted(
-        (life for right in run.law.rights for life in run.law.lives(right)), key=lambda one: (one.right, one.office)
-    )
-    # This decodes every entry, and only steps grant a licence.
+    acts = tuple(_list_acts(run, story))
+    lives = [life for right in run.law.rights for life in run.law.lives(right)]
+    lives.sort(key=lambda life: (life.right, life.office))
+
+    # Finding licence conflicts decodes every entry, so skip it unless a step grants a licence. Only steps can.
     has_licences = any(isinstance(step.act, License) for step in run.scenario.steps)
-    conflicts = licence_conflicts(
-        run.trace.only(BlockCommitted, EntryExecuted, EffectShown) if has_licences else (), latest_start(run.scenario)
-    )
-    ended = [deal for deal in run.deals if deal.ending != "open"]
+    records = run.trace.only(BlockCommitted, EntryExecuted, EffectShown) if has_licences else ()
+    conflicts = licence_conflicts(records, latest_start(run.scenario))
+
+    finished_deals = [deal for deal in run.deals if deal.ending != "open"]
     return LegalShown(
         acts=acts[:MOST_ACTS],
         left_out=max(0, len(acts) - MOST_ACTS),
-        lives=tuple(map(_life, lives)),
-        deals=tuple(map(_deal, run.deals)),
-        whole_deals=(sum(deal.ending != "half-done" for deal in ended), len(ended)),
+        lives=tuple(map(_build_life_row, lives)),
+        deals=tuple(map(_convert_deal, run.deals)),
+        whole_deals=(sum(deal.ending != "half-done" for deal in finished_deals), len(finished_deals)),
         claims=tuple(map(_claim, run.claims)),
         surviving_claims=survivors(run.claims),
         true_conflicts=conflicts.true,
@@ -174,85 +180,107 @@ def gather_legal(run: RunFacts, story: Story) -> LegalShown:
     )
 
 
-def _acts(run: RunFacts, story: Story) -> Iterator[ActShown]:
+def _list_acts(run: RunFacts, story: Story) -> Iterator[ActShown]:
     if not run.effects:
         return
-    rows = ((run.end_us, row) for some in run.effects.values() for row in some)
-    effects = legal_effects((*run.trace.only(EntryExecuted, Requested), *rows))
-    contestable = {entry for key in story.keys for entry in key.contested}
-    called = {step.id: step.say for step in story.steps}
-    for act in filter(run.steps.__contains__, effects.acts()):
-        step, result, shown = run.steps[act], run.results[act], effects.of(act)
-        first = shown[0].shown
-        entered = (entry for _, entry in run.executions.get(first.right, ()) if entry.outcome == "final")
-        orders = {entry.signer: entry.verb for entry in entered if kind_of(entry.verb).is_order}
+    effect_records = ((run.end_us, effect) for step_effects in run.effects.values() for effect in step_effects)
+    effects = legal_effects((*run.trace.only(EntryExecuted, Requested), *effect_records))
+    contested_steps = {reference for key in story.keys for reference in key.contested}
+    captions = {step.id: step.say for step in story.steps}
+
+    for step_id in effects.acts():
+        if step_id not in run.steps:
+            continue
+        step, result = run.steps[step_id], run.results[step_id]
+        office_effects = effects.of(step_id)
+        first_effect = office_effects[0].shown
         yield ActShown(
-            step=act,
-            say=called[act],
-            verb=first.verb,
-            right=first.right,
-            recorded_at=first.recorded_at,
-            contract_on=date.fromisoformat(first.contract_on),
-            entered_on=None if first.verb == "extend" else _day(first.entered_on),
+            step=step_id,
+            say=captions[step_id],
+            verb=first_effect.verb,
+            right=first_effect.right,
+            recorded_at=first_effect.recorded_at,
+            contract_on=date.fromisoformat(first_effect.contract_on),
+            entered_on=None if first_effect.verb == "extend" else _parse_optional_date(first_effect.entered_on),
             exclusive=isinstance(step.act, License) and step.act.exclusive,
             refused=reason_said(result.reason) if result.outcome == "refused" else None,
-            conflicts=first.conflicts,
-            contestable=act in contestable,
-            stopped_at=tuple(sorted(office for office, verb in orders.items() if verb == "freeze")),
-            rows=tuple(_row(one, run) for one in shown),
+            conflicts=first_effect.conflicts,
+            contestable=step_id in contested_steps,
+            stopped_at=_list_freezing_offices(run, first_effect.right),
+            rows=tuple(_build_effect_row(office_effect, run) for office_effect in office_effects),
         )
 
 
-def _row(one: ShownEffect, run: RunFacts) -> EffectRow:
-    shown = one.shown
+def _list_freezing_offices(run: RunFacts, right: str) -> tuple[str, ...]:
+    """List the offices whose latest order on the right is a freezing order."""
+    final_entries = (entry for _, entry in run.executions.get(right, ()) if entry.outcome == "final")
+    latest_orders = {entry.signer: entry.verb for entry in final_entries if kind_of(entry.verb).is_order}
+    return tuple(sorted(office for office, verb in latest_orders.items() if verb == "freeze"))
+
+
+def _build_effect_row(timed_effect: ShownEffect, run: RunFacts) -> EffectRow:
+    effect = timed_effect.shown
     return EffectRow(
-        office=shown.office,
-        route=shown.route,
-        effect=shown.effect,
-        has_effect=shown.has_effect,
-        since=_day(shown.since),
-        gap_days=one.gap_days,
-        held_us=one.held_after_us,
-        reason=shown.reason,
-        facts=shown.facts,
-        refusal=next((reason_said(value) for name, value in shown.facts if name == "refusal"), None),
-        grounds=tuple(_ground(ground, shown, run) for ground in shown.grounds),
+        office=effect.office,
+        route=effect.route,
+        effect=effect.effect,
+        has_effect=effect.has_effect,
+        since=_parse_optional_date(effect.since),
+        gap_days=timed_effect.gap_days,
+        held_us=timed_effect.held_after_us,
+        reason=effect.reason,
+        facts=effect.facts,
+        refusal=next((reason_said(value) for name, value in effect.facts if name == "refusal"), None),
+        grounds=tuple(_build_ground(ground, effect, run) for ground in effect.grounds),
     )
 
 
-def _ground(told: tuple[str, ...], shown: EffectShown, run: RunFacts) -> GroundShown:
-    """A trace has no articles. They come from the law of the scenario or, after a change of law, the office's file."""
-    leaf, value, source, as_of, confidence, _note = told
+def _build_ground(traced_ground: tuple[str, ...], effect: EffectShown, run: RunFacts) -> GroundShown:
+    """Build a legal ground, and add the article that the trace lacks.
+
+    The article comes from the scenario's law or, after a change of law, from the office's installed profile.
+    """
+    leaf, value, source, as_of, confidence, _note = traced_ground
     ground = GroundShown(leaf=leaf, value=value, source=source, as_of=date.fromisoformat(as_of), confidence=confidence)
-    known = run.names.filings.get(shown.right) or run.names.held.get(shown.right)
-    kind = run.law.rights[shown.right].kind if shown.right in run.law.rights else Kind(known.kind) if known else None
-    installed = (load_profile(shown.office),) if shown.office in known_codes() else ()
-    for office in (run.files[shown.office], *installed):
-        if (fact := office.legal.fact(leaf, kind)) and fact.source == source:
-            other = fact.borrowed_from.value if fact.borrowed_from else ""
-            return replace(ground, article=fact.article, borrowed_from=other)
+    kind = _find_kind_of_right(run, effect.right)
+    installed_profiles = (load_profile(effect.office),) if effect.office in known_codes() else ()
+
+    for profile in (run.files[effect.office], *installed_profiles):
+        fact = profile.legal.fact(leaf, kind)
+        if fact and fact.source == source:
+            borrowed_from = fact.borrowed_from.value if fact.borrowed_from else ""
+            return replace(ground, article=fact.article, borrowed_from=borrowed_from)
     return ground
 
 
-def _life(one: LifeShown) -> LifeRow:
-    filed, settled = date.fromisoformat(one.filed_on), _day(one.settled_on)
+def _find_kind_of_right(run: RunFacts, right: str) -> Kind | None:
+    """Find the kind of a right in the registers, or else in the scenario's filings and holdings."""
+    if right in run.law.rights:
+        return run.law.rights[right].kind
+    declaration = run.names.filings.get(right) or run.names.held.get(right)
+    return Kind(declaration.kind) if declaration else None
+
+
+def _build_life_row(life: LifeShown) -> LifeRow:
+    filed_on = date.fromisoformat(life.filed_on)
+    settled_on = _parse_optional_date(life.settled_on)
     return LifeRow(
-        right=one.right,
-        office=one.office,
-        mode=one.mode,
-        window=one.window,
-        source=one.source,
-        confidence=one.confidence,
-        filed_on=filed,
-        state=one.stays[-1][0],
-        protected_on=_day(one.protected_on),
-        settled_on=settled,
-        days=None if settled is None else (settled - filed).days,
-        opposed_while=one.opposed_while,
+        right=life.right,
+        office=life.office,
+        mode=life.mode,
+        window=life.window,
+        source=life.source,
+        confidence=life.confidence,
+        filed_on=filed_on,
+        state=life.stays[-1][0],
+        protected_on=_parse_optional_date(life.protected_on),
+        settled_on=settled_on,
+        days=None if settled_on is None else (settled_on - filed_on).days,
+        opposed_while=life.opposed_while,
     )
 
 
-def _deal(deal: DealSeen) -> DealShown:
+def _convert_deal(deal: DealSeen) -> DealShown:
     steps = tuple((step, outcome, reason_said(reason)) for step, outcome, reason in deal.steps)
     return DealShown(deal=deal.deal, ending=deal.ending, steps=steps)
 
@@ -272,5 +300,5 @@ def _claim(claim: PriorityClaim) -> ClaimShown:
     )
 
 
-def _day(text: str) -> date | None:
+def _parse_optional_date(text: str) -> date | None:
     return date.fromisoformat(text) if text else None

@@ -1,4 +1,4 @@
-"""Texts of a run in every language: those that name its offices, and its author's."""
+"""Builds the texts that a report stores in every language."""
 
 from collections.abc import Callable
 
@@ -10,7 +10,7 @@ from ipchain.sentences.sentence import translate
 
 
 def localized(sentence: str) -> LocalizedText:
-    """A sentence of the catalogue in every language."""
+    """Translate a sentence of the catalogue into every language."""
     return in_every_language(lambda language: translate(sentence, language))
 
 
@@ -20,5 +20,5 @@ def with_names(scenario: Scenario, write: Callable[[Names], str]) -> LocalizedTe
 
 
 def authors_text(text: str) -> LocalizedText:
-    """Text of the scenario's author, on one line."""
+    """Put a text of the scenario's author on one line, and use it untranslated for every language."""
     return in_every_language(lambda _: " ".join(text.split()), own=True)

@@ -1,6 +1,6 @@
-"""How a run was measured: every metric with its unit, definition and samples, and what was assumed.
+"""The data of the section of a run's page that lists every metric with its definition, and the run's assumptions.
 
-Not here: charts of single metrics; and intervals, which need several runs.
+Charts of single metrics have their own modules. Confidence intervals need several runs, so there are none here.
 """
 
 from collections.abc import Iterator
@@ -21,7 +21,7 @@ from ipchain.sentences.localized import LocalizedText
 
 
 class Metric(Struct, frozen=True, kw_only=True):
-    """One metric; `stats` is empty where there was no sample."""
+    """One metric of the run. `stats` is empty if there was no sample."""
 
     name: str
     unit: Annotated[str, Meta(description="us are microseconds, share is a share of 1")]
@@ -55,7 +55,7 @@ class Assumed(Struct, frozen=True, kw_only=True):
 
 
 class Paid(Struct, frozen=True, kw_only=True):
-    """What one office used: in the run, and in a year at its pace. Bytes and microseconds."""
+    """The resources that one office used, in bytes or microseconds: in the run, and extrapolated to a year."""
 
     office: str
     storage: tuple[int, int]
@@ -64,7 +64,7 @@ class Paid(Struct, frozen=True, kw_only=True):
 
 
 class How(Struct, frozen=True, kw_only=True):
-    """The metrics with their assumptions."""
+    """How a run was measured: its metrics, its assumptions, and the resources that each office used."""
 
     warm_up_us: Micros
     requests: int
@@ -75,44 +75,47 @@ class How(Struct, frozen=True, kw_only=True):
 
 
 def gather_measured(result: Result, summary: Summary, requests: int) -> How:
-    """The metrics of the run; `requests` are all that were submitted, steps and background alike."""
+    """Collect the metrics of the run. `requests` counts all submitted requests, of steps and of the background load."""
     return How(
         warm_up_us=result.scenario.warm_up_us,
         requests=requests,
         messages=sum(summary.messages.values()),
-        assumed=_assumed(result),
+        assumed=_collect_assumptions(result),
         metrics=tuple(
             Metric(
-                name=one.name,
-                unit=one.unit,
-                definition=localized(DEFINITIONS.get(one.name, one.definition)),
-                samples=one.samples,
-                stats=tuple(one.stats.items()),
+                name=metric.name,
+                unit=metric.unit,
+                definition=localized(DEFINITIONS.get(metric.name, metric.definition)),
+                samples=metric.samples,
+                stats=tuple(metric.stats.items()),
             )
-            for one in summary.metrics
+            for metric in summary.metrics
         ),
-        paid=tuple(_paid(result)),
+        paid=tuple(_list_resource_use(result)),
     )
 
 
-def _paid(result: Result) -> Iterator[Paid]:
-    for office, used in paid_by_office(result).items():
-        storage, traffic, time = ((used[name], used[year]) if name in used else None for name, year in PER_YEAR.items())
+def _list_resource_use(result: Result) -> Iterator[Paid]:
+    for office, usage in paid_by_office(result).items():
+        totals: list[tuple[int, int] | None] = []
+        for run_metric, yearly_metric in PER_YEAR.items():
+            totals.append((usage[run_metric], usage[yearly_metric]) if run_metric in usage else None)
+        storage, traffic, processor_time = totals
         if storage and traffic:
-            yield Paid(office=office, storage=storage, traffic=traffic, processor_time=time)
+            yield Paid(office=office, storage=storage, traffic=traffic, processor_time=processor_time)
 
 
-def _assumed(result: Result) -> Assumed:
+def _collect_assumptions(result: Result) -> Assumed:
     scenario, network = result.scenario, result.scenario.network
     model = MODELS[scenario.consensus.model]
     members = len(scenario.consensus.members)
-    fewest = fewest_by_protocol(model.name, scenario.powers)
+    thresholds = fewest_by_protocol(model.name, scenario.powers)
     return Assumed(
         paper=model.paper,
         trust=model.trust,
         members=members,
-        quorum=fewest.quorum,
-        tolerated=min(model.tolerated(members), fewest.halt - 1),
+        quorum=thresholds.quorum,
+        tolerated=min(model.tolerated(members), thresholds.halt - 1),
         profile=network.profile,
         topology=network.topology,
         delay_us=network.delay_us,

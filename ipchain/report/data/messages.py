@@ -42,29 +42,30 @@ from ipchain.trace import (
 from ipchain.trace.packed_messages import PackedMessages
 
 MOST: Final = 25_000
-"""Events of one page: about 0.5 MB of it."""
+"""The most events on one page. They take about 0.5 MB."""
 
 STATIC: Final = 400
-"""Messages in the window that is drawn without scripts, at most."""
+"""The most messages in the window that is drawn without scripts."""
 
 SLANT: Final = 60
 """The longest window, in multiples of the 90th percentile of message delay. In a longer one arrows look vertical."""
 
+# The fates of a message.
 ARRIVED: Final = 0
 LOST_AT_ONCE: Final = 1
 """Lost when sent: the link was cut, or the loss was random."""
 LOST_UNDER_WAY: Final = 2
-"""The line was cut while it was under way."""
+"""The link was cut while the message was in flight."""
 LOST_AT_RECEIVER: Final = 3
-"""It arrived at an office that was stopped."""
+"""The message arrived at an office that was stopped."""
 
-_AT: Final = itemgetter(0)
+_get_time: Final = itemgetter(0)
 
 
 class Sendings(Struct, frozen=True):
-    """Messages in order of sending, as columns of one length; offices and kinds by their number.
+    """Messages in the order of sending, as columns of equal length. Offices and kinds are given by their index.
 
-    `took_us` is how long it was under way until its fate, one of the four above; 0 where it was lost at once.
+    `fates` holds `ARRIVED` or a `LOST_` constant. `took_us` is the time in flight, and 0 for a message lost at once.
     """
 
     at_us: tuple[Micros, ...]
@@ -76,7 +77,7 @@ class Sendings(Struct, frozen=True):
 
 
 class Marks(Struct, frozen=True):
-    """What offices did, in order, as columns. `says` holds the few numbers or words of the event, by mark.
+    """The events at the offices in time order, as columns. `says` holds the details, which depend on the kind of mark.
 
     block: height. vote: phase, round, sequence. quorum: height. leader, entered, stepped-down: round. started: height.
     rejected: sender, kind, reason. contradicted: whom. halted: why. request: verb, its name.
@@ -89,10 +90,10 @@ class Marks(Struct, frozen=True):
 
 
 class Messages(Struct, frozen=True, kw_only=True):
-    """Part of a run. `recorded` is False when the run did not keep its messages; then there are only marks.
+    """An excerpt of a run's messages and events. If the run did not keep its messages, `recorded` is False.
 
-    `start_us` is the first failure or fault, None where there was neither. `first` is the window to show first.
-    Events between `since_us` and `until_us` are all here; `messages_of` and `marks_of` count those of the whole run.
+    `start_us` is the time of the first failure or fault, or None if there was neither. `first` is the initial window.
+    The excerpt is complete from `since_us` to `until_us`. `messages_of` and `marks_of` are totals for the whole run.
     """
 
     ended_us: Micros
@@ -113,183 +114,223 @@ class Messages(Struct, frozen=True, kw_only=True):
 
 
 def gather_messages(run: RunFacts) -> Messages:
-    """The part of the trace around the first thing that failed."""
+    """Collect the messages and events around the first failure or fault."""
     offices = tuple(run.profiles)
-    seat = {office: place for place, office in enumerate(offices)}
-    traffic = cast("list[tuple[Micros, Sent | Lost | PackedMessages]]", run.trace.only(Sent, Lost, PackedMessages))
-    marked = run.trace.only(*_MARKED)
+    office_indices = {office: index for index, office in enumerate(offices)}
     bands = bands_of(run)
-    start, fault, check = _start(run, bands)
-    middle = bisect_left(marked, start or 0, key=_AT)
-    marks = [(now, *_mark(event)) for now, event in marked[max(0, middle - MOST - 1) : middle + MOST + 1]]
-    marks = [mark for mark in marks if mark[2] in seat]  # a deposit can be proved on another ledger
-    counts = run.trace.counts if traffic else {}
-    near = _near(traffic, sum(counts.values()), start or 0)
+    failure_us, fault_id, check_id = _find_first_failure(run, bands)
+    focus_us = failure_us or 0
+
+    office_events = run.trace.only(*_MARKED_EVENTS)
+    focus_index = bisect_left(office_events, focus_us, key=_get_time)
+    nearby_events = office_events[max(0, focus_index - MOST - 1) : focus_index + MOST + 1]
+    marks = [(now, *_describe_mark(event)) for now, event in nearby_events]
+    marks = [mark for mark in marks if mark[2] in office_indices]  # a deposit can be proved on another ledger
+
+    traffic = cast("list[tuple[Micros, Sent | Lost | PackedMessages]]", run.trace.only(Sent, Lost, PackedMessages))
+    counts_by_kind = run.trace.counts if traffic else {}
+    message_count = sum(counts_by_kind.values())
+    nearby_traffic = _near(traffic, message_count, focus_us)
     may_wait = run.result.live is not None or service_queue.is_needed(run.scenario) or run.scenario.skip_quiet
-    sent = _Sent(seat, may_wait=may_wait, is_partial=near.start > 0)
-    sent.kinds = {kind: number for number, kind in enumerate(counts)}
-    for now, part in traffic[near]:
-        if isinstance(part, PackedMessages):
-            for record in part.unpack():
-                sent.observe(*record)
+    log = _MessageLog(office_indices, may_wait=may_wait, is_partial=nearby_traffic.start > 0)
+    log.kinds = {kind: index for index, kind in enumerate(counts_by_kind)}
+    for now, event in traffic[nearby_traffic]:
+        if isinstance(event, PackedMessages):
+            for record in event.unpack():
+                log.observe(*record)
         else:
-            sent.observe(now, part)
-    rows = sent.rows
-    begin = bisect_left(rows, start or 0, key=_AT) + bisect_left(marks, start or 0, key=_AT) - MOST // 10
-    begin = max(0, min(begin, len(rows) + len(marks) - MOST))
-    (first_row, first_mark), (end_row, end_mark) = _taken(rows, marks, begin), _taken(rows, marks, begin + MOST)
-    messages, shown = rows[first_row:end_row], marks[first_mark:end_mark]
-    since = 0 if begin == 0 else min(map(_AT, (*messages[:1], *shown[:1])))
-    is_to_the_end = begin + MOST >= len(rows) + len(marks)
-    until = run.end_us if is_to_the_end else max(map(_AT, (*messages[-1:], *shown[-1:])))
-    moments = [row[0] for row in messages] or [mark[0] for mark in shown]
+            log.observe(now, event)
+
+    # Messages and marks share one limit, so the excerpt is a range of their merged sequence.
+    event_count = len(log.rows) + len(marks)
+    events_before = bisect_left(log.rows, focus_us, key=_get_time) + bisect_left(marks, focus_us, key=_get_time)
+    first_event = max(0, min(events_before - MOST // 10, event_count - MOST))
+    first_row, first_mark = _count_rows_and_marks(log.rows, marks, first_event)
+    end_row, end_mark = _count_rows_and_marks(log.rows, marks, first_event + MOST)
+    rows = log.rows[first_row:end_row]
+    marks = marks[first_mark:end_mark]
+
+    since_us = 0 if first_event == 0 else min(map(_get_time, (*rows[:1], *marks[:1])))
+    reaches_the_end = first_event + MOST >= event_count
+    until_us = run.end_us if reaches_the_end else max(map(_get_time, (*rows[-1:], *marks[-1:])))
+    times = list(map(_get_time, rows or marks))
+    delays = [row[4] for row in rows]
     return Messages(
         ended_us=run.end_us,
-        recorded=bool(rows) or not run.trace.counts,
+        recorded=bool(log.rows) or not run.trace.counts,
         offices=offices,
-        kinds=tuple(sent.kinds),
-        messages=Sendings(*(tuple(map(itemgetter(column), messages)) for column in range(6))),
-        marks=Marks(
-            tuple(mark[0] for mark in shown),
-            tuple(seat[mark[2]] for mark in shown),
-            tuple(mark[1] for mark in shown),
-            tuple(mark[3] for mark in shown),
-        ),
-        messages_of=sum(counts.values()),
-        marks_of=len(marked),
-        since_us=since,
-        until_us=until,
-        start_us=start,
-        start_fault=fault,
-        start_check=check,
-        first=_first(moments, [row[4] for row in messages], since, until, start),
+        kinds=tuple(log.kinds),
+        messages=Sendings(*(tuple(map(itemgetter(column), rows)) for column in range(6))),
+        marks=_build_mark_columns(marks, office_indices),
+        messages_of=message_count,
+        marks_of=len(office_events),
+        since_us=since_us,
+        until_us=until_us,
+        start_us=failure_us,
+        start_fault=fault_id,
+        start_check=check_id,
+        first=_first(times, delays, since_us, until_us, failure_us),
         bands=bands,
     )
 
 
-def _taken(rows: Sequence[tuple[Any, ...]], marks: Sequence[tuple[Any, ...]], count: int) -> tuple[int, int]:
-    """How many messages and marks are among the first `count` events. At equal times, messages come first."""
-    of_marks = bisect_left(range(len(marks)), count, key=lambda at: at + bisect_right(rows, marks[at][0], key=_AT))
-    return count - of_marks, of_marks
+def _build_mark_columns(
+    marks: Sequence[tuple[Micros, str, OfficeId, tuple[str, ...]]], office_indices: Mapping[OfficeId, int]
+) -> Marks:
+    return Marks(
+        at_us=tuple(at_us for at_us, _, _, _ in marks),
+        offices=tuple(office_indices[office] for _, _, office, _ in marks),
+        marks=tuple(kind for _, kind, _, _ in marks),
+        says=tuple(details for _, _, _, details in marks),
+    )
 
 
-def _near(traffic: Sequence[tuple[Micros, Sent | Lost | PackedMessages]], copies: int, moment: Micros) -> slice:
-    """More than `MOST` messages on each side of the moment, and all that are in flight together with them."""
-    if copies <= MOST:
+def _count_rows_and_marks(
+    rows: Sequence[tuple[Any, ...]], marks: Sequence[tuple[Any, ...]], event_count: int
+) -> tuple[int, int]:
+    """Count the messages and the marks among the first `event_count` events. At equal times, messages come first."""
+
+    def count_earlier_events(mark_index: int) -> int:
+        return mark_index + bisect_right(rows, marks[mark_index][0], key=_get_time)
+
+    mark_count = bisect_left(range(len(marks)), event_count, key=count_earlier_events)
+    return event_count - mark_count, mark_count
+
+
+def _near(
+    traffic: Sequence[tuple[Micros, Sent | Lost | PackedMessages]], message_count: int, focus_us: Micros
+) -> slice:
+    """Select more than `MOST` messages on each side of `focus_us`, and all that are in flight together with them."""
+    if message_count <= MOST:
         return slice(0, len(traffic))
-    extents = [_extent(event) for _, event in traffic]
-    before = list(accumulate((count for count, _ in extents), initial=0))
-    all_arrived = list(accumulate((arrival for _, arrival in extents), max))
-    moments = [now for now, _ in traffic]
-    middle = bisect_left(moments, moment)
-    first = max(0, bisect_left(before, before[max(0, middle - 1)] - MOST) - 1)
-    end = bisect_left(before, before[middle] + MOST + 1)
-    if first:
-        first = min(first, bisect_left(all_arrived, moments[first]))
-    if end < len(traffic):
-        end = max(end, bisect_left(moments, all_arrived[end] + 1))
-    return slice(first, end)
+    extents = [_measure_extent(event) for _, event in traffic]
+    messages_before = list(accumulate((count for count, _ in extents), initial=0))
+    all_arrived_us = list(accumulate((arrival_us for _, arrival_us in extents), max))
+    times = [now for now, _ in traffic]
+
+    focus_index = bisect_left(times, focus_us)
+    start = max(0, bisect_left(messages_before, messages_before[max(0, focus_index - 1)] - MOST) - 1)
+    stop = bisect_left(messages_before, messages_before[focus_index] + MOST + 1)
+    if start:
+        start = min(start, bisect_left(all_arrived_us, times[start]))
+    if stop < len(traffic):
+        stop = max(stop, bisect_left(times, all_arrived_us[stop] + 1))
+    return slice(start, stop)
 
 
-def _extent(event: Sent | Lost | PackedMessages) -> tuple[int, Micros]:
-    """How many copies were sent, and when the last one arrives."""
+def _measure_extent(event: Sent | Lost | PackedMessages) -> tuple[int, Micros]:
+    """Return the number of copies that were sent, and the time at which the last one arrives."""
     if isinstance(event, PackedMessages):
         return event.copies, event.last_arrival_us
-    return (len(event.arrivals), max(event.arrivals, default=NEVER)) if isinstance(event, Sent) else (0, NEVER)
+    if isinstance(event, Sent):
+        return len(event.arrivals), max(event.arrivals, default=NEVER)
+    return 0, NEVER
 
 
-def _start(run: RunFacts, bands: tuple[Band, ...]) -> tuple[Micros | None, str, str]:
-    """The time, fault and check of the first failure or fault. On a tie the check wins."""
-    broken = [
+def _find_first_failure(run: RunFacts, bands: tuple[Band, ...]) -> tuple[Micros | None, str, str]:
+    """Find the first failed check or fault, and return its time, fault id and check id. On a tie the check wins."""
+    failures = [
         (verdict.first_bad_at, verdict.id)
         for verdict in run.result.verdicts
         if verdict.finding is Finding.DOES_NOT_HOLD and verdict.first_bad_at is not None
     ]
-    bad_at, check = min(broken, default=(None, ""))
-    if not bands or (bad_at is not None and bad_at <= bands[0].since_us):
-        return bad_at, "", check
+    failure_us, check_id = min(failures, default=(None, ""))
+    if not bands or (failure_us is not None and failure_us <= bands[0].since_us):
+        return failure_us, "", check_id
     return bands[0].since_us, bands[0].fault, ""
 
 
 def _first(
-    moments: list[Micros], took: list[int], since: Micros, until: Micros, start: Micros | None
+    times: list[Micros], delays: list[int], since_us: Micros, until_us: Micros, failure_us: Micros | None
 ) -> tuple[Micros, Micros]:
-    """A window of at most `STATIC` messages that starts shortly before the failure."""
-    begin = since if start is None else start
-    lead = STATIC // 10
-    place = bisect_left(moments, begin)
-    after = place + STATIC - lead
-    last = max(moments[after], begin + 1) if after < len(moments) else until
-    usual, _ = of_samples("p90", list(filter(None, took)))
-    if usual is not None:
-        last = min(last, begin + SLANT * int(usual))
-    if last <= begin:
+    """Choose the initial window: at most `STATIC` messages, beginning shortly before the failure."""
+    focus_us = since_us if failure_us is None else failure_us
+    focus_index = bisect_left(times, focus_us)
+    lead_in = STATIC // 10  # messages before the failure
+    end_index = focus_index + STATIC - lead_in
+    end_us = max(times[end_index], focus_us + 1) if end_index < len(times) else until_us
+    p90_delay, _ = of_samples("p90", list(filter(None, delays)))
+    if p90_delay is not None:
+        end_us = min(end_us, focus_us + SLANT * int(p90_delay))
+
+    if end_us <= focus_us:
         # For a failure at the very end, show the messages before it.
-        earliest = moments[max(0, place - STATIC)] if moments else since
-        reach = last - earliest if usual is None else min(last - earliest, SLANT * int(usual))
-        return max(0, last - max(1, reach)), max(1, last)
-    earliest = moments[place - lead] if place > lead else since
-    return max(earliest, begin - (last - begin) // 10), last
+        earliest_us = times[max(0, focus_index - STATIC)] if times else since_us
+        length_us = end_us - earliest_us
+        if p90_delay is not None:
+            length_us = min(length_us, SLANT * int(p90_delay))
+        return max(0, end_us - max(1, length_us)), max(1, end_us)
+
+    earliest_us = times[focus_index - lead_in] if focus_index > lead_in else since_us
+    return max(earliest_us, focus_us - (end_us - focus_us) // 10), end_us
 
 
-class _Sent:
-    """The messages of a run with their outcomes, one row per receiver.
+class _MessageLog:
+    """The messages of a run with their fates. There is one row per receiver, with the columns of `Sendings`.
 
     A message to a stopped office is usually lost at its arrival time. With `may_wait` it can be lost later: a live run
-    handles it slightly late, and a simulated office may have a queue (`simulation.service_queue`), and a skip of quiet
-    time postpones it. If several messages wait, the last one is taken as lost.
+    handles it slightly late, a simulated office may have a queue (`simulation.service_queue`), and a skip of quiet
+    time postpones it. If several messages wait, the last one is taken as lost. With `is_partial`, the log begins in
+    the middle of the run.
     """
 
-    def __init__(self, seat: Mapping[OfficeId, int], *, may_wait: bool = False, is_partial: bool = False) -> None:
+    def __init__(
+        self, office_indices: Mapping[OfficeId, int], *, may_wait: bool = False, is_partial: bool = False
+    ) -> None:
         self.rows: list[tuple[Micros, int, int, int, Micros, int]] = []
         self.kinds: dict[str, int] = {}
-        self._seat = seat
+        self._office_indices = office_indices
         self._may_wait = may_wait
         self._is_partial = is_partial
-        self._under_way: dict[tuple[int, int, int], list[tuple[Micros, int]]] = {}
-        """By line and kind: when each arrives, and its row; in that order."""
+        self._arrivals: dict[tuple[int, int, int], list[tuple[Micros, int]]] = {}
+        """By sender, receiver and kind: the arrival time and row index of each message, sorted."""
 
     def observe(self, now: Micros, event: Sent | Lost) -> None:
-        """A message left, or one under way was lost."""
+        """Record that a message was sent, or that one in flight was lost."""
         kind = self.kinds.setdefault(event.kind, len(self.kinds))
-        sender = self._seat[event.sender]
+        sender = self._office_indices[event.sender]
         if isinstance(event, Lost):
-            self._lose(now, sender, self._seat[event.receiver], kind, event.why)
+            self._record_loss(now, sender, self._office_indices[event.receiver], kind, event.why)
             return
         for office, arrival in zip(event.receivers, event.arrivals, strict=True):
-            receiver = self._seat[office]
+            receiver = self._office_indices[office]
             if arrival != NEVER:
-                insort(self._under_way.setdefault((sender, receiver, kind), []), (arrival, len(self.rows)))
+                insort(self._arrivals.setdefault((sender, receiver, kind), []), (arrival, len(self.rows)))
                 self.rows.append((now, sender, receiver, kind, arrival - now, ARRIVED))
             else:
                 self.rows.append((now, sender, receiver, kind, 0, LOST_AT_ONCE))
 
-    def _lose(self, now: Micros, sender: int, receiver: int, kind: int, why: str) -> None:
-        """Find the lost message: the one due now, the next one (a partition), or one that was queued."""
-        waiting = self._under_way.get((sender, receiver, kind), [])
-        place = bisect_left(waiting, (now, 0))
-        is_ahead = place < len(waiting) and (why == "partition" or waiting[place][0] == now)
-        if self._may_wait and not is_ahead:
-            place -= 1
-        if self._is_partial and (place < 0 or not (is_ahead or self._may_wait)):
-            return  # it was sent before the first message that was observed
-        invariant(0 <= place < len(waiting), "report.lost-message-was-sent", at=now, sender=sender, receiver=receiver)
-        _, row = waiting.pop(place)
-        at = self.rows[row][0]
-        fate = LOST_AT_RECEIVER if why == "stopped" else LOST_UNDER_WAY
-        self.rows[row] = (at, sender, receiver, kind, now - at, fate)
+    def _record_loss(self, now: Micros, sender: int, receiver: int, kind: int, cause: str) -> None:
+        """Find the lost message and update its row.
+
+        It is the message that is due now, the next one to arrive if the cause is a partition, or one that was queued.
+        """
+        arrivals = self._arrivals.get((sender, receiver, kind), [])
+        index = bisect_left(arrivals, (now, 0))
+        is_in_flight = index < len(arrivals) and (cause == "partition" or arrivals[index][0] == now)
+        if self._may_wait and not is_in_flight:
+            index -= 1
+        is_found = index >= 0 and (is_in_flight or self._may_wait)
+        if self._is_partial and not is_found:
+            return  # it was sent before the log begins
+
+        invariant(0 <= index < len(arrivals), "report.lost-message-was-sent", at=now, sender=sender, receiver=receiver)
+        _, row_index = arrivals.pop(index)
+        sent_us = self.rows[row_index][0]
+        fate = LOST_AT_RECEIVER if cause == "stopped" else LOST_UNDER_WAY
+        self.rows[row_index] = (sent_us, sender, receiver, kind, now - sent_us, fate)
 
 
 _Mark = tuple[str, OfficeId, tuple[str, ...]]
 
-_MARKED: Final = (
+_MARKED_EVENTS: Final = (
     BlockCommitted, VoteCast, QuorumReached, LeaderChosen, RoundEntered, SteppedDown, OfficeStarted, OfficeStopped,
     OfficePaused, OfficeResumed, OfficeHalted, Rejected, Contradicted, Requested,
 )  # fmt: skip
 
 
-def _mark(event: Event) -> _Mark:
-    """The mark that an event of `_MARKED` leaves on the lane of an office."""
+def _describe_mark(event: Event) -> _Mark:
+    """Return the kind of mark, the office on whose lane it is drawn, and the details, for one of `_MARKED_EVENTS`."""
     match event:
         case BlockCommitted():
             return "block", event.office, (str(event.height),)

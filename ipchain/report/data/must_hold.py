@@ -1,4 +1,4 @@
-"""The checks of a run with their results: expectations in file order, then built-in guarantees."""
+"""The data of the "must hold" section of a run's page: the scenario's expectations, then the built-in guarantees."""
 
 from functools import partial
 from typing import Annotated
@@ -34,7 +34,7 @@ class Shown(Struct, frozen=True, kw_only=True):
 
 
 class MustHold(Struct, frozen=True, kw_only=True):
-    """The verdict and everything it rests on."""
+    """The verdict on a run, and the checks on which it rests."""
 
     verdict: VerdictWord
     strict: bool
@@ -53,34 +53,36 @@ class MustHold(Struct, frozen=True, kw_only=True):
 
 
 def gather_must_hold(run: RunFacts, summary: Summary) -> MustHold:
-    """The checks of a run with their sentences in every language."""
-    expected = {one.id: one for one in run.scenario.expect}
+    """Collect the checks of a run, with their requirements and observations in every language."""
+    expectations = {expectation.id: expectation for expectation in run.scenario.expect}
 
-    def must(check: Judged) -> LocalizedText:
+    def describe_requirement(check: Judged) -> LocalizedText:
         if check.built_in:
             return localized(promise_of(check.id))
-        one = expected[check.id]
-        return authors_text(check.required) if one.say else with_names(run.scenario, partial(requirement, one))
+        expectation = expectations[check.id]
+        if expectation.say:
+            return authors_text(check.required)
+        return with_names(run.scenario, partial(requirement, expectation))
 
     return MustHold(
         verdict=summary.verdict,
         strict=summary.strict,
         counts=summary.expectations,
         checks=tuple(
-            _shown(check, must(check), localized(verdict.observed), strict=summary.strict)
+            _build_check(check, describe_requirement(check), localized(verdict.observed), strict=summary.strict)
             for check, verdict in zip(summary.checks, run.result.verdicts, strict=True)
         ),
     )
 
 
-def _shown(check: Judged, must: LocalizedText, saw: LocalizedText, *, strict: bool) -> Shown:
+def _build_check(check: Judged, required: LocalizedText, observed: LocalizedText, *, strict: bool) -> Shown:
     return Shown(
         id=check.id,
         kind=check.kind,
         needed=is_needed(check.severity, strict=strict),
         verdict=check.verdict,
-        required=must,
-        observed=saw,
+        required=required,
+        observed=observed,
         checks=check.checks,
         first_bad_us=check.first_bad_us,
         offices=check.offices,

@@ -1,4 +1,4 @@
-"""Voting power, blocking coalitions, and the concentration of leadership in a run.
+"""The data of the power section of a run's page: voting power, blocking coalitions, and concentration of leadership.
 
 Power is computed per kind of decision from the initial constitution. Motions adopted during the run may change it.
 """
@@ -26,19 +26,22 @@ from ipchain.names import OfficeId
 from ipchain.scenario.sections.consensus import Consensus
 from ipchain.trace import BlockCommitted
 
-_SHORT: Final = 12
-"""A fraction with more digits is shown as a decimal."""
+_MAX_FRACTION_LENGTH: Final = 12
+"""A fraction with more characters is shown only as a decimal."""
 
 
 class Ratio(Struct, frozen=True):
-    """A share of 1, rounded to a float, and as the exact fraction where that is short: `5/21`, else empty."""
+    """A share of 1, rounded to a float. `exact` is the fraction, such as `5/21`, or empty if that is too long."""
 
     value: float
     exact: str
 
 
 class MemberShown(Struct, frozen=True, kw_only=True):
-    """One member: its votes in each chamber, its share of all votes, and its power. Nothing is above 1."""
+    """One member: its votes in each chamber, its share of all votes, and its power indices, each from 0 to 1.
+
+    `prevent` and `initiate` are its power to prevent and to initiate a decision.
+    """
 
     office: str
     votes: tuple[int, ...]
@@ -50,7 +53,7 @@ class MemberShown(Struct, frozen=True, kw_only=True):
 
 
 class Turn(Struct, frozen=True, kw_only=True):
-    """One body that decides, if all members vote: under a rotating chair one for each turn, else the only one."""
+    """The voting power in one electorate, if all members vote. Under a rotating chair, each turn has its own."""
 
     members: tuple[MemberShown, ...]
     act: Annotated[Ratio, Meta(description="share of coalitions that win")]
@@ -67,7 +70,7 @@ class Turn(Struct, frozen=True, kw_only=True):
 
 
 class Body(Struct, frozen=True, kw_only=True):
-    """Kinds of decision that are taken in the same way. `turns` is empty where the body is too large to count."""
+    """The kinds of decision that are taken in the same way. `turns` is empty if the body is too large to analyse."""
 
     decisions: tuple[str, ...]
     chambers: tuple[str, ...]
@@ -76,7 +79,7 @@ class Body(Struct, frozen=True, kw_only=True):
 
 
 class Shared(Struct, frozen=True, kw_only=True):
-    """How something was shared among the offices; figures for reading, rounded to a float."""
+    """How concentrated votes, proposed blocks or time as leader were among the offices. Floats are rounded."""
 
     what: Annotated[str, Meta(description="votes, blocks, leading")]
     amounts: tuple[tuple[str, int], ...]
@@ -91,7 +94,7 @@ class Shared(Struct, frozen=True, kw_only=True):
 
 
 class Enough(Struct, frozen=True, kw_only=True):
-    """The fewest offices needed for each action; None if not known. To `decide`, the others may stay away."""
+    """The fewest offices needed for each action; None if not known. `decide` allows the others to be absent."""
 
     members: int
     quorum: int
@@ -104,12 +107,15 @@ class Enough(Struct, frozen=True, kw_only=True):
 
     @property
     def voters(self) -> int:
-        """The offices that vote on motions."""
+        """The number of offices that vote on motions."""
         return self.members + self.others
 
 
 class WeakSpots(Struct, frozen=True, kw_only=True):
-    """Where the network can be stopped; see `ipchain.metrics.weak_points`. None: too many to look at."""
+    """The offices and links whose loss halts the network; see `ipchain.metrics.weak_points`.
+
+    `lines` counts all links. `offices` and `cut` are smallest such sets, or None if there were too many to search.
+    """
 
     lines: int
     articulation: tuple[str, ...]
@@ -120,7 +126,7 @@ class WeakSpots(Struct, frozen=True, kw_only=True):
 
 
 class PowerShown(Struct, frozen=True, kw_only=True):
-    """Everything about power in this run."""
+    """The voting power, concentration and weak points of one run."""
 
     bodies: tuple[Body, ...]
     enough: Enough
@@ -138,7 +144,7 @@ class PowerShown(Struct, frozen=True, kw_only=True):
 
     @property
     def knows_blockers(self) -> bool:
-        """False for a run of an earlier release whose body was too large to count."""
+        """Whether `blockers` is complete. It is not if an earlier release stored a body too large to analyse."""
         return self.alone is not None or all(body.turns for body in self.bodies)
 
 
@@ -146,128 +152,145 @@ def gather_power(run: RunFacts) -> PowerShown:
     """Collect the voting power under the constitution, and the concentration in the run."""
     scenario = run.scenario
     constitution = scenario.governance.constitution
-    bodies = tuple(_bodies(constitution))
+    bodies = tuple(_list_bodies(constitution))
     members = scenario.consensus.members
-    protocol = fewest_by_protocol(scenario.consensus.model, scenario.powers)
-    blocks = held(blocks_proposed(members, run.trace.only(BlockCommitted)))
-    led = held(time_led_us(members, run.leadership, run.end_us))
-    votes = held([(office.office, office.votes[0]) for turn in bodies[0].turns[:1] for office in turn.members])
-    shared = (("votes", votes), ("blocks", blocks), ("leading", led))
-    weak = weak_points(members, lines_of(members, scenario.network), protocol.quorum, _hub(scenario.consensus))
-    electorates = {one for kind in KINDS for one in electorates_over_turns(constitution, kind)}
-    games = [blocking_game(one) for one in electorates]
-    decide = None
+    thresholds = fewest_by_protocol(scenario.consensus.model, scenario.powers)
+
+    vote_counts = [(member.office, member.votes[0]) for turn in bodies[0].turns[:1] for member in turn.members]
+    block_concentration = held(blocks_proposed(members, run.trace.only(BlockCommitted)))
+    concentrations = {
+        "votes": held(vote_counts),
+        "blocks": block_concentration,
+        "leading": held(time_led_us(members, run.leadership, run.end_us)),
+    }
+    hub = _find_hub(scenario.consensus)
+    weaknesses = weak_points(members, lines_of(members, scenario.network), thresholds.quorum, hub)
+
+    electorates = {electorate for kind in KINDS for electorate in electorates_over_turns(constitution, kind)}
+    games = [blocking_game(electorate) for electorate in electorates]
+    smallest_winning_size = None
     with suppress(GameTooLarge):
-        decide = min(map(fewest_to_decide, electorates))
+        smallest_winning_size = min(map(fewest_to_decide, electorates))
     return PowerShown(
         bodies=bodies,
         enough=Enough(
-            members=protocol.members,
-            quorum=protocol.quorum,
-            decide=decide,
+            members=thresholds.members,
+            quorum=thresholds.quorum,
+            decide=smallest_winning_size,
             block=min(game.fewest_to_block for game in games),
-            propose=None if blocks is None else blocks.nakamoto_half,
-            halt=protocol.halt,
-            rewrite=protocol.rewrite,
+            propose=None if block_concentration is None else block_concentration.nakamoto_half,
+            halt=thresholds.halt,
+            rewrite=thresholds.rewrite,
             others=len(scenario.governance.constitution.other_members),
         ),
-        shared=tuple(_shared(what, found) for what, found in shared if found is not None),
+        shared=tuple(
+            _convert_concentration(quantity, concentration)
+            for quantity, concentration in concentrations.items()
+            if concentration is not None
+        ),
         weak=WeakSpots(
             lines=len(lines_of(members, scenario.network)),
-            articulation=weak.articulation,
-            bridges=weak.bridges,
-            alone=weak.alone,
-            offices=weak.offices,
-            cut=weak.lines,
+            articulation=weaknesses.articulation,
+            bridges=weaknesses.bridges,
+            alone=weaknesses.alone,
+            offices=weaknesses.offices,
+            cut=weaknesses.lines,
         ),
         alone=tuple(sorted({office for game in games for office in game.veto_players})),
     )
 
 
-def _hub(consensus: Consensus) -> OfficeId | None:
-    """The office that orders everything; None where they agree with one another."""
+def _find_hub(consensus: Consensus) -> OfficeId | None:
+    """Find the office that orders all entries under the hub model. None under any other consensus model."""
     if not isinstance(consensus.settings, HubSettings):
         return None
     return hub_of(Membership(tuple(Member(office) for office in sorted(consensus.members))), consensus.settings)
 
 
-def _bodies(constitution: Constitution) -> Iterator[Body]:
-    """Kinds of decision with the same electorates, in the order of the kinds."""
-    together: dict[tuple[Electorate, ...], list[DecisionKind]] = {}
+def _list_bodies(constitution: Constitution) -> Iterator[Body]:
+    """Yield one body for each group of decision kinds that have the same electorates, in the order of `KINDS`."""
+    kinds_by_electorates: dict[tuple[Electorate, ...], list[DecisionKind]] = {}
     for kind in KINDS:
-        together.setdefault(electorates_over_turns(constitution, kind), []).append(kind)
-    for electorates, kinds in together.items():
-        turns = _turns(electorates)
-        several = len(electorates) > 1 and bool(turns)
-        over = mean_shapley_shubik(tuple(power_of(game_of(one)) for one in electorates)) if several else ()
+        kinds_by_electorates.setdefault(electorates_over_turns(constitution, kind), []).append(kind)
+
+    for electorates, kinds in kinds_by_electorates.items():
+        turns = _analyse_turns(electorates)
+        mean_power: tuple[tuple[str, Ratio], ...] = ()
+        if len(electorates) > 1 and turns:
+            powers = tuple(power_of(game_of(electorate)) for electorate in electorates)
+            mean_power = tuple((office, _build_ratio(share)) for office, share in mean_shapley_shubik(powers))
         yield Body(
             decisions=tuple(kinds),
             chambers=tuple(chamber.name for chamber in electorates[0].chambers),
             turns=turns,
-            over_turns=tuple((office, _ratio(share)) for office, share in over),
+            over_turns=mean_power,
         )
 
 
-def _turns(electorates: tuple[Electorate, ...]) -> tuple[Turn, ...]:
+def _analyse_turns(electorates: tuple[Electorate, ...]) -> tuple[Turn, ...]:
     try:
-        return tuple(_turn(electorate) for electorate in electorates)
+        return tuple(_analyse_turn(electorate) for electorate in electorates)
     except GameTooLarge:
         return ()
 
 
-def _turn(electorate: Electorate) -> Turn:
+def _analyse_turn(electorate: Electorate) -> Turn:
     game = game_of(electorate)
     power = power_of(game)
     chambers = [dict(chamber.weights) for chamber in electorate.chambers]
-    all_votes = {office: sum(chamber.get(office, 0) for chamber in chambers) for office in electorate.members}
-    total = sum(all_votes.values())
+    all_votes: dict[OfficeId, int] = {}
+    for office in electorate.members:
+        all_votes[office] = sum(chamber.get(office, 0) for chamber in chambers)
+    total_votes = sum(all_votes.values())
     return Turn(
         members=tuple(
             MemberShown(
                 office=member.office,
                 votes=tuple(chamber.get(member.office, 0) for chamber in chambers),
-                share=_ratio(Fraction(all_votes[member.office], total)),
-                banzhaf=_ratio(member.banzhaf),
-                shapley_shubik=_ratio(member.shapley_shubik),
-                prevent=_ratio(member.prevent),
-                initiate=_ratio(member.initiate),
+                share=_build_ratio(Fraction(all_votes[member.office], total_votes)),
+                banzhaf=_build_ratio(member.banzhaf),
+                shapley_shubik=_build_ratio(member.shapley_shubik),
+                prevent=_build_ratio(member.prevent),
+                initiate=_build_ratio(member.initiate),
             )
             for member in power.members
         ),
-        act=_ratio(power.act),
+        act=_build_ratio(power.act),
         alone=power.veto_players,
         dummies=power.dummies,
         dictator=power.dictator or "",
         fewest_to_decide=power.fewest_to_decide,
         fewest_to_block=power.fewest_to_block,
-        minimal_winning=_sizes(minimal_winning, game),
-        minimal_blocking=_sizes(minimal_blocking, game),
-        voice_gap=_ratio(voice_gap(power, tuple(all_votes.items()))),
+        minimal_winning=_count_coalitions_by_size(minimal_winning, game),
+        minimal_blocking=_count_coalitions_by_size(minimal_blocking, game),
+        voice_gap=_build_ratio(voice_gap(power, tuple(all_votes.items()))),
     )
 
 
-def _sizes(minimal: Callable[[Game], tuple[int, ...]], game: Game) -> tuple[tuple[int, int], ...]:
+def _count_coalitions_by_size(
+    count_minimal: Callable[[Game], tuple[int, ...]], game: Game
+) -> tuple[tuple[int, int], ...]:
     try:
-        return tuple((size, count) for size, count in enumerate(minimal(game)) if count)
+        return tuple((size, count) for size, count in enumerate(count_minimal(game)) if count)
     except GameTooLarge:
         return ()
 
 
-def _ratio(value: Fraction) -> Ratio:
+def _build_ratio(value: Fraction) -> Ratio:
     exact = str(value)
-    return Ratio(float(value), exact if len(exact) <= _SHORT else "")
+    return Ratio(float(value), exact if len(exact) <= _MAX_FRACTION_LENGTH else "")
 
 
-def _shared(what: str, found: Held) -> Shared:
+def _convert_concentration(quantity: str, concentration: Held) -> Shared:
     return Shared(
-        what=what,
-        amounts=found.amounts,
-        nakamoto_half=found.nakamoto_half,
-        nakamoto_third=found.nakamoto_third,
-        largest=float(found.largest),
-        gini=float(found.gini),
-        hhi=float(found.hhi),
-        effective_number=float(found.effective_number),
-        entropy_bits=round(found.entropy_bits, 9),
-        evenness=None if found.evenness is None else round(found.evenness, 9),
+        what=quantity,
+        amounts=concentration.amounts,
+        nakamoto_half=concentration.nakamoto_half,
+        nakamoto_third=concentration.nakamoto_third,
+        largest=float(concentration.largest),
+        gini=float(concentration.gini),
+        hhi=float(concentration.hhi),
+        effective_number=float(concentration.effective_number),
+        entropy_bits=round(concentration.entropy_bits, 9),
+        evenness=None if concentration.evenness is None else round(concentration.evenness, 9),
     )

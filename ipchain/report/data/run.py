@@ -38,7 +38,7 @@ from ipchain.sentences.catalogue import Language, or_english
 
 
 class Reproduce(Struct, frozen=True, kw_only=True):
-    """The command, and the hashes that decide whether two runs are the same."""
+    """The command that reproduces the run, and the hashes that show whether two runs are the same."""
 
     command: str
     file: str
@@ -65,7 +65,7 @@ FILE: Final = "data/dossier.json"
 
 
 class RunData(Struct, frozen=True, kw_only=True):
-    """One run as its page shows it, in every language. Sections that have nothing to say are None."""
+    """The data of a run's page, in every language. A section without data is None."""
 
     schema: Literal["ipchain.dossier/1"]
     note: str
@@ -107,8 +107,10 @@ def collect_run_data(
     run = run or RunFacts(result)
     summary = summary or summarise(result, made_from(result, dump_resolved_yaml(result.scenario).encode()), None, run)
     story = gather_story(run, summary)
-    governance, power, interop = gather_governance(run), gather_power(run), gather_interop(result)
-    seen = Seen(run, power, governance, interop.round_trip, interop.well_formed, interop.deadline)
+    governance = gather_governance(run)
+    power = gather_power(run)
+    interop = gather_interop(result)
+    scorecard_inputs = Seen(run, power, governance, interop.round_trip, interop.well_formed, interop.deadline)
     return RunData(
         schema=FORMAT,
         note=summary.note,
@@ -123,7 +125,7 @@ def collect_run_data(
         legal=gather_legal(run, story),
         governance=governance,
         power=power,
-        scorecard=gather_scorecard(seen),
+        scorecard=gather_scorecard(scorecard_inputs),
         interop=interop,
         lag=gather_lag(run),
         latency=gather_latency(run),

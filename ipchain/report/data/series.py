@@ -1,6 +1,6 @@
 """Time series for charts: the periods of faults, and downsampling so that a long run fits into one file.
 
-Downsampling affects only drawings; figures and tables use all data. A fault that occurs twice has two bands.
+Downsampling affects only the drawings; metrics and tables use all data. A fault that occurs twice has two bands.
 """
 
 from collections.abc import Sequence
@@ -14,7 +14,7 @@ from ipchain.names import Micros
 
 
 class Band(Struct, frozen=True):
-    """One fault in force from `since_us` until `until_us`; None: to the end of the run."""
+    """The period in which one fault is active. `until_us` is None if it lasts to the end of the run."""
 
     fault: str
     kind: str
@@ -23,37 +23,39 @@ class Band(Struct, frozen=True):
 
 
 def bands_of(run: RunFacts) -> tuple[Band, ...]:
-    """The bands in the order in which they began."""
-    return tuple(Band(one.fault.id, one.fault.kind, one.from_us, one.ended_us) for one in run.faults)
+    """List the periods of the run's faults, in the order in which they began."""
+    return tuple(Band(span.fault.id, span.fault.kind, span.from_us, span.ended_us) for span in run.faults)
 
 
-def windows_during(bands: Sequence[Band], since: Micros, end: Micros) -> tuple[Window, ...]:
-    """The parts of the run from `since` on with at least one fault in force, in order and apart from each other.
+def windows_during(bands: Sequence[Band], since_us: Micros, end_us: Micros) -> tuple[Window, ...]:
+    """List the disjoint windows from `since_us` on in which at least one fault is active, in order.
 
     They are the windows that `ipchain.metrics.table` calls "during faults".
     """
-    joined: list[Window] = []
+    windows: list[Window] = []
     for band in sorted(bands, key=lambda band: band.since_us):
-        first = band.since_us
-        last = end + 1 if band.until_us is None else band.until_us
+        start = band.since_us
+        stop = end_us + 1 if band.until_us is None else band.until_us
         # A fault that begins at the very moment another ends opens a window of its own, as in the metrics.
-        if joined and first < joined[-1][1]:
-            joined[-1] = (joined[-1][0], max(joined[-1][1], last))
+        if windows and start < windows[-1][1]:
+            previous_start, previous_stop = windows[-1]
+            windows[-1] = (previous_start, max(previous_stop, stop))
         else:
-            joined.append((first, last))
-    return tuple((max(first, since), last) for first, last in joined if last > since)
+            windows.append((start, stop))
+    return tuple((max(start, since_us), stop) for start, stop in windows if stop > since_us)
 
 
-def windows_outside(bands: Sequence[Band], since: Micros, end: Micros) -> tuple[Window, ...]:
-    """The windows between faults, including the run's last moment."""
-    edges = [since, *(edge for window in windows_during(bands, since, end) for edge in window), end + 1]
-    return tuple((first, last) for first, last in zip(edges[::2], edges[1::2], strict=True) if first < last)
+def windows_outside(bands: Sequence[Band], since_us: Micros, end_us: Micros) -> tuple[Window, ...]:
+    """List the windows from `since_us` on in which no fault is active, including the run's last moment."""
+    fault_edges = [edge for window in windows_during(bands, since_us, end_us) for edge in window]
+    edges = [since_us, *fault_edges, end_us + 1]
+    return tuple((start, stop) for start, stop in zip(edges[::2], edges[1::2], strict=True) if start < stop)
 
 
 class Series(Struct, frozen=True):
-    """A value over time: what it became (or was) at each moment. `of` is how many points there were before thinning.
+    """A value over time, as two columns of equal length in time order.
 
-    `at_us` is in order; as long as `values`.
+    `of` is the number of points before downsampling.
     """
 
     at_us: tuple[Micros, ...]
@@ -62,37 +64,44 @@ class Series(Struct, frozen=True):
 
     @property
     def is_thinned(self) -> bool:
-        """True when points were left out."""
+        """Whether downsampling dropped any points."""
         return self.of > len(self.at_us)
 
 
 Point = tuple[Micros, int]
 
 
-def thinned(points: Sequence[Point], slots: int, end: Micros) -> Series:
-    """In each of `slots` equal parts of the run, the greatest (the first such) and the last point are kept.
+def thinned(points: Sequence[Point], slots: int, end_us: Micros) -> Series:
+    """Downsample the points: divide the run into `slots` equal parts, and keep the first peak and last point of each.
 
-    The very first and last points are kept too. `points` are in order of time, none after `end`.
+    The very first point is kept too. `points` must be in time order, with none after `end_us`.
     """
     if len(points) <= slots:
         return series(points, len(points))
-    kept: list[Point] = [points[0]]
-    for _, group in groupby(points, key=lambda point: point[0] * slots // (end + 1)):
-        part = list(group)
-        peak = max(range(len(part)), key=lambda place: part[place][1])
-        kept += [part[peak]] if peak == len(part) - 1 else [part[peak], part[-1]]
-    if kept[1:2] == [points[0]]:
-        kept.pop(0)
-    return series(kept, len(points))
+
+    sampled: list[Point] = [points[0]]
+    for _, group in groupby(points, key=lambda point: point[0] * slots // (end_us + 1)):
+        slot_points = list(group)
+        peak_index = max(range(len(slot_points)), key=lambda index: slot_points[index][1])
+        sampled.append(slot_points[peak_index])
+        if peak_index != len(slot_points) - 1:
+            sampled.append(slot_points[-1])
+
+    has_first_point_twice = sampled[1:2] == [points[0]]
+    if has_first_point_twice:
+        sampled.pop(0)
+    return series(sampled, len(points))
 
 
-def series(points: Sequence[Point], of: int) -> Series:
-    """The points as they are."""
-    return Series(tuple(at for at, _ in points), tuple(value for _, value in points), of)
+def series(points: Sequence[Point], original_count: int) -> Series:
+    """Store the points as columns. `original_count` is their number before downsampling."""
+    times = tuple(at_us for at_us, _ in points)
+    values = tuple(value for _, value in points)
+    return Series(times, values, original_count)
 
 
-def spread_out(count: int, most: int) -> tuple[int, ...]:
-    """Indices 0 to count - 1: all, or `most` at equal steps including the first and last."""
-    if count <= most:
+def spread_out(count: int, max_count: int) -> tuple[int, ...]:
+    """Pick at most `max_count` evenly spaced indices from `range(count)`, including the first and the last."""
+    if count <= max_count:
         return tuple(range(count))
-    return tuple(step * (count - 1) // (most - 1) for step in range(most))
+    return tuple(step * (count - 1) // (max_count - 1) for step in range(max_count))

@@ -1,4 +1,4 @@
-"""The story of a run: its steps with their outcomes, its faults, and its background load."""
+"""The data of the story section of a run's page: the steps with their outcomes, the faults, and the background load."""
 
 from collections import Counter
 from collections.abc import Iterator
@@ -21,7 +21,7 @@ from ipchain.trace import FaultHit, Requested
 
 
 class StepShown(Struct, frozen=True, kw_only=True):
-    """One step with its due time, outcome and decision time."""
+    """One step of the scenario with its outcome. `say` is its caption; `reason_said` explains the code in `reason`."""
 
     id: str
     verb: str
@@ -38,7 +38,7 @@ class StepShown(Struct, frozen=True, kw_only=True):
 
 
 class FaultShown(Struct, frozen=True, kw_only=True):
-    """One fault, when it was in force, and whom it hit."""
+    """One fault, when it was active, and the offices that it affected. `say` is its caption."""
 
     id: str
     kind: str
@@ -50,7 +50,7 @@ class FaultShown(Struct, frozen=True, kw_only=True):
 
 
 class KeyEnd(Struct, frozen=True, kw_only=True):
-    """The end of an office's key, at the time when the first office executed the change."""
+    """The end of an office's key, at the time when the first office executed the change. `say` is its caption."""
 
     at_us: int
     office: str
@@ -60,7 +60,7 @@ class KeyEnd(Struct, frozen=True, kw_only=True):
 
 
 class Background(Struct, frozen=True, kw_only=True):
-    """Requests that went on beside the steps. `acts` counts them by verb, unless all are filings."""
+    """One background load. `acts` counts its requests by verb, and is empty if all of them are filings."""
 
     id: str
     kind: str
@@ -70,7 +70,7 @@ class Background(Struct, frozen=True, kw_only=True):
 
 
 class Story(Struct, frozen=True, kw_only=True):
-    """Steps and faults in the order of the file."""
+    """What happened in a run. Steps and faults are in the order of the scenario file."""
 
     steps: tuple[StepShown, ...]
     faults: tuple[FaultShown, ...]
@@ -80,26 +80,30 @@ class Story(Struct, frozen=True, kw_only=True):
 
 
 def gather_story(run: RunFacts, summary: Summary) -> Story:
-    """The steps with their results and the faults with their times."""
-    background = tuple(_background(run))
-    steps = tuple(_steps(run))
+    """Collect the steps with their outcomes, and the faults with their times."""
+    loads = tuple(_list_background_loads(run))
+    steps = tuple(_list_steps(run))
+    load_requests = sum(load.requests for load in loads)
+    step_requests = sum(step.due_us is not None for step in steps)
     return Story(
         steps=steps,
         faults=tuple(_faults(run, summary)),
-        keys=tuple(_keys(run)),
-        background=background,
-        requests=sum(one.requests for one in background) + sum(step.due_us is not None for step in steps),
+        keys=tuple(_list_key_ends(run)),
+        background=loads,
+        requests=load_requests + step_requests,
     )
 
 
 def reason_said(code: str, verb: str = "") -> LocalizedText | None:
-    """The sentence of a refusal's code; None for no code, and for one that is not in our table."""
-    said = of_step(code, verb) or (OF_REQUESTS[code] if code in OUTDATED else None)
-    return None if said is None else said.stored()
+    """Explain the code of a refusal in every language. None if the code is empty or unknown."""
+    sentence = of_step(code, verb)
+    if not sentence:
+        sentence = OF_REQUESTS[code] if code in OUTDATED else None
+    return None if sentence is None else sentence.stored()
 
 
-def _steps(run: RunFacts) -> Iterator[StepShown]:
-    right_of = rights_of_steps(run.scenario)
+def _list_steps(run: RunFacts) -> Iterator[StepShown]:
+    right_by_step = rights_of_steps(run.scenario)
     for step in run.scenario.steps:
         result = run.results[step.id]
         yield StepShown(
@@ -108,7 +112,7 @@ def _steps(run: RunFacts) -> Iterator[StepShown]:
             say=caption_step(step, run.scenario, run.names),
             why=step.why,
             office=step.office,
-            right=right_of[step.id],
+            right=right_by_step[step.id],
             due_us=result.due_us,
             decided_us=result.decided_us,
             outcome="evidence" if certified_against(run, step) else result.outcome,
@@ -119,43 +123,49 @@ def _steps(run: RunFacts) -> Iterator[StepShown]:
 
 
 def rights_of_steps(scenario: Scenario) -> dict[str, str]:
-    """The right of each step; one that checks or shows something is about the right of the step it came from."""
-    found = {step.id: step.right for step in scenario.steps}
+    """Map each step's id to its right. A verification, disclosure or proof takes the right of the step it refers to."""
+    right_by_step = {step.id: step.right for step in scenario.steps}
     for step in scenario.steps:
         if isinstance(step.act, Verify):
-            found[step.id] = found.get(step.act.certificate_of, "")
+            right_by_step[step.id] = right_by_step.get(step.act.certificate_of, "")
         elif isinstance(step.act, Disclose | Prove):
-            found[step.id] = found.get(step.act.contents_of, "")
-    return found
+            right_by_step[step.id] = right_by_step.get(step.act.contents_of, "")
+    return right_by_step
 
 
 def _faults(run: RunFacts, summary: Summary) -> Iterator[FaultShown]:
-    times = {event.fault: event.times for _, event in run.events(FaultHit)}
-    for fault, struck in zip(run.scenario.faults, summary.faults, strict=True):
+    hit_counts = {event.fault: event.times for _, event in run.events(FaultHit)}
+    for fault, occurrence in zip(run.scenario.faults, summary.faults, strict=True):
         yield FaultShown(
             id=fault.id,
             kind=fault.kind,
             say=caption_fault(fault, run.scenario, run.names),
-            began_us=struck.began_us,
-            ended_us=struck.ended_us,
-            offices=struck.offices,
-            lies=times.get(fault.id) if fault.kind == "byzantine" else None,
+            began_us=occurrence.began_us,
+            ended_us=occurrence.ended_us,
+            offices=occurrence.offices,
+            lies=hit_counts.get(fault.id) if fault.kind == "byzantine" else None,
         )
 
 
-def _keys(run: RunFacts) -> Iterator[KeyEnd]:
-    for at, key in run.keys:
+def _list_key_ends(run: RunFacts) -> Iterator[KeyEnd]:
+    for at_us, key in run.keys:
         caption = Section("caption")("key-ended", office=run.names.office(key.owner), which=key.role, height=key.height)
         contested = tuple(run.entries[entry][1].reference for entry in key.contested)
-        yield KeyEnd(at_us=at, office=key.owner, height=key.height, say=caption.stored(), contested=contested)
+        yield KeyEnd(at_us=at_us, office=key.owner, height=key.height, say=caption.stored(), contested=contested)
 
 
-def _background(run: RunFacts) -> Iterator[Background]:
-    asked = {load.id: Counter[str]() for load in run.scenario.load}
+def _list_background_loads(run: RunFacts) -> Iterator[Background]:
+    verb_counts_by_load = {load.id: Counter[str]() for load in run.scenario.load}
     for _, event in run.events(Requested):
-        if not event.step and (name := load_of(event.request)) in asked:
-            asked[name][event.verb] += 1
+        if event.step:
+            continue
+        load_id = load_of(event.request)
+        if load_id in verb_counts_by_load:
+            verb_counts_by_load[load_id][event.verb] += 1
+
     for load in run.scenario.load:
-        verbs = asked[load.id]
-        acts = dict(verbs.most_common()) if verbs.keys() - {"register"} else {}
-        yield Background(id=load.id, kind=load.kind.value, offices=load.at_offices, requests=verbs.total(), acts=acts)
+        verb_counts = verb_counts_by_load[load.id]
+        acts = dict(verb_counts.most_common()) if verb_counts.keys() - {"register"} else {}
+        yield Background(
+            id=load.id, kind=load.kind.value, offices=load.at_offices, requests=verb_counts.total(), acts=acts
+        )

@@ -1,10 +1,10 @@
-"""Requests over time: how many were due, submitted, made final and refused, and how many still waited.
+"""The data of the throughput chart: how many requests were due, submitted, final, refused and waiting over time.
 
-The run is cut into slots of one length, whole seconds, at most 120 of them. All counts are of requests that can
-enter something: certify, verify and query enter nothing. A request is final or refused when its own office has
-executed it, and waits from the moment it was due until then.
+The run is divided into at most 120 slots of equal length in whole seconds. Only requests that can make an entry count,
+so certify, verify and query do not. A request is final or refused when its own office has executed it, and waits from
+the moment it was due until then.
 
-Not here: drawing and words (`ipchain.report.charts.throughput`).
+`ipchain.report.charts.throughput` draws the chart.
 """
 
 from bisect import bisect_left
@@ -23,7 +23,7 @@ from ipchain.scenario.sections.steps import ENTERS_NOTHING
 from ipchain.trace import Requested
 
 SLOTS: Final = 120
-_SECONDS: Final = (1, 2, 5, 10, 15, 20, 30, 60, 120, 300, 600, 900, 1800, 3600)
+_SLOT_LENGTHS_S: Final = (1, 2, 5, 10, 15, 20, 30, 60, 120, 300, 600, 900, 1800, 3600)
 
 
 class Slots(Struct, frozen=True):
@@ -37,10 +37,10 @@ class Slots(Struct, frozen=True):
 
 
 class Throughput(Struct, frozen=True, kw_only=True):
-    """The whole run. Slot i is from i * slot_us on, and the last ends with the run.
+    """The throughput of a run. Slot i begins at i * `slot_us`, and the last slot ends with the run.
 
-    `most_waiting` at `most_waiting_at_us` is exact, not bound to slots. `inside` and `outside` are how many requests
-    became final during faults and outside of them, from the warm-up on, with the length of that time.
+    `most_waiting` is the exact peak of the backlog, independent of the slots. `inside` and `outside` count the requests
+    that became final after the warm-up, during and outside faults; each is paired with the length of that time.
     """
 
     ended_us: Micros
@@ -59,63 +59,68 @@ class Throughput(Struct, frozen=True, kw_only=True):
 
 
 def gather_throughput(run: RunFacts) -> Throughput:
-    """The counts of the run."""
+    """Count the requests of the run, in total and per slot."""
     requests = run.timings
-    submitted = [now for now, event in run.events(Requested) if event.verb not in ENTERS_NOTHING]
-    end, since = run.end_us, run.scenario.warm_up_us
-    due = sorted(request.due for request in requests if request.due <= end)
-    decided = [(request.decided, request.outcome) for request in requests if request.decided is not None]
-    final = sorted(at for at, outcome in decided if outcome in TAKES_EFFECT)
-    refused = sorted(at for at, outcome in decided if outcome not in TAKES_EFFECT)
-    over = sorted(at for at, _ in decided)
-    slot_us = slot_length(end)
-    edges = list(range(0, max(1, end), slot_us))
-    # The run's last moment belongs to the last slot.
-    slots = [(first, first + slot_us) for first in edges[:-1]] + [(edges[-1], end + 1)]
+    end_us = run.end_us
+    submitted_times = [now for now, event in run.events(Requested) if event.verb not in ENTERS_NOTHING]
+    due_times = sorted(request.due for request in requests if request.due <= end_us)
+    decisions = [(request.decided, request.outcome) for request in requests if request.decided is not None]
+    final_times = sorted(at_us for at_us, outcome in decisions if outcome in TAKES_EFFECT)
+    refused_times = sorted(at_us for at_us, outcome in decisions if outcome not in TAKES_EFFECT)
+    decided_times = sorted(at_us for at_us, _ in decisions)
+
+    slot_us = slot_length(end_us)
+    slot_starts = list(range(0, max(1, end_us), slot_us))
+    slots = [(start, start + slot_us) for start in slot_starts[:-1]]
+    slots.append((slot_starts[-1], end_us + 1))  # includes the run's last moment
+
     bands = bands_of(run)
-    most_at, most = _peak(due, over)
+    warm_up_us = run.scenario.warm_up_us
+    peak_at_us, peak_backlog = _find_peak_backlog(due_times, decided_times)
     return Throughput(
-        ended_us=end,
+        ended_us=end_us,
         slot_us=slot_us,
         slots=Slots(
-            due=tuple(count_inside(due, slots)),
-            submitted=tuple(count_inside(submitted, slots)),
-            final=tuple(count_inside(final, slots)),
-            refused=tuple(count_inside(refused, slots)),
-            waiting=tuple(bisect_left(due, last) - bisect_left(over, last) for _, last in slots),
+            due=tuple(count_inside(due_times, slots)),
+            submitted=tuple(count_inside(submitted_times, slots)),
+            final=tuple(count_inside(final_times, slots)),
+            refused=tuple(count_inside(refused_times, slots)),
+            waiting=tuple(bisect_left(due_times, stop) - bisect_left(decided_times, stop) for _, stop in slots),
         ),
-        due=len(due),
-        submitted=len(submitted),
-        final=len(final),
-        refused=len(refused),
-        most_waiting=most,
-        most_waiting_at_us=most_at,
-        waiting_at_end=len(due) - len(over),
-        inside=_during(final, windows_during(bands, since, end)),
-        outside=_during(final, windows_outside(bands, since, end)),
+        due=len(due_times),
+        submitted=len(submitted_times),
+        final=len(final_times),
+        refused=len(refused_times),
+        most_waiting=peak_backlog,
+        most_waiting_at_us=peak_at_us,
+        waiting_at_end=len(due_times) - len(decided_times),
+        inside=_count_in_windows(final_times, windows_during(bands, warm_up_us, end_us)),
+        outside=_count_in_windows(final_times, windows_outside(bands, warm_up_us, end_us)),
         bands=bands,
     )
 
 
-def slot_length(end: Micros) -> Micros:
-    """The shortest length of the list that cuts the run into 120 slots at most; beyond the list, whole hours."""
-    for seconds in _SECONDS:
-        if end <= SLOTS * seconds * SECOND:
+def slot_length(end_us: Micros) -> Micros:
+    """Choose the shortest listed length that gives at most 120 slots, or whole hours if none is long enough."""
+    for seconds in _SLOT_LENGTHS_S:
+        if end_us <= SLOTS * seconds * SECOND:
             return seconds * SECOND
     hour = 3600 * SECOND
-    return hour * -(-end // (SLOTS * hour))
+    return hour * -(-end_us // (SLOTS * hour))  # rounded up
 
 
-def _during(moments: Sequence[Micros], windows: Sequence[Window]) -> tuple[int, Micros]:
-    return sum(count_inside(moments, windows)), length(windows)
+def _count_in_windows(times: Sequence[Micros], windows: Sequence[Window]) -> tuple[int, Micros]:
+    """Return how many of the times fall into the windows, and the total length of the windows."""
+    return sum(count_inside(times, windows)), length(windows)
 
 
-def _peak(due: Sequence[Micros], over: Sequence[Micros]) -> tuple[Micros, int]:
-    """The time and size of the largest backlog. At equal times, decisions count before arrivals."""
-    most_at, most, done = 0, 0, 0
-    for count, at in enumerate(due, start=1):
-        while done < len(over) and over[done] <= at:
-            done += 1
-        if count - done > most:
-            most_at, most = at, count - done
-    return most_at, most
+def _find_peak_backlog(due_times: Sequence[Micros], decided_times: Sequence[Micros]) -> tuple[Micros, int]:
+    """Find the time and size of the largest backlog. At equal times, decisions count before arrivals."""
+    peak_at_us = peak_backlog = decided_count = 0
+    for due_count, now in enumerate(due_times, start=1):
+        while decided_count < len(decided_times) and decided_times[decided_count] <= now:
+            decided_count += 1
+        backlog = due_count - decided_count
+        if backlog > peak_backlog:
+            peak_at_us, peak_backlog = now, backlog
+    return peak_at_us, peak_backlog
