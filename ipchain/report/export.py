@@ -1,4 +1,4 @@
-"""The files of an export: tables in one of their formats, or registers as WIPO ST.96."""
+"""Builds the files of an export: tables as CSV, JSON Lines or Parquet, or registers as WIPO ST.96 XML."""
 
 from collections.abc import Iterable, Sequence
 from datetime import date
@@ -21,7 +21,7 @@ ExportFormat = Literal["csv", "jsonl", "parquet", "st96"]
 
 
 class ExportFile(NamedTuple):
-    """`holds` says what is in it."""
+    """One file of an export. `holds` describes its content to the user."""
 
     name: str
     content: bytes
@@ -29,13 +29,16 @@ class ExportFile(NamedTuple):
 
 
 class Export(NamedTuple):
-    """`notes` say what the files lack."""
+    """The files of an export, with notes that tell the user what they lack."""
 
     files: Sequence[ExportFile]
     notes: Sequence[str] = ()
 
     def write(self, folder: Path, *, force: bool) -> list[Path]:
-        """Raises UsageError before any file is written if one would be replaced by another, and ComputerError."""
+        """Write the files and return their paths. Raises ComputerError if writing fails.
+
+        Without `force`, raises UsageError before writing anything if an existing file has different content.
+        """
         paths = [folder / file.name for file in self.files]
         for path, file in zip(paths, self.files, strict=True):
             if not force and path.is_file() and path.read_bytes() != file.content:
@@ -45,41 +48,54 @@ class Export(NamedTuple):
         return paths
 
 
-def run_files(summary: Summary, run: RunFacts | None, to: ExportFormat) -> Export:
-    """The export of a run; `run` is None if it kept no events. Raises UsageError and ComputerError."""
+def run_files(summary: Summary, run: RunFacts | None, export_format: ExportFormat) -> Export:
+    """Build the export of a run; `run` is None if it kept no events. Raises UsageError and ComputerError."""
     without_events = "the run kept no events: run it again with --trace all"
     if run is None:
-        if to == "st96":
+        if export_format == "st96":
             raise UsageError(f"the registers cannot be written; {without_events}")
-        missing = (", ".join(NEEDS_EVENTS), "rights, licences, interests, duties")
-        notes = [f"not written: {names}; {without_events}" for names in missing]
-        return Export(table_files(tables_of(summary, None), to).files, notes)
-    day, extracts, names, unknown = run.registers
-    files, said = st96_files(extracts, day, names) if to == "st96" else table_files(tables_of(summary, run), to)
-    lacking = f"not written: {format_short_list(unknown)}; their entries cannot be judged again as the run judged them"
-    return Export(files, (*said, lacking) if unknown else said)
+        missing_tables = (", ".join(NEEDS_EVENTS), "rights, licences, interests, duties")
+        notes = [f"not written: {names}; {without_events}" for names in missing_tables]
+        return Export(table_files(tables_of(summary, None), export_format).files, notes)
+
+    day, extracts, names, omitted = run.registers
+    if export_format == "st96":
+        export = st96_files(extracts, day, names)
+    else:
+        export = table_files(tables_of(summary, run), export_format)
+    if not omitted:
+        return export
+    note = f"not written: {format_short_list(omitted)}; their entries cannot be judged again as the run judged them"
+    return Export(export.files, (*export.notes, note))
 
 
-def table_files(tables: Iterable[Table], form: Format) -> Export:
-    """One file for each table. Raises ComputerError where a format needs a package that is not there."""
+def table_files(tables: Iterable[Table], table_format: Format) -> Export:
+    """Build one file for each table. Raises ComputerError if the format needs a package that is not installed."""
+    return Export(
+        [
+            ExportFile(f"{table.name}.{table_format}", written(table, table_format), _describe_table(table))
+            for table in tables
+        ]
+    )
 
-    def holds(table: Table) -> str:
-        return f"{format_count(len(table.rows), 'row')}, one for each {table.grain}; {len(table.columns)} columns"
 
-    return Export([ExportFile(f"{table.name}.{form}", written(table, form), holds(table)) for table in tables])
+def _describe_table(table: Table) -> str:
+    return f"{format_count(len(table.rows), 'row')}, one for each {table.grain}; {len(table.columns)} columns"
 
 
 def st96_files(extracts: Sequence[Extract], on: date, names: Names) -> Export:
-    """One file for each office and kind of right."""
+    """Build one ST.96 file for each office and kind of right, with notes on the data that the files omit."""
     if not extracts:
         return Export((), ("not written: no register holds a right",))
-    files, counts = as_st96(extracts, on, names)
-    notes = [
-        f"not carried, of {format_count(counts[key], 'right')}: {said}"
-        for key, said in NOT_CARRIED.items()
-        if counts[key]
+
+    documents, omission_counts = as_st96(extracts, on, names)
+    files = [
+        ExportFile(document.name, document.content, f"{format_count(document.rights, 'right')} as of {on}")
+        for document in documents
     ]
-    return Export(
-        [ExportFile(one.name, one.content, f"{format_count(one.rights, 'right')} as of {on}") for one in files],
-        (*notes, f"never carried: {NEVER_CARRIED}"),
-    )
+    notes = [
+        f"not carried, of {format_count(omission_counts[key], 'right')}: {description}"
+        for key, description in NOT_CARRIED.items()
+        if omission_counts[key]
+    ]
+    return Export(files, (*notes, f"never carried: {NEVER_CARRIED}"))

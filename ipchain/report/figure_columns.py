@@ -1,4 +1,4 @@
-"""The order of the figures in the table `runs`. Scripts read columns by position, so new metrics go last."""
+"""The order of the metric columns in the table `runs`. Scripts read columns by position, so new metrics go last."""
 
 from collections.abc import Iterable
 from typing import Final
@@ -17,12 +17,12 @@ _RELEASED_LATER: Final = (
     "office_processor_time storage_per_year traffic_per_year processor_time_per_year lapsed_by_delay "
     "charged_after_end time_to_witnessed crossed news_time"
 )
-"""In the order of their columns, which a new metric of one ledger must not come between."""
+"""Metrics of later releases, in the order of their columns. A new metric must not be inserted among them."""
 
 
-def new_ones_last(figures: Iterable[str]) -> list[str]:
-    """Figures such as `throughput.mean`, with those of newer metrics moved to the end in the order of declaration."""
-    released = set(_RELEASED.split())
-    in_order = dict.fromkeys((*_RELEASED_LATER.split(), *ANY_METRIC))
-    places = {metric: place for place, metric in enumerate(in_order, 1) if metric not in released}
-    return sorted(figures, key=lambda figure: places.get(figure.partition(".")[0], 0))
+def new_ones_last(columns: Iterable[str]) -> list[str]:
+    """Move the columns of newer metrics to the end, in order of declaration. A column is like `throughput.mean`."""
+    released_metrics = set(_RELEASED.split())
+    ordered_metrics = dict.fromkeys((*_RELEASED_LATER.split(), *ANY_METRIC))
+    positions = {metric: index for index, metric in enumerate(ordered_metrics, 1) if metric not in released_metrics}
+    return sorted(columns, key=lambda column: positions.get(column.partition(".")[0], 0))

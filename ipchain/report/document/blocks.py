@@ -1,8 +1,8 @@
-"""What a report consists of, whatever its format.
+"""The building blocks of a report, independent of its format: HTML page, Markdown or terminal.
 
-Text in a block is plain text, also where a user wrote it: the renderer escapes it. A `style` names CSS classes on the
-page and a tone on the terminal; Markdown ignores it. An `id` is ours, never a user's text.
-The page draws every kind of block; Markdown and the terminal draw those that their documents use.
+Text in a block is plain text, even if a user wrote it: the renderer escapes it. A `style` names CSS classes on the
+page and a tone on the terminal; Markdown ignores it. An `id` always comes from ipchain, never from a user.
+The HTML renderer supports every kind of block; the other two support only those that their documents use.
 """
 
 from collections.abc import Mapping, Sequence
@@ -30,26 +30,26 @@ class Strong(Struct, frozen=True):
 
 
 class Code(Struct, frozen=True):
-    """A name or value as a file spells it."""
+    """A name or value exactly as a file spells it, shown as code."""
 
     text: str
     style: str = ""
 
 
 class AuthorText(Struct, frozen=True):
-    """Text of the scenario's author. It is never translated, and its writing direction cannot affect ours."""
+    """Text of the scenario's author. It is never translated, and its writing direction is isolated."""
 
     text: str
 
 
 class Verbatim(Struct, frozen=True):
-    """Our own words or an identifier, which Markdown gets without backslashes. Never free text of a user."""
+    """Text from ipchain itself or an identifier, which Markdown does not escape. Never use it for a user's text."""
 
     text: str
 
 
 class Marked(Struct, frozen=True):
-    """Text in which each bracket that ends in "unverified" is set off."""
+    """Text in which each parenthesis that ends in "unverified" is highlighted."""
 
     text: str
 
@@ -61,7 +61,7 @@ class Data(Struct, frozen=True):
 
 
 class Link(Struct, frozen=True):
-    """A link to a file beside the page. With `saves_as`, a click saves the target under that name."""
+    """A link to a file beside the page. With `saves_as`, a click downloads the target under that name."""
 
     text: str
     target: str
@@ -69,7 +69,7 @@ class Link(Struct, frozen=True):
 
 
 class SectionLink(Struct, frozen=True):
-    """The title of another section as a link; nothing if this reader's page lacks that section."""
+    """A link to another section, labelled with its title. It is omitted if the page lacks that section."""
 
     id: str
 
@@ -78,7 +78,7 @@ class SectionLink(Struct, frozen=True):
 
 
 class Finding(Struct, frozen=True):
-    """A result of a section. It stands beside the title, and is visible also while the section is closed."""
+    """The main result of a section. It stands beside the title, and stays visible while the section is collapsed."""
 
     text: str
 
@@ -99,7 +99,7 @@ class Paragraph(Struct, frozen=True):
 
 
 class Hanging(Struct, frozen=True):
-    """A line of the terminal whose text, where it is wrapped, continues below its own beginning."""
+    """A terminal line with a hanging indent: if the text is wrapped, it continues to the right of the label."""
 
     label: "Content"
     text: "Content"
@@ -112,13 +112,13 @@ class Lines(Struct, frozen=True):
 
 
 class Bullets(Struct, frozen=True):
-    """A list."""
+    """A bulleted list."""
 
     items: Sequence["Content"]
 
 
 class Facts(Struct, frozen=True):
-    """Names, each followed by one or more values."""
+    """A description list. Each row is a name followed by one or more values."""
 
     rows: Sequence[Sequence["Content"]]
     style: str
@@ -127,8 +127,8 @@ class Facts(Struct, frozen=True):
 class Table(Struct, frozen=True):
     """A table whose first column names the rows.
 
-    `styles` are those of the first columns, and `attributes` the HTML attributes of each row. If it `stacks`, each row
-    becomes a block on a phone, and only screen readers get the caption.
+    `styles` apply to the leading columns, and `attributes` are the HTML attributes of each row. If `stacks` is true,
+    each row becomes a block on a phone, and the caption is visible only to screen readers.
     """
 
     head: Sequence[str]
@@ -142,7 +142,7 @@ class Table(Struct, frozen=True):
 
 
 class Bar(Struct, frozen=True):
-    """An amount as a bar. `pale` lengthens it in a lighter shade, `limit` is a line, and each of `runs` a ring."""
+    """An amount as a bar. `pale` extends it in a lighter shade, `limit` is a line, and each of `runs` is a ring."""
 
     value: float
     pale: float = 0
@@ -151,7 +151,7 @@ class Bar(Struct, frozen=True):
 
 
 class GridCell(Struct, frozen=True):
-    """What a candidate did in one respect. `ok` adds a tick or a cross; `link` is a file beside the page."""
+    """One result of a candidate. `ok` adds a tick or a cross; `link` is a file beside the page."""
 
     text: str
     ok: bool | None = None
@@ -169,7 +169,7 @@ class GridRow(Struct, frozen=True):
 
 
 class Grid(Struct, frozen=True):
-    """Candidates side by side. The bars of a column share one scale from zero, and only repeat the text."""
+    """A comparison of candidates. The bars of a column share one scale from zero, and only illustrate the text."""
 
     id: str
     title: str
@@ -178,9 +178,10 @@ class Grid(Struct, frozen=True):
     note: str = ""
 
     def longest(self, column: int) -> float:
-        """The amount at the end of the scale of a column."""
-        bars = (bar for row in self.rows if (bar := row.results[column].bar))
-        return max((max(bar.value + bar.pale, bar.limit or 0, *bar.runs) for bar in bars), default=0) or 1
+        """Find the amount at which the scale of a column ends. It is 1 if the column has no bar longer than zero."""
+        bars = filter(None, (row.results[column].bar for row in self.rows))
+        extents = [max(bar.value + bar.pale, bar.limit or 0, *bar.runs) for bar in bars]
+        return max(extents, default=0) or 1
 
 
 class Figure(Struct, frozen=True):
@@ -195,14 +196,14 @@ class Figure(Struct, frozen=True):
 
 
 class Command(Struct, frozen=True):
-    """A shell command that the reader can copy. `heading_id` is that of the heading that names it."""
+    """A shell command that the reader can copy. `heading_id` identifies the heading that labels it."""
 
     text: str
     heading_id: str = ""
 
 
 class Details(Struct, frozen=True):
-    """Blocks that the reader opens by a click on the summary."""
+    """Blocks that the reader expands by clicking the summary."""
 
     summary: "Content"
     blocks: Sequence["Block"]
@@ -228,14 +229,14 @@ Block = (
 
 Inline = str | LocalizedText | Span | Strong | Code | AuthorText | Verbatim | Marked | Data | Link | SectionLink
 Content = Inline | Block | tuple["Content", ...] | None
-"""The items of a tuple follow each other without a space."""
+"""Anything that can be rendered. The items of a tuple are joined without a space."""
 
 
-def badge(tone: str, word: Content) -> Span:
-    """A result in one word. The style adds a sign, so that colour never stands alone."""
-    return Span(word, f"badge tone-{tone}")
+def badge(tone: str, label: Content) -> Span:
+    """Build a badge for a one-word result. Its style adds a symbol, so that colour is never the only cue."""
+    return Span(label, f"badge tone-{tone}")
 
 
 def add_notes(text: Content, *lines: Content) -> Content:
-    """A text with smaller lines below it. Empty lines are left out."""
+    """Add lines in smaller type below a text. Empty lines are left out."""
     return text, *((" ", Span(line, "aside")) for line in lines if line)

@@ -1,4 +1,4 @@
-"""Draws blocks as HTML. All text is escaped, and its control characters and direction marks are made visible."""
+"""Renders the blocks of a report as HTML. Text is escaped; control characters and direction marks become visible."""
 
 import re
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
@@ -17,179 +17,211 @@ from ipchain.sentences.catalogue import Language, template
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.visible_text import escape_controls
 
-_SOURCE: Final = re.compile(r"(?<=《)(?=[^《》<>]*[A-Za-z]{2})[^《》<>]*(?=》(?![^<]*>))")
+_SOURCE_TITLE: Final = re.compile(r"(?<=《)(?=[^《》<>]*[A-Za-z]{2})[^《》<>]*(?=》(?![^<]*>))")
 """The untranslated title of a source in a Chinese sentence, outside any tag."""
 
 
 class Html(Struct, frozen=True):
-    """The renderer for one page: its language, that of the scenario's author, and the ids of its sections."""
+    """The renderer for one page. It knows the page's language, the scenario author's, and the ids of the sections."""
 
     language: Language
     authors_language: str
     sections: Collection[str] = ()
 
     def draw(self, *content: Content) -> Markup:
-        """The content as HTML."""
-        return Markup(self._lines(content))  # noqa: S704 - `_draw` escapes all text
+        """Render the content as HTML."""
+        return Markup(self._draw_lines(content))  # noqa: S704 - `_draw` escapes all text
 
-    def _lines(self, content: Iterable[Content]) -> str:
+    def _draw_lines(self, content: Iterable[Content]) -> str:
         return "\n".join(filter(None, map(self._draw, content)))
 
-    def _draw(self, it: Content) -> str:
-        match it:
+    def _draw(self, node: Content) -> str:
+        match node:
             case str():
-                return _escaped(it)
+                return _escape_text(node)
             case tuple():
-                return "".join(map(self._draw, it))
+                return "".join(map(self._draw, node))
             case None:
                 return ""
             case blocks.Span(text, style):
-                return _element("span", self._draw(text), style)
-            case LocalizedText(own=True) if it.in_language(self.language) == it.en:
-                return self._draw(blocks.AuthorText(it.en))
+                return _build_element("span", self._draw(text), style)
+            case LocalizedText(own=True) if node.in_language(self.language) == node.en:
+                return self._draw(blocks.AuthorText(node.en))
             case LocalizedText():
-                text = _escaped(it.in_language(self.language))
-                return text if it.is_in(self.language) else _element("span", text, lang="en")
+                text = _escape_text(node.in_language(self.language))
+                return text if node.is_in(self.language) else _build_element("span", text, lang="en")
             case blocks.AuthorText(text):
                 language = "" if self.authors_language == self.language else self.authors_language
-                return _element("bdi", _escaped(" ".join(text.split())), "own", lang=language)
+                return _build_element("bdi", _escape_text(" ".join(text.split())), "own", lang=language)
             case blocks.Marked(text) | blocks.Finding(text):
-                word = re.escape(self._say("legal.unverified"))
-                bracket = rf" ?[(\uff08]([^()\uff08\uff09<>]*{word})[)\uff09]"
-                marked = re.sub(bracket, r' <span class="doubt">\1</span>', _escaped(text))
-                return _SOURCE.sub(lambda title: _element("cite", title[0], lang="en" * title[0].isascii()), marked)
+                return self._highlight_unverified(text)
             case blocks.Verbatim(text):
-                return _escaped(text)
+                return _escape_text(text)
             case blocks.Strong(text):
-                return _element("strong", _escaped(text))
+                return _build_element("strong", _escape_text(text))
             case blocks.Code(text, style):
-                return _element("code", _escaped(text), style)
+                return _build_element("code", _escape_text(text), style)
             case blocks.Data(text):
-                return _element("data", _escaped(text), value=text)
-            case blocks.Link(text, target, name):
-                return _element("a", _escaped(text), href=target, download=name)
-            case blocks.SectionLink(name):
-                return self._draw(blocks.Link(self._say(f"{name}.title"), f"#{name}")) if name in self.sections else ""
-            case Heading(text, name, level):
-                return _element(f"h{level}", self._draw(text), id=name)
+                return _build_element("data", _escape_text(text), value=text)
+            case blocks.Link(text, target, file_name):
+                return _build_element("a", _escape_text(text), href=target, download=file_name)
+            case blocks.SectionLink(section_id):
+                if section_id not in self.sections:
+                    return ""
+                return self._draw(blocks.Link(self._say(f"{section_id}.title"), f"#{section_id}"))
+            case Heading(text, heading_id, level):
+                return _build_element(f"h{level}", self._draw(text), id=heading_id)
             case Paragraph(text, style):
-                return _element("p", self._draw(text), style) if text else ""
+                return _build_element("p", self._draw(text), style) if text else ""
             case blocks.Hanging(label, text):
-                return _element("p", self._draw((label, text)))
+                return _build_element("p", self._draw((label, text)))
             case blocks.Lines(items):
-                return _element("p", self._lines(items))
+                return _build_element("p", self._draw_lines(items))
             case blocks.Bullets(items):
-                return _element("ul", "\n".join(_element("li", self._draw(item)) for item in items))
+                return _build_element("ul", "\n".join(_build_element("li", self._draw(item)) for item in items))
             case blocks.Facts(rows, style):
-                return _element("dl", "\n".join(self._fact(*row) for row in rows), style)
+                return _build_element("dl", "\n".join(self._draw_fact(*row) for row in rows), style)
             case Table():
-                return self._table(it)
+                return self._draw_table(node)
             case blocks.Grid():
-                return self._grid(it)
+                return self._draw_grid(node)
             case blocks.Figure():
-                return self._figure(it)
+                return self._draw_figure(node)
             case blocks.Command():
-                return self._command(it)
+                return self._draw_command(node)
             case Details():
-                summary = _element("summary", self._draw(it.summary), id=it.summary_id)
-                return _element("details", f"{summary}\n{self._lines(it.blocks)}", it.style, id=it.id, open=it.is_open)
+                summary = _build_element("summary", self._draw(node.summary), id=node.summary_id)
+                return _build_element(
+                    "details", f"{summary}\n{self._draw_lines(node.blocks)}", node.style, id=node.id, open=node.is_open
+                )
             case blocks.Group(kind, content, style):
-                return _element(kind, self._lines(content), style)
+                return _build_element(kind, self._draw_lines(content), style)
             case _:
-                assert_never(it)
+                assert_never(node)
 
     def _say(self, key: str) -> str:
         return template(self.language, *key.split("."))
 
-    def _fact(self, name: Content, *values: Content) -> str:
-        described = "".join(_element("dd", self._draw(value)) for value in values)
-        return _element("div", _element("dt", self._draw(name)) + described)
+    def _highlight_unverified(self, text: str) -> str:
+        """Render text in which parentheses that end in "unverified", and the titles of sources, are marked up."""
+        unverified = re.escape(self._say("legal.unverified"))
+        parenthesis = rf" ?[(\uff08]([^()\uff08\uff09<>]*{unverified})[)\uff09]"  # ASCII or full-width
+        html = re.sub(parenthesis, r' <span class="doubt">\1</span>', _escape_text(text))
+        return _SOURCE_TITLE.sub(_cite_source, html)
 
-    def _table(self, table: Table) -> str:
-        caption = f"{table.id}-caption"
+    def _draw_fact(self, name: Content, *values: Content) -> str:
+        descriptions = "".join(_build_element("dd", self._draw(value)) for value in values)
+        return _build_element("div", _build_element("dt", self._draw(name)) + descriptions)
+
+    def _draw_table(self, table: Table) -> str:
+        caption_id = f"{table.id}-caption"
         # A stacked table hides its head on a phone, so each cell carries the heading as a label.
         labels = [heading if table.stacks else "" for heading in table.head]
         styles = [*table.styles, *[""] * (len(table.head) - len(table.styles))]
 
-        def row(cells: Sequence[Content], attributes: Mapping[str, str] | None = None) -> str:
-            drawn = [_element("th", self._draw(cells[0]), styles[0], scope="row")]
-            for cell, label, style in zip(cells[1:], labels[1:], styles[1:], strict=True):
-                drawn.append(
-                    _element("td", self._draw(cell), "blank" if cell == "\N{EN DASH}" else style, data_label=label)
-                )
-            return _element("tr", "".join(drawn), **(attributes or {}))
+        def draw_row(cells: Sequence[Content], attributes: Mapping[str, str] | None = None) -> str:
+            elements = [_build_element("th", self._draw(cells[0]), styles[0], scope="row")]
+            for cell, label, column_style in zip(cells[1:], labels[1:], styles[1:], strict=True):
+                style = "blank" if cell == "\N{EN DASH}" else column_style
+                elements.append(_build_element("td", self._draw(cell), style, data_label=label))
+            return _build_element("tr", "".join(elements), **(attributes or {}))
 
         head = "".join(
-            _element("th", _escaped(heading), "" if table.stacks else style, scope="col")
+            _build_element("th", _escape_text(heading), "" if table.stacks else style, scope="col")
             for heading, style in zip(table.head, styles, strict=True)
         )
+        body = "\n".join(draw_row(cells, attributes) for cells, attributes in zip_longest(table.rows, table.attributes))
+        caption_style = "hidden-words" if table.stacks else ""
         parts = (
-            _element("caption", self._draw(table.caption), "hidden-words" if table.stacks else "", id=caption),
-            _element("thead", _element("tr", head)),
-            _element("tbody", "\n".join(row(*one) for one in zip_longest(table.rows, table.attributes))),
-            _element("tfoot", row(table.foot)) if table.foot else "",
+            _build_element("caption", self._draw(table.caption), caption_style, id=caption_id),
+            _build_element("thead", _build_element("tr", head)),
+            _build_element("tbody", body),
+            _build_element("tfoot", draw_row(table.foot)) if table.foot else "",
         )
-        return _scrolling("div", _element("table", "\n".join(parts), "blocks" if table.stacks else ""), caption)
+        html = _build_element("table", "\n".join(parts), "blocks" if table.stacks else "")
+        return _build_scrollable("div", html, caption_id)
 
-    def _grid(self, grid: blocks.Grid) -> str:
-        columns = [_results(grid, column) for column in range(len(grid.head))]
+    def _draw_grid(self, grid: blocks.Grid) -> str:
+        columns = [_draw_grid_column(grid, column) for column in range(len(grid.head))]
         rows = []
-        for row, *results in zip(grid.rows, *columns, strict=True):
+        for row, *cells in zip(grid.rows, *columns, strict=True):
             name = self._draw((row.name, " ", blocks.Span(row.remark, "note")) if row.remark else row.name)
-            rows.append(_element("tr", _element("th", name, scope="row") + "".join(results), "chosen" * row.is_chosen))
-        title = _element("th", _escaped(grid.title), scope="col", id=f"{grid.id}-title")
-        head = title + "".join(_element("th", _escaped(heading), scope="col") for heading in grid.head)
-        parts = _element("thead", _element("tr", head)) + _element("tbody", "\n".join(rows))
-        table = _scrolling("div", _element("table", parts, "grid", id=grid.id), f"{grid.id}-title")
+            row_head = _build_element("th", name, scope="row")
+            rows.append(_build_element("tr", row_head + "".join(cells), "chosen" if row.is_chosen else ""))
+
+        title_id = f"{grid.id}-title"
+        title = _build_element("th", _escape_text(grid.title), scope="col", id=title_id)
+        head = title + "".join(_build_element("th", _escape_text(heading), scope="col") for heading in grid.head)
+        parts = _build_element("thead", _build_element("tr", head)) + _build_element("tbody", "\n".join(rows))
+        table = _build_scrollable("div", _build_element("table", parts, "grid", id=grid.id), title_id)
         return table + self._draw(Paragraph(grid.note, "note"))
 
-    def _figure(self, figure: blocks.Figure) -> str:
-        finding = _element("p", _escaped(figure.finding), id=f"{figure.id}-finding")
+    def _draw_figure(self, figure: blocks.Figure) -> str:
+        finding = _build_element("p", _escape_text(figure.finding), id=f"{figure.id}-finding")
         numbers = (replace(figure.table, id=figure.id, caption=figure.title),)
         parts = (
-            _element("figcaption", self._draw(Heading(figure.title, f"{figure.id}-title")) + f"\n{finding}"),
-            _element("div", _escaped(figure.svg), "chart"),
+            _build_element("figcaption", self._draw(Heading(figure.title, f"{figure.id}-title")) + f"\n{finding}"),
+            _build_element("div", _escape_text(figure.svg), "chart"),
             self._draw(Paragraph(figure.note, "note")),
             self._draw(Details(self._say("page.numbers"), numbers, "numbers")) if figure.table.rows else "",
         )
-        return _element("figure", "\n".join(parts), "figure", id=figure.id)
+        return _build_element("figure", "\n".join(parts), "figure", id=figure.id)
 
-    def _command(self, command: blocks.Command) -> str:
-        text = _scrolling("pre", self._draw(blocks.Code(command.text)), command.heading_id)
-        copy, copied = self._say("reproduce.copy"), self._say("reproduce.copied")
-        button = _element("button", _escaped(copy), type="button", data_copy=True, data_copied=copied, hidden=True)
-        return _element("div", f"{text}\n{button}", "command")
-
-
-def _results(grid: blocks.Grid, column: int) -> Iterator[str]:
-    """The cells of one column. Each text is given the room of the widest, so that the bars begin on one line."""
-    results, longest = [row.results[column] for row in grid.rows], grid.longest(column)
-    widest = max((f"{SIGNS[one.ok]}{one.text}" for one in results if one.bar), key=width_of, default="")
-    for one in results:
-        text = _element("a", _escaped(one.text), href=one.link) if one.link else _escaped(one.text)
-        if one.ok is not None:
-            text = _element("b", SIGNS[one.ok]) + text
-        if one.bar:
-            drawn = _element("svg", bar(one.bar, lambda amount: f"{100 * amount / longest:.1f}%"), aria_hidden="true")
-            text = _element("span", _element("span", text, data_widest=widest) + drawn, "measure")
-        style = "yes" if one.ok else "no" if one.ok is not None else "" if one.bar else "neither"
-        amount = str(one.bar.value + one.bar.pale) if one.bar else ""
-        yield _element("td", text, style, data_label=grid.head[column], data_value=amount)
+    def _draw_command(self, command: blocks.Command) -> str:
+        text = _build_scrollable("pre", self._draw(blocks.Code(command.text)), command.heading_id)
+        copy_label, copied_label = self._say("reproduce.copy"), self._say("reproduce.copied")
+        button = _build_element(
+            "button", _escape_text(copy_label), type="button", data_copy=True, data_copied=copied_label, hidden=True
+        )
+        return _build_element("div", f"{text}\n{button}", "command")
 
 
-def _scrolling(tag: str, html: str, named_by: str) -> str:
-    """An element that may be wider than the screen, and that the keyboard can scroll."""
-    return _element(tag, html, "scroll", role="region", tabindex="0", aria_labelledby=named_by)
+def _draw_grid_column(grid: blocks.Grid, column: int) -> Iterator[str]:
+    """Render the cells of one column. Each text gets the width of the widest, so that the bars are aligned."""
+    cells = [row.results[column] for row in grid.rows]
+    scale_maximum = grid.longest(column)
+    widest_text = max((f"{SIGNS[cell.ok]}{cell.text}" for cell in cells if cell.bar), key=width_of, default="")
+
+    for cell in cells:
+        html = _escape_text(cell.text)
+        if cell.link:
+            html = _build_element("a", html, href=cell.link)
+        if cell.ok is not None:
+            html = _build_element("b", SIGNS[cell.ok]) + html
+        if cell.bar:
+            shapes = bar(cell.bar, lambda amount: f"{100 * amount / scale_maximum:.1f}%")
+            label = _build_element("span", html, data_widest=widest_text)
+            html = _build_element("span", label + _build_element("svg", shapes, aria_hidden="true"), "measure")
+        value = str(cell.bar.value + cell.bar.pale) if cell.bar else ""
+        yield _build_element("td", html, _choose_cell_style(cell), data_label=grid.head[column], data_value=value)
 
 
-def _element(tag: str, html: str, style: str = "", /, **attributes: str | bool) -> str:
-    """An element around HTML. Attributes that are empty or False are left out; `_` in a name stands for `-`."""
-    start = f'{tag} class="{_escaped(style)}"' if style else tag
+def _choose_cell_style(cell: blocks.GridCell) -> str:
+    if cell.ok is not None:
+        return "yes" if cell.ok else "no"
+    return "" if cell.bar else "neither"
+
+
+def _cite_source(title: re.Match[str]) -> str:
+    return _build_element("cite", title[0], lang="en" if title[0].isascii() else "")
+
+
+def _build_scrollable(tag: str, html: str, label_id: str) -> str:
+    """Build an element that may be wider than the screen, and that the keyboard can scroll."""
+    return _build_element(tag, html, "scroll", role="region", tabindex="0", aria_labelledby=label_id)
+
+
+def _build_element(tag: str, html: str, style: str = "", /, **attributes: str | bool) -> str:
+    """Wrap HTML in an element. Attributes that are empty or False are left out; `_` in a name stands for `-`."""
+    start_tag = f'{tag} class="{_escape_text(style)}"' if style else tag
     for name, value in attributes.items():
-        if value:
-            start += f" {name.replace('_', '-')}" + (f'="{_escaped(value)}"' if isinstance(value, str) else "")
-    return f"<{start}>{html}</{tag}>"
+        if not value:
+            continue
+        start_tag += f" {name.replace('_', '-')}"
+        if isinstance(value, str):
+            start_tag += f'="{_escape_text(value)}"'
+    return f"<{start_tag}>{html}</{tag}>"
 
 
-def _escaped(text: str) -> str:
+def _escape_text(text: str) -> str:
     return str(text if isinstance(text, Markup) else escape(escape_controls(text)))

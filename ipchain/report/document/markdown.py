@@ -1,4 +1,4 @@
-"""Draws blocks as Markdown. Text is escaped, so that it can become no link, table cell or tag."""
+"""Renders the blocks of a report as Markdown. Text is escaped, so that it cannot become a link, table cell or tag."""
 
 from collections.abc import Iterable, Sequence
 
@@ -9,16 +9,16 @@ from ipchain.sentences.visible_text import escape_controls, markdown
 
 
 def as_markdown(document: Iterable[Block]) -> str:
-    """The blocks with an empty line between them. A block that only the page can draw is a bug."""
+    """Render the blocks, separated by empty lines. Raises InvariantViolation for a block that only HTML supports."""
     return "\n\n".join(filter(None, map(_draw, document))) + "\n"
 
 
-def _draw(it: Content) -> str:
-    match it:
+def _draw(node: Content) -> str:
+    match node:
         case str():
-            return markdown(it)
+            return markdown(node)
         case tuple():
-            return "".join(map(_draw, it))
+            return "".join(map(_draw, node))
         case blocks.AuthorText(text):
             return markdown(" ".join(text.split()))
         case blocks.Verbatim(text):
@@ -36,13 +36,13 @@ def _draw(it: Content) -> str:
         case blocks.Bullets(items):
             return "\n".join(f"- {_draw(item)}" for item in items)
         case blocks.Table(head, rows):
-            return "\n".join((_row(head), f"|{'---|' * len(head)}", *map(_row, rows)))
+            return "\n".join((_draw_row(head), f"|{'---|' * len(head)}", *map(_draw_row, rows)))
         case blocks.Command(text):
             return f"```console\n$ {escape_controls(text)}\n```"
         case blocks.Details(summary, content):
             return f"<details>\n<summary>{_draw(summary)}</summary>\n\n{as_markdown(content)}\n</details>"
-    raise InvariantViolation("document.drawn-as-markdown", block=type(it).__name__)
+    raise InvariantViolation("document.drawn-as-markdown", block=type(node).__name__)
 
 
-def _row(cells: Sequence[Content]) -> str:
+def _draw_row(cells: Sequence[Content]) -> str:
     return f"| {' | '.join(map(_draw, cells))} |"

@@ -1,4 +1,7 @@
-"""Draws blocks on a terminal. Control characters in text are shown, never obeyed; colour only repeats the words."""
+"""Renders the blocks of a report on a terminal.
+
+Control characters in text are escaped, so the terminal never executes them. Colour is never the only cue.
+"""
 
 import os
 import re
@@ -16,7 +19,7 @@ Tone = Literal["", "good", "bad", "doubt", "faint", "strong"]
 BLANK: Final = Paragraph("")
 
 STYLES: Final = {"good": "green", "bad": "bold red", "doubt": "yellow", "faint": "dim", "strong": "bold", "": ""}
-"""The style of rich for each tone."""
+"""The style in the library rich for each tone."""
 
 Piece = tuple[str, str]
 """A text and its tone."""
@@ -25,11 +28,11 @@ _MIN_TEXT_WIDTH: Final = 30
 _CHINESE_CHARACTER: Final = r"[\u3400-\u9fff][\u3001\u3002\uff09\uff0c\uff1a\uff1b]*"
 _WORD_AND_UNIT: Final = r"[^ \u3400-\u9fff]+(?: (?:%|m?s|min)(?!\w)\S*)?"
 _WORD: Final = re.compile(rf" *(?:{_CHINESE_CHARACTER}|{_WORD_AND_UNIT})| +")
-"""What is never broken, with the spaces before it and its punctuation."""
+"""A unit that wrapping never breaks, with its leading spaces and its punctuation."""
 
 
 class Terminal:
-    """A stream that takes paragraphs, each as one line, and tables.
+    """Prints paragraphs, each as one line, and tables to a stream.
 
     With a `width`, the text of a `Hanging` line is wrapped. Without one it stays on one line, where grep finds it.
     """
@@ -48,7 +51,7 @@ class Terminal:
             self.stream.flush()
             return
         from rich.console import Console  # noqa: PLC0415 - costs 0.1 s, which a pipe does not need
-        from rich.text import Text  # noqa: PLC0415 - the same
+        from rich.text import Text  # noqa: PLC0415 - as above
 
         console = Console(file=self.stream, force_terminal=True, soft_wrap=True, highlight=False)
         for line in lines:
@@ -57,11 +60,11 @@ class Terminal:
 
 def find_width(stream: TextIO) -> int | None:
     """Return the width that `COLUMNS` states, else that of the terminal; None for a pipe."""
-    stated = os.environ.get("COLUMNS", "")
-    # A parent process that has loaded GNU readline without a terminal exports this size unasked.
-    is_from_readline = (stated, os.environ.get("LINES")) == ("80", "24")
-    if stated.isascii() and stated.isdigit() and int(stated) and not is_from_readline:
-        return int(stated)
+    columns = os.environ.get("COLUMNS", "")
+    # A parent process that has loaded GNU readline without a terminal exports this size by default.
+    is_from_readline = (columns, os.environ.get("LINES")) == ("80", "24")
+    if columns.isascii() and columns.isdigit() and int(columns) and not is_from_readline:
+        return int(columns)
     try:
         return os.get_terminal_size(stream.fileno()).columns or None
     except (OSError, ValueError):
@@ -71,28 +74,28 @@ def find_width(stream: TextIO) -> int | None:
 def split_lines(block: Block, width: int | None) -> Iterator[list[Piece]]:
     """Yield the lines of a block, each as texts with their tones."""
     if isinstance(block, Table):
-        yield from (list(_pieces(row, "")) for row in aligned(block))
+        yield from (list(_list_pieces(row, "")) for row in aligned(block))
     elif isinstance(block, Hanging) and width is not None:
-        yield from _wrap(list(_pieces(block.label, "")), list(_pieces(block.text, "")), width)
+        yield from _wrap(list(_list_pieces(block.label, "")), list(_list_pieces(block.text, "")), width)
     else:
-        yield list(_pieces(block, ""))
+        yield list(_list_pieces(block, ""))
 
 
 def _wrap(label: list[Piece], pieces: list[Piece], width: int) -> Iterator[list[Piece]]:
-    """Break the text between words, and indent what follows. On a narrow terminal the indentation gives way."""
-    used = count_columns("".join(text for text, _ in label))
-    indent = min(used, max(0, width - _MIN_TEXT_WIDTH))
+    """Wrap the text between words, and indent the continuation lines. A narrow terminal gets less indentation."""
+    used_columns = count_columns("".join(text for text, _ in label))
+    indent = min(used_columns, max(0, width - _MIN_TEXT_WIDTH))
     line = label
     has_text = False
     for text, tone in pieces:
         for word in _WORD.findall(text):
-            if used + count_columns(word.rstrip()) > width and (has_text or used > indent):
+            if used_columns + count_columns(word.rstrip()) > width and (has_text or used_columns > indent):
                 yield line
                 line = [(" " * indent, "")]
-                used = indent
+                used_columns = indent
                 word = word.lstrip()  # noqa: PLW2901 - a line begins without a space
             line.append((word, tone))
-            used += count_columns(word)
+            used_columns += count_columns(word)
             has_text = True
     yield line
 
@@ -103,35 +106,35 @@ def count_columns(text: str) -> int:
 
 
 def labelled(label: str, tone: Tone, text: Content, remark: str = "") -> Paragraph:
-    """A line that begins with a coloured label, and may end with a faint remark."""
+    """Build a line that begins with a coloured label, and may end with a faint remark."""
     return Paragraph((Span(label, tone), text, Span(remark, "faint")))
 
 
 def aligned(table: Table) -> Iterator[Paragraph]:
-    """The head and the rows as indented lines. The first column is aligned to the left, the others to the right."""
-    rows = [["".join(text for text, _ in _pieces(cell, "")) for cell in row] for row in (table.head, *table.rows)]
-    first, *widths = (max(map(len, column)) for column in zip(*rows, strict=True))
-    for number, (name, *cells) in enumerate(rows):
-        line = "  ".join((name.ljust(first), *map(str.rjust, cells, widths)))
-        yield Paragraph(f"    {line}".rstrip(), "" if number else "faint")
+    """Yield the head and rows as indented lines. The first column is left-aligned, and the others right-aligned."""
+    rows = [list(map(text_of, row)) for row in (table.head, *table.rows)]
+    name_width, *cell_widths = (max(map(len, column)) for column in zip(*rows, strict=True))
+    for index, (name, *cells) in enumerate(rows):
+        line = "  ".join((name.ljust(name_width), *map(str.rjust, cells, cell_widths)))
+        yield Paragraph(f"    {line}".rstrip(), "faint" if index == 0 else "")
 
 
 def text_of(content: Content) -> str:
-    """The text without its tones."""
-    return "".join(text for text, _ in _pieces(content, ""))
+    """Return the text of the content without its tones."""
+    return "".join(text for text, _ in _list_pieces(content, ""))
 
 
-def _pieces(it: Content, tone: str) -> Iterator[Piece]:
-    """The texts of one line, safe to print, each with its tone."""
-    match it:
+def _list_pieces(node: Content, tone: str) -> Iterator[Piece]:
+    """Yield the texts of one line, escaped for printing, each with its tone."""
+    match node:
         case str():
-            yield escape_controls(it), tone
+            yield escape_controls(node), tone
         case tuple():
-            for one in it:
-                yield from _pieces(one, tone)
+            for child in node:
+                yield from _list_pieces(child, tone)
         case Hanging(label, text):
-            yield from _pieces((label, text), tone)
+            yield from _list_pieces((label, text), tone)
         case Span(text, style) | Paragraph(text, style):
-            yield from _pieces(text, style)
+            yield from _list_pieces(text, style)
         case _:
-            raise InvariantViolation("document.drawn-on-terminal", block=type(it).__name__)
+            raise InvariantViolation("document.drawn-on-terminal", block=type(node).__name__)

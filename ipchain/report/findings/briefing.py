@@ -13,16 +13,16 @@ from ipchain.version import VERSION
 
 
 def briefing(language: Language, findings: Findings | None = None) -> bytes:
-    """The page of the shipped findings, or of these, in UTF-8. Each sheet has two streams."""
-    told = shown(language, findings)
+    """Render these findings, or else the shipped ones, as UTF-8 HTML. Each sheet covers two workstreams."""
+    content = shown(language, findings)
     style = (files("ipchain.report.findings") / "briefing.css").read_text(encoding="utf-8") + figure_style()
     return rendered(
         "briefing.html.j2",
         Localizer(language),
         language,
         language=language_tag(language),
-        told=told,
-        sheets=(told.streams[:2], told.streams[2:]),
+        told=content,
+        sheets=(content.streams[:2], content.streams[2:]),
         version=VERSION,
         style=Markup(style),  # noqa: S704 - our own assets
     ).encode()

@@ -1,6 +1,6 @@
-"""Plays the runs that findings name, and compares each stated value with what they give.
+"""Checks the published findings: runs the scenarios that they cite, and compares each stated value with the result.
 
-A run that several values name is played once, and nothing is written.
+A run that several values cite is executed only once, and nothing is written to disk.
 """
 
 from collections import defaultdict
@@ -31,11 +31,14 @@ from ipchain.sentences.amounts import Amount
 from ipchain.sentences.sentence import Sentence
 
 NOTHING: Final = "nothing"
-"""What a run gives if it lacks what a value reads. It equals no stated value."""
+"""The result if a run lacks the data that a value reads. It never matches a stated value."""
+
+_ValueKey = tuple[str, str]
+"""The id of a finding, and the name of one of its values."""
 
 
 class Checked(Struct, frozen=True, kw_only=True):
-    """One value of a finding, as the file states it and as the runs give it."""
+    """One value of a finding: as `stated` in the file, and as `found` in the runs."""
 
     finding: str
     name: str
@@ -43,10 +46,12 @@ class Checked(Struct, frozen=True, kw_only=True):
     found: str
     holds: bool
     command: str
-    """Plays its runs; empty for a ratio."""
+    """The command that reproduces its runs; empty for a ratio."""
 
 
 class _Run(NamedTuple):
+    """What identifies one run. `cell` is its variant in the scenario's comparison."""
+
     name: str
     overrides: tuple[str, ...]
     cell: CellCoordinates
@@ -54,144 +59,182 @@ class _Run(NamedTuple):
 
 
 def check(findings: Sequence[Finding], announce: Callable[[int], None] = lambda _runs: None) -> list[Checked]:
-    """Every value, in the order of the file. `announce` hears beforehand how many runs it takes.
+    """Check every value, in the order of the file. `announce` is called first, with the number of runs needed.
 
     Raises UsageError or ScenarioError if a scenario, cell or question does not exist.
     """
-    wanted: dict[_Run, list[tuple[tuple[str, str], Value]]] = defaultdict(list)
-    stories: dict[_Run, Scenario] = {}
+    values_by_run: dict[_Run, list[tuple[_ValueKey, Value]]] = defaultdict(list)
+    scenarios: dict[_Run, Scenario] = {}
     for finding in findings:
         for runs in finding.runs:
-            for one, story in _runs_of(runs):
-                stories.setdefault(one, story)
-                wanted[one] += (((finding.id, name), value) for name, value in runs.values.items())
-    readings: dict[tuple[str, str], list[Any]] = defaultdict(list)
-    announce(len(wanted))
-    for one, values in wanted.items():
-        read = _readings(stories[one], one.seed, [value for _, value in values])
-        for (key, _), reading in zip(values, read, strict=True):
-            readings[key].append(reading)
-    return [one for finding in findings for one in _compared(finding, readings)]
+            for run_key, scenario in _list_runs(runs):
+                scenarios.setdefault(run_key, scenario)
+                values_by_run[run_key] += (((finding.id, name), value) for name, value in runs.values.items())
+    announce(len(values_by_run))
+
+    readings: dict[_ValueKey, list[Any]] = defaultdict(list)
+    for run_key, values in values_by_run.items():
+        run_readings = _run_and_read(scenarios[run_key], run_key.seed, [value for _, value in values])
+        for (value_key, _), reading in zip(values, run_readings, strict=True):
+            readings[value_key].append(reading)
+    return [result for finding in findings for result in _compare_finding(finding, readings)]
 
 
 def command_of(runs: Runs) -> str:
-    """The command that plays these runs."""
-    return runs.command(_names(runs))
+    """Format the command that reproduces these runs."""
+    return runs.command(_list_scenario_names(runs))
 
 
-def _names(runs: Runs) -> tuple[str, ...]:
+def _list_scenario_names(runs: Runs) -> tuple[str, ...]:
     if runs.run != EVERY_STORY:
         return tuple(runs.run.split())
-    return _stories_listing(frozenset(value.but_for for value in runs.values.values() if value.but_for))
+    return _list_scenarios_varying(frozenset(value.but_for for value in runs.values.values() if value.but_for))
 
 
 @cache
-def _stories_listing(keys: frozenset[str]) -> tuple[str, ...]:
-    stories = (_shipped(name.rpartition("/")[2]) for name, _ in shipped_scenarios())
-    return tuple(story.name for story in stories if all(_listing(story, key) for key in keys))
+def _list_scenarios_varying(keys: frozenset[str]) -> tuple[str, ...]:
+    """List the shipped scenarios that have a but-for question on each of these keys."""
+    names = []
+    for full_name, _ in shipped_scenarios():
+        scenario = _load_shipped(full_name.rpartition("/")[2])
+        if all(_find_but_for_question(scenario, key) for key in keys):
+            names.append(scenario.name)
+    return tuple(names)
 
 
-def _shipped(name: str, overrides: Sequence[str] = ()) -> Scenario:
-    """By its full name: a file of the working folder that has the short one would win."""
-    full = next((full for full, _ in shipped_scenarios() if full.rpartition("/")[2] == name), None)
-    if full is None:
-        raise UsageError(f"{FILE_NAME}: no shipped scenario is named '{name}'; 'ipchain list examples' has them")
-    return load(full, overrides=overrides)
+def _load_shipped(name: str, overrides: Sequence[str] = ()) -> Scenario:
+    """Load a shipped scenario by its full name, because a file in the working folder could shadow the short one."""
+    for full_name, _ in shipped_scenarios():
+        if full_name.rpartition("/")[2] == name:
+            return load(full_name, overrides=overrides)
+    raise UsageError(f"{FILE_NAME}: no shipped scenario is named '{name}'; 'ipchain list examples' has them")
 
 
-def _listing(scenario: Scenario, key: str) -> Question | None:
-    """The first question of a story that lists a change of this key, with that change alone."""
-    for question in () if scenario.compare else questions_of(scenario):
+def _find_but_for_question(scenario: Scenario, key: str) -> Question | None:
+    """Find the first question whose `but_for` changes this key, and reduce it to that change. A comparison has none."""
+    if scenario.compare:
+        return None
+    for question in questions_of(scenario):
         for change in question.but_for:
             if change.partition("=")[0] == key:
                 return replace(question, but_for=(change,))
     return None
 
 
-def _runs_of(runs: Runs) -> Iterator[tuple[_Run, Scenario]]:
-    for name in _names(runs):
-        story = _shipped(name, runs.overrides)
-        cells = [cell for cell in cells_of(story) if runs.where.items() <= set(cell.cell)]
+def _list_runs(runs: Runs) -> Iterator[tuple[_Run, Scenario]]:
+    """Yield one run for each scenario, selected cell and seed."""
+    for name in _list_scenario_names(runs):
+        scenario = _load_shipped(name, runs.overrides)
+        cells = [cell for cell in cells_of(scenario) if runs.where.items() <= set(cell.cell)]
         if not cells:
             raise UsageError(f"{FILE_NAME}: 'where' names no cell of '{name}'; 'ipchain explain {name}' has them")
-        seeds = seeds_of(runs.seeds) if runs.seeds else story.compare.seeds if story.compare else (story.seed,)
-        yield from ((_Run(name, runs.overrides, cell.cell, seed), cell) for cell in cells for seed in seeds)
+        seeds = _list_seeds(runs, scenario)
+        for cell in cells:
+            for seed in seeds:
+                yield _Run(name, runs.overrides, cell.cell, seed), cell
+
+
+def _list_seeds(runs: Runs, scenario: Scenario) -> Sequence[int]:
+    if runs.seeds:
+        return seeds_of(runs.seeds)
+    return scenario.compare.seeds if scenario.compare else (scenario.seed,)
 
 
 # ---- reading one run -------------------------------------------------------------------------------
 
 
-def _readings(story: Scenario, seed: int, values: Sequence[Value]) -> list[Any]:
-    measures = any("metric" in (value.ask or ()) for value in values)
+def _run_and_read(scenario: Scenario, seed: int, values: Sequence[Value]) -> list[Any]:
+    """Run the scenario, and read each value from the result. Every reading of an incomplete run is None."""
+    needs_metrics = any("metric" in (value.ask or ()) for value in values)
     sources = {msgspec.json.encode(value.source): value.source for value in values}
     with gc_paused():
-        result = run(story, seed=seed, keep_messages=measures, measured=measures or "later")
+        result = run(scenario, seed=seed, keep_messages=needs_metrics, measured=needs_metrics or "later")
         if result.interrupted:
             raise KeyboardInterrupt
         facts = RunFacts(result)
-        told = {key: _told(facts, source) if result.complete else None for key, source in sources.items()}
-    return [_picked(told[msgspec.json.encode(value.source)], value.pick or "value") for value in values]
+        records = {key: _read_source(facts, source) if result.complete else None for key, source in sources.items()}
+    return [_follow_path(records[msgspec.json.encode(value.source)], value.pick or "value") for value in values]
 
 
-def _told(facts: RunFacts, source: Source) -> object:
-    """What a source gives: its `value`, and what else `pick` can name."""
+def _read_source(facts: RunFacts, source: Source) -> object:
+    """Read a source as a record with a `value` and the other fields that `pick` can name. None if the run lacks it."""
     if source.ask:
         question = question_of(source.ask, facts.scenario)
         reply = reply_to(facts, question)
-        said = _facts_by_sentence((*reply.because, reply.answer))
-        return {"value": reply.value, "said": said, "but_for": next(iter(but_for(facts, question, reply)), None)}
+        sentence_facts = _collect_sentence_facts((*reply.because, reply.answer))
+        counterfactual = next(iter(but_for(facts, question, reply)), None)
+        return {"value": reply.value, "said": sentence_facts, "but_for": counterfactual}
+
     if source.but_for:
-        listing = _listing(facts.scenario, source.but_for)
-        return listing and next(iter(but_for(facts, listing, reply_to(facts, listing))), None)
+        but_for_question = _find_but_for_question(facts.scenario, source.but_for)
+        if but_for_question is None:
+            return None
+        return next(iter(but_for(facts, but_for_question, reply_to(facts, but_for_question))), None)
+
     if source.expect:
-        verdict = _picked(facts.result.verdicts, source.expect)
-        return verdict and {"value": verdict.finding.value, "said": _facts_by_sentence((verdict.observed,))}
-    if " " in source.step:
-        outcomes = {step: facts.outcome(step) for step in source.step.split()}
+        verdict = _follow_path(facts.result.verdicts, source.expect)
+        return verdict and {"value": verdict.finding.value, "said": _collect_sentence_facts((verdict.observed,))}
+
+    if " " in source.step:  # several steps
+        outcomes = {step_id: facts.outcome(step_id) for step_id in source.step.split()}
         return {"value": outcomes} if all(outcomes.values()) else None
+
     if source.step:
         step = facts.results.get(source.step)
         if step is None or step.due_us is None or step.decided_us is None:
             return None
         times = {"due": step.due_us, "decided": step.decided_us, "waited": step.decided_us - step.due_us}
         return {"value": step.outcome, **times}
+
     if source.fault:
-        span = next((one for one in facts.faults if one.fault.id == source.fault), None)
-        return span and {"value": span.from_us, "ended": span.ended_us, "offices": span.targets}
-    return {"value": _picked(facts.scenario, source.story)}
+        for span in facts.faults:
+            if span.fault.id == source.fault:
+                return {"value": span.from_us, "ended": span.ended_us, "offices": span.targets}
+        return None
+
+    return {"value": _follow_path(facts.scenario, source.story)}
 
 
-def _facts_by_sentence(parts: Iterable[object]) -> dict[str, Mapping[str, object]]:
-    """The facts of these sentences and of those inside them. Of two with one key, the first counts."""
-    found: dict[str, Mapping[str, object]] = {}
+def _collect_sentence_facts(parts: Iterable[object]) -> dict[str, Mapping[str, object]]:
+    """Map the key of each sentence, nested ones included, to its facts. If a key occurs twice, the first wins."""
+    facts_by_key: dict[str, Mapping[str, object]] = {}
     for part in parts:
         if isinstance(part, Sentence):
-            found = {**_facts_by_sentence(part.facts.values()), part.key: part.facts} | found
+            facts_by_key = {**_collect_sentence_facts(part.facts.values()), part.key: part.facts} | facts_by_key
         elif isinstance(part, tuple):
-            found = _facts_by_sentence(part) | found
-    return found
+            facts_by_key = _collect_sentence_facts(part) | facts_by_key
+    return facts_by_key
 
 
-def _picked(whole: Any, path: str) -> Any:
-    """The part at a path of keys, fields and ids with dots between them; None if there is none."""
+def _follow_path(root: Any, path: str) -> Any:
+    """Follow a dotted path of keys, fields, indices and ids. None if it leads nowhere."""
+    node = root
     for name in path.split("."):
-        if isinstance(whole, Mapping):
-            whole = whole.get(name)
-        elif isinstance(whole, list | tuple):
-            whole = next((one for place, one in enumerate(whole) if name in {str(place), getattr(one, "id", "")}), None)
+        if isinstance(node, Mapping):
+            node = node.get(name)
+        elif isinstance(node, list | tuple):
+            node = _find_by_index_or_id(node, name)
         else:
-            whole = getattr(whole, name, None)
-    return whole.value if isinstance(whole, Amount) else whole
+            node = getattr(node, name, None)
+    return node.value if isinstance(node, Amount) else node
+
+
+def _find_by_index_or_id(elements: Sequence[Any], name: str) -> Any:
+    for index, element in enumerate(elements):
+        if name in {str(index), getattr(element, "id", "")}:
+            return element
+    return None
 
 
 # ---- comparing -------------------------------------------------------------------------------------
 
 
-def _compared(finding: Finding, readings: Mapping[tuple[str, str], Sequence[Any]]) -> Iterator[Checked]:
-    found: dict[str, list[Any]] = {}
+def _compare_finding(finding: Finding, readings: Mapping[_ValueKey, Sequence[Any]]) -> Iterator[Checked]:
+    """Compare each value of a finding with its readings, and then each ratio of these values."""
+    results: dict[str, list[Any]] = {}
 
-    def checked(name: str, stated: str, command: str) -> Checked:
-        texts = list(dict.fromkeys(_written(one, stated) for one in found[name])) or [NOTHING]
+    def compare(name: str, stated: str, command: str) -> Checked:
+        texts = list(dict.fromkeys(_format_like_stated(result, stated) for result in results[name])) or [NOTHING]
         holds = texts == [stated] and stated != NOTHING
         return Checked(
             finding=finding.id, name=name, stated=stated, found=" or ".join(texts), holds=holds, command=command
@@ -200,46 +243,59 @@ def _compared(finding: Finding, readings: Mapping[tuple[str, str], Sequence[Any]
     for runs in finding.runs:
         command = command_of(runs)
         for name, value in runs.values.items():
-            found[name] = _reduced(value, readings[finding.id, name])
-            yield checked(name, value.stated, command)
+            results[name] = _aggregate(value, readings[finding.id, name])
+            yield compare(name, value.stated, command)
+
     for name, ratio in finding.ratios.items():
-        above, below = _mean(found[ratio.of]), _mean(found[ratio.to])
-        found[name] = [above / below if above is not None and below else None]
-        yield checked(name, ratio.stated, "")
+        numerator, denominator = _compute_mean(results[ratio.of]), _compute_mean(results[ratio.to])
+        results[name] = [numerator / denominator if numerator is not None and denominator else None]
+        yield compare(name, ratio.stated, "")
 
 
-def _reduced(value: Value, readings: Sequence[Any]) -> list[Any]:
-    """One result for all runs, or one for each. A run that gives nothing spoils a count, too."""
-    each = [_counted(value, one) for one in readings]
-    if any(one is None for one in each):
+def _aggregate(value: Value, readings: Sequence[Any]) -> list[Any]:
+    """Reduce the readings to a count of runs or a mean, if the value asks for one. Otherwise keep one for each run.
+
+    If any run lacks its reading, the result is missing too, even for a count.
+    """
+    results = [_filter_reading(value, reading) for reading in readings]
+    if any(result is None for result in results):
         return [None]
     if value.runs:
-        return [sum(value.runs in {"all", str(one)} for one in each)]
-    return [_mean(each)] if value.mean else each
+        return [sum(value.runs in {"all", str(result)} for result in results)]
+    return [_compute_mean(results)] if value.mean else results
 
 
-def _counted(value: Value, reading: Any) -> Any:
-    """How many of a reading's parts have the word under `count`, or which have that under `names`."""
-    if not (word := value.count or value.names):
+def _filter_reading(value: Value, reading: Any) -> Any:
+    """Count the elements of a reading that equal `value.count`, or list the keys of those that equal `value.names`.
+
+    The word "all" matches every element. Without either field, return the reading unchanged.
+    """
+    word = value.count or value.names
+    if not word:
         return reading
     if not isinstance(reading, Mapping | list | tuple):
         return None
-    parts = reading.items() if isinstance(reading, Mapping) else enumerate(reading)
-    keys = [key for key, part in parts if word in {"all", part if isinstance(part, str) else None}]
+    elements = reading.items() if isinstance(reading, Mapping) else enumerate(reading)
+    keys = [key for key, element in elements if word == "all" or (isinstance(element, str) and element == word)]
     return len(keys) if value.count else keys
 
 
-def _mean(readings: Sequence[Any]) -> Fraction | None:
-    if not readings or not all(isinstance(one, int | float | Fraction) for one in readings):
+def _compute_mean(readings: Sequence[Any]) -> Fraction | None:
+    """Compute the exact mean. None if there are no readings, or if any is not a number."""
+    if not readings or not all(isinstance(reading, int | float | Fraction) for reading in readings):
         return None
     return sum(map(Fraction, readings), Fraction()) / len(readings)
 
 
-def _written(reading: Any, stated: str) -> str:
-    """A number is written as the stated one is. Of a mapping, the keys count: the owners of a right."""
-    number, size = number_in(stated), _mean([reading])
-    if size is not None:
-        return number.like_this(size) if number else str(reading)
+def _format_like_stated(reading: Any, stated: str) -> str:
+    """Format a reading for comparison with the stated value.
+
+    A number gets the stated unit and precision. A mapping, such as the owners of a right, is reduced to its keys.
+    """
+    stated_number = number_in(stated)
+    amount = _compute_mean([reading])
+    if amount is not None:
+        return stated_number.like_this(amount) if stated_number else str(reading)
     if reading is None:
         return NOTHING
     return " ".join(map(str, reading)) if isinstance(reading, Mapping | list | tuple) else str(reading)

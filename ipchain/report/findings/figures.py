@@ -1,6 +1,6 @@
-"""Draws the figure of a finding, for the briefing and the workbench's front page.
+"""Draws the small SVG figure of a finding, for the briefing and the workbench's front page.
 
-All letters are 13 units high, so they print at 9 points if the figure is 74 mm wide. Every colour has a word beside it.
+The font size is 13 units, which prints at 9 points if the figure is 74 mm wide. Every colour has a word beside it.
 """
 
 from collections.abc import Callable, Iterator, Mapping
@@ -15,132 +15,142 @@ from ipchain.sentences.catalogue import Language
 from ipchain.sentences.localized import LocalizedText
 
 WIDTH: Final = 300
-_LETTERS: Final = 13
-_LINE: Final = 20
+_FONT_SIZE: Final = 13
+_LINE_HEIGHT: Final = 20
 """The height of a row that has its label beside it."""
-_TWO_LINES: Final = 40
+_DOUBLE_LINE_HEIGHT: Final = 40
 """The height of a row that has its label above it."""
 _GAP: Final = 9
 
 
 def figure_of(finding: Finding, language: Language) -> Markup:
-    """One `svg` element without ids or styles. Its label has all its words, row by row."""
-    figure, drawing = finding.figure, _Drawing(finding, language)
-    draw, height = _KINDS[figure.kind]
-    top = _LINE if figure.title else 0
-    parts = [drawing.text(0, 12, figure.title, "muted")] if figure.title else []
-    for place, row in enumerate(figure.rows):
-        parts += draw(drawing, row, top + place * height)
+    """Draw the figure as one `svg` element without ids or styles. Its ARIA label has all its text, row by row."""
+    figure = finding.figure
+    drawing = _Drawing(finding, language)
+    draw_row, row_height = _ROW_KINDS[figure.kind]
+
+    top = _LINE_HEIGHT if figure.title else 0
+    elements = [drawing.draw_text(0, 12, figure.title, "muted")] if figure.title else []
+    for index, row in enumerate(figure.rows):
+        elements += draw_row(drawing, row, top + index * row_height)
     return svg.element(
         "svg",
-        *parts,
+        *elements,
         class_="fig",
-        viewBox=f"0 0 {WIDTH} {top + len(figure.rows) * height}",
+        viewBox=f"0 0 {WIDTH} {top + len(figure.rows) * row_height}",
         role="img",
-        aria_label="; ".join(drawing.words),
+        aria_label="; ".join(drawing.texts),
     )
 
 
 class _Drawing:
-    """The values and texts of one figure in one language. It keeps the words that were drawn."""
+    """The values and texts of one figure in one language. It collects the drawn texts for the ARIA label."""
 
     def __init__(self, finding: Finding, language: Language) -> None:
         self.figure: Final[Figure] = finding.figure
-        self.stated: Final = finding.stated
-        self.words: Final[list[str]] = []
-        self._finding, self._language = finding, language
+        self.stated_values: Final = finding.stated
+        self.texts: Final[list[str]] = []
+        self._finding = finding
+        self._language = language
 
-    def said(self, text: LocalizedText | None) -> str:
+    def format_text(self, text: LocalizedText | None) -> str:
         return self._finding.filled(text, self._language) if text else ""
 
-    def text(
-        self, x: float, y: float, text: LocalizedText | None, class_: str = "", at: svg.Anchor = "start"
+    def draw_text(
+        self, x: float, y: float, text: LocalizedText | None, class_: str = "", anchor: svg.Anchor = "start"
     ) -> Markup:
         if text is None:
             return svg.EMPTY
-        self.words.append(words := self.said(text))
-        return svg.text(x, y, words, class_, at, "on")
+        formatted_text = self.format_text(text)
+        self.texts.append(formatted_text)
+        return svg.text(x, y, formatted_text, class_, anchor, "on")
 
-    def size(self, name: str) -> float:
-        """A value as a number; 0 without a name."""
-        number = number_in(self.stated[name]) if name else None
+    def read_number(self, name: str) -> float:
+        """Read the named value as a number. It is 0 if the name is empty or the value is not numeric."""
+        number = number_in(self.stated_values[name]) if name else None
         return float(number.size if number else Fraction())
 
-    def between(self) -> tuple[float, float]:
-        """Where the room between the labels and the notes begins, and how wide it is."""
-        labels, notes = (
-            max(svg.width_of(self.said(text), _LETTERS) for text in texts) + _GAP
-            for texts in zip(*((row.label, row.note) for row in self.figure.rows), strict=True)
-        )
-        return labels, WIDTH - labels - notes
+    def find_plot_area(self) -> tuple[float, float]:
+        """Return the left edge and the width of the space between the labels and the notes."""
+        label_width = max(self._measure_text(row.label) for row in self.figure.rows) + _GAP
+        note_width = max(self._measure_text(row.note) for row in self.figure.rows) + _GAP
+        return label_width, WIDTH - label_width - note_width
 
-    def most(self) -> float:
-        return max(self.size(row.of or row.value) for row in self.figure.rows) or 1
+    def find_scale_maximum(self) -> float:
+        return max(self.read_number(row.of or row.value) for row in self.figure.rows) or 1
 
-
-def _heading(drawing: _Drawing, row: Row, y: float) -> Iterator[Markup]:
-    yield drawing.text(0, y, row.label)
-    yield drawing.text(WIDTH, y, row.note, f"note {row.tone}", "end")
+    def _measure_text(self, text: LocalizedText | None) -> float:
+        return svg.width_of(self.format_text(text), _FONT_SIZE)
 
 
-def _offices(drawing: _Drawing, row: Row, top: float) -> Iterator[Markup]:
-    """A circle for each office of `of`, filled for those of `value`."""
-    yield from _heading(drawing, row, top + 12)
-    chosen = drawing.stated[row.value].split()
-    codes = [*chosen, *(code for code in drawing.stated[row.of].split() if code not in chosen)]
-    drawing.words.append(", ".join(chosen))
-    room = min(WIDTH / len(codes), 30)
-    for place, code in enumerate(codes):
-        x, is_chosen = (place + 0.5) * room, code in chosen
-        yield svg.element("circle", cx=x, cy=top + 35, r=room / 2 - 0.8, class_=row.tone if is_chosen else "empty")
-        yield svg.text(x, top + 39.5, code, "inside" if is_chosen else "muted", "middle", "on")
+def _draw_label_and_note(drawing: _Drawing, row: Row, y: float) -> Iterator[Markup]:
+    yield drawing.draw_text(0, y, row.label)
+    yield drawing.draw_text(WIDTH, y, row.note, f"note {row.tone}", "end")
 
 
-def _dots(drawing: _Drawing, row: Row, top: float) -> Iterator[Markup]:
-    """A dot for each of `of`, filled for each of `value`."""
-    yield from _heading(drawing, row, top + 13)
-    left, width = drawing.between()
-    room = min(width / drawing.most(), 18)
-    for place in range(int(drawing.size(row.of or row.value))):
-        tone = row.tone if place < drawing.size(row.value) else "empty"
-        yield svg.element("circle", cx=left + (place + 0.5) * room, cy=top + 8.5, r=room * 0.4, class_=tone)
+def _draw_offices(drawing: _Drawing, row: Row, top: float) -> Iterator[Markup]:
+    """Draw a circle for each office in `row.of`, filled for those in `row.value`."""
+    yield from _draw_label_and_note(drawing, row, top + 12)
+    filled_codes = drawing.stated_values[row.value].split()
+    codes = [*filled_codes, *(code for code in drawing.stated_values[row.of].split() if code not in filled_codes)]
+    drawing.texts.append(", ".join(filled_codes))
+
+    spacing = min(WIDTH / len(codes), 30)
+    for index, code in enumerate(codes):
+        x = (index + 0.5) * spacing
+        is_filled = code in filled_codes
+        yield svg.element("circle", cx=x, cy=top + 35, r=spacing / 2 - 0.8, class_=row.tone if is_filled else "empty")
+        yield svg.text(x, top + 39.5, code, "inside" if is_filled else "muted", "middle", "on")
 
 
-def _bars(drawing: _Drawing, row: Row, top: float) -> Iterator[Markup]:
-    """A bar from 0 to `value`. All rows have one scale."""
-    yield from _heading(drawing, row, top + 13)
-    left, width = drawing.between()
-    yield svg.rect(left, top + 1, max(1.5, width * drawing.size(row.value) / drawing.most()), 15, row.tone)
+def _draw_dots(drawing: _Drawing, row: Row, top: float) -> Iterator[Markup]:
+    """Draw `row.of` dots, of which `row.value` are filled."""
+    yield from _draw_label_and_note(drawing, row, top + 13)
+    left, width = drawing.find_plot_area()
+    spacing = min(width / drawing.find_scale_maximum(), 18)
+    for index in range(int(drawing.read_number(row.of or row.value))):
+        tone = row.tone if index < drawing.read_number(row.value) else "empty"
+        yield svg.element("circle", cx=left + (index + 0.5) * spacing, cy=top + 8.5, r=spacing * 0.4, class_=tone)
 
 
-def _shares(drawing: _Drawing, row: Row, top: float) -> Iterator[Markup]:
-    """`value` as a part of `of`, with a line at `mark`."""
-    yield from _heading(drawing, row, top + 12)
-    scale = WIDTH / drawing.size(row.of)
+def _draw_bar(drawing: _Drawing, row: Row, top: float) -> Iterator[Markup]:
+    """Draw a bar from 0 to `row.value`. All rows share one scale."""
+    yield from _draw_label_and_note(drawing, row, top + 13)
+    left, width = drawing.find_plot_area()
+    bar_width = width * drawing.read_number(row.value) / drawing.find_scale_maximum()
+    yield svg.rect(left, top + 1, max(1.5, bar_width), 15, row.tone)
+
+
+def _draw_share(drawing: _Drawing, row: Row, top: float) -> Iterator[Markup]:
+    """Draw `row.value` as a share of `row.of`, with a line at `row.mark`."""
+    yield from _draw_label_and_note(drawing, row, top + 12)
+    scale = WIDTH / drawing.read_number(row.of)
     yield svg.rect(0, top + 18, WIDTH, 15, "rail")
-    if drawing.size(row.value):
-        yield svg.rect(0, top + 18, scale * drawing.size(row.value), 15, row.tone)
+    if value := drawing.read_number(row.value):
+        yield svg.rect(0, top + 18, scale * value, 15, row.tone)
     if row.mark:
-        x = scale * drawing.size(row.mark)
+        x = scale * drawing.read_number(row.mark)
         yield svg.line(x, top + 16, x, top + 36, "mark")
 
 
-def _times(drawing: _Drawing, row: Row, top: float) -> Iterator[Markup]:
-    """The spans one after the other. All rows have one clock."""
-    yield from _heading(drawing, row, top + 12)
-    since, until = drawing.size(drawing.figure.since), drawing.size(drawing.figure.until)
-    edges = [WIDTH * max(0, drawing.size(span.since) - since) / (until - since) for span in row.spans]
+def _draw_timeline(drawing: _Drawing, row: Row, top: float) -> Iterator[Markup]:
+    """Draw the row's spans one after the other. All rows share one time axis."""
+    yield from _draw_label_and_note(drawing, row, top + 12)
+    since = drawing.read_number(drawing.figure.since)
+    until = drawing.read_number(drawing.figure.until)
+    edges = [WIDTH * max(0, drawing.read_number(span.since) - since) / (until - since) for span in row.spans]
+
     yield svg.rect(0, top + 25.5, edges[0], 1, "rail")
     for span, left, right in zip(row.spans, edges, (*edges[1:], WIDTH + 1), strict=True):
         yield svg.rect(left, top + 17, right - left - 1, 18, span.tone)
-        yield drawing.text(left + 4, top + 30.5, span.label, "inside")
+        yield drawing.draw_text(left + 4, top + 30.5, span.label, "inside")
 
 
-_KINDS: Final[Mapping[str, tuple[Callable[[_Drawing, Row, float], Iterator[Markup]], int]]] = {
-    "offices": (_offices, 52),
-    "dots": (_dots, _LINE),
-    "bars": (_bars, _LINE),
-    "shares": (_shares, _TWO_LINES),
-    "times": (_times, _TWO_LINES),
+_ROW_KINDS: Final[Mapping[str, tuple[Callable[[_Drawing, Row, float], Iterator[Markup]], int]]] = {
+    "offices": (_draw_offices, 52),
+    "dots": (_draw_dots, _LINE_HEIGHT),
+    "bars": (_draw_bar, _LINE_HEIGHT),
+    "shares": (_draw_share, _DOUBLE_LINE_HEIGHT),
+    "times": (_draw_timeline, _DOUBLE_LINE_HEIGHT),
 }
-"""How a row is drawn, and its height."""
+"""By kind of figure: the function that draws a row, and the row's height."""

@@ -1,6 +1,7 @@
-"""The format of `scenarios/findings.yaml` (docs/findings.md).
+"""The format of `scenarios/findings.yaml`, which states the project's findings (docs/findings.md).
 
-Texts and figures hold no numbers. They name values, and each value says which runs give it.
+Its texts and figures contain no literal numbers. They refer to named values, and each value says which runs reproduce
+it, so that `ipchain.report.findings.check` can verify it.
 """
 
 import re
@@ -27,10 +28,10 @@ Tone = Literal["good", "plain", "doubt", "bad"]
 
 FILE_NAME: Final = "findings.yaml"
 EVERY_STORY: Final = "*"
-"""As a name under `run`: every shipped story that lists the change under `but_for`."""
+"""As the value of `run`: every shipped scenario that lists the change under `but_for`."""
 
 NAMED: Final = re.compile(r"\{(\w+)\}")
-"""A value in a text."""
+"""A reference to a named value in a text, such as `{wait}`."""
 
 _NUMBER: Final = re.compile(r"(?P<digits>\d[\d,]*(?:/\d+|\.(?P<decimals>\d+))?)(?: (?P<unit>\S+))?")
 _UNITS: Final[Mapping[str | None, Fraction | int]] = {
@@ -40,7 +41,7 @@ _UNITS: Final[Mapping[str | None, Fraction | int]] = {
 
 
 class Number(NamedTuple):
-    """A number as it is written, such as `31.5 %`. Runs give times in microseconds, and shares as parts of 1."""
+    """A parsed number such as `31.5 %`. `size` is in the units of a run: microseconds, bytes, or shares of 1."""
 
     size: Fraction
     unit: str | None
@@ -48,23 +49,28 @@ class Number(NamedTuple):
     """None for a fraction such as 2/3, which is exact."""
 
     def like_this(self, size: Fraction) -> str:
-        """Another size, in this unit and rounded to as many decimals."""
+        """Format another size in this number's unit, rounded to the same number of decimals."""
         scaled = size / _UNITS[self.unit]
         digits = str(scaled) if self.decimals is None else f"{float(round(scaled, self.decimals)):,.{self.decimals}f}"
         return f"{digits} {self.unit}" if self.unit else digits
 
 
 def number_in(text: str) -> Number | None:
-    """None if the text is no number with a known unit."""
-    found = _NUMBER.fullmatch(text)
-    if found is None or found["unit"] not in _UNITS:
+    """Parse a number with an optional unit. None if the text is not a number, or its unit is unknown."""
+    match = _NUMBER.fullmatch(text)
+    if match is None or match["unit"] not in _UNITS:
         return None
-    size = Fraction(found["digits"].replace(",", "")) * _UNITS[found["unit"]]
-    return Number(size, found["unit"], None if "/" in text else len(found["decimals"] or ""))
+    size = Fraction(match["digits"].replace(",", "")) * _UNITS[match["unit"]]
+    decimals = None if "/" in text else len(match["decimals"] or "")
+    return Number(size, match["unit"], decimals)
 
 
 class Source(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, omit_defaults=True):
-    """What is read from a run; exactly one of these."""
+    """Where in a run a value is read. Exactly one field is set.
+
+    That is the answer to a question (`ask`), the effect of changing a key (`but_for`), the verdict on an expectation,
+    the outcome of a step, the start of a fault, or a dotted path into the scenario (`story`).
+    """
 
     ask: dict[str, str | dict[str, str]] | None = None
     but_for: str = ""
@@ -75,7 +81,12 @@ class Source(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, omit
 
 
 class Value(Source, frozen=True, kw_only=True, omit_defaults=True):
-    """What the file states, and how the runs give it. Without `runs` or `mean`, every run must give it."""
+    """A stated value, and how to compute it from the runs.
+
+    `pick` selects a field of the source. `count` counts its elements that equal a word, and `names` lists them. `runs`
+    counts the runs with a given result, and `mean` averages over the runs. Without either of these two, every run must
+    give the stated value.
+    """
 
     stated: str = field(name="is")
     pick: str = ""
@@ -92,12 +103,12 @@ class Value(Source, frozen=True, kw_only=True, omit_defaults=True):
 
     @property
     def source(self) -> Source:
-        """Without what is stated and picked."""
+        """The source alone, without the stated value and the way to compute it."""
         return Source(**{key: getattr(self, key) for key in Source.__struct_fields__})
 
 
 class Runs(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """The runs of one `ipchain run`, and the values that they give."""
+    """The runs of one `ipchain run` command, and the values that are read from them."""
 
     run: str
     overrides: tuple[str, ...] = field(name="set", default=())
@@ -106,17 +117,19 @@ class Runs(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
     values: dict[str, Value]
 
     def command(self, names: tuple[str, ...]) -> str:
-        """The command that plays the scenarios of these names so."""
-        flags = (
-            *(("--set", one) for one in self.overrides),
-            *(("--where", f"{axis}={variant}") for axis, variant in self.where.items()),
-            *((("--seeds", self.seeds),) if self.seeds else ()),
-        )
-        return shlex.join(("ipchain", "run", *names, *(word for pair in flags for word in pair)))
+        """Format the command that runs the named scenarios with these settings."""
+        arguments = ["ipchain", "run", *names]
+        for override in self.overrides:
+            arguments += ("--set", override)
+        for axis, variant in self.where.items():
+            arguments += ("--where", f"{axis}={variant}")
+        if self.seeds:
+            arguments += ("--seeds", self.seeds)
+        return shlex.join(arguments)
 
 
 class Ratio(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """One value divided by another, before either is rounded."""
+    """The value named by `of`, divided by that named by `to`, before either is rounded."""
 
     stated: str = field(name="is")
     of: str
@@ -124,7 +137,7 @@ class Ratio(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
 
 
 class Span(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """A state that lasts from a moment until the next span begins. Without `since`, from the start."""
+    """A state on a timeline, from the value named by `since` (or from the start) until the next span begins."""
 
     since: str = ""
     label: LocalizedText
@@ -144,7 +157,7 @@ class Row(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
 
 
 class Figure(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """A small drawing. `since` and `until` name the values at which the rows of `times` begin and end."""
+    """A small chart. For the kind `times`, `since` and `until` name the values that bound its time axis."""
 
     kind: Literal["offices", "dots", "bars", "shares", "times"]
     title: LocalizedText | None = None
@@ -154,7 +167,7 @@ class Figure(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
 
 
 class Finding(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """One claim, and what bears it out."""
+    """One claim, with the evidence and the runs that support it."""
 
     id: str
     stream: Stream
@@ -168,36 +181,39 @@ class Finding(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
     ratios: dict[str, Ratio] = {}
 
     def __post_init__(self) -> None:
-        names = [*(name for runs in self.runs for name in runs.values), *self.ratios]
-        if twice := [name for name in names if names.count(name) > 1]:
-            raise ValueError(f"'{self.id}' has two values named '{twice[0]}'")
-        if unknown := [name for name in self._used() if name and name not in names]:
-            raise ValueError(f"'{self.id}' has no value named '{unknown[0]}'")
+        names = [name for runs in self.runs for name in runs.values]
+        names += self.ratios
+        if duplicate_names := [name for name in names if names.count(name) > 1]:
+            raise ValueError(f"'{self.id}' has two values named '{duplicate_names[0]}'")
+        if unknown_names := [name for name in self._list_used_names() if name and name not in names]:
+            raise ValueError(f"'{self.id}' has no value named '{unknown_names[0]}'")
 
     @property
     def stated(self) -> dict[str, str]:
-        """What the file says of each value."""
+        """Each value and ratio by name, as the file states it."""
         values = {name: value.stated for runs in self.runs for name, value in runs.values.items()}
         return values | {name: ratio.stated for name, ratio in self.ratios.items()}
 
     @property
     def scenarios(self) -> tuple[str, ...]:
-        """The scenarios that it names. The first is the one that the figure shows."""
+        """The scenarios that the finding cites. The figure shows the first."""
         return tuple(dict.fromkeys(name for runs in self.runs for name in runs.run.split() if name != EVERY_STORY))
 
     def texts(self) -> Iterator[LocalizedText]:
-        """All its texts, also those of the figure."""
+        """Yield all texts of the finding, including those of its figure."""
         yield from filter(None, (self.claim, self.gist, self.evidence, self.limit, self.decide, self.figure.title))
         for row in self.figure.rows:
             yield from filter(None, (row.label, row.note, *(span.label for span in row.spans)))
 
     def filled(self, text: LocalizedText, language: Language) -> str:
-        """The text with the values that it names."""
-        stated = self.stated
-        return NAMED.sub(lambda name: translate_units(stated[name[1]], language), text.in_language(language))
+        """Return the text in this language, with the stated values in place of their names."""
+        values = self.stated
+        return NAMED.sub(lambda match: translate_units(values[match[1]], language), text.in_language(language))
 
-    def _used(self) -> Iterator[str]:
-        yield from (name for text in self.texts() for name in NAMED.findall(str(msgspec.structs.astuple(text))))
+    def _list_used_names(self) -> Iterator[str]:
+        for text in self.texts():
+            all_languages = str(msgspec.structs.astuple(text))
+            yield from NAMED.findall(all_languages)
         yield from (self.figure.since, self.figure.until)
         for row in self.figure.rows:
             yield from (row.value, row.of, row.mark, *(span.since for span in row.spans))
@@ -205,7 +221,7 @@ class Finding(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
 
 
 class Findings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """The whole file."""
+    """The contents of the whole file."""
 
     introduction: LocalizedText
     not_shown: tuple[LocalizedText, ...]
@@ -213,7 +229,7 @@ class Findings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
 
 
 def findings_in(text: str) -> Findings:
-    """Raises ScenarioError for a text that is no YAML, and UsageError for a wrong key or value."""
+    """Parse a findings file. Raises ScenarioError for invalid YAML, and UsageError for a wrong key or value."""
     try:
         return msgspec.convert(data_of(read_tree(text, FILE_NAME)), Findings, strict=False)
     except msgspec.ValidationError as error:
@@ -222,5 +238,5 @@ def findings_in(text: str) -> Findings:
 
 @cache
 def shipped_findings() -> Findings:
-    """The file that comes with ipchain."""
+    """Load the findings that ship with ipchain."""
     return findings_in((shipped("scenarios") / FILE_NAME).read_text(encoding="utf-8"))
