@@ -1,4 +1,8 @@
-"""The rules of Tendermint, for one office. Source: arXiv 1807.04938, Algorithm 1; the numbers are its lines."""
+"""Audits one office's Tendermint core: each step that it takes must be allowed, and each required step taken.
+
+Source: arXiv 1807.04938, Algorithm 1. Comments such as "line 36" refer to that algorithm. A polka is a quorum of
+prevotes for one value in one round. A violation raises `BrokenRule`; `Auditor` describes the order of the calls.
+"""
 
 from collections import defaultdict
 from collections.abc import Iterable
@@ -27,13 +31,13 @@ from ipchain.names import Digest, Height, Micros, OfficeId
 from ipchain.trace import Event, RoundEntered
 
 Voters = defaultdict[tuple[type, int, Digest | None], set[OfficeId]]
-"""By kind, round and value. Under None stand all voters of that kind and round."""
+"""The voters by vote type, round and value. The value None collects all voters of that type and round."""
 
-_COUNTED: Final = frozenset((Prevote, Precommit, Proposal, Polka))
+_COUNTED_MESSAGES: Final = frozenset((Prevote, Precommit, Proposal, Polka))
 
 
 class Heard:
-    """All that arrived for one height, valid or not, and the latest round of each sender."""
+    """The proposals and votes for one height, valid or not. `latest` has the highest round of each sender."""
 
     __slots__ = ("latest", "proposals", "votes")
 
@@ -44,7 +48,12 @@ class Heard:
 
 
 class TendermintAuditor(Auditor):
-    """`_kept` are the messages of this height that it had to keep. `_step` counts its votes in a round."""
+    """Tracks the round, step and lock that the office should have, and compares its core's effects with them.
+
+    `_received` has every message that the core may have used, and justifies what it did. `_retained` has the messages
+    of the current height that it was obliged to keep, and determines what it must do. `_step` counts the office's votes
+    in the current round: 0 before its prevote, 1 after it, and 2 after its precommit.
+    """
 
     purpose = statements.PURPOSE
 
@@ -53,150 +62,190 @@ class TendermintAuditor(Auditor):
         self._settings = settings
         self._clocks_are_right = circumstances.clocks_are_right
         self._rotation = ProposerRotation(context.roster, settings.first_leader)
-        self._heard: defaultdict[Height, Heard] = defaultdict(Heard)
-        self._durable: set[bytes] = set()
-        """The signatures of its durable proposals and votes."""
+        self._received: defaultdict[Height, Heard] = defaultdict(Heard)
+        self._durable_signatures: set[bytes] = set()
+        """The signatures of the proposals and votes that the office has persisted."""
         self._previous_time = context.history.decision(self.height)[0].proposed_at if self.height else -1
         self._begin_height()
 
     def _begin_height(self) -> None:
-        self._heard.pop(self.height, None)
+        self._received.pop(self.height, None)
         self._rotation.go_to(self.height + 1)
         self._members = self.context.roster.at(self.height)
         self._power = {member.office: member.weight for member in self._members.members}
-        self._total = sum(self._power.values())
-        self._kept = Heard()
+        self._total_power = sum(self._power.values())
+        self._retained = Heard()
         self._polkas: dict[int, Digest] = {}
-        self._wanted: set[Digest] = set()
+        self._requested_bodies: set[Digest] = set()
         self._lock: Polka | None = None
         self._valid_round = -1
-        self._has_doubted = self.has_refused
+        self._has_rejected_message = self.has_refused
         self._round = self._step = 0
         self._began_at = self.now
 
     def bytes_of(self, kind: str, *fields: Any) -> bytes:
-        """What the protocol signs for a statement of this kind."""
+        """Return the bytes that the protocol signs for a statement of this kind."""
         if kind == "proposal":
             return statements.proposal_statement(*fields)
         return statements.vote_statement(statements.PREVOTE if kind == "prevote" else statements.PRECOMMIT, *fields)
 
     def restore(self, record: Record) -> None:
-        """Apply a proposal or a vote."""
+        """Apply a persisted proposal or vote of this office."""
         if not isinstance(record, Proposed | Prevoted | Abstained | Locked):
             return
-        said = record.proposal if isinstance(record, Proposed) else record.vote
-        self._durable.add(said.signature)
-        if said.height != self.height + 1:
+        message = record.proposal if isinstance(record, Proposed) else record.vote
+        self._durable_signatures.add(message.signature)
+        if message.height != self.height + 1:
             return
-        if said.round > self._round:
-            self._round, self._step, self._began_at = said.round, 0, self.now
-        self._note(self._heard[said.height], self.me, said)
-        self._step = max(self._step, (Proposal, Prevote, Precommit).index(type(said)))
-        if isinstance(record, Locked):
-            self._lock, self._valid_round = record.polka, said.round
+        if message.round > self._round:
+            self._round = message.round
+            self._step = 0
+            self._began_at = self.now
 
-    def _note(self, heard: Heard, office: OfficeId, message: Proposal | Prevote | Precommit) -> None:
+        self._record_message(self._received[message.height], self.me, message)
+        self._step = max(self._step, (Proposal, Prevote, Precommit).index(type(message)))
+        if isinstance(record, Locked):
+            self._lock = record.polka
+            self._valid_round = message.round
+
+    def _record_message(self, messages: Heard, office: OfficeId, message: Proposal | Prevote | Precommit) -> None:
         round_ = message.round
         if type(message) is Proposal:
-            heard.proposals[round_, office].append(message)
+            messages.proposals[round_, office].append(message)
         else:
-            heard.votes[type(message), round_, message.digest].add(office)
-            heard.votes[type(message), round_, None].add(office)
-        if round_ > heard.latest.get(office, 0):
-            heard.latest[office] = round_
+            messages.votes[type(message), round_, message.digest].add(office)
+            messages.votes[type(message), round_, None].add(office)
+        if round_ > messages.latest.get(office, 0):
+            messages.latest[office] = round_
 
     def begin(self) -> None:
-        """Count the message."""
+        """Record the incoming message, and retain it if the core is obliged to."""
         if self.effects and self.has_refused:
-            self._has_doubted = True
+            self._has_rejected_message = True
         message: Any = self.message
         if type(message) is Status and message.height == self.height + 1:
-            latest = self._heard[message.height].latest
+            latest = self._received[message.height].latest
             latest[self.sender] = max(message.round, latest.get(self.sender, 0))
-        if type(message) not in _COUNTED or message.height <= self.height:
+        if type(message) not in _COUNTED_MESSAGES or message.height <= self.height:
             return
-        is_kept = message.height == self.height + 1 and abs(message.round - self._round) <= ROUNDS_KEPT
-        is_kept = is_kept and self.sender in self._power and (self.sender not in self.liars or self._is_first(message))
-        if type(message) is not Polka:
-            self._note(self._heard[message.height], self.sender, message)
-        if is_kept:
-            self._keep(self.sender, message)
 
-    def _is_first(self, vote: Proposal | Prevote | Precommit | Polka) -> bool:
-        """True for the sender's first prevote in a round, if it is signed. Even a liar's counts."""
+        is_in_window = message.height == self.height + 1 and abs(message.round - self._round) <= ROUNDS_KEPT
+        must_retain = (
+            is_in_window
+            and self.sender in self._power
+            and (self.sender not in self.liars or self._is_first_signed_prevote(message))
+        )
+        if type(message) is not Polka:
+            self._record_message(self._received[message.height], self.sender, message)
+        if must_retain:
+            self._retain(self.sender, message)
+
+    def _is_first_signed_prevote(self, vote: Proposal | Prevote | Precommit | Polka) -> bool:
+        """Return whether this is the sender's first prevote in a round, and validly signed.
+
+        Such a prevote counts even if the sender is Byzantine.
+        """
         return (
             type(vote) is Prevote
-            and self.sender not in self._heard[vote.height].votes[Prevote, vote.round, None]
+            and self.sender not in self._received[vote.height].votes[Prevote, vote.round, None]
             and self.is_signed(self.sender, ("prevote", vote.height, vote.round, vote.digest), vote.signature)
         )
 
-    def _keep(self, office: OfficeId, message: Any) -> None:
+    def _retain(self, office: OfficeId, message: Any) -> None:
         if type(message) is Polka:
             self._polkas[message.round] = message.digest
             return
-        self._note(self._kept, office, message)
-        if type(message) is Prevote and self._is_quorum(self._kept.votes[Prevote, message.round, message.digest]):
+        self._record_message(self._retained, office, message)
+        if type(message) is Prevote and self._is_quorum(self._retained.votes[Prevote, message.round, message.digest]):
             self._polkas[message.round] = message.digest
 
     # ---- effects ---------------------------------------------------------------------------------
 
     def stored(self, record: Record) -> None:
-        """Check that a rule of the algorithm led to this proposal or vote."""
+        """Check that a rule of the algorithm allowed the proposal or vote that the core persists."""
         if not isinstance(record, Proposed | Prevoted | Abstained | Locked):
             return
-        said = record.proposal if isinstance(record, Proposed) else record.vote
-        self._enter(said.round)
-        is_next = (said.height, said.round, self._step) == (self.height + 1, self._round, int(type(said) is Precommit))
-        require(is_next and self.me in self._power, "tendermint.steps-in-order")
+        message = record.proposal if isinstance(record, Proposed) else record.vote
+        self._enter_round(message.round)
+
+        expected_step = int(type(message) is Precommit)
+        is_next_step = (message.height, message.round, self._step) == (self.height + 1, self._round, expected_step)
+        require(is_next_step and self.me in self._power, "tendermint.steps-in-order")
+
         match record:
             case Proposed(proposal):
-                is_due = self._rotation.proposer(said.round) == self.me and self._is_valid(proposal, self.me)
-                require(is_due and proposal.valid_round >= self._valid_round, "tendermint.proposes-the-valid-value")
+                is_proposer = self._rotation.proposer(message.round) == self.me
+                is_valid = is_proposer and self._is_valid_proposal(proposal, self.me)
+                require(is_valid and proposal.valid_round >= self._valid_round, "tendermint.proposes-the-valid-value")
             case Prevoted(vote):
-                self._stored_prevote(vote)
+                self._check_prevote(vote)
             case Locked(vote, polka, batch):
-                is_proven = (polka.round, polka.digest) == (vote.round, vote.digest) and self._holds(polka)
+                has_polka = (polka.round, polka.digest) == (vote.round, vote.digest) and self._is_valid_proof(polka)
                 is_sound = self.is_sound(batch, vote.digest, self._settings.block_size)
-                require(is_proven and is_sound, "tendermint.lock-needs-a-polka")  # 36
+                require(has_polka and is_sound, "tendermint.lock-needs-a-polka")  # line 36
             case Abstained():
-                is_late = self._is_expired(PREVOTE, Prevote)  # 34, 61
-                is_nil = self._is_quorum(self._heard[said.height].votes[Prevote, said.round, NIL])  # 44
-                require(is_late or is_nil or self._is_leaving, "tendermint.nil-precommit-needs-a-reason")
-        self._keep(self.me, said)
+                has_timed_out = self._has_vote_timer_expired(PREVOTE, Prevote)  # lines 34, 61
+                nil_voters = self._received[message.height].votes[Prevote, message.round, NIL]
+                has_nil_polka = self._is_quorum(nil_voters)  # line 44
+                require(
+                    has_timed_out or has_nil_polka or self._is_leaving_round, "tendermint.nil-precommit-needs-a-reason"
+                )
+        self._retain(self.me, message)
 
-    def _stored_prevote(self, vote: Prevote) -> None:
-        proposer, lock = self._rotation.proposer(vote.round), self._lock
-        proposals = self._heard[vote.height].proposals[vote.round, proposer]
-        free = [one for one in proposals if lock is None or lock.digest == one.digest or lock.round <= one.valid_round]
+    def _check_prevote(self, vote: Prevote) -> None:
+        """Check that a prevote is for a valid proposal that the lock permits, or is nil for a reason."""
+        proposer = self._rotation.proposer(vote.round)
+        lock = self._lock
+        proposals = self._received[vote.height].proposals[vote.round, proposer]
+        permitted_proposals = [
+            proposal
+            for proposal in proposals
+            if lock is None or lock.digest == proposal.digest or lock.round <= proposal.valid_round
+        ]
+
         if vote.digest != NIL:
-            is_valid = any(one.digest == vote.digest and self._is_valid(one, proposer) for one in free)
-            require(is_valid, "tendermint.prevote-needs-a-valid-proposal")  # 22, 28
+            is_valid = any(
+                proposal.digest == vote.digest and self._is_valid_proposal(proposal, proposer)
+                for proposal in permitted_proposals
+            )
+            require(is_valid, "tendermint.prevote-needs-a-valid-proposal")  # lines 22, 28
             return
-        is_refused = bool(proposals) and (not free or proposer in self.liars or self._has_doubted)
-        is_late = self.timer == PROPOSE and self._has_waited(self._settings.propose_timeout_us)  # 57
-        require(is_refused or is_late or self._is_leaving, "tendermint.nil-prevote-needs-a-reason")
 
-    def _enter(self, round_: int) -> None:
-        if round_ > self._round:
-            is_next = round_ == self._round + 1 and self._is_expired(PRECOMMIT, Precommit)  # 47, 65
-            require(is_next or self._are_in(self._heard[self.height + 1], round_), "tendermint.round-needs-a-reason")
-            self._round, self._step, self._began_at = round_, 0, self.now
+        may_reject = not permitted_proposals or proposer in self.liars or self._has_rejected_message
+        has_rejected_proposal = bool(proposals) and may_reject
+        has_timed_out = self.timer == PROPOSE and self._has_waited(self._settings.propose_timeout_us)  # line 57
+        require(
+            has_rejected_proposal or has_timed_out or self._is_leaving_round, "tendermint.nil-prevote-needs-a-reason"
+        )
+
+    def _enter_round(self, round_: int) -> None:
+        """Advance to this round if it is later than the current one, and check that the office had reason to."""
+        if round_ <= self._round:
+            return
+        has_timed_out = round_ == self._round + 1 and self._has_vote_timer_expired(PRECOMMIT, Precommit)  # lines 47, 65
+        require(
+            has_timed_out or self._has_third_reached(self._received[self.height + 1], round_),
+            "tendermint.round-needs-a-reason",
+        )
+        self._round = round_
+        self._step = 0
+        self._began_at = self.now
 
     def sent(self, to: OfficeId | None, message: Message) -> None:
-        """Check that a vote is durable, and that a polka holds."""
+        """Check that a proposal or vote was persisted before it is sent, and that a forwarded polka is valid."""
         if type(message) is Prevote or type(message) is Precommit or type(message) is Proposal:
-            require(message.signature in self._durable, "tendermint.vote-is-durable")
+            require(message.signature in self._durable_signatures, "tendermint.vote-is-durable")
         elif type(message) is Polka and message.height == self.height + 1:
-            require(self._holds(message), "tendermint.passes-on-what-holds")
+            require(self._is_valid_proof(message), "tendermint.passes-on-what-holds")
         elif type(message) is BodyWanted:
-            self._wanted.add(message.digest)
+            self._requested_bodies.add(message.digest)
 
     def committed(self, commit: Commit) -> None:
-        """Check the proof of a decision (49)."""
+        """Check the commit certificate of a decision (line 49), and begin the next height."""
         proof = commit.proof
         require(
             isinstance(proof, CommitCertificate)
-            and self._holds(proof, commit.height)
+            and self._is_valid_proof(proof, commit.height)
             and self.is_sound(commit.batch, proof.digest, self._settings.block_size),
             "tendermint.decision-is-proven",
         )
@@ -206,35 +255,43 @@ class TendermintAuditor(Auditor):
     def observed(self, event: Event) -> None:
         """Check the start of a round."""
         if type(event) is RoundEntered:
-            self._enter(event.round - self._rotation.turn(0))
+            self._enter_round(event.round - self._rotation.turn(0))
 
     # ---- duties ----------------------------------------------------------------------------------
 
     def finish(self, status: CoreStatus) -> None:
         """Check that no rule of the algorithm is left that could fire."""
-        message, kept, round_ = self.message, self._kept, self._round
+        message = self.message
+        retained = self._retained
+        round_ = self._round
         if status.round != self._rotation.turn(round_):
             raise BrokenRule("tendermint.state-is-the-durable-one")
         if type(message) is Precommit and message.height == self.height + 1 and message.digest != NIL:
-            is_decided = self._is_quorum(kept.votes[Precommit, message.round, message.digest])
+            is_decided = self._is_quorum(retained.votes[Precommit, message.round, message.digest])
             require(
-                not is_decided or message.digest in self._wanted or NEXT in self.timers, "tendermint.quorum-decides"
+                not is_decided or message.digest in self._requested_bodies or NEXT in self.timers,
+                "tendermint.quorum-decides",
             )
-        if kept.latest and self._are_in(kept, round_ + 1):
-            raise BrokenRule("tendermint.joins-a-later-round")  # 55
-        if self.me not in self._power:
+        if retained.latest and self._has_third_reached(retained, round_ + 1):
+            raise BrokenRule("tendermint.joins-a-later-round")  # line 55
+
+        if self.me not in self._power:  # the remaining duties are those of a validator
             return
-        if PRECOMMIT not in self.timers and self._is_quorum(kept.votes[Precommit, round_, None]):
-            raise BrokenRule("tendermint.precommit-timer-runs")  # 47
-        polka = self._polkas.get(round_)
+        if PRECOMMIT not in self.timers and self._is_quorum(retained.votes[Precommit, round_, None]):
+            raise BrokenRule("tendermint.precommit-timer-runs")  # line 47
+
+        polka_digest = self._polkas.get(round_)
         if self._step == 0:
-            require(not kept.proposals[round_, self._rotation.proposer(round_)], "tendermint.proposal-gets-a-prevote")
+            proposer = self._rotation.proposer(round_)
+            require(not retained.proposals[round_, proposer], "tendermint.proposal-gets-a-prevote")
             require(PROPOSE in self.timers or message is not None or not self.has_work, "tendermint.propose-timer-runs")
-        elif polka is not None and polka not in self._wanted:
-            require(self._step == 2, "tendermint.polka-gets-a-precommit")  # 36, 44
-            self._valid_round = self._valid_round if polka == NIL else round_  # 43
+        elif polka_digest is not None and polka_digest not in self._requested_bodies:
+            require(self._step == 2, "tendermint.polka-gets-a-precommit")  # lines 36, 44
+            if polka_digest != NIL:
+                self._valid_round = round_  # line 43
         elif self._step == 1 and PREVOTE not in self.timers:
-            require(not self._is_quorum(kept.votes[Prevote, round_, None]), "tendermint.prevote-timer-runs")  # 34
+            has_prevote_quorum = self._is_quorum(retained.votes[Prevote, round_, None])
+            require(not has_prevote_quorum, "tendermint.prevote-timer-runs")  # line 34
 
     # ---- quorums, times and proofs ---------------------------------------------------------------
 
@@ -242,30 +299,33 @@ class TendermintAuditor(Auditor):
         power = 0
         for office in offices:
             power += self._power.get(office, 0)
-        return 3 * power > 2 * self._total
+        return 3 * power > 2 * self._total_power
 
-    def _are_in(self, heard: Heard, round_: int) -> bool:
-        """True if more than a third of the power has spoken in this round or a later one."""
+    def _has_third_reached(self, messages: Heard, round_: int) -> bool:
+        """Return whether more than a third of the voting power has sent a message in this round or a later one."""
         power = 0
-        for office, last in heard.latest.items():
-            if last >= round_:
+        for office, latest_round in messages.latest.items():
+            if latest_round >= round_:
                 power += self._power.get(office, 0)
-        return 3 * power > self._total
+        return 3 * power > self._total_power
 
     @property
-    def _is_leaving(self) -> bool:
-        """An office votes nil in the rounds that it leaves."""
-        return self.timer == PRECOMMIT or self._are_in(self._heard[self.height + 1], self._round + 1)
+    def _is_leaving_round(self) -> bool:
+        """Whether the office has reason to leave the round. It then votes nil in the steps that it has not taken."""
+        return self.timer == PRECOMMIT or self._has_third_reached(self._received[self.height + 1], self._round + 1)
 
-    def _is_expired(self, timer: str, kind: type) -> bool:
-        has_quorum = self._is_quorum(self._heard[self.height + 1].votes[kind, self._round, None])
+    def _has_vote_timer_expired(self, timer: str, vote_type: type) -> bool:
+        """Return whether this timer has just fired, in due time and after a quorum of such votes for any values."""
+        has_quorum = self._is_quorum(self._received[self.height + 1].votes[vote_type, self._round, None])
         return self.timer == timer and has_quorum and self._has_waited(self._settings.vote_timeout_us)
 
-    def _has_waited(self, first_us: Micros) -> bool:
-        wait_us = first_us + self._round * self._settings.timeout_step_us
+    def _has_waited(self, base_timeout_us: Micros) -> bool:
+        """Return whether the current round's timeout has elapsed. With faulty clocks, assume that it has."""
+        wait_us = base_timeout_us + self._round * self._settings.timeout_step_us
         return not self._clocks_are_right or self.now - self._began_at >= wait_us
 
-    def _holds(self, proof: Polka | CommitCertificate, height: Height = 0) -> bool:
+    def _is_valid_proof(self, proof: Polka | CommitCertificate, height: Height = 0) -> bool:
+        """Return whether a quorum signed the proof for this height, which by default is the one being decided."""
         kind = "prevote" if isinstance(proof, Polka) else "precommit"
         statement = (kind, proof.height, proof.round, proof.digest)
         return (
@@ -274,17 +334,19 @@ class TendermintAuditor(Auditor):
             and self.are_signed(self._members, statement, proof.signers, proof.signatures)
         )
 
-    def _is_valid(self, proposal: Proposal, proposer: OfficeId) -> bool:
+    def _is_valid_proposal(self, proposal: Proposal, proposer: OfficeId) -> bool:
         batch, polka = proposal.batch, proposal.polka
         statement = ("proposal", proposal.height, proposal.round, proposal.valid_round, proposal.digest)
         if not self.is_signed(proposer, statement, proposal.signature):
             return False
-        if polka is None:
-            # Any proposal may have brought the body; the digest does not cover the signatures of entries.
-            bodies = (one.batch for held in self._heard[proposal.height].proposals.values() for one in held)
-            return (
-                any(self.is_sound(body, proposal.digest, self._settings.block_size) for body in (batch, *bodies))
-                and (batch.digest, batch.proposer) == (proposal.digest, proposer)
-                and self._previous_time < batch.proposed_at <= self.now + AHEAD_US
-            )
-        return polka.round < proposal.round and polka.digest == proposal.digest and self._holds(polka)
+        if polka is not None:
+            return polka.round < proposal.round and polka.digest == proposal.digest and self._is_valid_proof(polka)
+
+        # Any proposal may have brought the body; the digest does not cover the signatures of entries.
+        proposal_lists = self._received[proposal.height].proposals.values()
+        bodies = (received.batch for proposals in proposal_lists for received in proposals)
+        return (
+            any(self.is_sound(body, proposal.digest, self._settings.block_size) for body in (batch, *bodies))
+            and (batch.digest, batch.proposer) == (proposal.digest, proposer)
+            and self._previous_time < batch.proposed_at <= self.now + AHEAD_US
+        )

@@ -1,4 +1,4 @@
-"""Reads an executed entry for the checkers: its place, whether it took effect, and what it asked for."""
+"""Decodes executed ledger entries for the checkers: their position, whether they took effect, and their action."""
 
 from typing import Final
 
@@ -13,17 +13,19 @@ TAKES_EFFECT: Final = frozenset(("final", "pending"))
 """Outcomes of an entry that changed the register. A refused or repeated entry changed nothing."""
 
 POSITION_SHIFT: Final = 24
-"""A ledger position as one number: height shifted by this, plus index. A block holds far fewer entries."""
+"""Packs a ledger position into one number: `(height << POSITION_SHIFT) + index`. A block has far fewer entries."""
 
 
 def imported_by(event: EntryExecuted) -> tuple[Holding, ...]:
-    """The existing rights that an entry brought."""
-    action = asked_for(event.body) if event.verb == IMPORT and event.outcome in TAKES_EFFECT else None
+    """List the existing rights that the entry imported. The result is empty for any other or a refused entry."""
+    if event.verb != IMPORT or event.outcome not in TAKES_EFFECT:
+        return ()
+    action = asked_for(event.body)
     return action.holdings if isinstance(action, Import) else ()
 
 
 def asked_for(body: bytes) -> Action | None:
-    """What the entry asked for; None when its bytes are no action."""
+    """Decode the action in an entry's body. Return None if the bytes are malformed."""
     try:
         return action_in(transaction_of(body))
     except EncodingError:
@@ -31,12 +33,16 @@ def asked_for(body: bytes) -> Action | None:
 
 
 def action_in(transaction: Transaction) -> Action:
-    """The action of a transaction, where a proof of use is a `use`. Raises EncodingError."""
-    act = decode_action(transaction.kind, transaction.payload)
-    return Use(act.right, act.by) if type(act) is Deposit and act.kind == "proof-of-use" else act
+    """Decode a transaction's action, treating a deposited proof of use as a `Use`. Raise EncodingError if malformed."""
+    action = decode_action(transaction.kind, transaction.payload)
+    if type(action) is Deposit and action.kind == "proof-of-use":
+        return Use(action.right, action.by)
+    return action
 
 
 def fingerprint_in(body: bytes) -> Fingerprint | None:
-    """The deposit that a readable entry brings, if any."""
-    enclosing = confidential_action_in(transaction_of(body).payload)
-    return enclosing.contents if enclosing and isinstance(enclosing.contents, Fingerprint) else None
+    """Find the fingerprint of the confidential deposit in a well-formed entry. Return None if it has none."""
+    action = confidential_action_in(transaction_of(body).payload)
+    if action and isinstance(action.contents, Fingerprint):
+        return action.contents
+    return None

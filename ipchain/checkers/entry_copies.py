@@ -1,7 +1,7 @@
-"""Spares guarantees the copies of an entry: every office reports each entry, and in a sound run they all say the same.
+"""Deduplicates `EntryExecuted` events: every office reports each entry, and in a correct run the reports are equal.
 
-A guarantee sets `counts_copies` if an `EntryExecuted` that differs from an earlier one only in its office is one more
-check and cannot be its first breach. It then gets each different report of a finished run, and the number of copies.
+A guarantee sets `counts_copies` if a report that differs from an earlier one only in its office is one more check and
+cannot be its first violation. It then receives only the distinct reports of a finished run, and the number of copies.
 """
 
 from collections.abc import Sequence
@@ -16,32 +16,34 @@ from ipchain.trace.copies import Copies
 from ipchain.trace.journal import Reader
 
 REMEMBERED: Final = 4096
-"""So many entries are kept. The next report of a forgotten one is judged in full."""
+"""The cache is cleared beyond this size. The next report of a forgotten entry is checked in full."""
 
 
 def without_copies(checkers: Sequence[GuaranteeChecker]) -> Reader:
-    """One reader for checkers whose guarantees count copies."""
+    """Build one trace reader that feeds these checkers the distinct reports, and counts each copy as a check."""
     reports: dict[str, tuple[object, ...]] = {}
 
     def read(records: Sequence[TimedEvent]) -> None:
         if len(reports) > REMEMBERED:
             reports.clear()
-        news, copies = [], 0
+        new_records = []
+        copies = 0
         for record in records:
             event = record[1]
             if type(event) is Copies:
                 copies += len(event.originals)
                 continue
             if type(event) is EntryExecuted:
-                report = astuple(event)[1:]
+                report = astuple(event)[1:]  # all fields but the office
                 if reports.get(event.entry) == report:
                     copies += 1
                     continue
                 reports[event.entry] = report
-            news.append(record)
+            new_records.append(record)
+
         for checker in checkers:
             checker.tally.checks += copies
-            for now, event in news:
+            for now, event in new_records:
                 if handler := checker.handlers.get(type(event)):
                     handler(now, event)
 

@@ -1,6 +1,6 @@
-"""The first event at each height or position of the ledger, with which checkers compare what other offices show.
+"""Stores the first event reported for each height or ledger position, to compare other offices' reports with it.
 
-Nothing is forgotten, because an office may fall behind or start again at any time. Older records are kept in columns,
+Nothing is forgotten, because an office may fall behind or restart at any time. Older records are packed into columns,
 which take a fifth of the memory of a dictionary.
 """
 
@@ -16,43 +16,48 @@ Shown = TypeVar("Shown", bound=Event)
 NEWEST: Final = 1024
 """The dictionary is emptied into the columns when it has this many records."""
 
-_LAST_PLACE: Final = (1 << 63) - 1
+_MAX_POSITION: Final = (1 << 63) - 1
 
 
 class FirstShown(dict[int, tuple[Micros, Shown] | None]):
-    """`shown[place]` is the record at that place, or None. Use only that and `add`.
+    """Maps a position to the time and event first reported for it, or to None. Use only indexing and `add`.
 
-    The dictionary itself holds the newest records, which are asked for most, and those whose places did not ascend.
+    The dictionary itself holds the newest records, which are read most often, and those that arrived out of order.
     """
 
-    __slots__ = ("_events", "_last", "_moments", "_pack_at", "_places")
+    __slots__ = ("_events", "_last_packed", "_pack_at", "_positions", "_times")
 
     def __init__(self) -> None:
         super().__init__()
         self._pack_at = NEWEST
-        self._last = -1
-        """The greatest place in the columns."""
-        self._places = array("q")
-        self._moments: list[Micros] = []
+        self._last_packed = -1
+        """The greatest position in the columns."""
+        self._positions = array("q")
+        self._times: list[Micros] = []
         self._events: list[Shown] = []
 
-    def __missing__(self, place: int) -> tuple[Micros, Shown] | None:
-        if 0 <= place <= self._last and self._places[row := bisect_left(self._places, place)] == place:
-            return self._moments[row], self._events[row]
-        return None
+    def __missing__(self, position: int) -> tuple[Micros, Shown] | None:
+        if not 0 <= position <= self._last_packed:
+            return None
+        row = bisect_left(self._positions, position)
+        if self._positions[row] != position:
+            return None
+        return self._times[row], self._events[row]
 
-    def add(self, place: int, now: Micros, event: Shown) -> None:
-        """Keep the record of a place that has none."""
-        self[place] = (now, event)
+    def add(self, position: int, now: Micros, event: Shown) -> None:
+        """Store the record for a position that has none yet."""
+        self[position] = (now, event)
         if len(self) >= self._pack_at:
             self._pack()
 
     def _pack(self) -> None:
-        for place in sorted(self):
-            if self._last < place <= _LAST_PLACE and (record := self.pop(place)):
-                now, event = record
-                self._places.append(place)
-                self._moments.append(now)
+        for position in sorted(self):
+            if not self._last_packed < position <= _MAX_POSITION:
+                continue
+            if record := self.pop(position):
+                time, event = record
+                self._positions.append(position)
+                self._times.append(time)
                 self._events.append(event)
-                self._last = place
+                self._last_packed = position
         self._pack_at = NEWEST + 2 * len(self)

@@ -29,21 +29,24 @@ from ipchain.trace.journal import Watcher
 
 _WHOLE_RUN: Final = When()
 
-_HOLD_WITHOUT_ENTRIES: Final = frozenset({"same-ledger", "nothing-lost"})
-"""They are true of empty blocks too. That answers no question, so a check that is asked about needs an entry."""
+_TRUE_OF_EMPTY_BLOCKS: Final = frozenset({"same-ledger", "nothing-lost"})
+"""Empty blocks alone satisfy these guarantees. To answer a question of the scenario, they need a real entry."""
 
 
 class GuaranteeChecker:
-    """One guarantee as a check. Without an `expectation` it is built in and has the given severity."""
+    """Wraps one guarantee as a checker. Without an `expectation` it is built in and has the given severity.
+
+    `is_asked` means that the verdict answers one of the scenario's questions.
+    """
 
     __slots__ = (
         "_expectation",
         "_guarantee",
-        "_has_time",
+        "_is_within_budget",
         "_lacks_entry",
         "_severity",
         "_timeline",
-        "_when",
+        "_window",
         "handlers",
         "id",
         "watches",
@@ -61,15 +64,15 @@ class GuaranteeChecker:
         self.id = guarantee.name if expectation is None else expectation.id
         self._guarantee = guarantee
         self._expectation = expectation
-        self._when = _WHOLE_RUN if expectation is None else when_of(expectation)
+        self._window = _WHOLE_RUN if expectation is None else when_of(expectation)
         self._timeline = Timeline()
-        self._has_time = True
-        if self._when.is_always:
+        self._is_within_budget = True
+        if self._window.is_always:
             handlers = {kind: handler_of(guarantee, kind) for kind in guarantee.watches}
         else:
-            handlers = dict.fromkeys((*guarantee.watches, *Timeline.watches), self._show_inside)
+            handlers = dict.fromkeys((*guarantee.watches, *Timeline.watches), self._observe_in_window)
             handlers.pop(Copies, None)  # a copy inside the window counts even if its original is outside
-        self._lacks_entry = is_asked and guarantee.name in _HOLD_WITHOUT_ENTRIES
+        self._lacks_entry = is_asked and guarantee.name in _TRUE_OF_EMPTY_BLOCKS
         if self._lacks_entry:
             handlers[BlockCommitted] = partial(self._look_for_entry, handlers[BlockCommitted])
         self.handlers: Handlers = handlers | {RunEnded: self._timeline.observe}
@@ -77,25 +80,26 @@ class GuaranteeChecker:
 
     @property
     def tally(self) -> CheckCount:
-        """What the guarantee found so far."""
+        """The guarantee's number of checks and first violation so far."""
         return self._guarantee.tally
 
     @property
     def counts_copies(self) -> bool:
-        """True if it needs only the number of an entry's copies (`entry_copies`). A window also needs their times."""
-        return getattr(self._guarantee, "counts_copies", False) and self._when.is_always
+        """Whether the number of an entry's copies is enough (`entry_copies`). A window also needs their times."""
+        return getattr(self._guarantee, "counts_copies", False) and self._window.is_always
 
     def observe(self, now: Micros, event: Event) -> None:
         """Pass the event to the guarantee. Events outside the window are not counted."""
         if handler := self.handlers.get(type(event)):
             handler(now, event)
 
-    def _look_for_entry(self, then: Watcher, now: Micros, event: Event) -> None:
-        self._lacks_entry &= not (type(event) is BlockCommitted and event.entries)
-        then(now, event)
+    def _look_for_entry(self, handler: Watcher, now: Micros, event: Event) -> None:
+        if type(event) is BlockCommitted and event.entries:
+            self._lacks_entry = False
+        handler(now, event)
 
-    def _show_inside(self, now: Micros, event: Event) -> None:
-        """The guarantee keeps its memory of the whole run, but only what happens inside the window counts."""
+    def _observe_in_window(self, now: Micros, event: Event) -> None:
+        """Pass the event to the guarantee, but undo any check or violation that it records outside the window."""
         guarantee = self._guarantee
         self._timeline.observe(now, event)
         if type(event) not in guarantee.watches:
@@ -103,18 +107,19 @@ class GuaranteeChecker:
         tally = guarantee.tally
         checks, breach = tally.checks, tally.breach
         guarantee.observe(now, event)
-        if not self._timeline.is_open(self._when, now):
+        if not self._timeline.is_open(self._window, now):
             tally.checks, tally.breach = checks, breach
 
     def run_out_of_time(self, end: Micros) -> None:
-        """Leave out the final checks. The guarantee is then not tested, unless it has broken already."""
-        self._has_time = False
+        """Skip the final checks, as the time budget is spent. Unless already violated, the guarantee is untested."""
+        self._is_within_budget = False
         self._timeline.observe(end, RunEnded("budget"))
 
     def verdict(self, end: Micros) -> Verdict:
         """Report whether the guarantee was violated, held or was not tested."""
-        if self._has_time and (self._when.is_always or self._timeline.is_open(self._when, end)):
+        if self._is_within_budget and (self._window.is_always or self._timeline.is_open(self._window, end)):
             self._guarantee.close(end)
+
         tally = self._guarantee.tally
         breach = tally.breach
         expects_breach = self._expectation is not None and self._expectation.kind == "violates"
@@ -126,21 +131,19 @@ class GuaranteeChecker:
             observed = observation_sentence("run.cut-short", why=self._timeline.ended_why or "interrupted", end=end)
         elif tally.checks == 0 and not tally.is_excused:
             finding = Finding.NOT_TESTED
-            missing = self._timeline.missing(self._when)
-            observed = (
-                observation_sentence("never-happened", name=missing)
-                if missing
-                else tally.untested or observation_sentence("never-checked")
-            )
+            if missing_event := self._timeline.missing(self._window):
+                observed = observation_sentence("never-happened", name=missing_event)
+            else:
+                observed = tally.untested or observation_sentence("never-checked")
         elif tally.missed or self._lacks_entry:
             finding = Finding.NOT_TESTED
             observed = tally.missed or observation_sentence("saw-no-entry")
         else:
             finding = Finding.DOES_NOT_HOLD if expects_breach else Finding.HOLDS
-            observed = tally.held or _held(tally.checks)
-        return self._verdict(finding, observed)
+            observed = tally.held or _describe_success(tally.checks)
+        return self._build_verdict(finding, observed)
 
-    def _verdict(self, finding: Finding, observed: str) -> Verdict:
+    def _build_verdict(self, finding: Finding, observed: str) -> Verdict:
         tally = self._guarantee.tally
         breach = tally.breach
         expectation = self._expectation
@@ -150,7 +153,7 @@ class GuaranteeChecker:
                 kind="always",
                 severity=self._severity,
                 finding=finding,
-                required=_promise(self._guarantee.name),
+                required=_describe_requirement(self._guarantee.name),
                 observed=observed,
                 checks=0 if observed == tally.missed and tally.is_excused else tally.checks,
                 first_bad_at=breach.at if breach else None,
@@ -171,18 +174,18 @@ class GuaranteeChecker:
         )
 
 
-@lru_cache(maxsize=1024)  # a campaign says the same in every schedule
-def _held(checks: int) -> Sentence:
+@lru_cache(maxsize=1024)  # a campaign builds the same sentence for every schedule
+def _describe_success(checks: int) -> Sentence:
     return observation_sentence("held", checks=checks)
 
 
 @lru_cache(maxsize=64)
-def _promise(built_in: str) -> str:
-    return str(promise_of(built_in))
+def _describe_requirement(guarantee_name: str) -> str:
+    return str(promise_of(guarantee_name))
 
 
 def when_of(expectation: Expectation) -> When:
-    """The expectation's modifiers about time."""
+    """Build the time window in which the expectation applies."""
     return When(
         expectation.during,
         expectation.after,

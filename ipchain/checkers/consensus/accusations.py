@@ -1,11 +1,11 @@
-"""Checks that no honest office is accused of lying, and that all evidence is valid.
+"""Checks that no honest office is accused of Byzantine behaviour, and that all evidence is valid.
 
 An accusation is evidence that an office holds (`EvidenceHeld`) or a contradiction that its core noticed
 (`Contradicted`). The checker verifies evidence again with the public keys. At the end every running office lists the
 offices it accuses.
 
 An office whose disk lost records may contradict itself unknowingly, so it counts as faulty.
-The checker does not require that every liar is found: some lies leave no evidence.
+The checker does not require that every Byzantine office is detected: some misbehaviour leaves no evidence.
 """
 
 from typing import Final
@@ -23,14 +23,14 @@ from ipchain.trace.events import EvidenceHeld
 class OnlyLiarsAccused:
     """Verifies every accusation that an honest office makes."""
 
-    __slots__ = ("_faulty", "_liars", "_verifier", "tally")
+    __slots__ = ("_byzantine", "_faulty", "_verifier", "tally")
     name: Final = "only-liars-accused"
     watches: Final[tuple[type[Event], ...]] = (Contradicted, EvidenceHeld, FaultBegan, LedgerShown)
 
-    def __init__(self, liars: frozenset[OfficeId], verifier: Verifier) -> None:
+    def __init__(self, byzantine: frozenset[OfficeId], verifier: Verifier) -> None:
         self.tally = CheckCount()
-        self._liars = liars
-        self._faulty = liars
+        self._byzantine = byzantine
+        self._faulty = byzantine
         self._verifier = verifier
 
     def observe(self, now: Micros, event: Event) -> None:
@@ -39,20 +39,20 @@ class OnlyLiarsAccused:
             case FaultBegan(kind="disk"):
                 self._faulty |= frozenset(event.targets)
             case LedgerShown():
-                self.tally.checks += event.up and event.office not in self._liars
-            case Contradicted() | EvidenceHeld() if event.office not in self._liars:
+                self.tally.checks += event.up and event.office not in self._byzantine
+            case Contradicted() | EvidenceHeld() if event.office not in self._byzantine:
                 self.tally.checks += 1
                 if event.against not in self._faulty:
-                    self._violation(now, "accused.honest", event)
-                elif isinstance(event, EvidenceHeld) and not self._is_proof(event):
-                    self._violation(now, "accused.unproven", event)
+                    self._report(now, "accused.honest", event)
+                elif isinstance(event, EvidenceHeld) and not self._is_valid_evidence(event):
+                    self._report(now, "accused.unproven", event)
             case _:
                 pass
 
     def close(self, end: Micros) -> None:
-        """No final check is needed."""
+        """Do nothing: there is no final check."""
 
-    def _is_proof(self, event: EvidenceHeld) -> bool:
+    def _is_valid_evidence(self, event: EvidenceHeld) -> bool:
         try:
             evidence = decode(event.proof, Evidence)
         except EncodingError:
@@ -60,7 +60,7 @@ class OnlyLiarsAccused:
         question = proven(evidence, self._verifier)
         return question is not None and (evidence.against, question.offence) == (event.against, event.offence)
 
-    def _violation(self, now: Micros, key: str, event: Contradicted | EvidenceHeld) -> None:
+    def _report(self, now: Micros, key: str, event: Contradicted | EvidenceHeld) -> None:
         self.tally.break_(
             now, key, (event.office,), ((now, event),), office=event.office, against=event.against, at=now
         )
@@ -75,45 +75,47 @@ _INVALID: Final = frozenset(
         "contradicts-committed", "commit-beyond-log", "match-beyond-log",
     )
 )  # fmt: skip
-"""The reasons of all protocols that neither a delay nor a wrong clock explains."""
+"""The reasons for rejecting a message, in any protocol, that neither a delay nor a wrong clock explains."""
 
-_SECOND: Final = frozenset(("second-proposal", "second-block"))
+_EQUIVOCATION_REASONS: Final = frozenset(("second-proposal", "second-block"))
 
 
 class HonestProofsHold:
-    """No honest office refuses a message of another honest one as forged or invalid.
+    """Checks that no honest office rejects a message of another honest office as forged or invalid.
 
-    An office that fails to verify what a liar sends passes it on, and only there is it noticed. The guarantee presumes
-    that no disk loses data and no consensus key changes, so it is not built in.
+    This catches an office that forwards a Byzantine office's message without verifying it: only the next receiver
+    notices. The guarantee assumes that no disk loses data and no consensus key changes, so it is not built in.
 
-    An honest office may pass on one of a liar's two proposals. Its receiver then accuses the liar, and refuses it.
+    There is one exception. An honest office may forward one of the two proposals of an equivocating leader. The
+    receiver then accuses that leader, and rejects the message.
     """
 
-    __slots__ = ("_accusing", "_liars", "tally")
+    __slots__ = ("_accusers", "_byzantine", "tally")
     name: Final = "honest-proofs-hold"
     watches: Final[tuple[type[Event], ...]] = (Rejected, Contradicted, BlockCommitted)
 
-    def __init__(self, liars: frozenset[OfficeId]) -> None:
+    def __init__(self, byzantine: frozenset[OfficeId]) -> None:
         self.tally = CheckCount()
-        self._liars = liars
-        self._accusing: set[OfficeId] = set()
-        """The offices that have accused a liar since their last refusal."""
+        self._byzantine = byzantine
+        self._accusers: set[OfficeId] = set()
+        """The offices that have accused a Byzantine office since they last rejected a message."""
 
     def observe(self, now: Micros, event: Event) -> None:
-        """Check a refusal. A committed block counts as a proof that held."""
+        """Check a rejected message. A committed block counts as a successful check."""
         self.tally.checks += 1
-        if type(event) is Contradicted and event.against in self._liars:
-            self._accusing.add(event.office)
+        if type(event) is Contradicted and event.against in self._byzantine:
+            self._accusers.add(event.office)
         if type(event) is not Rejected:
             return
-        is_a_liars = event.reason in _SECOND and event.office in self._accusing
-        self._accusing.discard(event.office)
-        if is_a_liars or event.reason not in _INVALID:
+        is_forwarded_equivocation = event.reason in _EQUIVOCATION_REASONS and event.office in self._accusers
+        self._accusers.discard(event.office)
+        if is_forwarded_equivocation or event.reason not in _INVALID:
             return
-        if self._liars.isdisjoint((event.office, event.sender)):
-            offices, evidence = (event.office, event.sender), ((now, event),)
+        if self._byzantine.isdisjoint((event.office, event.sender)):
+            offices = (event.office, event.sender)
+            evidence = ((now, event),)
             facts = {"office": event.office, "sender": event.sender, "kind": event.kind, "reason": event.reason}
             self.tally.break_(now, "honest-proofs.refused", offices, evidence, at=now, **facts)
 
     def close(self, end: Micros) -> None:
-        """No final check is needed."""
+        """Do nothing: there is no final check."""

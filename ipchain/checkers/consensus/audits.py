@@ -1,4 +1,4 @@
-"""Turns the findings of `ipchain.audit` into a verdict."""
+"""Turns the findings of the protocol auditors (`ipchain.audit`) into a verdict."""
 
 from typing import Final
 
@@ -9,7 +9,10 @@ from ipchain.trace.events import AuditBegan, RuleBroken
 
 
 class MessagesKeepRules:
-    """No audited office breaks a rule, or halts because it was about to. Each of their blocks counts as one check."""
+    """Checks that no audited office breaks a protocol rule, or halts because it was about to.
+
+    Each block that an audited office commits counts as one check.
+    """
 
     __slots__ = ("_audited", "tally")
     name: Final = "messages-keep-rules"
@@ -37,4 +40,4 @@ class MessagesKeepRules:
                 pass
 
     def close(self, end: Micros) -> None:
-        """No final check is needed."""
+        """Do nothing: there is no final check."""

@@ -1,17 +1,16 @@
-"""Compares the members counted for a decision with the votes that they cast.
+"""Records the votes of a run, to check that the members counted in a quorum really voted for its decision.
 
-Offices that share a mistake of counting accept each other's certificates, so only the voters can contradict them.
+Offices that share a counting bug accept each other's certificates, so only the voters' own events can expose it.
 
 | model | every counted member |
 | PBFT, Tendermint | committed to this batch at this height, all in the same round |
 | HotStuff | voted for the same node, which lies far enough above the block and descends from it |
-| authority | signed in the block's turn or a later one, all within one lap |
+| authority | signed in the block's turn or a later one, all within one lap of the rotation |
 | Raft | has been in the leader's term; the trace has no acknowledgements |
 | hub | is the hub |
 
-A liar may have voted for anything, so only honest members are compared.
-
-Not here: whether the counted members are enough (`safety`).
+A Byzantine office may have voted for anything, so only honest members are compared. `safety` checks whether the counted
+members are enough.
 """
 
 from bisect import bisect_left, insort
@@ -30,85 +29,93 @@ _NOBODY: Final[frozenset[OfficeId]] = frozenset()
 
 
 class Votes:
-    """The votes of one run. A subclass knows which of them support a decision."""
+    """The votes of one run. Each protocol has a subclass that knows which votes support a decision."""
 
     __slots__ = ()
     watches: tuple[type[Event], ...] = (VoteCast,)
 
     def observe(self, now: Micros, event: Event) -> None:
-        """Remember an event of `watches`."""
+        """Record an event of a type in `watches`."""
         raise NotImplementedError
 
     def supporters(self, height: Height, batch: str, round_: int, *, exactly: bool) -> Iterable[set[OfficeId]]:
-        """The groups that may be counted together for this decision; unless `exactly`, in any round."""
+        """Return the groups of voters that may be counted together for this decision.
+
+        With `exactly`, the votes must be for `round_`; otherwise any round will do.
+        """
         raise NotImplementedError
 
     def missing(
         self, counted: Iterable[OfficeId], height: Height, batch: str, round_: int, *, exactly: bool
     ) -> frozenset[OfficeId]:
-        """The counted offices that cast no such vote, for the group that explains most of them."""
-        fewest = wanted = frozenset(counted)
+        """Return the counted offices that did not vote for the decision, judged by the best-matching group."""
+        counted_offices = frozenset(counted)
+        fewest_missing = counted_offices
         for group in self.supporters(height, batch, round_, exactly=exactly):
-            if wanted <= group:
+            if counted_offices <= group:
                 return _NOBODY
-            fewest = min(fewest, wanted - group, key=len)
-        return fewest
+            fewest_missing = min(fewest_missing, counted_offices - group, key=len)
+        return fewest_missing
 
 
 class CommitVotes(Votes):
     """PBFT and Tendermint: the votes of the last phase."""
 
-    __slots__ = ("_cast", "_phase")
+    __slots__ = ("_phase", "_voters")
 
     def __init__(self, phase: str) -> None:
         self._phase = phase
-        self._cast: defaultdict[tuple[Height, str], defaultdict[int, set[OfficeId]]] = defaultdict(
+        self._voters: defaultdict[tuple[Height, str], defaultdict[int, set[OfficeId]]] = defaultdict(
             lambda: defaultdict(set)
         )
 
     def observe(self, now: Micros, event: Event) -> None:
-        """Remember a vote."""
+        """Record a vote."""
         if type(event) is VoteCast and event.phase == self._phase:
-            self._cast[event.sequence, event.choice][event.round].add(event.office)
+            self._voters[event.sequence, event.choice][event.round].add(event.office)
 
     def supporters(self, height: Height, batch: str, round_: int, *, exactly: bool) -> Iterable[set[OfficeId]]:
-        """The voters of this round, or of each round."""
-        rounds = self._cast[height, batch]
-        return (rounds[round_],) if exactly else rounds.values()
+        """Return the voters of this round or, without `exactly`, those of each round."""
+        voters_by_round = self._voters[height, batch]
+        return (voters_by_round[round_],) if exactly else voters_by_round.values()
 
 
 class ChainVotes(Votes):
-    """HotStuff: a block is final by the votes for the last of `chain` nodes in a row."""
+    """HotStuff: the votes for the last of `chain_length` consecutive nodes make a block final."""
 
-    __slots__ = ("_cast", "_chain", "_nodes", "_views")
+    __slots__ = ("_chain_length", "_nodes", "_views", "_voters")
     watches = (VoteCast, NodeProposed)
 
-    def __init__(self, chain: int) -> None:
-        self._chain = chain
+    def __init__(self, chain_length: int) -> None:
+        self._chain_length = chain_length
         self._views: list[int] = []
-        self._cast: dict[int, defaultdict[str, set[OfficeId]]] = {}
+        self._voters: dict[int, defaultdict[str, set[OfficeId]]] = {}
         self._nodes: dict[str, NodeProposed] = {}
 
     def observe(self, now: Micros, event: Event) -> None:
-        """Remember a vote or a proposal."""
+        """Record a vote or a proposal."""
         if type(event) is NodeProposed:
             self._nodes[event.node] = event
         elif type(event) is VoteCast and event.phase == "vote":
-            if event.round not in self._cast:
+            if event.round not in self._voters:
                 insort(self._views, event.round)
-                self._cast[event.round] = defaultdict(set)
-            self._cast[event.round][event.choice].add(event.office)
+                self._voters[event.round] = defaultdict(set)
+            self._voters[event.round][event.choice].add(event.office)
 
     def supporters(self, height: Height, batch: str, round_: int, *, exactly: bool) -> Iterator[set[OfficeId]]:
-        """The voters of each node that can make this block final, earliest first."""
-        for place in range(bisect_left(self._views, round_ + self._chain - 1), len(self._views)):
-            for node, voters in self._cast[self._views[place]].items():
+        """Yield the voters of each node that can make this block final, earliest view first."""
+        earliest_view = round_ + self._chain_length - 1
+        for index in range(bisect_left(self._views, earliest_view), len(self._views)):
+            for node, voters in self._voters[self._views[index]].items():
                 if self._may_descend(node, height, batch):
                     yield voters
 
-    def _may_descend(self, name: str, height: Height, batch: str) -> bool:
-        """The trace lacks a liar's proposals, so an unknown ancestor may be the block."""
-        node = self._nodes.get(name)
+    def _may_descend(self, node_name: str, height: Height, batch: str) -> bool:
+        """Return whether the node may descend from the block.
+
+        The trace lacks the proposals of Byzantine leaders, so an unknown ancestor may be the block.
+        """
+        node = self._nodes.get(node_name)
         while node is not None and node.height > height:
             node = self._nodes.get(node.parent)
         return node is None or (node.height, node.batch) == (height, batch)
@@ -117,68 +124,70 @@ class ChainVotes(Votes):
 class LapSignatures(Votes):
     """Authority rotation: each office's last signed turn in each lap."""
 
-    __slots__ = ("_laps", "_led", "_signed")
+    __slots__ = ("_laps", "_last_led_turn", "_signed_turns")
     watches = (VoteCast, LeaderChosen, OfficeStarted)
 
     def __init__(self) -> None:
         self._laps: list[int] = []
-        self._signed: dict[int, dict[OfficeId, int]] = {}
-        self._led: dict[OfficeId, int] = {}
-        """Each office's last turn. A crash may come between the record of its signature and the event."""
+        self._signed_turns: dict[int, dict[OfficeId, int]] = {}
+        self._last_led_turn: dict[OfficeId, int] = {}
+        """The last turn that each office led. It may crash after persisting its signature and before reporting it."""
 
     def observe(self, now: Micros, event: Event) -> None:
-        """Remember a signature, a turn or a restart."""
+        """Record a signature, a turn or a restart."""
         if type(event) is VoteCast and event.phase == "sign":
-            self._add(event.office, event.round)
+            self._add_signature(event.office, event.round)
         elif type(event) is LeaderChosen:
-            self._led[event.office] = event.round
-        elif type(event) is OfficeStarted and event.office in self._led:
-            self._add(event.office, self._led.pop(event.office))
+            self._last_led_turn[event.office] = event.round
+        elif type(event) is OfficeStarted and event.office in self._last_led_turn:
+            self._add_signature(event.office, self._last_led_turn.pop(event.office))
 
-    def _add(self, office: OfficeId, turn: int) -> None:
+    def _add_signature(self, office: OfficeId, turn: int) -> None:
         lap = lap_of(turn)
-        if lap not in self._signed:
+        if lap not in self._signed_turns:
             insort(self._laps, lap)
-        turns = self._signed.setdefault(lap, {})
+        turns = self._signed_turns.setdefault(lap, {})
         turns[office] = max(turn, turns.get(office, 0))
 
     def supporters(self, height: Height, batch: str, round_: int, *, exactly: bool) -> Iterator[set[OfficeId]]:
-        """The signers of each lap, from the block's turn on."""
-        for place in range(bisect_left(self._laps, lap_of(round_)), len(self._laps)):
-            yield {office for office, turn in self._signed[self._laps[place]].items() if turn >= round_}
+        """Yield the signers of each lap, from the block's turn on."""
+        for index in range(bisect_left(self._laps, lap_of(round_)), len(self._laps)):
+            yield {office for office, turn in self._signed_turns[self._laps[index]].items() if turn >= round_}
 
 
 class Terms(Votes):
     """Raft: an office acknowledges entries only in the term of their leader."""
 
-    __slots__ = ("_entered", "_last", "_restarted", "_untraced")
+    __slots__ = ("_last_term", "_offices_by_term", "_restarted", "_untraced_terms")
     watches = (RoundEntered, OfficeStarted)
 
     def __init__(self) -> None:
-        self._entered: dict[int, set[OfficeId]] = {}
-        self._last: dict[OfficeId, int] = {}
+        self._offices_by_term: dict[int, set[OfficeId]] = {}
+        self._last_term: dict[OfficeId, int] = {}
         self._restarted: set[OfficeId] = set()
-        """A crash may come between the record of a term and its event, so these may be in any later term."""
-        self._untraced: list[tuple[OfficeId, range]] = []
-        """The terms that such an office may have been in until its next event."""
+        """These offices may be in any later term: one can crash after persisting a term and before reporting it."""
+        self._untraced_terms: list[tuple[OfficeId, range]] = []
+        """The terms that a restarted office may have been in before it next reported one."""
 
     def observe(self, now: Micros, event: Event) -> None:
-        """Remember a term or a restart."""
+        """Record a term or a restart."""
         if type(event) is OfficeStarted and event.again:
             self._restarted.add(event.office)
         elif type(event) is RoundEntered:
             if event.office in self._restarted:
                 self._restarted.remove(event.office)
-                self._untraced.append((event.office, range(self._last.get(event.office, 0), event.round)))
-            self._last[event.office] = event.round
-            self._entered.setdefault(event.round, set()).add(event.office)
+                self._untraced_terms.append((event.office, range(self._last_term.get(event.office, 0), event.round)))
+            self._last_term[event.office] = event.round
+            self._offices_by_term.setdefault(event.round, set()).add(event.office)
 
     def supporters(self, height: Height, batch: str, round_: int, *, exactly: bool) -> Iterator[set[OfficeId]]:
-        """The offices that entered this term, then also those that may have."""
-        entered = self._entered.get(round_, set())
+        """Yield the offices that entered this term, then those together with the offices that may have."""
+        entered = self._offices_by_term.get(round_, set())
         yield entered
-        unsure = {office for office in self._restarted if self._last.get(office, 0) < round_}
-        yield entered | unsure | {office for office, terms in self._untraced if round_ in terms}
+
+        restarted = {office for office in self._restarted if self._last_term.get(office, 0) < round_}
+        untraced = {office for office, terms in self._untraced_terms if round_ in terms}
+        yield entered | restarted | untraced
 
 
 class Hub(Votes):
@@ -191,17 +200,17 @@ class Hub(Votes):
         self._hub: set[OfficeId] = set()
 
     def observe(self, now: Micros, event: Event) -> None:
-        """Remember the hub."""
+        """Record which office is the hub."""
         if type(event) is LeaderChosen and not self._hub:
             self._hub.add(event.office)
 
     def supporters(self, height: Height, batch: str, round_: int, *, exactly: bool) -> Iterable[set[OfficeId]]:
-        """The hub."""
+        """Return the hub as the only group."""
         return (self._hub,)
 
 
 def votes_under(consensus: Consensus) -> Votes | None:
-    """An empty record of the votes of this model; None for a plugin."""
+    """Build an empty record of votes for this consensus model. Return None for a plugin."""
     if isinstance(consensus.settings, HotStuffSettings):
         return ChainVotes(RULES[consensus.settings.variant].chain)
     return {

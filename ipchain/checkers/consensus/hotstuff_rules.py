@@ -27,57 +27,61 @@ from ipchain.trace import DecisionEnacted, Event, NodeProposed, QuorumReached, V
 
 
 class HotStuffOrder:
-    """For runs with liars: an honest office votes in increasing views, never after a timeout (H-I1, H-I8).
+    """In runs with Byzantine offices, checks that honest votes rise in view and never follow a timeout (H-I1, H-I8).
 
-    The trace lacks a lying leader's proposals, so the tree cannot be rebuilt. `ledgers` still checks agreement.
-    If the liars are `tolerated`, every certificate has an honest signer, so no honest office votes in a view unless
-    one voted or timed out in the view before (H-I9).
+    The trace lacks a Byzantine leader's proposals, so the tree cannot be rebuilt. `ledgers` still checks agreement.
+    `tolerated` means that the Byzantine offices are within the fault bound. Every certificate then has an honest
+    signer, so no honest office votes in a view unless one voted or timed out in the view before (H-I9).
     """
 
-    __slots__ = ("_liars", "_timed_out", "_tolerated", "_views", "_voted", "tally")
+    __slots__ = ("_active_views", "_byzantine", "_is_within_fault_bound", "_last_vote", "_timed_out", "tally")
     name: Final = "protocol-rules"
     watches: Final[tuple[type[Event], ...]] = (VoteCast,)
 
-    def __init__(self, liars: frozenset[OfficeId], *, tolerated: bool = False) -> None:
+    def __init__(self, byzantine: frozenset[OfficeId], *, tolerated: bool = False) -> None:
         self.tally = CheckCount()
-        self._tolerated = tolerated
-        self._views = {0}
-        self._liars = liars
-        self._voted: dict[OfficeId, tuple[int, str]] = {}
+        self._is_within_fault_bound = tolerated
+        self._active_views = {0}
+        self._byzantine = byzantine
+        self._last_vote: dict[OfficeId, tuple[int, str]] = {}
+        """The view and the node of each office's last vote."""
         self._timed_out: dict[OfficeId, int] = {}
 
     def observe(self, now: Micros, event: Event) -> None:
         """Check a vote or a timeout."""
         assert isinstance(event, VoteCast)
         office, view = event.office, event.round
-        if office in self._liars:
+        if office in self._byzantine:
             return
-        self._views.add(view)
+        self._active_views.add(view)
         if event.phase == "timeout":
             self._timed_out[office] = max(view, self._timed_out.get(office, 0))
             return
+
         self.tally.checks += 1
-        if self._tolerated and self._views.isdisjoint((view - 1, view - 1 - EPOCH_STRIDE)):
+        if self._is_within_fault_bound and self._active_views.isdisjoint((view - 1, view - 1 - EPOCH_STRIDE)):
             self.tally.break_(
                 now, "hotstuff.view-skipped", (office,), ((now, event),), office=office, view=view, at=now
             )
-        before = self._voted.get(office, (0, ""))
-        latest = max(before[0], self._timed_out.get(office, 0))
-        if view <= latest and (view, event.choice) != before:  # resent after a crash
-            record = ((now, event),)
+
+        last_vote = self._last_vote.get(office, (0, ""))
+        latest_view = max(last_vote[0], self._timed_out.get(office, 0))
+        if view <= latest_view and (view, event.choice) != last_vote:  # the same vote may be resent after a crash
+            evidence = ((now, event),)
             self.tally.break_(
-                now, "hotstuff.vote-goes-back", (office,), record, office=office, view=view, later=latest, at=now
+                now, "hotstuff.vote-goes-back", (office,), evidence, office=office, view=view, later=latest_view, at=now
             )
-        self._voted[office] = (view, event.choice)
+        self._last_vote[office] = (view, event.choice)
 
     def close(self, end: Micros) -> None:
-        """No final check is needed."""
+        """Do nothing: there is no final check."""
 
 
 class _Node:
     """A proposal in the tree. `voters` are those seen so far, or None once the node is certified.
 
-    `members` vote in its epoch, and `quorum` of them are enough. A vote for it locks the voter on `locks` (H-I3).
+    `members` vote in its epoch, and `quorum` of them certify it. `certified_parent` is the view of its parent's
+    certificate. An office that votes for the node becomes locked on the ancestor `locks` (H-I3).
     """
 
     __slots__ = ("batch", "certified_parent", "height", "locks", "members", "parent", "quorum", "view", "voters")
@@ -102,11 +106,11 @@ class _Node:
         self.locks: _Node | None = None
 
     def extends(self, other: "_Node") -> bool:
-        """True when the other lies on this branch, or below where an epoch began."""
-        place: _Node | None = self
-        while place is not None and place.view > other.view:
-            place = place.parent
-        return place is None or place is other
+        """Return whether `other` is this node or an ancestor of it, or precedes the root of its epoch."""
+        ancestor: _Node | None = self
+        while ancestor is not None and ancestor.view > other.view:
+            ancestor = ancestor.parent
+        return ancestor is None or ancestor is other
 
 
 class _Voter:
@@ -122,16 +126,16 @@ class _Voter:
 
 
 class HotStuffRules:
-    """The predicates of chained HotStuff; `chain` certified nodes in a row make the first of them final."""
+    """Checks the invariants of chained HotStuff. `chain_length` consecutive certified nodes make the first final."""
 
     __slots__ = (
-        "_began",
-        "_by_view",
-        "_chain",
+        "_chain_length",
         "_decided",
-        "_final",
+        "_epoch_start_view",
+        "_last_final",
+        "_membership",
         "_nodes",
-        "_seats",
+        "_proposal_by_view",
         "_timed_out",
         "_voters",
         "handlers",
@@ -140,25 +144,25 @@ class HotStuffRules:
     name: Final = "protocol-rules"
     watches: Final[tuple[type[Event], ...]] = (NodeProposed, VoteCast, QuorumReached, DecisionEnacted)
 
-    def __init__(self, chain: int, seats: Voters) -> None:
+    def __init__(self, chain_length: int, membership: Voters) -> None:
         self.tally = CheckCount()
-        self._chain = chain
-        self._seats = seats
+        self._chain_length = chain_length
+        self._membership = membership
         self._nodes: dict[tuple[str, int], _Node] = {}
-        """By name and view: the node an epoch begins on has one place in each epoch."""
-        self._by_view: dict[int, str] = {}
+        """By name and view, because the node on which an epoch begins has a position in both epochs."""
+        self._proposal_by_view: dict[int, str] = {}
         self._voters: defaultdict[OfficeId, _Voter] = defaultdict(_Voter)
         self._timed_out: dict[int, dict[OfficeId, int]] = {}
         """By view: the offices that timed out, each with the view of its highest certificate."""
-        self._began = 0
-        """The view in which the present members began."""
-        self._final: _Node | None = None
+        self._epoch_start_view = 0
+        """The view in which the current epoch began."""
+        self._last_final: _Node | None = None
         self._decided: dict[Height, str] = {}
         self.handlers: Handlers = {
-            NodeProposed: self._proposed,
-            VoteCast: self._voted,
-            QuorumReached: self._committed,
-            DecisionEnacted: lambda _now, event: seats.enact(event),
+            NodeProposed: self._on_proposal,
+            VoteCast: self._on_vote,
+            QuorumReached: self._on_commit,
+            DecisionEnacted: lambda _now, event: membership.enact(event),
         }
 
     def observe(self, now: Micros, event: Event) -> None:
@@ -166,114 +170,131 @@ class HotStuffRules:
         self.handlers[type(event)](now, event)
 
     def close(self, end: Micros) -> None:
-        """No final check is needed."""
+        """Do nothing: there is no final check."""
 
-    def _committed(self, now: Micros, event: QuorumReached) -> None:
+    def _on_commit(self, now: Micros, event: QuorumReached) -> None:
         self.tally.checks += 1
         if self._decided.get(event.height) != event.batch:
-            self._violation(now, "hotstuff.not-final", event, height=event.height, chain=self._chain)
+            self._report(now, "hotstuff.not-final", event, height=event.height, chain=self._chain_length)
 
     # ---- proposals -------------------------------------------------------------------------------
 
-    def _proposed(self, now: Micros, event: NodeProposed) -> None:
+    def _on_proposal(self, now: Micros, event: NodeProposed) -> None:
         self.tally.checks += 1
         view = event.round
-        first = self._by_view.setdefault(view, event.node)
+        first_proposal = self._proposal_by_view.setdefault(view, event.node)
         if (event.node, view) in self._nodes:
             return  # resent after a crash
-        if first != event.node:
-            self._violation(now, "hotstuff.second-proposal", event, view=view)
+        if first_proposal != event.node:
+            self._report(now, "hotstuff.second-proposal", event, view=view)
             return
-        parent = self._parent_of(event)
+        parent = self._find_certified_parent(event)
         if parent is None:
-            self._violation(now, "hotstuff.parent-not-certified", event, view=view)
+            self._report(now, "hotstuff.parent-not-certified", event, view=view)
             return
-        if not self._is_open(view, event, parent.quorum):
-            self._violation(now, "hotstuff.view-not-proven", event, view=view)
+        if not self._is_view_justified(view, event, parent.quorum):
+            self._report(now, "hotstuff.view-not-proven", event, view=view)
         node = _Node(view, event.height, event.batch, parent, event.certified, parent.members)
-        if self._chain == 3:
+        if self._chain_length == 3:
             node.locks = parent.parent
         self._nodes[event.node, view] = node
 
-    def _parent_of(self, event: NodeProposed) -> _Node | None:
-        """The certified parent; None if it has too few votes or is in another position."""
-        parent = self._nodes.get((event.parent, event.certified)) or self._beginning_of_epoch(event)
+    def _find_certified_parent(self, event: NodeProposed) -> _Node | None:
+        """Find the proposal's parent. Return None if that is not certified, or not at the preceding height."""
+        parent = self._nodes.get((event.parent, event.certified)) or self._begin_epoch(event)
         if parent is None or parent.voters is not None or parent.height + 1 != event.height:
             return None
         return parent
 
-    def _beginning_of_epoch(self, event: NodeProposed) -> _Node | None:
-        """The root, or the decided node that starts an epoch and needs no votes of the new members."""
-        height, batch = event.height - 1, ""
+    def _begin_epoch(self, event: NodeProposed) -> _Node | None:
+        """Create the root of a new epoch from the proposal's parent, which needs no votes of the new members.
+
+        The parent must be the genesis or a decided node of the previous epoch; otherwise return None.
+        """
+        height = event.height - 1
+        batch = ""
         if self._nodes:
             decided = self._nodes.get((event.parent, event.certified - EPOCH_STRIDE))
             if decided is None or self._decided.get(decided.height) != decided.batch:
                 return None
             height, batch = decided.height, decided.batch
-        root = _Node(event.certified, height, batch, None, 0, self._seats.at(height + 1))
+        root = _Node(event.certified, height, batch, None, 0, self._membership.at(height + 1))
         root.voters = None
-        self._nodes[event.parent, event.certified] = self._final = root
-        self._began = event.certified
-        # What the old members made final above it is void.
-        self._decided = {below: name for below, name in self._decided.items() if below <= height}
+        self._nodes[event.parent, event.certified] = self._last_final = root
+        self._epoch_start_view = event.certified
+        # Whatever the old members finalised above the root is void.
+        self._decided = {
+            decided_height: decided_batch
+            for decided_height, decided_batch in self._decided.items()
+            if decided_height <= height
+        }
         return root
 
-    def _is_open(self, view: int, event: NodeProposed, quorum: int) -> bool:
-        """True if the previous view is certified, or a quorum timed out in it without a higher certificate."""
+    def _is_view_justified(self, view: int, event: NodeProposed, quorum: int) -> bool:
+        """Return whether the previous view is certified, or a quorum timed out in it without a higher certificate."""
         if event.certified == view - 1:
             return True
-        left = self._timed_out.get(view - 1, {})
-        return sum(known <= event.certified for known in left.values()) >= quorum
+        timeouts = self._timed_out.get(view - 1, {})
+        return sum(certified_view <= event.certified for certified_view in timeouts.values()) >= quorum
 
     # ---- votes -----------------------------------------------------------------------------------
 
-    def _voted(self, now: Micros, event: VoteCast) -> None:
-        view, voter = event.round, self._voters[event.office]
+    def _on_vote(self, now: Micros, event: VoteCast) -> None:
+        view = event.round
+        voter = self._voters[event.office]
         if event.phase == "timeout":
             voter.latest = max(voter.latest, view)
             self._timed_out.setdefault(view, {})[event.office] = int(event.choice)
             return
+
         self.tally.checks += 1
         node = self._nodes.get((event.choice, view))
         if node is None:
-            self._violation(now, "hotstuff.unknown-node", event, view=view)
+            self._report(now, "hotstuff.unknown-node", event, view=view)
             return
         if view <= voter.latest:
-            if node is not voter.voted_for:  # otherwise resent after a crash
-                self._violation(now, "hotstuff.vote-goes-back", event, view=view, later=voter.latest)
+            if node is not voter.voted_for:  # the same vote may be resent after a crash
+                self._report(now, "hotstuff.vote-goes-back", event, view=view, later=voter.latest)
             return
-        voter.latest, voter.voted_for = view, node
-        lock, locks = voter.lock, node.locks
+        voter.latest = view
+        voter.voted_for = node
+
+        lock = voter.lock
         if lock is not None and node.certified_parent <= lock.view and not node.extends(lock):
-            self._violation(now, "hotstuff.against-the-lock", event, view=view, lock=lock.view)
-        if locks is not None and (lock is None or locks.view > lock.view):
-            voter.lock = locks
+            self._report(now, "hotstuff.against-the-lock", event, view=view, lock=lock.view)
+        new_lock = node.locks
+        if new_lock is not None and (lock is None or new_lock.view > lock.view):
+            voter.lock = new_lock
+
         voters = node.voters
         if voters is not None and event.office in node.members:
             voters.add(event.office)
             if len(voters) >= node.quorum:
                 node.voters = None
-                self._has_certificate(now, event, node)
+                self._on_certified(now, event, node)
 
-    def _has_certificate(self, now: Micros, event: VoteCast, node: _Node) -> None:
-        if node.view < self._began:
+    def _on_certified(self, now: Micros, event: VoteCast, node: _Node) -> None:
+        """Check that a newly certified node extends the last final one, and finalise the chain that it completes."""
+        if node.view < self._epoch_start_view:
             return  # the members have changed, so votes of the old epoch are void (checklist H-15)
-        final = self._final
+        final = self._last_final
         if final is not None and node.view > final.view and not node.extends(final):
-            self._violation(now, "hotstuff.beside-the-final", event, view=node.view, final=final.view)
+            self._report(now, "hotstuff.beside-the-final", event, view=node.view, final=final.view)
             return
-        first = node
-        for _ in range(self._chain - 1):
-            if first.parent is None or first.parent.view != first.view - 1:
-                return
-            first = first.parent
-        if final is not None and first.view <= final.view:
-            return
-        place: _Node | None = first
-        while place is not None and place is not self._final:
-            self._decided[place.height] = place.batch
-            place = place.parent
-        self._final = first
 
-    def _violation(self, now: Micros, key: str, event: NodeProposed | VoteCast | QuorumReached, **facts: int) -> None:
+        chain_start = node
+        for _ in range(self._chain_length - 1):
+            if chain_start.parent is None or chain_start.parent.view != chain_start.view - 1:
+                return
+            chain_start = chain_start.parent
+        if final is not None and chain_start.view <= final.view:
+            return
+
+        ancestor: _Node | None = chain_start
+        while ancestor is not None and ancestor is not self._last_final:
+            self._decided[ancestor.height] = ancestor.batch
+            ancestor = ancestor.parent
+        self._last_final = chain_start
+
+    def _report(self, now: Micros, key: str, event: NodeProposed | VoteCast | QuorumReached, **facts: int) -> None:
         self.tally.break_(now, key, (event.office,), ((now, event),), office=event.office, at=now, **facts)

@@ -1,4 +1,4 @@
-"""Finds the offices that could not vote because their store had lost data or was unconfirmed, and what each needs."""
+"""Finds the offices that could not vote because their store had lost data or was unconfirmed, and the remedy."""
 
 from collections.abc import Iterable, Iterator
 from typing import Annotated, Final, Literal
@@ -35,32 +35,35 @@ class LostVote(Struct, frozen=True):
 
 
 def lost_votes(records: Iterable[TimedEvent]) -> tuple[LostVote, ...]:
-    """The lost votes of a run, by office and time. A store that repaired itself is left out."""
+    """List the periods in which an office could not vote, by office and time. Omit a store that repaired itself."""
     quarantine = Quarantine()
-    current: dict[OfficeId, LostVote] = {}
+    ongoing: dict[OfficeId, LostVote] = {}
     ended: list[LostVote] = []
     known_keys = {""}
     for now, event in records:
         if type(event) is KeyChanged and event.role == KeyRole.CONSENSUS.value and event.new not in known_keys:
             known_keys.add(event.new)
-            if event.owner in current and current[event.owner].lacks == "key-and-store":
-                current[event.owner] = replace(current[event.owner], lacks="store")
+            if event.owner in ongoing and ongoing[event.owner].lacks == "key-and-store":
+                ongoing[event.owner] = replace(ongoing[event.owner], lacks="store")
         elif type(event) is StoreOpened or type(event) is OfficeStarted:
             quarantine.observe(event)
-            office, lost = event.office, current.get(event.office)
+            office = event.office
+            lost_vote = ongoing.get(office)
             if office not in quarantine:
-                current.pop(office, None)
-                if lost and type(event) is StoreOpened and event.row == NEW_STORE:
-                    ended.append(replace(lost, until_us=now))
-            elif type(event) is StoreOpened and (lost is None or lost.found != event.row):
-                repairable = ACTIONS.get(event.row) is Action.REPAIR
-                since = lost.since_us if lost else now
-                current[office] = LostVote(office, since, None, event.row, "records" if repairable else "key-and-store")
-    return tuple(sorted((*ended, *current.values()), key=lambda lost: (lost.office, lost.since_us)))
+                ongoing.pop(office, None)
+                if lost_vote and type(event) is StoreOpened and event.row == NEW_STORE:
+                    ended.append(replace(lost_vote, until_us=now))
+            elif type(event) is StoreOpened and (lost_vote is None or lost_vote.found != event.row):
+                is_repairable = ACTIONS.get(event.row) is Action.REPAIR
+                since = lost_vote.since_us if lost_vote else now
+                ongoing[office] = LostVote(
+                    office, since, None, event.row, "records" if is_repairable else "key-and-store"
+                )
+    return tuple(sorted((*ended, *ongoing.values()), key=lambda lost_vote: (lost_vote.office, lost_vote.since_us)))
 
 
-def _waits(trace: Trace) -> Iterator[Sentence]:
-    """For each office, the wait that lasted to the end of the run, or else its longest."""
+def _describe_waits(trace: Trace) -> Iterator[Sentence]:
+    """Describe each office's wait for its peers: the one that lasted to the end of the run, or else its longest."""
     waiting: dict[OfficeId, tuple[int, PeersAwaited]] = {}
     ended: list[tuple[int, int, PeersAwaited]] = []
     for now, event in trace.only(PeersAwaited, OfficeStarted, OfficeStopped):
@@ -70,36 +73,44 @@ def _waits(trace: Trace) -> Iterator[Sentence]:
             waiting[event.office] = since, event
         elif wait:
             ended.append((now - since, now, wait))
-    ended.sort(key=lambda one: one[0])
-    said = {
+
+    ended.sort(key=lambda ended_wait: ended_wait[0])  # by duration, so that the longest overwrites the others
+    sentences = {
         wait.office: observation_sentence("no-vote.waited", until=until, **asdict(wait)) for _, until, wait in ended
     }
-    said |= {office: observation_sentence("no-vote.waits", **asdict(wait)) for office, (_, wait) in waiting.items()}
-    return (said[office] for office in sorted(said))
+    for office, (_, ongoing_wait) in waiting.items():
+        sentences[office] = observation_sentence("no-vote.waits", **asdict(ongoing_wait))
+    return (sentences[office] for office in sorted(sentences))
 
 
 def lost_vote_notices(scenario: Scenario, trace: Trace, lost: tuple[LostVote, ...]) -> Iterator[Sentence]:
-    """One sentence per office that waited for peers and per lost vote, and one if the other members cannot decide."""
-    yield from _waits(trace)
-    for one in lost:
-        if one.until_us is None:
-            remedy = observation_sentence(_REMEDIES[one.lacks])
+    """Yield a sentence per office that waited for peers and per lost vote, and one if the others lack a quorum."""
+    yield from _describe_waits(trace)
+    for lost_vote in lost:
+        if lost_vote.until_us is None:
+            remedy = observation_sentence(_REMEDIES[lost_vote.lacks])
             yield observation_sentence(
-                "no-vote.since", office=one.office, since=one.since_us, found=one.found, remedy=remedy
+                "no-vote.since", office=lost_vote.office, since=lost_vote.since_us, found=lost_vote.found, remedy=remedy
             )
         else:
             yield observation_sentence(
-                "no-vote.until", office=one.office, since=one.since_us, until=one.until_us, found=one.found
+                "no-vote.until",
+                office=lost_vote.office,
+                since=lost_vote.since_us,
+                until=lost_vote.until_us,
+                found=lost_vote.found,
             )
-    silent = {one.office for one in lost if one.until_us is None}
-    if not silent:
+
+    non_voters = {lost_vote.office for lost_vote in lost if lost_vote.until_us is None}
+    if not non_voters:
         return
     consensus = scenario.consensus
-    model, members = MODELS[consensus.model], consensus.members
+    model = MODELS[consensus.model]
+    members = consensus.members
     if model.rests_on_one(len(members)):
-        if any(type(event) is LeaderChosen and event.office in silent for _, event in trace.compact):
+        if any(type(event) is LeaderChosen and event.office in non_voters for _, event in trace.compact):
             yield observation_sentence("no-vote.hub")
     elif not any(type(event) is DecisionEnacted for _, event in trace.compact):  # a decision may change the members
-        left = [one for one in scenario.offices if one.code in members and one.code not in silent]
-        if sum(map(consensus.power_of, left)) < model.quorum(sum(scenario.powers)):
-            yield observation_sentence("no-vote.no-quorum", left=len(left), members=len(members))
+        voters = [office for office in scenario.offices if office.code in members and office.code not in non_voters]
+        if sum(map(consensus.power_of, voters)) < model.quorum(sum(scenario.powers)):
+            yield observation_sentence("no-vote.no-quorum", left=len(voters), members=len(members))

@@ -7,8 +7,8 @@
 - A stable checkpoint is one state that a quorum has executed (P-I9).
 - An empty block changes no state (P-I13).
 
-Only honest offices are judged. A lying primary may send them different proposals, but they commit to one. Liars may
-count towards each quorum.
+Only honest offices are checked. A Byzantine primary may send them different proposals, but they commit to only one.
+Byzantine offices may count towards each quorum.
 Source: Castro and Liskov, OSDI 1999, sections 4.2 to 4.4.
 
 Checked elsewhere: P-I10 and P-I11 (`ledgers`), P-I15 (`signatures`), memory bounds (P-I14,
@@ -46,12 +46,12 @@ class NullRequests:
     def __init__(self, tally: CheckCount) -> None:
         self._tally = tally
         self.states: dict[Height, str] = {}
-        """The state after each block, as the first office shows it. The caller fills it in.
+        """The state root after each block, as first reported by any office. The caller fills it in.
 
         `ledgers.SameLedger` checks that all offices agree.
         """
         self.changed: dict[OfficeId, tuple[Micros, BlockCommitted]] = {}
-        """By office: its newest block, when that is empty and came with another state. A decision may explain it."""
+        """Each office's newest block, if it is empty but changed the state root. A decision may still explain that."""
 
     def observe(self, now: Micros, event: Event) -> None:
         """Handle a block, or an event that explains the state after the last one."""
@@ -59,20 +59,21 @@ class NullRequests:
             self.changed.pop(getattr(event, "office", OfficeId("")), None)
             return
         if self.changed:
-            self._unexplained(event.office)
-        before = self.states.get(event.height - 1)
-        if not event.entries and before not in {None, event.state_root}:
+            self._report_unexplained(event.office)
+        previous_root = self.states.get(event.height - 1)
+        if not event.entries and previous_root not in {None, event.state_root}:
             self.changed[event.office] = (now, event)
 
     def close(self) -> None:
         """Report the state changes that are still unexplained."""
         for office in sorted(self.changed):
-            self._unexplained(office)
+            self._report_unexplained(office)
 
-    def _unexplained(self, office: OfficeId) -> None:
-        if (changed := self.changed.pop(office, None)) is not None:
-            at, block = changed
-            self._tally.break_(at, "pbft.null", (office,), (changed,), office=office, height=block.height, at=at)
+    def _report_unexplained(self, office: OfficeId) -> None:
+        record = self.changed.pop(office, None)
+        if record is not None:
+            at, block = record
+            self._tally.break_(at, "pbft.null", (office,), (record,), office=office, height=block.height, at=at)
 
 
 VIEW_CHANGE: Final = "view-change"
@@ -81,7 +82,11 @@ COMMIT: Final = "commit"
 
 
 class Question:
-    """One view and sequence: the first vote, whose choice all others share, and who agreed so far."""
+    """The votes for one view and sequence number.
+
+    `first` is the first vote, cast at time `at`; all others must share its `choice`. `agreed` are the offices that have
+    pre-prepared or prepared. `quorum` of them must have done so before any office commits.
+    """
 
     __slots__ = ("agreed", "at", "choice", "first", "quorum")
 
@@ -94,11 +99,15 @@ class Question:
 
 
 class PbftRules:
-    """Every vote, decision and checkpoint of honest offices. `interval` is K; the window is 2K."""
+    """Checks every vote, decision and checkpoint of honest offices.
+
+    `interval` is the checkpoint interval K. The watermarks are 2K apart.
+    """
 
     __slots__ = (
-        "_committed", "_decided", "_heights", "_interval", "_left", "_liars", "_low", "_lowest", "_null",
-        "_of_honest",        "_questions", "_roots", "_seats", "_top", "_views", "handlers", "tally",
+        "_byzantine", "_decided", "_first_checkpoints", "_first_commits", "_heights", "_highest_views",
+        "_honest_handlers", "_interval", "_low_watermarks", "_max_height", "_max_low_watermark", "_membership",
+        "_null_requests", "_slots", "_view_changes", "handlers", "tally",
     )  # fmt: skip
     name: Final = "protocol-rules"
     watches: Final[tuple[type[Event], ...]] = (
@@ -111,157 +120,175 @@ class PbftRules:
         MotionDecided,
     )
 
-    def __init__(self, interval: int, seats: Voters, liars: frozenset[OfficeId] = frozenset()) -> None:
+    def __init__(self, interval: int, membership: Voters, byzantine: frozenset[OfficeId] = frozenset()) -> None:
         self.tally = CheckCount()
-        self._null = NullRequests(self.tally)
+        self._null_requests = NullRequests(self.tally)
         self._interval = interval
-        self._seats = seats
-        self._liars = liars
-        self._questions: dict[tuple[int, int, str], Question] = {}
-        """By view, sequence and, where a primary may lie, choice."""
-        self._committed: dict[tuple[int, int], tuple[Micros, VoteCast]] = {}
-        """By view and sequence, where a primary may lie: the first vote to commit."""
-        self._views: dict[Height, int] = {}
+        self._membership = membership
+        self._byzantine = byzantine
+        self._slots: dict[tuple[int, int, str], Question] = {}
+        """By view and sequence. With Byzantine offices also by choice, because a primary may equivocate."""
+        self._first_commits: dict[tuple[int, int], tuple[Micros, VoteCast]] = {}
+        """By view and sequence: the first commit vote. Used only in runs with Byzantine offices."""
+        self._highest_views: dict[Height, int] = {}
         """By sequence: the highest view with a vote on it."""
         self._decided: dict[Height, tuple[int, str, Micros, QuorumReached]] = {}
-        """By sequence: the lowest view in which a quorum committed, and to what."""
-        self._left: dict[OfficeId, tuple[int, Micros, VoteCast]] = {}
-        """By office: the view it asked for last; it gave up every lower one."""
-        self._low: dict[OfficeId, int] = {}
-        """By office: its newest stable checkpoint; `_lowest` is the newest of all."""
-        self._lowest = 0
-        self._roots: dict[int, tuple[Micros, CheckpointStable]] = {}
+        """By sequence: the lowest view in which a quorum committed, the batch, and the time and event of the report."""
+        self._view_changes: dict[OfficeId, tuple[int, Micros, VoteCast]] = {}
+        """By office: the last view that it requested, with the time and the vote. It has left every lower view."""
+        self._low_watermarks: dict[OfficeId, int] = {}
+        """By office: the sequence of its newest stable checkpoint."""
+        self._max_low_watermark = 0
+        self._first_checkpoints: dict[int, tuple[Micros, CheckpointStable]] = {}
         self._heights: dict[OfficeId, Height] = {}
-        self._top: Height = 0
-        self._of_honest: Handlers = {
-            VoteCast: self._voted,
-            QuorumReached: self._decides,
+        self._max_height: Height = 0
+        self._honest_handlers: Handlers = {
+            VoteCast: self._on_vote,
+            QuorumReached: self._on_quorum,
             BlockCommitted: self._on_block,
-            CheckpointStable: self._is_stable,
+            CheckpointStable: self._on_checkpoint,
             OfficeStarted: self._on_start,
             DecisionEnacted: self._on_enacted,
-            MotionDecided: self._null.observe,
+            MotionDecided: self._null_requests.observe,
         }
-        self.handlers: Handlers = {} if liars else self._of_honest
+        self.handlers: Handlers = {} if byzantine else self._honest_handlers
 
     def observe(self, now: Micros, event: Event) -> None:
-        """Check an event, unless it is a liar's."""
-        if getattr(event, "office", None) not in self._liars:
-            self._of_honest[type(event)](now, event)
+        """Check an event, unless it comes from a Byzantine office."""
+        if getattr(event, "office", None) not in self._byzantine:
+            self._honest_handlers[type(event)](now, event)
 
     def close(self, end: Micros) -> None:
         """Report empty blocks with unexplained state changes."""
-        self._null.close()
+        self._null_requests.close()
 
     def _on_block(self, now: Micros, event: BlockCommitted) -> None:
         self._heights[event.office] = event.height
-        if event.height > self._top:
-            self._top = event.height
-            self._null.states[event.height] = event.state_root
-        if not event.entries or self._null.changed:
-            self._null.observe(now, event)
+        if event.height > self._max_height:
+            self._max_height = event.height
+            self._null_requests.states[event.height] = event.state_root
+        if not event.entries or self._null_requests.changed:
+            self._null_requests.observe(now, event)
 
     def _on_start(self, now: Micros, event: OfficeStarted) -> None:
         self._heights[event.office] = event.height
-        self._top = max(self._top, event.height)
-        self._null.observe(now, event)
+        self._max_height = max(self._max_height, event.height)
+        self._null_requests.observe(now, event)
 
     def _on_enacted(self, now: Micros, event: DecisionEnacted) -> None:
-        self._null.observe(now, event)
-        self._seats.enact(event)
+        self._null_requests.observe(now, event)
+        self._membership.enact(event)
 
     # ---- votes -----------------------------------------------------------------------------------
 
-    def _voted(self, now: Micros, vote: VoteCast) -> None:
+    def _on_vote(self, now: Micros, vote: VoteCast) -> None:
         self.tally.checks += 1
         office, view, sequence, phase = vote.office, vote.round, vote.sequence, vote.phase
-        if (phase == VIEW_CHANGE or self._left) and self._leaves(now, vote):
+        if (phase == VIEW_CHANGE or self._view_changes) and self._check_view_change(now, vote):
             return
-        place = (view, sequence, vote.choice if self._liars else "")
-        question = self._questions.get(place)
-        if self._liars and phase == COMMIT:
-            at, first = self._committed.setdefault((view, sequence), (now, vote))
-            if first.choice != vote.choice:
-                self._violation(now, "pbft.two-choices", vote, at, first)
-        if question is None:
-            question = self._questions[place] = Question(now, vote, self._quorum_at(sequence))
-            self._opened(now, vote)
-        elif vote.choice != question.choice:
-            self._violation(now, "pbft.two-choices", vote, question.at, question.first)
+
+        slot_key = (view, sequence, vote.choice if self._byzantine else "")
+        slot = self._slots.get(slot_key)
+        if self._byzantine and phase == COMMIT:
+            first_at, first_commit = self._first_commits.setdefault((view, sequence), (now, vote))
+            if first_commit.choice != vote.choice:
+                self._report(now, "pbft.two-choices", vote, first_at, first_commit)
+        if slot is None:
+            slot = self._slots[slot_key] = Question(now, vote, self._count_honest_quorum(sequence))
+            self._check_first_vote(now, vote)
+        elif vote.choice != slot.choice:
+            self._report(now, "pbft.two-choices", vote, slot.at, slot.first)
+
         if phase != COMMIT:
-            question.agreed.add(office)
-        elif len(question.agreed) < question.quorum:
-            self._violation(now, "pbft.unsupported", vote, question.at, question.first)
-        if sequence <= self._lowest and phase != PRE_PREPARE and sequence <= self._low.get(office, 0):
-            # A NEW-VIEW may begin below the new primary's own checkpoint.
-            self._violation(now, "pbft.outside-window", vote, now, vote)
+            slot.agreed.add(office)
+        elif len(slot.agreed) < slot.quorum:
+            self._report(now, "pbft.unsupported", vote, slot.at, slot.first)
 
-    def _leaves(self, now: Micros, vote: VoteCast) -> bool:
-        """Check the vote against its office's last view change. True if the vote is itself a view change."""
-        left = self._left.get(vote.office)
-        if left is not None and vote.round < left[0]:
-            self._violation(now, "pbft.left-view", vote, left[1], left[2])
-        if vote.phase != VIEW_CHANGE:
-            return False
-        if left is None or vote.round > left[0]:
-            self._left[vote.office] = (vote.round, now, vote)
-        elif vote.round == left[0] and vote.choice != left[2].choice:
-            self._violation(now, "pbft.two-choices", vote, left[1], left[2])
-        return True
+        # Pre-prepares are exempt: a NEW-VIEW may begin below the new primary's own checkpoint.
+        may_be_below_window = sequence <= self._max_low_watermark and phase != PRE_PREPARE
+        if may_be_below_window and sequence <= self._low_watermarks.get(office, 0):
+            self._report(now, "pbft.outside-window", vote, now, vote)
 
-    def _opened(self, now: Micros, vote: VoteCast) -> None:
-        """Judge what a view proposes for a sequence, by the first vote on it."""
+    def _check_view_change(self, now: Micros, vote: VoteCast) -> bool:
+        """Check the vote against its office's last view change. Return whether the vote is itself a view change."""
+        is_view_change = vote.phase == VIEW_CHANGE
+        last_change = self._view_changes.get(vote.office)
+        if last_change is not None:
+            requested_view, requested_at, request = last_change
+            if vote.round < requested_view:
+                self._report(now, "pbft.left-view", vote, requested_at, request)
+                return is_view_change
+            if vote.round == requested_view:
+                if is_view_change and vote.choice != request.choice:
+                    self._report(now, "pbft.two-choices", vote, requested_at, request)
+                return is_view_change
+
+        if is_view_change:
+            self._view_changes[vote.office] = (vote.round, now, vote)
+        return is_view_change
+
+    def _check_first_vote(self, now: Micros, vote: VoteCast) -> None:
+        """Check what a view proposes for a sequence, as revealed by the first vote on it."""
         view, sequence = vote.round, vote.sequence
-        self._views[sequence] = max(view, self._views.get(sequence, 0))
-        decided = self._decided.get(sequence)
-        if decided is not None and decided[0] < view and decided[1] != vote.choice:
-            self._violation(now, "pbft.decision-dropped", vote, decided[2], decided[3])
+        self._highest_views[sequence] = max(view, self._highest_views.get(sequence, 0))
+        decision = self._decided.get(sequence)
+        if decision is not None:
+            decided_view, decided_batch, decided_at, quorum_event = decision
+            if decided_view < view and decided_batch != vote.choice:
+                self._report(now, "pbft.decision-dropped", vote, decided_at, quorum_event)
         # A checkpoint cannot be stable before any office has executed it.
-        if sequence > (self._top // self._interval + 2) * self._interval:
-            self._violation(now, "pbft.outside-window", vote, now, vote)
+        if sequence > (self._max_height // self._interval + 2) * self._interval:
+            self._report(now, "pbft.outside-window", vote, now, vote)
 
     # ---- decisions and checkpoints ----------------------------------------------------------------
 
-    def _decides(self, now: Micros, event: QuorumReached) -> None:
+    def _on_quorum(self, now: Micros, event: QuorumReached) -> None:
         sequence, view = event.height, event.round
-        before = self._decided.get(sequence)
-        if before is not None:
-            if before[1] != event.batch:
-                self._violation(now, "pbft.two-decisions", event, before[2], before[3])
-            if before[0] <= view:
+        decision = self._decided.get(sequence)
+        if decision is not None:
+            decided_view, decided_batch, decided_at, quorum_event = decision
+            if decided_batch != event.batch:
+                self._report(now, "pbft.two-decisions", event, decided_at, quorum_event)
+            if decided_view <= view:
                 return
         self._decided[sequence] = (view, event.batch, now, event)
-        # Votes of later views may precede the first report of the decision.
-        if self._views.get(sequence, 0) > view:
-            for (other_view, other, _), question in self._questions.items():
-                if other == sequence and other_view > view and question.choice != event.batch:
-                    self._violation(now, "pbft.decision-dropped", question.first, now, event)
 
-    def _is_stable(self, now: Micros, event: CheckpointStable) -> None:
+        # Votes of later views may precede the first report of the decision.
+        if self._highest_views.get(sequence, 0) > view:
+            for (slot_view, slot_sequence, _), slot in self._slots.items():
+                if slot_sequence == sequence and slot_view > view and slot.choice != event.batch:
+                    self._report(now, "pbft.decision-dropped", slot.first, now, event)
+
+    def _on_checkpoint(self, now: Micros, event: CheckpointStable) -> None:
         self.tally.checks += 1
         sequence = event.sequence
-        at, first = self._roots.setdefault(sequence, (now, event))
-        if first.state_root != event.state_root:
-            self._violation(now, "pbft.two-states", event, at, first)
-        executed = sum(height >= sequence for height in self._heights.values())
-        if executed < self._quorum_at(sequence):
-            self._violation(now, "pbft.unstable", event, now, event)
-        self._low[event.office] = max(sequence, self._low.get(event.office, 0))
-        self._lowest = max(sequence, self._lowest)
+        first_at, first_checkpoint = self._first_checkpoints.setdefault(sequence, (now, event))
+        if first_checkpoint.state_root != event.state_root:
+            self._report(now, "pbft.two-states", event, first_at, first_checkpoint)
+        executed_count = sum(height >= sequence for height in self._heights.values())
+        if executed_count < self._count_honest_quorum(sequence):
+            self._report(now, "pbft.unstable", event, now, event)
+        self._low_watermarks[event.office] = max(sequence, self._low_watermarks.get(event.office, 0))
+        self._max_low_watermark = max(sequence, self._max_low_watermark)
 
-    def _quorum_at(self, sequence: int) -> int:
-        """How many honest offices are in every quorum, at least."""
-        members = self._seats.at(sequence)
-        return byzantine_quorum(len(members)) - len(members & self._liars)
+    def _count_honest_quorum(self, sequence: int) -> int:
+        """Return the minimum number of honest offices in any quorum at this sequence."""
+        members = self._membership.at(sequence)
+        return byzantine_quorum(len(members)) - len(members & self._byzantine)
 
-    def _violation(
-        self, now: Micros, key: str, event: VoteCast | QuorumReached | CheckpointStable, at: Micros, other: Event
+    def _report(
+        self,
+        now: Micros,
+        key: str,
+        event: VoteCast | QuorumReached | CheckpointStable,
+        related_at: Micros,
+        related_event: Event,
     ) -> None:
         self.tally.break_(
             now,
             key,
             (event.office,),
-            ((at, other), (now, event)) if other is not event else ((now, event),),
+            ((related_at, related_event), (now, event)) if related_event is not event else ((now, event),),
             office=event.office,
             phase=event.phase if isinstance(event, VoteCast) else "",
             round=0 if isinstance(event, CheckpointStable) else event.round,

@@ -5,12 +5,12 @@
 `NoFinalWithoutQuorum`: enough distinct members acknowledge a block before it is committed (R-I8, R-I10, P-I4). Under
 Raft the counted entry is of the leader's term (R-I9). A membership decision applies from the next epoch. A Raft office
 reports its own voters, but they must be admitted members (R-I12, R-I19).
-The counted members must have voted so (`counted_votes`).
+The counted members must really have voted for the block (`counted_votes`).
 
-A quorum of liars is not detected: Raft trusts its members, and PBFT bounds the number of liars.
+A quorum of Byzantine offices is not detected: Raft trusts its members, and PBFT assumes a bound on their number.
 """
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from typing import Final
 
 from ipchain.checkers.consensus.counted_votes import Votes
@@ -50,96 +50,101 @@ Sources: Raft paper, section 5.2; PBFT and HotStuff papers, section 3; Tendermin
 """
 
 NO_SUCH_RULE: Final = -1
-"""The counted round of models that do not care in which round an entry was proposed."""
+"""The `counted_round` of a quorum under models that do not care in which round an entry was proposed."""
 
 REPORT_THEIR_VOTERS: Final = frozenset(("raft",))
 """Models whose members change step by step, in an office's own log, and not at one height for all."""
 
 CERTIFIES: Final = frozenset(("pbft", "hub", "hotstuff", "tendermint", "authority"))
-"""Models whose decisions carry the names of a quorum."""
+"""Models whose blocks carry a certificate that names a quorum."""
 
-_REMEMBERED: Final = 1024
-"""Many offices show the same quorum for one decision. So many valid ones are kept, to check each of them once."""
+_MAX_CACHED_QUORUMS: Final = 1024
+"""Many offices report the same quorum for one decision, so valid quorums are cached and each is checked once."""
 
 
 class VotesOnce:
-    """One choice per office, phase, round and sequence. With a new store an office has a new key, and votes anew."""
+    """Checks that an office makes only one choice per phase, round and sequence.
 
-    __slots__ = ("_cast", "tally")
+    An office with a new store has a new key, so its earlier votes no longer bind it.
+    """
+
+    __slots__ = ("_first_votes", "tally")
     name: Final = "votes-once"
     watches: Final[tuple[type[Event], ...]] = (VoteCast, StoreOpened)
 
     def __init__(self) -> None:
         self.tally = CheckCount()
-        self._cast: dict[tuple[str, int, int], dict[OfficeId, tuple[Micros, VoteCast]]] = {}
+        self._first_votes: dict[tuple[str, int, int], dict[OfficeId, tuple[Micros, VoteCast]]] = {}
         """By phase, round and sequence, then by office, so that all voters share one key."""
 
     def observe(self, now: Micros, event: Event) -> None:
         """Check a vote, or forget those of a replaced key."""
         if type(event) is StoreOpened:
-            for earlier in self._cast.values() if event.row == NEW_STORE else ():
-                earlier.pop(event.office, None)
+            if event.row == NEW_STORE:
+                for votes_by_office in self._first_votes.values():
+                    votes_by_office.pop(event.office, None)
             return
+
         assert isinstance(event, VoteCast)
         self.tally.checks += 1
-        question = (event.phase, event.round, event.sequence)
-        answers = self._cast.get(question)
-        if answers is None:
-            answers = self._cast[question] = {}
-        at, first = answers.setdefault(event.office, (now, event))
-        if first.choice != event.choice:
+        slot = (event.phase, event.round, event.sequence)
+        votes = self._first_votes.get(slot)
+        if votes is None:
+            votes = self._first_votes[slot] = {}
+        first_at, first_vote = votes.setdefault(event.office, (now, event))
+        if first_vote.choice != event.choice:
             self.tally.break_(
                 now,
                 "votes-once.twice",
                 (event.office,),
-                ((at, first), (now, event)),
+                ((first_at, first_vote), (now, event)),
                 office=event.office,
                 phase=event.phase,
                 round=event.round,
                 sequence=event.sequence,
-                first=first.choice[:12],
+                first=first_vote.choice[:12],
                 second=event.choice[:12],
                 at=now,
             )
 
     def close(self, end: Micros) -> None:
-        """No final check is needed."""
+        """Do nothing: there is no final check."""
 
 
 class OneLeader:
-    """At most one office leads a round.
+    """Checks that at most one office leads a round.
 
-    With `terms` (Raft) an office's terms only grow, through crashes too, and a leader resigns before it enters another
-    one (R-I3, R-I17). In other protocols an office may enter a round again after a crash.
+    With `terms` (Raft), an office's terms only grow, even across crashes, and a leader steps down before it enters
+    another term (R-I3, R-I17). In other protocols an office may enter a round again after a crash.
     """
 
-    __slots__ = ("_entered", "_leaders", "_leading", "_terms", "tally")
+    __slots__ = ("_entered", "_has_terms", "_leaders", "_leading", "tally")
     name: Final = "one-leader"
     watches: Final[tuple[type[Event], ...]] = (LeaderChosen, RoundEntered, SteppedDown, OfficeStarted, StoreOpened)
 
     def __init__(self, *, terms: bool = False) -> None:
         self.tally = CheckCount()
-        self._terms = terms
+        self._has_terms = terms
         self._leaders: dict[int, tuple[Micros, LeaderChosen]] = {}
         self._entered: dict[OfficeId, tuple[Micros, RoundEntered]] = {}
         self._leading: dict[OfficeId, tuple[Micros, LeaderChosen]] = {}
 
     def observe(self, now: Micros, event: Event) -> None:
-        """An office begins to lead, stops, or enters a round."""
+        """Handle an office that becomes leader, stops leading, or enters a round."""
         match event:
             case LeaderChosen():
                 self.tally.checks += 1
-                at, first = self._leaders.setdefault(event.round, (now, event))
-                if first.office != event.office:
-                    self._violation(now, event, "one-leader.two", at, first)
+                earlier_at, first_leader = self._leaders.setdefault(event.round, (now, event))
+                if first_leader.office != event.office:
+                    self._report(now, event, "one-leader.two", earlier_at, first_leader)
                 self._leading[event.office] = (now, event)
-            case RoundEntered() if self._terms:
+            case RoundEntered() if self._has_terms:
                 self.tally.checks += 1
-                at, last = self._entered.get(event.office, (now, None))
-                if last is not None and last.round >= event.round:
-                    self._violation(now, event, "one-leader.term-fell", at, last)
+                earlier_at, last_entered = self._entered.get(event.office, (now, None))
+                if last_entered is not None and last_entered.round >= event.round:
+                    self._report(now, event, "one-leader.term-fell", earlier_at, last_entered)
                 elif event.office in self._leading:
-                    self._violation(now, event, "one-leader.still-leading", *self._leading[event.office])
+                    self._report(now, event, "one-leader.still-leading", *self._leading[event.office])
                 self._entered[event.office] = (now, event)
             case StoreOpened() if event.row == NEW_STORE:
                 self._entered.pop(event.office, None)
@@ -149,26 +154,31 @@ class OneLeader:
                 pass
 
     def close(self, end: Micros) -> None:
-        """No final check is needed."""
+        """Do nothing: there is no final check."""
 
-    def _violation(
-        self, now: Micros, event: LeaderChosen | RoundEntered, key: str, at: Micros, first: LeaderChosen | RoundEntered
+    def _report(
+        self,
+        now: Micros,
+        event: LeaderChosen | RoundEntered,
+        key: str,
+        earlier_at: Micros,
+        earlier_event: LeaderChosen | RoundEntered,
     ) -> None:
         self.tally.break_(
             now,
             key,
-            tuple(dict.fromkeys((first.office, event.office))),
-            ((at, first), (now, event)),
+            tuple(dict.fromkeys((earlier_event.office, event.office))),
+            ((earlier_at, earlier_event), (now, event)),
             round=event.round,
-            before=first.round,
-            first=first.office,
+            before=earlier_event.round,
+            first=earlier_event.office,
             office=event.office,
             at=now,
         )
 
 
 class OneLeaderOfPlugin:
-    """`OneLeader` for a user's protocol. Once its rounds are seen to restart, each height has rounds of its own."""
+    """`OneLeader` for a plugin's protocol. If its rounds restart at each height, each height is checked separately."""
 
     name: Final = "one-leader"
     watches: Final[tuple[type[Event], ...]] = (LeaderChosen, RoundEntered, BlockCommitted, OfficeStarted)
@@ -180,7 +190,7 @@ class OneLeaderOfPlugin:
         self._by_height: dict[Height, OneLeader] = {}
 
     def observe(self, now: Micros, event: Event) -> None:
-        """An office begins to lead, enters a round, or reaches a height."""
+        """Handle an office that becomes leader, enters a round, or reaches a height."""
         if isinstance(event, BlockCommitted | OfficeStarted):
             self._heights[event.office] = event.height
         elif isinstance(event, RoundEntered) and event.why == ROUNDS_RESTART and not self._rounds_restart:
@@ -188,110 +198,115 @@ class OneLeaderOfPlugin:
             self._by_height.clear()
         elif isinstance(event, LeaderChosen):
             height = self._heights.get(event.office, 0) if self._rounds_restart else 0
-            leaders = self._by_height.setdefault(height, OneLeader())
-            leaders.tally = self.tally
-            leaders.observe(now, event)
+            height_checker = self._by_height.setdefault(height, OneLeader())
+            height_checker.tally = self.tally
+            height_checker.observe(now, event)
 
     def close(self, end: Micros) -> None:
-        """No final check is needed."""
+        """Do nothing: there is no final check."""
 
 
 class NoFinalWithoutQuorum:
-    """Every committed batch was acknowledged for its height by a quorum of the members before.
+    """Checks that a quorum of members acknowledged every batch for its height before it was committed.
 
-    `model` and `seats` decide how many that is. Where the model's decisions carry names (PBFT), those names are a
-    quorum too. With `votes`, every counted member except the `liars` must have voted for the decision.
+    `model` and `membership` determine the size of a quorum. If the model's blocks carry a certificate (PBFT, for
+    example), its signers must be a quorum too. With `votes`, every counted member that is not `byzantine` must have
+    voted for the decision.
     """
 
     __slots__ = (
-        "_certifies", "_compared", "_liars", "_proven", "_quorum", "_quorums", "_reached", "_said", "_say", "_seats",
-        "_votes", "handlers", "tally", "watches",
+        "_byzantine", "_decision_rounds", "_has_certificates", "_membership", "_offices_report_voters", "_quorum_size",
+        "_reported_voters", "_required_power", "_valid_quorums", "_verified_votes", "_votes", "handlers", "tally",
+        "watches",
     )  # fmt: skip
     name: Final = "no-final-without-quorum"
 
     def __init__(
-        self, model: str, seats: Voters, votes: Votes | None = None, liars: frozenset[OfficeId] = frozenset()
+        self, model: str, membership: Voters, votes: Votes | None = None, byzantine: frozenset[OfficeId] = frozenset()
     ) -> None:
         self.tally = CheckCount()
         self.handlers: Handlers = {
             **({} if votes is None else dict.fromkeys(votes.watches, votes.observe)),
             QuorumReached: self._on_quorum,
             BlockCommitted: self._on_block,
-            VotersChanged: self._changed,
-            DecisionEnacted: lambda _now, event: seats.enact(event),
+            VotersChanged: self._on_voters_changed,
+            DecisionEnacted: lambda _now, event: membership.enact(event),
             OfficeStarted: self._on_start,
         }
         self.watches: tuple[type[Event], ...] = tuple(self.handlers)
         self._votes = votes
-        self._liars = liars
-        self._compared: set[tuple[Height, str, tuple[OfficeId, ...], int]] = set()
-        """Height, batch, counted members and round of the latest quorums whose votes were found."""
-        self._quorum = QUORUM.get(model) or MODELS[model].quorum
-        self._seats = seats
-        self._say = model in REPORT_THEIR_VOTERS
-        self._said: dict[OfficeId, list[tuple[Height, Groups]]] = {}
+        self._byzantine = byzantine
+        self._verified_votes: set[tuple[Height, str, tuple[OfficeId, ...], int]] = set()
+        """A cache of the quorums whose members' votes were found: height, batch, counted members and round."""
+        self._quorum_size = QUORUM.get(model) or MODELS[model].quorum
+        self._membership = membership
+        self._offices_report_voters = model in REPORT_THEIR_VOTERS
+        self._reported_voters: dict[OfficeId, list[tuple[Height, Groups]]] = {}
         """The voters that each office reports, with their first height; newest last."""
-        self._quorums: dict[frozenset[OfficeId], int] = {}
-        self._certifies = model in CERTIFIES
-        self._reached: dict[tuple[Height, str], int] = {}
+        self._required_power: dict[frozenset[OfficeId], int] = {}
+        self._has_certificates = model in CERTIFIES
+        self._decision_rounds: dict[tuple[Height, str], int] = {}
         """The round in which each decision was first counted."""
-        self._proven: dict[tuple[OfficeId, ...], Groups] = {}
-        """The latest valid quorums, with the groups that they are a quorum of."""
+        self._valid_quorums: dict[tuple[OfficeId, ...], Groups] = {}
+        """A cache of valid quorums, each with the voter groups for which it is valid."""
 
     def observe(self, now: Micros, event: Event) -> None:
-        """A quorum was counted, an office committed, or others vote from now on."""
+        """Handle a quorum, a committed block, a vote, a restart or a change of members."""
         self.handlers[type(event)](now, event)
 
     def close(self, end: Micros) -> None:
-        """No final check is needed."""
+        """Do nothing: there is no final check."""
 
     def _on_quorum(self, now: Micros, event: QuorumReached) -> None:
         if event.counted_round not in (NO_SUCH_RULE, event.round):
-            self._violation(now, event, "quorum.old-round", event.members)
+            self._report(now, event, "quorum.old-round", event.members)
         elif self._is_quorum(event.members, event):
-            self._reached.setdefault((event.height, event.batch), event.round)
-            if (event.height, event.batch, event.members, event.round) not in self._compared:
-                self._compare(now, event, event.members, event.round)
+            self._decision_rounds.setdefault((event.height, event.batch), event.round)
+            if (event.height, event.batch, event.members, event.round) not in self._verified_votes:
+                self._check_votes(now, event, event.members, event.round)
         else:
-            self._violation(now, event, "quorum.not-one", event.members)
+            self._report(now, event, "quorum.not-one", event.members)
 
     def _on_block(self, now: Micros, event: BlockCommitted) -> None:
         self.tally.checks += 1
-        round_ = self._reached.get((event.height, event.batch))
+        round_ = self._decision_rounds.get((event.height, event.batch))
         if round_ is None:
-            self._violation(now, event, "quorum.missing", ())
-        elif self._certifies:
+            self._report(now, event, "quorum.missing", ())
+        elif self._has_certificates:
             if not self._is_quorum(event.certified_by, event):
-                self._violation(now, event, "quorum.not-certified", event.certified_by)
-            elif (event.height, event.batch, event.certified_by, round_) not in self._compared:
-                self._compare(now, event, event.certified_by, round_)
+                self._report(now, event, "quorum.not-certified", event.certified_by)
+            elif (event.height, event.batch, event.certified_by, round_) not in self._verified_votes:
+                self._check_votes(now, event, event.certified_by, round_)
 
     def _on_start(self, now: Micros, event: OfficeStarted) -> None:
         if self._votes is not None and OfficeStarted in self._votes.watches:
             self._votes.observe(now, event)
         # After a restart the office reports its voters again, from durable state.
-        self._said.pop(event.office, None)
+        self._reported_voters.pop(event.office, None)
 
-    def _compare(
+    def _check_votes(
         self, now: Micros, event: QuorumReached | BlockCommitted, counted: tuple[OfficeId, ...], round_: int
     ) -> None:
-        """Check that the counted members voted for this decision. A block's proof may be of any round."""
+        """Check that the counted members voted for this decision. A block's certificate may be from any round."""
         if self._votes is None or self.tally.breach is not None:
             return
-        honest = [office for office in counted if office not in self._liars] if self._liars else counted
-        exactly = type(event) is QuorumReached
-        if missing := self._votes.missing(honest, event.height, event.batch, round_, exactly=exactly):
-            self._violation(now, event, "quorum.not-voted", counted, wrong=tuple(sorted(missing)))
-        elif exactly:
-            if len(self._compared) >= _REMEMBERED:
-                self._compared.clear()
-            self._compared.add((event.height, event.batch, counted, round_))
+        honest_offices: Sequence[OfficeId] = counted
+        if self._byzantine:
+            honest_offices = [office for office in counted if office not in self._byzantine]
 
-    def _changed(self, now: Micros, event: VotersChanged) -> None:
+        is_round_exact = type(event) is QuorumReached
+        if missing := self._votes.missing(honest_offices, event.height, event.batch, round_, exactly=is_round_exact):
+            self._report(now, event, "quorum.not-voted", counted, wrong=tuple(sorted(missing)))
+        elif is_round_exact:
+            if len(self._verified_votes) >= _MAX_CACHED_QUORUMS:
+                self._verified_votes.clear()
+            self._verified_votes.add((event.height, event.batch, counted, round_))
+
+    def _on_voters_changed(self, now: Micros, event: VotersChanged) -> None:
         groups = tuple(frozenset(group) for group in (event.voters, event.outgoing) if group)
-        self._said.setdefault(event.office, []).append((event.from_height, groups))
-        strangers = tuple(office for office in event.voters if office not in self._seats.admitted)
-        if strangers:
+        self._reported_voters.setdefault(event.office, []).append((event.from_height, groups))
+        non_members = tuple(office for office in event.voters if office not in self._membership.admitted)
+        if non_members:
             self.tally.break_(
                 now,
                 "quorum.strangers",
@@ -299,47 +314,51 @@ class NoFinalWithoutQuorum:
                 ((now, event),),
                 office=event.office,
                 height=event.from_height,
-                counted=strangers,
+                counted=non_members,
                 at=now,
             )
 
-    def _needed(self, event: QuorumReached | BlockCommitted) -> Groups:
-        """The groups of which this office needs a quorum each at this height."""
-        if self._say:
+    def _find_voter_groups(self, event: QuorumReached | BlockCommitted) -> Groups:
+        """Return the groups of voters in each of which this office needs a quorum at this height."""
+        if self._offices_report_voters:
             # Until it reports a change, it counts the initial members.
-            return in_force(self._said.get(event.office) or self._seats.by_height[:1], event.height)
-        return in_force(self._seats.by_height, event.height)
+            return in_force(self._reported_voters.get(event.office) or self._membership.by_height[:1], event.height)
+        return in_force(self._membership.by_height, event.height)
 
     def _is_quorum(self, offices: tuple[OfficeId, ...], event: QuorumReached | BlockCommitted) -> bool:
-        """True for enough distinct members of each group, with no outsider."""
-        since, groups = self._seats.by_height[-1]
-        if self._say or event.height < since:
-            groups = self._needed(event)
-        if self._proven.get(offices) is groups:
+        """Return whether the offices are distinct, are all voters, and hold enough power in each group."""
+        from_height, groups = self._membership.by_height[-1]
+        if self._offices_report_voters or event.height < from_height:
+            groups = self._find_voter_groups(event)
+        if self._valid_quorums.get(offices) is groups:
             return True
-        different = frozenset(offices)
-        if len(different) != len(offices):
+
+        distinct_offices = frozenset(offices)
+        if len(distinct_offices) != len(offices):
             return False
         if len(groups) == 1:  # fast path: the usual case, checked for every quorum
             (group,) = groups
-            is_one = different <= group and self._seats.power_of(different) >= self._enough(group)
+            if not distinct_offices <= group:
+                return False
+            is_quorum = self._membership.power_of(distinct_offices) >= self._get_required_power(group)
         else:
-            is_one = different <= frozenset().union(*groups) and all(
-                self._seats.power_of(different & group) >= self._enough(group) for group in groups
+            is_quorum = distinct_offices <= frozenset().union(*groups) and all(
+                self._membership.power_of(distinct_offices & group) >= self._get_required_power(group)
+                for group in groups
             )
-        if is_one:
-            if len(self._proven) >= _REMEMBERED:
-                self._proven.clear()
-            self._proven[offices] = groups
-        return is_one
+        if is_quorum:
+            if len(self._valid_quorums) >= _MAX_CACHED_QUORUMS:
+                self._valid_quorums.clear()
+            self._valid_quorums[offices] = groups
+        return is_quorum
 
-    def _enough(self, group: frozenset[OfficeId]) -> int:
-        enough = self._quorums.get(group)
-        if enough is None:
-            enough = self._quorums[group] = self._quorum(self._seats.power_of(group))
-        return enough
+    def _get_required_power(self, group: frozenset[OfficeId]) -> int:
+        required_power = self._required_power.get(group)
+        if required_power is None:
+            required_power = self._required_power[group] = self._quorum_size(self._membership.power_of(group))
+        return required_power
 
-    def _violation(
+    def _report(
         self,
         now: Micros,
         event: QuorumReached | BlockCommitted,
@@ -347,10 +366,10 @@ class NoFinalWithoutQuorum:
         counted: tuple[OfficeId, ...],
         wrong: tuple[OfficeId, ...] = (),
     ) -> None:
-        groups = self._needed(event)
-        needed = max(map(self._enough, groups))
+        groups = self._find_voter_groups(event)
+        needed = max(map(self._get_required_power, groups))
         if key in {"quorum.not-one", "quorum.not-certified"}:
-            key, wrong, needed = self._cause(counted, groups) or (key, wrong, needed)
+            key, wrong, needed = self._explain_invalid_quorum(counted, groups) or (key, wrong, needed)
         self.tally.break_(
             now,
             key,
@@ -364,14 +383,23 @@ class NoFinalWithoutQuorum:
             at=now,
         )
 
-    def _cause(self, counted: tuple[OfficeId, ...], groups: Groups) -> tuple[str, tuple[OfficeId, ...], int] | None:
-        """Why these are no quorum, if not by their number alone: a sentence, the offices it names, the votes needed."""
-        needed = max(map(self._enough, groups))
+    def _explain_invalid_quorum(
+        self, counted: tuple[OfficeId, ...], groups: Groups
+    ) -> tuple[str, tuple[OfficeId, ...], int] | None:
+        """Explain why the counted offices are not a quorum, or return None if they are merely too few.
+
+        The result has a sentence key, the offices to name in it, and the voting power needed.
+        """
+        needed = max(map(self._get_required_power, groups))
         if outsiders := set(counted).difference(*groups):
             return "quorum.no-voter", tuple(sorted(outsiders)), needed
-        if twice := {office for office in counted if counted.count(office) > 1}:
-            return "quorum.twice", tuple(sorted(twice)), needed
+        if duplicates := {office for office in counted if counted.count(office) > 1}:
+            return "quorum.twice", tuple(sorted(duplicates)), needed
         if len(groups) == 1:
             return None
-        short = next(group for group in groups if self._seats.power_of(group & set(counted)) < self._enough(group))
-        return "quorum.one-group", tuple(sorted(short)), self._enough(short)
+        short_group = next(
+            group
+            for group in groups
+            if self._membership.power_of(group & set(counted)) < self._get_required_power(group)
+        )
+        return "quorum.one-group", tuple(sorted(short_group)), self._get_required_power(short_group)

@@ -11,7 +11,7 @@
 It follows that no quorum votes for another value once a third of the power is locked on one (M-I10).
 Source: arXiv 1807.04938, Algorithm 1 and lemma 4.
 
-Only honest offices are judged. A liar may have proposed anything, and may have completed any quorum.
+Only honest offices are checked. A Byzantine office may have proposed anything, and may have completed any quorum.
 """
 
 from collections import defaultdict
@@ -29,103 +29,115 @@ NIL: Final = "nil"
 
 
 class Ballots:
-    """The votes at one height: power by round, by choice, and in total."""
+    """The proposals and prevotes of honest offices at one height.
+
+    `proposed` and `prevotes` (voting power) are keyed by round and value. `quorum` is the honest power in any quorum.
+    """
 
     __slots__ = ("answered", "prevotes", "proposed", "quorum", "voted")
 
-    def __init__(self, power: int, lying: int) -> None:
-        self.quorum = quorum_power(power) - lying
+    def __init__(self, total_power: int, byzantine_power: int) -> None:
+        self.quorum = quorum_power(total_power) - byzantine_power
         self.answered: set[tuple[OfficeId, str, int]] = set()
-        """The votes already counted, by office and round."""
+        """The messages already counted: office, phase and round."""
         self.proposed: set[tuple[int, str]] = set()
         self.prevotes: defaultdict[tuple[int, str], int] = defaultdict(int)
         self.voted: defaultdict[int, int] = defaultdict(int)
-        """Power that prevoted at all, by round."""
+        """The power that prevoted for any value or nil, by round."""
 
 
 class TendermintRules:
     """Checks the precondition of each vote. `safety` checks for double votes."""
 
-    __slots__ = ("_heights", "_last", "_liars", "_locks", "_seats", "handlers", "tally")
+    __slots__ = ("_byzantine", "_last_position", "_locks", "_membership", "_votes_by_height", "handlers", "tally")
     name: Final = "protocol-rules"
     watches: Final[tuple[type[Event], ...]] = (VoteCast, DecisionEnacted)
 
-    def __init__(self, seats: Voters, liars: frozenset[OfficeId] = frozenset()) -> None:
+    def __init__(self, membership: Voters, byzantine: frozenset[OfficeId] = frozenset()) -> None:
         self.tally = CheckCount()
-        self._liars = liars
-        self._seats = seats
-        self._heights: dict[Height, Ballots] = {}
-        self._last: defaultdict[OfficeId, tuple[Height, int, int]] = defaultdict(lambda: (0, 0, 0))
+        self._byzantine = byzantine
+        self._membership = membership
+        self._votes_by_height: dict[Height, Ballots] = {}
+        self._last_position: defaultdict[OfficeId, tuple[Height, int, int]] = defaultdict(lambda: (0, 0, 0))
         """Height, round and step of each office's latest message."""
         self._locks: dict[OfficeId, tuple[Micros, VoteCast]] = {}
         """Each office's latest precommit for a value."""
-        self.handlers: Handlers = {VoteCast: self._voted, DecisionEnacted: lambda _now, event: seats.enact(event)}
+        self.handlers: Handlers = {
+            VoteCast: self._on_vote,
+            DecisionEnacted: lambda _now, event: membership.enact(event),
+        }
 
     def observe(self, now: Micros, event: Event) -> None:
         """Handle a vote or a membership change."""
         self.handlers[type(event)](now, event)
 
     def close(self, end: Micros) -> None:
-        """No final check is needed."""
+        """Do nothing: there is no final check."""
 
-    def _voted(self, now: Micros, event: VoteCast) -> None:
+    def _on_vote(self, now: Micros, event: VoteCast) -> None:
         office, height, round_, phase = event.office, event.sequence, event.round, event.phase
-        if office in self._liars:
+        if office in self._byzantine:
             return
         self.tally.checks += 1
-        ballots = self._heights.get(height)
-        if ballots is None:
-            members = self._seats.at(height)
-            ballots = self._heights[height] = Ballots(
-                self._seats.power_of(members), self._seats.power_of(members & self._liars)
+        votes = self._votes_by_height.get(height)
+        if votes is None:
+            members = self._membership.at(height)
+            votes = self._votes_by_height[height] = Ballots(
+                self._membership.power_of(members), self._membership.power_of(members & self._byzantine)
             )
-        question = (office, phase, round_)
-        if question in ballots.answered:
-            return  # resent after a crash
-        ballots.answered.add(question)
-        before, place = self._last[office], (height, round_, STEPS.index(phase))
-        if place < before or (phase == "precommit" and before != (height, round_, 1)):
-            self._violation(now, event, "tendermint.order")
-        self._last[office] = place
-        if phase == "prevote":
-            self._prevote(now, event, ballots)
-        elif phase == "precommit":
-            self._precommit(now, event, ballots)
-        else:
-            ballots.proposed.add((round_, event.choice))
 
-    def _prevote(self, now: Micros, event: VoteCast, ballots: Ballots) -> None:
-        power = self._seats.power_of((event.office,))
+        message_key = (office, phase, round_)
+        if message_key in votes.answered:
+            return  # resent after a crash
+        votes.answered.add(message_key)
+
+        last_position = self._last_position[office]
+        position = (height, round_, STEPS.index(phase))
+        skips_prevote = phase == "precommit" and last_position != (height, round_, 1)
+        if position < last_position or skips_prevote:
+            self._report(now, event, "tendermint.order")
+        self._last_position[office] = position
+
+        if phase == "prevote":
+            self._check_prevote(now, event, votes)
+        elif phase == "precommit":
+            self._check_precommit(now, event, votes)
+        else:
+            votes.proposed.add((round_, event.choice))
+
+    def _check_prevote(self, now: Micros, event: VoteCast, votes: Ballots) -> None:
+        power = self._membership.power_of((event.office,))
         vote = (event.round, event.choice)
-        ballots.voted[event.round] += power
-        ballots.prevotes[vote] += power
+        votes.voted[event.round] += power
+        votes.prevotes[vote] += power
         if event.choice == NIL:
             return
-        if vote not in ballots.proposed and not (self._liars and self._may_be_proposed_by_liar(event, ballots)):
-            self._violation(now, event, "tendermint.not-proposed")
-        at, lock = self._locks.get(event.office, (now, event))
+        if vote not in votes.proposed and not (self._byzantine and self._may_have_byzantine_proposer(event, votes)):
+            self._report(now, event, "tendermint.not-proposed")
+
+        locked_at, lock = self._locks.get(event.office, (now, event))
         if lock.sequence == event.sequence and lock.choice != event.choice:
-            since = range(lock.round, event.round)
-            if all(ballots.prevotes[round_, event.choice] < ballots.quorum for round_ in since):
-                self._violation(now, event, "tendermint.locked", (at, lock))
+            rounds_since_lock = range(lock.round, event.round)
+            if all(votes.prevotes[round_, event.choice] < votes.quorum for round_ in rounds_since_lock):
+                self._report(now, event, "tendermint.locked", (locked_at, lock))
 
-    def _may_be_proposed_by_liar(self, event: VoteCast, ballots: Ballots) -> bool:
-        """True when no honest office proposed in this round: then a liar did."""
-        return all(round_ != event.round for round_, _ in ballots.proposed)
+    def _may_have_byzantine_proposer(self, event: VoteCast, votes: Ballots) -> bool:
+        """Return whether no honest office proposed in this round, so that any proposal was a Byzantine office's."""
+        return all(round_ != event.round for round_, _ in votes.proposed)
 
-    def _precommit(self, now: Micros, event: VoteCast, ballots: Ballots) -> None:
-        voted = ballots.voted[event.round] if event.choice == NIL else ballots.prevotes[event.round, event.choice]
-        if voted < ballots.quorum:
-            self._violation(now, event, "tendermint.no-quorum")
+    def _check_precommit(self, now: Micros, event: VoteCast, votes: Ballots) -> None:
+        prevoted_power = votes.voted[event.round] if event.choice == NIL else votes.prevotes[event.round, event.choice]
+        if prevoted_power < votes.quorum:
+            self._report(now, event, "tendermint.no-quorum")
         if event.choice != NIL:
             self._locks[event.office] = (now, event)
 
-    def _violation(self, now: Micros, event: VoteCast, key: str, *before: tuple[Micros, VoteCast]) -> None:
+    def _report(self, now: Micros, event: VoteCast, key: str, *earlier_events: tuple[Micros, VoteCast]) -> None:
         self.tally.break_(
             now,
             key,
             (event.office,),
-            (*before, (now, event)),
+            (*earlier_events, (now, event)),
             office=event.office,
             phase=event.phase,
             round=event.round,

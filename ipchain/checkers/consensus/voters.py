@@ -1,6 +1,6 @@
 """The voting members and their power at each height, derived from governance decisions.
 
-Not here: Raft, whose members change step by step in each office's own log (`safety`).
+Raft is different: its members change step by step in each office's own log, which `safety` follows.
 """
 
 from collections.abc import Callable, Collection, Mapping
@@ -14,18 +14,18 @@ from ipchain.trace import DecisionEnacted
 NextEpoch = Callable[[Height], Height]
 
 Groups = tuple[frozenset[OfficeId], ...]
-"""A quorum of each is needed: of the members, and while these change (Raft) of those before them."""
+"""The sets of voters that must each reach a quorum: the members and, during Raft's joint consensus, the old ones."""
 
 
 class Voters:
-    """The members by height.
+    """The voting members at each height.
 
     `members` are the initial ones. `next_epoch` maps the height of a membership decision to the first block that the
-    new members vote on; None if members never change. Only `offices` can become voters, with the power given there, or
-    one.
+    new members vote on; None if members never change. Only `offices` can become voters, with the voting power given
+    there. The default power is 1.
     """
 
-    __slots__ = ("_alike", "_enacted", "_next_epoch", "_power", "admitted", "by_height")
+    __slots__ = ("_enacted", "_has_equal_power", "_next_epoch", "_power", "admitted", "by_height")
 
     def __init__(
         self,
@@ -35,7 +35,7 @@ class Voters:
     ) -> None:
         self._next_epoch = next_epoch
         self._power = dict.fromkeys(members, 1) | dict(offices)
-        self._alike = set(self._power.values()) <= {1}
+        self._has_equal_power = set(self._power.values()) <= {1}
         self._enacted: set[tuple[Height, str]] = set()
         self.by_height: list[tuple[Height, Groups]] = [(0, (frozenset(members),))]
         """Each set of voters with its first height; newest last."""
@@ -49,31 +49,41 @@ class Voters:
         if (event.height, event.motion) in self._enacted:
             return
         self._enacted.add((event.height, event.motion))
-        ((members,),) = (self.by_height[-1][1],)
-        concerned = {OfficeId(event.concerns)} & self._power.keys()
-        self.admitted |= concerned
-        members = members | concerned if event.kind == "admit-office" else members - concerned
+
+        _, current_groups = self.by_height[-1]
+        (members,) = current_groups
+        affected_offices = {OfficeId(event.concerns)} & self._power.keys()
+        self.admitted |= affected_offices
+        members = members | affected_offices if event.kind == "admit-office" else members - affected_offices
         self.by_height.append((self._next_epoch(event.height - 1), (members,)))
 
     def at(self, height: Height) -> frozenset[OfficeId]:
-        """The voters for the block at this height."""
+        """Return the voters for the block at this height."""
         return in_force(self.by_height, height)[0]
 
     def power_of(self, offices: Collection[OfficeId]) -> int:
-        """The total voting power of these distinct offices."""
-        return len(offices) if self._alike else sum(self._power.get(office, 1) for office in offices)
+        """Return the total voting power of these distinct offices."""
+        if self._has_equal_power:
+            return len(offices)
+        return sum(self._power.get(office, 1) for office in offices)
 
 
 def voters_of(scenario: Scenario) -> Voters:
-    """The voters at the start of the scenario."""
-    consensus, others = scenario.consensus, scenario.governance.constitution.non_validators
-    powers = {office.code: consensus.power_of(office) for office in scenario.offices if office.code not in others}
+    """Build the voters at the start of the scenario."""
+    consensus = scenario.consensus
+    non_validators = scenario.governance.constitution.non_validators
+    powers = {
+        office.code: consensus.power_of(office) for office in scenario.offices if office.code not in non_validators
+    }
     return Voters(consensus.members, next_epoch_of(consensus.settings), powers)
 
 
-def in_force(known: list[tuple[Height, Groups]], height: Height) -> Groups:
-    """The newest that is in force at this height; before all of them, the first."""
-    newest = known[-1]
-    if newest[0] <= height:
-        return newest[1]
-    return next((groups for from_height, groups in reversed(known) if from_height <= height), known[0][1])
+def in_force(history: list[tuple[Height, Groups]], height: Height) -> Groups:
+    """Find the newest voter groups in force at this height, or the oldest if the height precedes them all."""
+    from_height, groups = history[-1]
+    if from_height <= height:  # fast path: the usual case
+        return groups
+    for from_height, groups in reversed(history):
+        if from_height <= height:
+            return groups
+    return history[0][1]

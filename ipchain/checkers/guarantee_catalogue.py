@@ -1,0 +1,255 @@
+"""The catalogue of guarantees: the named invariants that can be checked on a ledger, and how to build each.
+
+A guarantee sees only the events of honest offices, with a few exceptions. If the consortium refounds its ledger during
+the run, most guarantees are checked on each ledger separately.
+"""
+
+from collections.abc import Callable, Mapping
+from typing import Final
+
+from ipchain.checkers.consensus.accusations import HonestProofsHold, OnlyLiarsAccused
+from ipchain.checkers.consensus.audits import MessagesKeepRules
+from ipchain.checkers.consensus.counted_votes import votes_under
+from ipchain.checkers.consensus.hotstuff_rules import HotStuffOrder, HotStuffRules
+from ipchain.checkers.consensus.pbft_rules import PbftRules
+from ipchain.checkers.consensus.raft_rules import RaftRules
+from ipchain.checkers.consensus.safety import NoFinalWithoutQuorum, OneLeader, OneLeaderOfPlugin, VotesOnce
+from ipchain.checkers.consensus.steady_leader import SteadyLeader
+from ipchain.checkers.consensus.tendermint_rules import TendermintRules
+from ipchain.checkers.consensus.voters import voters_of
+from ipchain.checkers.faults_strike import FaultsStrike
+from ipchain.checkers.governance.ballot_recount import DecisionsFollowFromBallots
+from ipchain.checkers.governance.each_ledger import OnEachLedger, Subject
+from ipchain.checkers.governance.held_blocks import SameLedgerAfterRefounding
+from ipchain.checkers.governance.refounding import RefoundedByClause
+from ipchain.checkers.governance.settings import EndorsedAsRequired, SchemaUnderstood
+from ipchain.checkers.ledger.ended_keys import KeysEndInTime
+from ipchain.checkers.ledger.ledgers import NothingLost, SameLedger
+from ipchain.checkers.ledger.liveness import RegistersAgreeAfterFaults
+from ipchain.checkers.ledger.one_order import OneOrder
+from ipchain.checkers.ledger.signatures import CertificatesVerify, SignedByItsOffice
+from ipchain.checkers.ledger.true_dates import TrueDates
+from ipchain.checkers.ledger.witness import WitnessAgrees
+from ipchain.checkers.plugin_check import PluginCheck
+from ipchain.checkers.second_reading.due_dates import DueDates
+from ipchain.checkers.second_reading.lifecycle import LifeCycleRespected
+from ipchain.checkers.second_reading.register_rules import RegisterRules
+from ipchain.checkers.second_reading.title import OneOwner
+from ipchain.checkers.verdict import CheckCount, Guarantee, observation_sentence
+from ipchain.consensus.hotstuff.rules import RULES
+from ipchain.consensus.hotstuff.settings import HotStuffSettings
+from ipchain.consensus.pbft.epochs import interval_for
+from ipchain.consensus.pbft.settings import PbftSettings
+from ipchain.consensus.plugin_model import PluginSettings
+from ipchain.consensus.raft.settings import RaftSettings
+from ipchain.consensus.tendermint.settings import TendermintSettings
+from ipchain.identity.keys import Verifier
+from ipchain.names import Micros, OfficeId
+from ipchain.scenario.checking.limits import backlog_entry_us
+from ipchain.scenario.checking.times import latest_start
+from ipchain.scenario.completing.guarantees import (
+    ON_ENDORSEMENTS,
+    ON_QUORUMS,
+    ON_REFOUNDINGS,
+    ON_REGISTERS,
+    ON_SCHEMAS,
+    ON_SIGNATURES,
+    ON_STRIKES,
+    PROTOCOL_RULES,
+    TRUE_DATES,
+    byzantine_offices,
+    is_within_fault_bound,
+    refounds,
+    reports_quorums,
+)
+from ipchain.scenario.model import Scenario
+from ipchain.scenario.parts import law_of_2027, neighbours_of
+from ipchain.scenario.sections.expectations import AGREE_AFTER_FAULTS
+from ipchain.scenario.sections.steps import Certify, Query, Verify
+from ipchain.scenario.sections.witness import WITNESS_AGREES
+from ipchain.trace import Event, QuorumReached, Refounded
+
+
+class HonestOnly:
+    """Wraps a guarantee and hides the events of offices that are Byzantine at any time in the run.
+
+    Their `QuorumReached` events stay visible: a Byzantine office's core counts correctly, and other offices may learn
+    of a quorum from it. So do their `Refounded` events, which say on which ledger they count.
+    """
+
+    __slots__ = ("_byzantine", "_guarantee", "name", "watches")
+
+    def __init__(self, guarantee: Guarantee, byzantine: frozenset[OfficeId]) -> None:
+        self._guarantee = guarantee
+        self._byzantine = byzantine
+        self.name = guarantee.name
+        self.watches = guarantee.watches
+
+    @property
+    def tally(self) -> CheckCount:
+        """The wrapped guarantee's number of checks and first violation."""
+        return self._guarantee.tally
+
+    def observe(self, now: Micros, event: Event) -> None:
+        """Forward the event unless it is hidden."""
+        if getattr(event, "office", None) not in self._byzantine or type(event) in {QuorumReached, Refounded}:
+            self._guarantee.observe(now, event)
+
+    def close(self, end: Micros) -> None:
+        """Run the wrapped guarantee's final checks."""
+        self._guarantee.close(end)
+
+
+class NotJudged:
+    """Placeholder for a protocol whose rules cannot be checked from the trace. Its verdict is "not tested"."""
+
+    __slots__ = ("tally",)
+    name: Final = "protocol-rules"
+    watches: Final[tuple[type[Event], ...]] = ()
+
+    def __init__(self, model: str) -> None:
+        self.tally = CheckCount()
+        self.tally.untested = observation_sentence("protocol-rules.not-judged", model=model)
+
+    def observe(self, now: Micros, event: Event) -> None:
+        """Ignore the event."""
+
+    def close(self, end: Micros) -> None:
+        """Do nothing: there is no final check."""
+
+
+def find_forged_steps(scenario: Scenario) -> frozenset[str]:
+    """Return the ids of the steps that are signed with a stolen key."""
+    return frozenset(step.id for step in scenario.steps if step.by_thief)
+
+
+def _build_protocol_rules(scenario: Scenario) -> Guarantee:
+    """Build the guarantee that honest offices follow the rules of the scenario's consensus protocol."""
+    consensus = scenario.consensus
+    settings = consensus.settings
+    byzantine = byzantine_offices(scenario)
+
+    if isinstance(settings, HotStuffSettings):
+        if byzantine:
+            return HotStuffOrder(byzantine, tolerated=is_within_fault_bound(scenario))
+        return HotStuffRules(RULES[settings.variant].chain, voters_of(scenario))
+    if isinstance(settings, TendermintSettings):
+        return TendermintRules(voters_of(scenario), byzantine)
+    if isinstance(settings, PbftSettings):
+        checkpoint_interval = interval_for(settings, len(scenario.offices))
+        return PbftRules(checkpoint_interval, voters_of(scenario), byzantine)
+    if isinstance(settings, RaftSettings) and not byzantine:
+        return RaftRules(consensus.members)
+    return NotJudged(consensus.model)
+
+
+def _build_one_leader(scenario: Scenario) -> Guarantee:
+    if isinstance(scenario.consensus.settings, PluginSettings):
+        return OneLeaderOfPlugin()
+    return OneLeader(terms=scenario.consensus.model == "raft")
+
+
+def _build_certificates_verify(scenario: Scenario) -> Guarantee:
+    certify_step_by_verify_step = {
+        step.id: step.act.certificate_of for step in scenario.steps if isinstance(step.act, Verify)
+    }
+    byzantine_certify_steps = [
+        step.id
+        for step in scenario.steps
+        if isinstance(step.act, Certify) and step.act.at_office in byzantine_offices(scenario)
+    ]
+    observers = scenario.governance.constitution.observers
+    return CertificatesVerify(certify_step_by_verify_step, byzantine_certify_steps, observers)
+
+
+GUARANTEES: Final[Mapping[str, Callable[[Scenario, Verifier], Guarantee]]] = {
+    "one-owner": lambda _scenario, _verifier: OneOwner(),
+    "same-ledger": lambda scenario, _verifier: SameLedgerAfterRefounding() if refounds(scenario) else SameLedger(),
+    "nothing-lost": lambda _scenario, _verifier: NothingLost(),
+    "signed-by-its-office": lambda scenario, verifier: SignedByItsOffice(
+        verifier, scenario.courts, orders_any=bool(law_of_2027(scenario))
+    ),
+    "votes-once": lambda _scenario, _verifier: VotesOnce(),
+    "no-final-without-quorum": lambda scenario, _verifier: NoFinalWithoutQuorum(
+        scenario.consensus.model, voters_of(scenario), votes_under(scenario.consensus), byzantine_offices(scenario)
+    ),
+    "one-leader": lambda scenario, _verifier: _build_one_leader(scenario),
+    "protocol-rules": lambda scenario, _verifier: _build_protocol_rules(scenario),
+    "life-cycle": lambda scenario, _verifier: LifeCycleRespected(
+        {office.code: office.legal for office in scenario.offices}
+    ),
+    "certificates-verify": lambda scenario, _verifier: _build_certificates_verify(scenario),
+    "decisions-follow-from-ballots": lambda scenario, _verifier: DecisionsFollowFromBallots(
+        scenario.governance.constitution
+    ),
+    ON_SIGNATURES: lambda scenario, verifier: OnlyLiarsAccused(byzantine_offices(scenario), verifier),
+    "one-order": lambda scenario, _verifier: OneOrder(
+        step.act.right for step in scenario.steps if isinstance(step.act, Query) and step.act.latest
+    ),
+    ON_STRIKES: lambda _scenario, _verifier: FaultsStrike(),
+    "keys-end-in-time": lambda _scenario, _verifier: KeysEndInTime(),
+    "registers-agree-after-faults": lambda scenario, _verifier: RegistersAgreeAfterFaults(
+        entry_us=backlog_entry_us(scenario), forged=find_forged_steps(scenario)
+    ),
+    "honest-proofs-hold": lambda scenario, _verifier: HonestProofsHold(byzantine_offices(scenario)),
+    "messages-keep-rules": lambda _scenario, _verifier: MessagesKeepRules(),
+    "steady-leader": lambda scenario, _verifier: SteadyLeader(scenario),
+    "due-dates": lambda scenario, _verifier: DueDates(
+        {office.code: office.legal for office in scenario.offices},
+        latest_start(scenario),
+        neighbours_of(scenario).linked_profiles,
+        scenario.courts,
+    ),
+    ON_REGISTERS: lambda scenario, _verifier: RegisterRules(scenario),
+    ON_SCHEMAS: lambda scenario, _verifier: SchemaUnderstood(scenario),
+    ON_ENDORSEMENTS: EndorsedAsRequired,
+    ON_REFOUNDINGS: RefoundedByClause,
+    WITNESS_AGREES: lambda scenario, _verifier: WitnessAgrees(scenario.witness),
+    TRUE_DATES: lambda scenario, _verifier: TrueDates(scenario),
+}
+"""The factory of each guarantee by name, in the order of reports."""
+
+_SPAN_REFOUNDINGS: Final = frozenset(
+    {"same-ledger", "signed-by-its-office", "certificates-verify", ON_SIGNATURES, ON_STRIKES, ON_REFOUNDINGS}
+    | {WITNESS_AGREES, TRUE_DATES}
+)
+"""The guarantees that see the whole run even if the ledger is refounded. The others check each ledger separately."""
+
+_SUBJECTS: Final[Mapping[str, Subject]] = {
+    **dict.fromkeys(("votes-once", ON_QUORUMS, "one-leader", PROTOCOL_RULES, "steady-leader"), "protocol"),
+    AGREE_AFTER_FAULTS: "progress",
+    "nothing-lost": "losses",
+}
+"""The subject of each guarantee, from which `OnEachLedger` decides what events it gets. The default is "entries"."""
+
+_SEE_BYZANTINE_EVENTS: Final = frozenset({PROTOCOL_RULES, ON_SIGNATURES, WITNESS_AGREES})
+"""The guarantees that are never wrapped in `HonestOnly`."""
+
+
+def build_guarantee(name: str, scenario: Scenario, verifier: Verifier, prebuilt: Guarantee | None) -> Guarantee:
+    """Build the built-in or plugin guarantee of this name, and restrict it to the events of honest offices.
+
+    If `prebuilt` is given, it is used instead of a new instance.
+    """
+    if name == ON_QUORUMS and not reports_quorums(scenario):
+        return NotJudged(scenario.consensus.model)
+
+    plugin = None if name in GUARANTEES else scenario.plugin(name)
+
+    def build(ledger_scenario: Scenario) -> Guarantee:
+        if plugin:
+            return PluginCheck(plugin)
+        return GUARANTEES[name](ledger_scenario, verifier)
+
+    guarantee = prebuilt or build_for_each_ledger(name, scenario, build)
+    byzantine = byzantine_offices(scenario)
+    if byzantine and name not in _SEE_BYZANTINE_EVENTS:
+        return HonestOnly(guarantee, byzantine)
+    return guarantee
+
+
+def build_for_each_ledger(name: str, scenario: Scenario, build: Callable[[Scenario], Guarantee]) -> Guarantee:
+    """Build a guarantee with one instance per refounded ledger, or a single instance if that is enough."""
+    if name in _SPAN_REFOUNDINGS or not refounds(scenario):
+        return build(scenario)
+    return OnEachLedger(scenario, build, _SUBJECTS.get(name, "entries"))
