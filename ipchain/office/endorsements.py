@@ -1,8 +1,10 @@
-"""Entries that several offices sign: acts that the settings name, and the refounding of the ledger.
+"""Endorsements: signatures of other offices on a request, which some acts need before the ledger accepts them.
+
+The ledger's settings say which acts need how many. Refounding the ledger always needs them.
 
 As in Hyperledger Fabric, the client gathers the signatures before the entry is ordered, and every office counts them
 when it executes the block. An endorsement says that an office has seen the request; the law is applied at execution.
-It covers the entering office, the reference and the act, and counts for one entry.
+It covers the submitting office, the reference and the act, and is valid for one entry only.
 
 Not here: gathering them (`scenario_driver.endorsing`, `node.endorsing`, `simulation.refounding`).
 """
@@ -30,10 +32,10 @@ REFOUND: Final = "refound"
 """The verb of a `Refounding`."""
 
 SENT: Final = {"title": "move", "licence": "recognise"}
-"""The acts whose entry sends a packet, by the kind of packet."""
+"""The name of the act that sends each kind of packet to a linked ledger."""
 
 ACTS: Final = tuple(sorted({*ALL_VERBS, *SENT.values()} - {"answer", "import"}))
-"""What the settings can name. An office enters its answers and its existing rights alone."""
+"""The acts for which the settings can require endorsements. Answers and imports of existing rights never need any."""
 
 
 class Endorsed(Struct, frozen=True, array_like=True, tag=442):
@@ -44,28 +46,32 @@ class Endorsed(Struct, frozen=True, array_like=True, tag=442):
     endorsements: Endorsements
 
     def signed_by(self, office: OfficeId, signature: bytes) -> "Endorsed":
-        """With this signature, in place of an earlier one of that office."""
-        return Endorsed(self.verb, self.payload, tuple(sorted((dict(self.endorsements) | {office: signature}).items())))
+        """Return the request with this signature added, replacing an earlier one of the same office."""
+        signatures = dict(self.endorsements) | {office: signature}
+        return Endorsed(self.verb, self.payload, tuple(sorted(signatures.items())))
 
 
 class Refounding(Struct, frozen=True, array_like=True, tag=443):
-    """The ledger goes on after the block with this hash, with these members. The signers of the clause endorse it."""
+    """A request to continue the ledger with these `members`, after the block whose hash is `head`.
+
+    The signers that the emergency clause names must endorse it.
+    """
 
     head: Digest
     members: tuple[OfficeId, ...]
 
 
 def statement(office: OfficeId, reference: str, verb: str, payload: bytes) -> bytes:
-    """What an endorser signs. It leaves out a confidential text, which is encrypted later."""
+    """Encode the statement that an endorser signs. It leaves out a confidential text, which is encrypted later."""
     try:
-        enclosing = confidential_action_in(payload)
+        envelope = confidential_action_in(payload)
     except EncodingError:
-        enclosing = None
-    return encode((office, reference, verb, payload if enclosing is None else enclosing.action))
+        envelope = None
+    return encode((office, reference, verb, payload if envelope is None else envelope.action))
 
 
 class Endorsers:
-    """Finds who has signed a request, and remembers the requests whose endorsements are spent."""
+    """Counts the offices that endorsed a request, and remembers the requests whose endorsements are used up."""
 
     __slots__ = ("_keys", "_spent", "_verifier")
 
@@ -75,18 +81,19 @@ class Endorsers:
         self._spent = DigestSet()
 
     def count(
-        self, among: Collection[OfficeId], office: OfficeId, reference: str, request: Endorsed, height: Height
+        self, eligible: Collection[OfficeId], office: OfficeId, reference: str, request: Endorsed, height: Height
     ) -> int:
-        """How many of these offices have signed for the block at this height, the entering `office` included."""
-        signed, said = {office}, statement(office, reference, request.verb, request.payload)
-        if self._verifier is not None and digest(said) not in self._spent:
+        """Count the eligible offices whose endorsement is valid at this height. The submitting `office` counts too."""
+        signers = {office}
+        message = statement(office, reference, request.verb, request.payload)
+        if self._verifier is not None and digest(message) not in self._spent:
             verifier = self._verifier.about(height)
-            # One signature for each office, so that an entry cannot cause more work.
-            for one, signature in dict(request.endorsements).items():
-                if one in among and self._keys.signed_at(height, verifier, one, PURPOSE, said, signature):
-                    signed.add(one)
-        return len(signed.intersection(among))
+            # Verify one signature per office, so that an entry cannot cause more work.
+            for signer, signature in dict(request.endorsements).items():
+                if signer in eligible and self._keys.signed_at(height, verifier, signer, PURPOSE, message, signature):
+                    signers.add(signer)
+        return len(signers.intersection(eligible))
 
     def spend(self, office: OfficeId, reference: str, request: Endorsed) -> None:
-        """The entry was judged; its endorsements count for no other."""
+        """Use up the endorsements of an executed request, so that they count for no other entry."""
         self._spent.add(digest(statement(office, reference, request.verb, request.payload)))

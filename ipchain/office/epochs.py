@@ -26,40 +26,43 @@ from ipchain.names import Height, OfficeId
 class Epochs:
     """One office's roster, kept in step with its ledger. Without `next_epoch` the members never change."""
 
-    __slots__ = ("_bases", "_next_epoch", "of_core", "roster")
+    __slots__ = ("_base_heights", "_next_epoch", "of_core", "roster")
 
     def __init__(self, first: Membership, next_epoch: NextEpoch | None, renewals: Sequence[Renewal] = ()) -> None:
-        changes = [(one.after, one.signed.change) for one in renewals if one.begins_epoch]
-        self.roster: Final = Roster(
-            first, [(after, one.office, one.new if isinstance(one, RotateKey) else b"") for after, one in changes]
-        )
+        key_changes = []
+        for renewal in renewals:
+            if renewal.begins_epoch:
+                change = renewal.signed.change
+                new_key = change.new if isinstance(change, RotateKey) else b""
+                key_changes.append((renewal.after, change.office, new_key))
+        self.roster: Final = Roster(first, key_changes)
         self.of_core = self.roster
-        """The roster by the heights of the core, which counts from the last refounding. Read-only."""
+        """The roster as the consensus core sees it, with heights counted from the last refounding. Read-only."""
         self._next_epoch = next_epoch
-        self._bases: list[Height] = [0]
+        self._base_heights: list[Height] = [0]
 
     @property
     def refounded_after(self) -> tuple[Height, ...]:
-        """The block of each refounding."""
-        return tuple(self._bases[1:])
+        """The height of each refounding: a block that replaced the members under the emergency clause."""
+        return tuple(self._base_heights[1:])
 
     def base_of(self, height: Height) -> Height:
-        """The block of the last refounding below this height; 0 if there is none."""
-        return max((base for base in self._bases if base < height), default=0)
+        """Return the height of the last refounding below `height`; 0 if there is none."""
+        return max((base for base in self._base_heights if base < height), default=0)
 
     def begins(self, height: Height) -> Height:
-        """The first block of the epoch that a change in the block at `height` begins. Needs `next_epoch`."""
+        """Return the first height of the epoch that a change in the block at `height` starts. Requires `next_epoch`."""
         assert self._next_epoch is not None
         base = self.base_of(height)
         return base + self._next_epoch(height - base)
 
     def refound(self, height: Height, members: tuple[OfficeId, ...]) -> None:
-        """These members decide the blocks after `height`, whatever changes were under way."""
-        after = self.roster.newest.seating(members)
+        """Let these members decide the blocks after `height`, and discard any changes that were under way."""
+        membership = self.roster.newest.seating(members)
         self.roster.drop_changes_from(height)
-        self.roster.change(height, after)
-        self.of_core = Roster(after)
-        self._bases.append(height)
+        self.roster.change(height, membership)
+        self.of_core = Roster(membership)
+        self._base_heights.append(height)
 
     def follow(
         self,
@@ -68,22 +71,24 @@ class Epochs:
         keys: Mapping[OfficeId, bytes] = MappingProxyType({}),
         others: Sequence[OfficeId] = (),
     ) -> bool:
-        """Record the members and changed consensus keys after the block at `height`. True if a new epoch results.
+        """Record the members and changed consensus keys after the block at `height`. Return whether an epoch results.
 
-        The `others` have no seat, but their new keys also hold only from an epoch on.
+        The `others` are not validators, but their new keys also take effect only with a new epoch.
         """
         if self._next_epoch is None:
             return False
-        begins = self.begins(height)
-        invariant(begins > height, "seating.epochs-begin-later", height=height, begins=begins)
-        newest = self.roster.newest
-        after = newest if set(members) == set(newest.offices) else newest.seating(members)
+        first_height = self.begins(height)
+        invariant(first_height > height, "seating.epochs-begin-later", height=height, begins=first_height)
+
+        old_membership = self.roster.newest
+        membership = old_membership if set(members) == set(old_membership.offices) else old_membership.seating(members)
         for office, key in keys.items():
-            if office in after or office in others:
-                after = after.with_key(office, key)
-        if after is newest:
+            if office in membership or office in others:
+                membership = membership.with_key(office, key)
+        if membership is old_membership:
             return False
-        self.roster.change(begins - 1, after)
+
+        self.roster.change(first_height - 1, membership)
         if self.of_core is not self.roster:
-            self.of_core.change(begins - 1 - self._bases[-1], after)
+            self.of_core.change(first_height - 1 - self._base_heights[-1], membership)
         return True

@@ -1,8 +1,8 @@
 """Detects equivocation: two conflicting statements signed by one office.
 
 An equivocating office sends different statements to different peers. So offices periodically broadcast the signed
-statements they received. An office that finds two conflicting ones broadcasts them as evidence, once per offender and
-offence, which bounds the traffic that an offender can cause.
+statements they received, called *notes*. An office that finds two conflicting ones broadcasts them as evidence, once
+per offender and offence, which bounds the traffic that an offender can cause.
 
 The exchange costs messages, so it runs only in scenarios with Byzantine offices. An office keeps the newest
 `MOST_NOTES` statements and sends at most `MOST_TOLD` in one message.
@@ -46,14 +46,15 @@ class Notes(Struct, frozen=True, array_like=True, gc=False, tag=17):
 
 def current_members(settings: Settings, office: Office) -> MembersRef:
     """Return the members that decide this office's next block, as signed statements refer to them."""
-    roster, height = office.roster, office.height
-    return MembersRef(
-        roster.epoch_at(height), model_of(settings).message_table.members_digest(settings, roster.at(height))
-    )
+    roster = office.roster
+    height = office.height
+    epoch = roster.epoch_at(height)
+    members_digest = model_of(settings).message_table.members_digest(settings, roster.at(height))
+    return MembersRef(epoch, members_digest)
 
 
 class EquivocationDetector:
-    """Wraps an office and has the same four inputs."""
+    """Wraps an `Office` and offers the same four inputs: `start`, `receive`, `submit` and `timeout`."""
 
     def __init__(self, office: Office, me: OfficeId, settings: Settings, verifier: Verifier) -> None:
         self._office = office
@@ -61,15 +62,16 @@ class EquivocationDetector:
         self._settings = settings
         self._message_table = model_of(settings).message_table
         self._verifier = verifier
-        self._members = (office.height, current_members(settings, office))
+        self._members_height = office.height
+        self._members = current_members(settings, office)
         self._notes: OrderedDict[tuple[OfficeId, Asked], Heard] = OrderedDict()
-        self._new: list[Heard] = []
+        self._unsent_notes: list[Heard] = []
         self._accused: set[tuple[OfficeId, str]] = set()
 
     @property
     def has_new_notes(self) -> bool:
-        """True if its next timeout sends notes."""
-        return bool(self._new)
+        """Whether there are notes to broadcast at the next timeout."""
+        return bool(self._unsent_notes)
 
     # ---- inputs ----------------------------------------------------------------------------------
 
@@ -80,12 +82,12 @@ class EquivocationDetector:
     def receive(self, now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
         """Handle notes and evidence; inspect other messages and pass them to the office."""
         if type(message) is Notes:
-            return [effect for heard in message.heard[:MOST_TOLD] for effect in self._note(heard)]
+            return [effect for note in message.heard[:MOST_TOLD] for effect in self._check_statement(note)]
         if type(message) is Evidence:
             return self._receive_evidence(sender, message)
-        found = self._inspect(sender, message)
+        evidence_effects = self._inspect(sender, message)
         effects = self._office.receive(now, sender, message)
-        return [*effects, *found] if found else effects
+        return [*effects, *evidence_effects] if evidence_effects else effects
 
     def submit(self, now: Micros, legal_date: date, reference: str, request: Request) -> Sequence[Effect]:
         """Accept a client's request."""
@@ -95,64 +97,76 @@ class EquivocationDetector:
         """Broadcast the new notes, or pass the timer to the office."""
         if timer != COMPARE:
             return self._office.timeout(now, timer)
-        again = SetTimer(COMPARE, COMPARE_US)
-        if not self._new:
-            return (again,)
-        told, self._new = tuple(self._new[:MOST_TOLD]), []
-        return (Broadcast(Notes(told)), again)
+        next_timer = SetTimer(COMPARE, COMPARE_US)
+        if not self._unsent_notes:
+            return (next_timer,)
+
+        notes = tuple(self._unsent_notes[:MOST_TOLD])
+        self._unsent_notes = []
+        return (Broadcast(Notes(notes)), next_timer)
 
     # ---- notes -----------------------------------------------------------------------------------
 
     def _inspect(self, sender: OfficeId, message: Message) -> Sequence[Effect]:
+        """Check the signed statement in a consensus message, if it carries one."""
         kind = self._message_table.kinds.get(type(message))
         if kind is None or kind.signs is None:
             return NOTHING
-        if self._members[0] != self._office.height:
-            self._members = (self._office.height, current_members(self._settings, self._office))
+
+        if self._members_height != self._office.height:
+            self._members_height = self._office.height
+            self._members = current_members(self._settings, self._office)
         try:
-            statement = kind.signs(message, self._members[1])
+            statement = kind.signs(message, self._members)
         except (TypeError, ValueError, OverflowError):
             return NOTHING  # the numbers cannot be encoded; the core rejects them too
-        return self._note(Heard(sender, statement, field_of(message, kind.signature)), is_from_signer=True)
+        return self._check_statement(Heard(sender, statement, field_of(message, kind.signature)), is_from_signer=True)
 
-    def _note(self, heard: Heard, *, is_from_signer: bool = False) -> Sequence[Effect]:
-        """Store a statement, or compare it with the signer's earlier one. A new one from its signer is passed on."""
-        question = asked(self._message_table.purpose, heard.statement)
-        if question is None or heard.office == self._me:
+    def _check_statement(self, note: Heard, *, is_from_signer: bool = False) -> Sequence[Effect]:
+        """Store a statement, and publish evidence if it conflicts with the signer's earlier one on the same subject.
+
+        A new statement that came directly from its signer is queued for the next broadcast.
+        """
+        subject = asked(self._message_table.purpose, note.statement)
+        if subject is None or note.office == self._me:
             return NOTHING
-        place = (heard.office, question)
-        if is_from_signer and place not in self._notes:
-            self._new.append(heard)
-        before = self._notes.setdefault(place, heard)
+
+        key = (note.office, subject)
+        if is_from_signer and key not in self._notes:
+            self._unsent_notes.append(note)
+        earlier_note = self._notes.setdefault(key, note)
         if len(self._notes) > MOST_NOTES:
             self._notes.popitem(last=False)
-        if before.statement == heard.statement or self._already_proven(heard.office, question):
+        if earlier_note.statement == note.statement or self._is_already_proven(note.office, subject):
             return NOTHING
+
         evidence = Evidence(
-            heard.office,
+            note.office,
             self._message_table.purpose,
-            before.statement,
-            before.signature,
-            heard.statement,
-            heard.signature,
+            earlier_note.statement,
+            earlier_note.signature,
+            note.statement,
+            note.signature,
         )
         if proven(evidence, self._verifier) is not None:
-            return self._publish(evidence, question)
-        if self._verifier.verify(heard.office, self._message_table.purpose, heard.statement, heard.signature):
-            self._notes[place] = heard  # the stored statement was forged
+            return self._publish(evidence, subject)
+        if self._verifier.verify(note.office, self._message_table.purpose, note.statement, note.signature):
+            self._notes[key] = note  # the stored statement was forged
         return NOTHING
 
     def _receive_evidence(self, sender: OfficeId, evidence: Evidence) -> Sequence[Effect]:
-        question = proven(evidence, self._verifier)
-        if question is None:
+        subject = proven(evidence, self._verifier)
+        if subject is None:
             return (Observe(Rejected(self._me, sender, type(evidence).__name__, PROVES_NOTHING)),)
-        return NOTHING if self._already_proven(evidence.against, question) else self._publish(evidence, question)
+        if self._is_already_proven(evidence.against, subject):
+            return NOTHING
+        return self._publish(evidence, subject)
 
-    def _already_proven(self, against: OfficeId, question: Asked) -> bool:
-        return (against, question.offence) in self._accused
+    def _is_already_proven(self, offender: OfficeId, subject: Asked) -> bool:
+        return (offender, subject.offence) in self._accused
 
-    def _publish(self, evidence: Evidence, question: Asked) -> Sequence[Effect]:
-        self._accused.add((evidence.against, question.offence))
-        told = " ".join(part.hex()[:12] if isinstance(part, bytes) else str(part) for part in question.fields)
-        event = EvidenceHeld(self._me, evidence.against, question.offence, f"{question.kind} {told}", encode(evidence))
+    def _publish(self, evidence: Evidence, subject: Asked) -> Sequence[Effect]:
+        self._accused.add((evidence.against, subject.offence))
+        details = " ".join(part.hex()[:12] if isinstance(part, bytes) else str(part) for part in subject.fields)
+        event = EvidenceHeld(self._me, evidence.against, subject.offence, f"{subject.kind} {details}", encode(evidence))
         return (Observe(event), Broadcast(evidence))

@@ -1,8 +1,8 @@
-"""What a message takes on a real office's line, and a record in its store.
+"""The bytes that a message takes on a deployed office's network link, and a record in its SQLite store.
 
-`node` builds its frames and its store from these values, and simulations count with them.
+`node` builds its frames and its store from these values, and simulations use them to estimate traffic and storage.
 
-Source of the pages: "Database File Format" of SQLite, on b-tree pages. A test compares them with a real store.
+Source of the page layout: SQLite's "Database File Format", on b-tree pages. A test compares it with a real store.
 """
 
 from collections.abc import Sequence
@@ -20,20 +20,20 @@ FRAME_HEADER: Final = Layout(">4sBBB8sIHHQQQI")
 """The fields of `node.wire.frame.Header`."""
 
 FRAME_BYTES: Final = FRAME_HEADER.size + SIGNATURE_BYTES
-"""What the frame adds to a message."""
+"""The bytes that framing adds to a message."""
 
 PACKET_BYTES: Final = FRAME_BYTES + 5 + len("run/from/EM/all")
-"""The frame in its MQTT packet, which has a type, two lengths and a topic."""
+"""The bytes that framing and the MQTT packet add together. The packet has a type, two lengths and a topic."""
 
 ECHO_EVERY_S: Final = 10
-"""An office sends itself an empty frame so often, to check its broker."""
+"""The interval at which an office sends itself an empty frame, to check its message broker."""
 
 PAGE_BYTES: Final = 4096
 
 _LEAF_BYTES: Final = PAGE_BYTES - 8
 _OVERFLOW_BYTES: Final = PAGE_BYTES - 4
-_MOST_IN_LEAF: Final = PAGE_BYTES - 35
-_LEAST_IN_LEAF: Final = (PAGE_BYTES - 12) * 32 // 255 - 23
+_MAX_BYTES_IN_LEAF: Final = PAGE_BYTES - 35
+_MIN_BYTES_IN_LEAF: Final = (PAGE_BYTES - 12) * 32 // 255 - 23
 
 _ROW_BYTES: Final = 2 * 32 + 8
 """Two hashes, the record's kind and the types of the columns."""
@@ -43,61 +43,79 @@ _CELL_BYTES: Final = 6
 
 
 class RecordSizes:
-    """Offices that agree store equal records at about the same time. Only the first of these is encoded."""
+    """Caches the encoded size of the last record of each type.
 
-    __slots__ = ("_last",)
+    Offices that agree store equal records at about the same time, so only the first of these needs encoding.
+    """
+
+    __slots__ = ("_last_by_type",)
 
     def __init__(self) -> None:
-        self._last: dict[type[Record], tuple[Record, int]] = {}
+        self._last_by_type: dict[type[Record], tuple[Record, int]] = {}
 
     def of(self, record: Record) -> int:
-        """The bytes of the record's encoding."""
-        last = self._last.get(type(record))
-        if last is None or last[0] != record:
-            last = self._last[type(record)] = record, size_bytes(record)
-        return last[1]
+        """Return the size of the record's encoding, in bytes."""
+        cached = self._last_by_type.get(type(record))
+        if cached is None or cached[0] != record:
+            cached = (record, size_bytes(record))
+            self._last_by_type[type(record)] = cached
+        return cached[1]
 
 
 class StoreSize:
-    """Counts on a meter how one office's store grows. Each record has a row in `records` and one in `seals`."""
+    """Records the growth of one office's store on a meter. Each record has a row in `records` and one in `seals`."""
 
-    __slots__ = ("_meter", "_office", "_room")
+    __slots__ = ("_free_bytes", "_meter", "_office")
 
     def __init__(self, meter: Meter, office: OfficeId) -> None:
         self._meter = meter
         self._office = office
-        self._room = _LEAF_BYTES
+        self._free_bytes = _LEAF_BYTES
 
     def add(self, now: Micros, record: Record) -> None:
         """Count one record."""
         self.add_all((now,), (size_bytes(record),))
 
     def add_all(self, moments: Sequence[Micros], sizes_bytes: Sequence[int]) -> None:
-        """A row that does not fit into the last page begins a new one, and pays for the room that stays empty."""
-        room, sizes = self._room, []
+        """Count records of these sizes, written at these times.
+
+        A row that does not fit into the last page begins a new one, and is charged for the space that stays empty.
+        """
+        free_bytes = self._free_bytes
+        growth_bytes = []
         for size in sizes_bytes:
-            row = in_leaf = _ROW_BYTES + size
-            if row > _MOST_IN_LEAF:
-                in_leaf = _LEAST_IN_LEAF + (row - _LEAST_IN_LEAF) % _OVERFLOW_BYTES
-                if in_leaf > _MOST_IN_LEAF:
-                    in_leaf = _LEAST_IN_LEAF
-            overflow_pages = -((in_leaf - row) // _OVERFLOW_BYTES)
-            cell, unused = in_leaf + _CELL_BYTES, 0
-            if cell > room:
-                unused, room = room + PAGE_BYTES - _LEAF_BYTES, _LEAF_BYTES
-            room -= cell
-            sizes.append(unused + cell + overflow_pages * PAGE_BYTES + _ROW_BYTES + _CELL_BYTES)
-        self._room = room
-        self._meter.add_all(moments, self._office, sizes)
+            row_bytes = _ROW_BYTES + size
+            bytes_in_leaf = row_bytes
+            if row_bytes > _MAX_BYTES_IN_LEAF:
+                bytes_in_leaf = _MIN_BYTES_IN_LEAF + (row_bytes - _MIN_BYTES_IN_LEAF) % _OVERFLOW_BYTES
+                if bytes_in_leaf > _MAX_BYTES_IN_LEAF:
+                    bytes_in_leaf = _MIN_BYTES_IN_LEAF
+            overflow_pages = -((bytes_in_leaf - row_bytes) // _OVERFLOW_BYTES)  # rounds up
+
+            cell_bytes = bytes_in_leaf + _CELL_BYTES
+            wasted_bytes = 0
+            if cell_bytes > free_bytes:
+                wasted_bytes = free_bytes + PAGE_BYTES - _LEAF_BYTES
+                free_bytes = _LEAF_BYTES
+            free_bytes -= cell_bytes
+            growth_bytes.append(wasted_bytes + cell_bytes + overflow_pages * PAGE_BYTES + _ROW_BYTES + _CELL_BYTES)
+
+        self._free_bytes = free_bytes
+        self._meter.add_all(moments, self._office, growth_bytes)
 
 
 def count_store(meter: Meter | None, office: OfficeId, records: Sequence[Record], end: Micros) -> None:
-    """Count the records of a live run that is over. Each is dated by the next block, and the rest by the last."""
+    """Record on the meter how the store grew during a live run that is over.
+
+    Each record is counted at the time of the next block, and those after the last block at the time of that block.
+    """
     if meter is None:
         return
-    size, times = StoreSize(meter, office), (one.header.time for one in records if type(one) is BlockRecord)
-    now = next(times, 0)
+
+    store_size = StoreSize(meter, office)
+    block_times = (record.header.time for record in records if type(record) is BlockRecord)
+    now = next(block_times, 0)
     for record in records:
-        size.add(min(now, end), record)
+        store_size.add(min(now, end), record)
         if type(record) is BlockRecord:
-            now = next(times, now)
+            now = next(block_times, now)

@@ -43,16 +43,16 @@ class Archive(Protocol):
 class DecidedBlocks:
     """The chain and the proof of each block."""
 
-    __slots__ = ("_archive", "_entries", "_proofs", "chain", "height")
+    __slots__ = ("_archive", "_entries_in_memory", "_proofs", "chain", "height")
 
     def __init__(self, built: BuiltBlocks | None = None, archive: Archive | None = None) -> None:
-        self.chain = Chain(built=built, older=self._older)
+        self.chain = Chain(built=built, older=self._read_archived_block)
         self.height: Height = 0
         """The height of the last committed block. Read-only."""
         self._archive = archive
         self._proofs: deque[Proof | None] = deque()
         """The proofs of the blocks in memory."""
-        self._entries = 0
+        self._entries_in_memory = 0
         """The number of entries in memory, counted as for `HELD_ENTRIES`; 0 without an archive."""
 
     def add(self, block: Block, proof: Struct | None) -> None:
@@ -69,10 +69,10 @@ class DecidedBlocks:
 
     def decision(self, height: Height) -> tuple[Batch, Proof | None]:
         """Return the batch and proof at a height; 1 <= height <= self.height."""
-        above = self.height - height
-        if above < len(self._proofs):
-            return self.chain.at(height).batch, self._proofs[-1 - above]
-        record = self._archived(height)
+        depth = self.height - height
+        if depth < len(self._proofs):
+            return self.chain.at(height).batch, self._proofs[-1 - depth]
+        record = self._read_archived_record(height)
         return record.batch, record.proof
 
     def _store_proof(self, block: Block, proof: Proof | None) -> None:
@@ -81,50 +81,53 @@ class DecidedBlocks:
         self._proofs.append(proof)
         if self._archive is None:
             return
-        self._entries += _weight(block)
-        if self._entries > 2 * HELD_ENTRIES and len(self._proofs) > 2 * HELD_BLOCKS:
+        self._entries_in_memory += _count_entries(block)
+        if self._entries_in_memory > 2 * HELD_ENTRIES and len(self._proofs) > 2 * HELD_BLOCKS:
             self._evict(min(self._archive.height, self.height - 1))
 
-    def _evict(self, archived: Height) -> None:
+    def _evict(self, max_height: Height) -> None:
+        """Drop the oldest blocks from memory until the limits are met, but none above `max_height`."""
         height = self.height - len(self._proofs)
-        while self._entries > HELD_ENTRIES and len(self._proofs) > HELD_BLOCKS and height < archived:
+        while self._entries_in_memory > HELD_ENTRIES and len(self._proofs) > HELD_BLOCKS and height < max_height:
             height += 1
-            self._entries -= _weight(self.chain.at(height))
+            self._entries_in_memory -= _count_entries(self.chain.at(height))
             self._proofs.popleft()
         self.chain.evict(height)
 
-    def _older(self, height: Height) -> Block:
-        record = self._archived(height)
+    def _read_archived_block(self, height: Height) -> Block:
+        record = self._read_archived_record(height)
         return Block(record.header, record.batch)
 
-    def _archived(self, height: Height) -> BlockRecord:
+    def _read_archived_record(self, height: Height) -> BlockRecord:
         assert self._archive is not None, height
         return self._archive.read(height)
 
 
-def _weight(block: Block) -> int:
+def _count_entries(block: Block) -> int:
+    """Count a block's entries, plus one for the block itself."""
     return 1 + len(block.batch.entries)
 
 
 class CoreRecords(Sequence[Record]):
     """A lazy view of the consensus core's records on a disk, in write order. It is empty after `evict`."""
 
-    __slots__ = ("_places", "_records")
+    __slots__ = ("_indexes", "_records")
 
     def __init__(self, records: Sequence[Record]) -> None:
         self._records = records
-        self._places = array("Q")
+        self._indexes = array("Q")
 
-    def add(self, place: int) -> None:
+    def add(self, index: int) -> None:
         """Include the disk's record at this index, counted from 0."""
-        self._places.append(place)
+        self._indexes.append(index)
 
     def evict(self) -> None:
         """Release the records once the core has replayed them."""
-        self._records, self._places = (), array("Q")
+        self._records = ()
+        self._indexes = array("Q")
 
     def __len__(self) -> int:
-        return len(self._places)
+        return len(self._indexes)
 
     @overload
     def __getitem__(self, index: int) -> Record: ...
@@ -134,8 +137,8 @@ class CoreRecords(Sequence[Record]):
 
     def __getitem__(self, index: int | slice) -> Record | Sequence[Record]:
         if isinstance(index, slice):
-            return [self._records[place] for place in self._places[index]]
-        return self._records[self._places[index]]
+            return [self._records[disk_index] for disk_index in self._indexes[index]]
+        return self._records[self._indexes[index]]
 
 
 def blocks_of(records: Sequence[Record]) -> tuple[BlockRecord, ...]:

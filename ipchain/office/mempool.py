@@ -22,10 +22,10 @@ from ipchain.names import Digest, Height, Micros, OfficeId
 CAPACITY = 100_000
 
 MOST_EARLY: Final = 256
-"""Entries kept until their key is on this copy of the ledger. Anybody can make them, so there is a limit."""
+"""How many entries may wait for their key to appear on this replica's ledger. Anybody can forge such entries."""
 
 MOST_BODY_BYTES: Final = 32 * 1024
-"""The size limit of an entry. One that fits no message would block all proposals of its office."""
+"""The size limit of an entry. An entry too large for any message would block all proposals of its office."""
 
 BATCH_BYTES: Final = 160 * 1024
 """The size limit of a batch. It leaves room for a proof in the same message."""
@@ -34,10 +34,10 @@ _OVERHEAD_BYTES: Final = 80
 """The size of an entry's signature and framing."""
 
 _NEVER_ADMITTED: Final = (1 << 63, None)
-"""An entry that is committed before it arrives here counts as newer than all that wait."""
+"""The admission time of an entry that is committed before it arrives here: later than that of any waiting entry."""
 
-_FEW: Final = 8
-"""If a block has so many more entries than wait here, it is faster to look through those that wait."""
+_SCAN_MARGIN: Final = 8
+"""If a block has over this many entries more than the mempool, it is faster to scan the mempool than the block."""
 
 NEW = "new"
 KNOWN = "known"
@@ -93,51 +93,61 @@ class Mempool:
         self._own: dict[Digest, SignedTransaction] = {}
         """The waiting entries of this office, so that a retransmission need not scan all others."""
         self._ready: dict[Digest, SignedTransaction] = {}
+        """The waiting entries that are not proposed yet."""
         self._early: dict[Digest, SignedTransaction] = {}
-        own = DigestSet()
-        self._own_settled_set = own if settled is None else None
-        self._settled: Container[Digest] = own if settled is None else settled
+        """Entries signed with a key that is not on this replica's ledger yet."""
+        own_settled_set = DigestSet()
+        self._own_settled_set = own_settled_set if settled is None else None
+        self._settled: Container[Digest] = own_settled_set if settled is None else settled
         self._own_key_verified = False
         """True once the verifier has accepted a signature of this office."""
         self.newest_committed_since: Micros | None = None
-        """The latest admission among the entries committed since a reader set this to None."""
+        """The latest admission time of any entry committed since this attribute was last reset to None."""
         self.note_for: Callable[[Micros, Iterable[SignedTransaction]], SignedTransaction | None] = _no_note
-        """Gives the note of the day that a batch of these entries must begin with, if any (`new_day`)."""
+        """Returns the note of today's date that must precede these entries in a batch, if any (see `new_day`)."""
         self._noted_day = 0
-        """The day of a note that filled the last batch alone. Its entry follows in the next, without another."""
+        """The date of a note that filled the last batch alone, or 0. The next batch needs no second such note."""
 
     def __len__(self) -> int:
         return len(self._waiting)
 
     def admit(self, now: Micros, entry: SignedTransaction, *, is_proven: bool = False) -> str:
-        """Add an entry. Returns NEW, KNOWN, or the reason for refusal, such as TOO_LONG or a key fault."""
-        name = entry.digest
-        if name in self._waiting or name in self._settled:
+        """Add an entry. Return NEW, KNOWN, or the reason for refusal, such as TOO_LONG or a key fault.
+
+        `is_proven` skips the checks of signature and key.
+        """
+        digest = entry.digest
+        if digest in self._waiting or digest in self._settled:
             return KNOWN
         if len(entry.body) > MOST_BODY_BYTES:
             return TOO_LONG
-        fault = "" if is_proven else _fault_of(entry, self._verifier)
+
+        fault = "" if is_proven else _check_signature(entry, self._verifier)
         if not (is_proven or fault):
             content = entry.content
             # Inlined for speed: nearly every entry is about a right, and no key has changed.
-            if not (self._keys.event_keys_unchanged and type(content) is Transaction and content.kind not in KEY_VERBS):
-                fault = self._fault_of_key(entry)
+            can_skip_key_check = (
+                self._keys.event_keys_unchanged and type(content) is Transaction and content.kind not in KEY_VERBS
+            )
+            if not can_skip_key_check:
+                fault = self._check_key(entry)
         if fault:
             if fault == KEY_UNKNOWN:
-                self._early[name] = entry
+                self._early[digest] = entry
                 if len(self._early) > MOST_EARLY:
                     del self._early[next(iter(self._early))]
             return fault
         if len(self._waiting) >= self._capacity:
             return FULL
-        self._waiting[name] = (now, entry)
-        self._ready[name] = entry
+
+        self._waiting[digest] = (now, entry)
+        self._ready[digest] = entry
         if entry.content.office == self._me:
-            self._own[name] = entry
+            self._own[digest] = entry
         return NEW
 
     def admit_own(self, now: Micros, entry: SignedTransaction) -> str:
-        """Add an entry that this office just signed. Returns the same as `admit`.
+        """Add an entry that this office just signed. Return the same codes as `admit`.
 
         Only the first signature is verified, because the consortium may list another key. Verifying every one would
         cost more than signing.
@@ -149,52 +159,55 @@ class Mempool:
     def settle(self, batch: Batch) -> None:
         """Remove the entries of a committed batch."""
         entries: Iterable[SignedTransaction] = batch.entries
-        if self._own_settled_set is None and len(self._waiting) + _FEW < len(batch.entries):
-            entries = [entry for name, (_, entry) in self._waiting.items() if name in batch.entry_digests]
+        if self._own_settled_set is None and len(self._waiting) + _SCAN_MARGIN < len(batch.entries):
+            entries = [entry for digest, (_, entry) in self._waiting.items() if digest in batch.entry_digests]
             self.newest_committed_since = _NEVER_ADMITTED[0]
+
         for entry in entries:
-            name = entry.digest
+            digest = entry.digest
             if self._own_settled_set is not None:
-                self._own_settled_set.add(name)
-            since, _ = self._waiting.pop(name, _NEVER_ADMITTED)
-            self._ready.pop(name, None)
-            self._own.pop(name, None)
-            if self.newest_committed_since is None or since > self.newest_committed_since:
-                self.newest_committed_since = since
+                self._own_settled_set.add(digest)
+            admitted_at, _ = self._waiting.pop(digest, _NEVER_ADMITTED)
+            self._ready.pop(digest, None)
+            self._own.pop(digest, None)
+            if self.newest_committed_since is None or admitted_at > self.newest_committed_since:
+                self.newest_committed_since = admitted_at
 
     def drop_invalid(self) -> tuple[tuple[SignedTransaction, str], ...]:
-        """Remove the entries whose key is no longer valid. Returns each with the reason."""
-        faults = ((entry, self._fault_of_key(entry)) for _, entry in self._waiting.values())
-        gone = tuple((entry, fault) for entry, fault in faults if fault)
-        for entry, _ in gone:
+        """Remove the entries whose key is no longer valid, and return each with the reason."""
+        faults = ((entry, self._check_key(entry)) for _, entry in self._waiting.values())
+        dropped = tuple((entry, fault) for entry, fault in faults if fault)
+        for entry, _ in dropped:
             del self._waiting[entry.digest]
             self._ready.pop(entry.digest, None)
             self._own.pop(entry.digest, None)
-        return gone
+        return dropped
 
     def admit_early(self, now: Micros) -> bool:
-        """After a change of keys, add the entries that arrived before their key was known. True if there were any."""
-        early, self._early = self._early, {}
-        return [self.admit(now, entry) for entry in early.values()].count(NEW) > 0
+        """After a key change, retry the entries that arrived before their key. Return whether any was admitted."""
+        early_entries = self._early
+        self._early = {}
+        admissions = [self.admit(now, entry) for entry in early_entries.values()]
+        return NEW in admissions
 
     def is_settled(self, entry: SignedTransaction) -> bool:
-        """True when a block with this entry is committed here."""
+        """Return whether this replica has committed a block with the entry."""
         return entry.digest in self._settled
 
     def still_waiting(self, entry: SignedTransaction) -> bool:
-        """True until a block with this entry is committed here."""
+        """Return whether the entry is still in the mempool; the same as `is_waiting`."""
         return entry.digest in self._waiting
 
     def is_waiting(self, entry: SignedTransaction) -> bool:
-        """True if the entry is admitted and not committed."""
+        """Return whether the entry is admitted and not yet committed."""
         return entry.digest in self._waiting
 
     def waiting_since(self, entry: SignedTransaction) -> Micros:
-        """When this waiting entry was admitted."""
+        """Return the time at which this waiting entry was admitted."""
         return self._waiting[entry.digest][0]
 
     def oldest_own(self) -> SignedTransaction | None:
-        """The first of `own`; None if there is none."""
+        """Return the oldest of the entries that `own` lists; None if there is none."""
         return next(iter(self._own.values()), None)
 
     def own(self) -> tuple[SignedTransaction, ...]:
@@ -205,19 +218,26 @@ class Mempool:
 
     def next_batch(self, now: Micros, limit: int) -> Batch | None:
         """Batch the oldest unproposed entries, at most `limit` and `BATCH_BYTES`; None if there are none."""
-        ready = self._ready
-        if not ready:
+        unproposed = self._ready
+        if not unproposed:
             return None
-        note = self.note_for(now, islice(ready.values(), limit))
-        first = () if note is None or note.content.legal_date == self._noted_day else (note,)
-        names, room = [], BATCH_BYTES - sum(len(one.body) + _OVERHEAD_BYTES for one in first)
-        for name, entry in islice(ready.items(), limit - len(first)):
-            room -= len(entry.body) + _OVERHEAD_BYTES
-            if room < 0:
+
+        free_bytes = BATCH_BYTES
+        notes: tuple[SignedTransaction, ...] = ()
+        note = self.note_for(now, islice(unproposed.values(), limit))
+        if note is not None and note.content.legal_date != self._noted_day:
+            notes = (note,)
+            free_bytes -= len(note.body) + _OVERHEAD_BYTES
+
+        digests = []
+        for digest, entry in islice(unproposed.items(), limit - len(notes)):
+            free_bytes -= len(entry.body) + _OVERHEAD_BYTES
+            if free_bytes < 0:
                 break
-            names.append(name)
-        self._noted_day = first[0].content.legal_date if first and not names else 0
-        return Batch(self._me, now, (*first, *map(ready.pop, names)))
+            digests.append(digest)
+
+        self._noted_day = notes[0].content.legal_date if notes and not digests else 0
+        return Batch(self._me, now, (*notes, *map(unproposed.pop, digests)))
 
     def hand_out(self, batch: Batch) -> None:
         """Mark the entries of this batch as proposed."""
@@ -228,52 +248,57 @@ class Mempool:
         """Mark all uncommitted entries as unproposed."""
         self._noted_day = 0
         if len(self._ready) < len(self._waiting):
-            self._ready = {name: entry for name, (_, entry) in self._waiting.items()}
+            self._ready = {digest: entry for digest, (_, entry) in self._waiting.items()}
 
     def adopt(self, batch: Batch) -> None:
-        """Admit the entries of a dropped block at a start, and pass them on like this office's own."""
+        """At a restart, admit the entries of a dropped block, so that they are relayed like this office's own."""
         for entry in batch.entries:
             if self.admit(0, entry) == NEW:
                 self._own[entry.digest] = entry
 
     def oldest_since(self) -> Micros | None:
-        """When the oldest waiting entry was admitted; None when nothing waits."""
-        for since, _ in self._waiting.values():
-            return since
+        """Return the time at which the oldest waiting entry was admitted; None if the mempool is empty."""
+        for admitted_at, _ in self._waiting.values():
+            return admitted_at
         return None
 
     def acceptable(self, batch: Batch, height: Height) -> bool:
-        """True if every entry decodes and is signed by its office with a key that is valid at this height."""
+        """Return whether every entry decodes and is signed by its office with a key that is valid at this height."""
         verifier = None
         for entry in batch.entries:
-            known = self._waiting.get(entry.digest)
-            if known is not None and known[1].signature == entry.signature:
+            admitted = self._waiting.get(entry.digest)
+            if admitted is not None and admitted[1].signature == entry.signature:
                 continue
             verifier = verifier or self._verifier.about(height)
-            if _fault_of(entry, verifier):
+            if _check_signature(entry, verifier):
                 return False
         return True
 
-    def _fault_of_key(self, entry: SignedTransaction) -> str:
-        """Why a readable entry would be refused on account of a key."""
-        keys, content = self._keys, entry.content
-        fault = keys.fault_now(content)
+    def _check_key(self, entry: SignedTransaction) -> str:
+        """Return why a readable entry would be refused on account of a key; empty if it would not."""
+        keys = self._keys
+        content = entry.content
+        key_fault = keys.fault_now(content)
         if content.kind not in KEY_VERBS:
-            return fault
+            return key_fault
+
         try:
-            signed = change_of_act(decode_key_act(content.kind, content.payload))
+            signed_change = change_of_act(decode_key_act(content.kind, content.payload))
         except EncodingError:
             return UNREADABLE
-        _, reason = keys.judge(signed, keys.height + 1)
-        if reason == "no-such-key" and not fault:
+        _, refusal = keys.judge(signed_change, keys.height + 1)
+        if refusal == "no-such-key" and not key_fault:
             # The change that adds that key may be pending too. Execution checks both in ledger order.
             return ""
-        return reason or ("" if brings_its_key(content, signed) else fault)
+        if refusal:
+            return refusal
+        return "" if brings_its_key(content, signed_change) else key_fault
 
 
-def _fault_of(entry: SignedTransaction, verifier: Verifier) -> str:
+def _check_signature(entry: SignedTransaction, verifier: Verifier) -> str:
+    """Return UNREADABLE or NOT_SIGNED, or an empty string if the entry is signed by its office."""
     try:
-        signed = is_signed_by_its_office(entry, verifier)
+        is_signed = is_signed_by_its_office(entry, verifier)
     except EncodingError:
         return UNREADABLE
-    return "" if signed else NOT_SIGNED
+    return "" if is_signed else NOT_SIGNED

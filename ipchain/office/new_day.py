@@ -1,8 +1,9 @@
-"""Notes of the day: how a ledger learns that the calendar has moved on while an entry waited.
+"""Date notes: entries that advance the ledger's date when another entry has waited past the day that it bears.
 
-The ledger's day is the latest date of any entry. Whether a delayed act is in time would then depend on who else has
-filed. So the office that makes a block with such an entry begins it with a note of its own date, and the entry counts
-from the day on which its block was made. A note has no number, because it is not stored before it is sent.
+The ledger's date is the latest date of any entry. Without notes, whether a delayed act meets its deadline would depend
+on who else has filed meanwhile. So the office that proposes a block with a delayed entry begins it with a note of its
+own date, and the entry counts from the day on which its block was made. A note has no entry number, because it is not
+persisted before it is sent.
 
 Not here: the day from which an entry counts (`rights.entry_reader`), and the bound on dates (`rights.calendar`).
 """
@@ -21,22 +22,23 @@ from ipchain.rights.legal_profile import USUAL_LIMIT, DatedBy
 NEW_DAY: Final = "new-day"
 """The verb of a note, and of the request that tells an office the date."""
 
-_BY_ORDER: Final = frozenset({VERB_OF[Answer], IMPORT, *BORDER_VERBS})
+_VERBS_DATED_BY_LEDGER: Final = frozenset({VERB_OF[Answer], IMPORT, *BORDER_VERBS})
 
 
 class NewDay(Struct, frozen=True, array_like=True, tag=18):
-    """A request that tells an office today's date. It enters nothing."""
+    """A request that tells an office today's date. It creates no entry by itself."""
 
 
 def needs_note(content: Transaction, dated_by: DatedBy, today: date) -> bool:
-    """True if the entry is from an earlier day, and the ledger's day may decide from when it counts."""
+    """Return whether the entry bears an earlier date than today, and the ledger's date may decide when it counts."""
     if not 1 <= content.legal_date < today.toordinal():
         return False
-    return content.kind in _BY_ORDER or (
-        content.kind in ALL_VERBS
-        and (
-            dated_by.model == "order"
-            or content.payload.startswith(RECEIVED_PREFIX)
-            or add_term(date.fromordinal(content.legal_date), dated_by.at_most or USUAL_LIMIT) < today
-        )
-    )
+    if content.kind in _VERBS_DATED_BY_LEDGER:
+        return True
+    if content.kind not in ALL_VERBS:
+        return False
+    if dated_by.model == "order" or content.payload.startswith(RECEIVED_PREFIX):
+        return True
+
+    max_delay = dated_by.at_most or USUAL_LIMIT
+    return add_term(date.fromordinal(content.legal_date), max_delay) < today

@@ -1,8 +1,8 @@
-"""The office's own entries: numbering and signing.
+"""Numbers and signs the office's own entries, and tracks them until they are committed.
 
-When the event key changes, uncommitted entries become invalid. The office signs them again under new numbers as soon as
-it holds the valid key. The ledger refuses the old version, so nothing is entered twice. A committed entry is dropped
-here; only its reference and its height are remembered.
+When the event key (the key that signs entries) changes, uncommitted entries become invalid. The office signs them again
+under new numbers as soon as it holds the valid key. The ledger refuses the old version, so nothing is entered twice.
+A committed entry is dropped here; only its reference and its height are remembered.
 
 Not here: persisting (`office`), sending (`relay`), and which key is valid (`ipchain.ledger.key_registry`).
 """
@@ -27,8 +27,8 @@ _HEIGHT_BYTES: Final = 8
 _BUCKETS: Final = 1024
 
 
-class _Heights:
-    """A height for each reference, in 32 bytes: the start of the reference's digest, then the height."""
+class _CompactHeights:
+    """Maps references to heights in 32 bytes each: the start of the reference's digest, then the height."""
 
     __slots__ = ("_buckets",)
 
@@ -38,31 +38,35 @@ class _Heights:
     def get(self, reference: str) -> Height | None:
         key = digest(reference.encode())[:_KEY_BYTES]
         bucket = self._buckets[int.from_bytes(key[:2]) % _BUCKETS]
-        at = bucket.find(key)
-        return None if at < 0 else int.from_bytes(bucket[at + _KEY_BYTES : at + _KEY_BYTES + _HEIGHT_BYTES])
+        key_offset = bucket.find(key)
+        if key_offset < 0:
+            return None
+        height_offset = key_offset + _KEY_BYTES
+        return int.from_bytes(bucket[height_offset : height_offset + _HEIGHT_BYTES])
 
     def setdefault(self, reference: str, height: Height) -> None:
         key = digest(reference.encode())[:_KEY_BYTES]
-        place = int.from_bytes(key[:2]) % _BUCKETS
-        if key not in self._buckets[place]:
-            self._buckets[place] += key + height.to_bytes(_HEIGHT_BYTES)
+        bucket_index = int.from_bytes(key[:2]) % _BUCKETS
+        if key not in self._buckets[bucket_index]:
+            self._buckets[bucket_index] += key + height.to_bytes(_HEIGHT_BYTES)
 
 
 class OwnEntries:
-    """The entries of one office, oldest first. `closings` lists all that close a vote; read-only.
+    """The entries of one office, oldest first. `closings` lists those that close a vote; read-only.
 
     A store that was replaced, rolled back or copied does not know every number that its office has used. With
-    `first_number`, this start therefore has its own range of numbers, and learns used references from the ledger.
+    `first_number`, the office therefore numbers its entries in a range reserved for this start, and learns from the
+    ledger which references are used.
     """
 
     __slots__ = (
         "_first_number",
         "_keys",
         "_me",
-        "_open",
+        "_pending",
         "_references",
         "_refusals",
-        "_rejected",
+        "_rejected_for_key",
         "_ring",
         "closings",
         "last_number",
@@ -72,7 +76,7 @@ class OwnEntries:
     def __init__(
         self, me: OfficeId, ring: KeyRing, keys: KeyRegistry, first_number: int = 0, *, is_compact: bool = True
     ) -> None:
-        """`is_compact` keeps digests in place of old references. In a simulation the trace holds their texts anyway."""
+        """With `is_compact`, keep only digests of old references. A simulation's trace holds their texts anyway."""
         self._me: Final = me
         self._ring = ring
         self._keys = keys
@@ -82,23 +86,26 @@ class OwnEntries:
         self._refusals: dict[str, str] = {}
         self.last_number = max(0, first_number - 1)
         """The number of the newest entry. Read-only."""
-        self._open: dict[str, SignedTransaction] = {}
+        self._pending: dict[str, SignedTransaction] = {}
         """The newest uncommitted entry for each reference."""
-        self._references: _Heights | dict[str, Height] = _Heights() if is_compact else {}
-        self._rejected: set[Digest] = set()
+        self._references: _CompactHeights | dict[str, Height] = _CompactHeights() if is_compact else {}
+        self._rejected_for_key: set[Digest] = set()
         self.closings: list[SignedTransaction] = []
 
     def knows(self, reference: str) -> bool:
-        """True if a request with this reference was accepted."""
-        return reference in self._open or self._references.get(reference) is not None
+        """Return whether a request with this reference was accepted."""
+        return reference in self._pending or self._references.get(reference) is not None
 
     def outcome(self, reference: str) -> str | None:
-        """Why the ledger refused the entry with this known reference; empty if it did not, None while it is pending."""
-        return None if reference in self._open else self._refusals.get(reference, "")
+        """Return why the ledger refused the entry with this known reference.
+
+        Return an empty string if it was not refused, and None while it is pending.
+        """
+        return None if reference in self._pending else self._refusals.get(reference, "")
 
     def find(self, reference: str) -> SignedTransaction | Height:
-        """The pending entry with this reference, or the height of its block; 0 if there is neither."""
-        return self._open.get(reference) or self._references.get(reference) or 0
+        """Return the pending entry with this reference, or the height of its block; 0 if there is neither."""
+        return self._pending.get(reference) or self._references.get(reference) or 0
 
     def remember_reference(self, reference: str, height: Height = 0) -> None:
         """Remember a reference, and the block that first had it."""
@@ -107,8 +114,11 @@ class OwnEntries:
     def keep(self, entry: SignedTransaction) -> None:
         """Store an accepted entry and use up its number."""
         reference = entry.content.reference
-        self.last_number = max(self.last_number, entry.content.number) if self._first_number else self.last_number + 1
-        self._open[reference] = entry
+        if self._first_number:
+            self.last_number = max(self.last_number, entry.content.number)
+        else:
+            self.last_number += 1
+        self._pending[reference] = entry
         if is_closing(entry):
             self.closings.append(entry)
 
@@ -127,42 +137,48 @@ class OwnEntries:
         *,
         is_numbered: bool = True,
     ) -> SignedTransaction | None:
-        """Sign the next entry; None without a key. A rotation may be signed with its new key."""
+        """Sign the next entry; return None without a valid key. A key rotation may be signed with its new key."""
         public_key = self._keys.rotated_event_key(self._me)
         signer = self._ring.signer_for(public_key)
         if signer is None and kind == ROTATE_PURPOSE:
             act = decode_key_act(kind, payload)
             if isinstance(act, KeyRotation):
-                public_key, signer = act.new, self._ring.signer_for(act.new)
+                public_key = act.new
+                signer = self._ring.signer_for(act.new)
         if signer is None:
             return None
-        fields = (self._me, self.last_number + 1 if is_numbered else 0, legal_day, reference, kind, payload)
+
+        number = self.last_number + 1 if is_numbered else 0
+        fields = (self._me, number, legal_day, reference, kind, payload)
         content = EndorsedTransaction(*fields, endorsements) if endorsements else Transaction(*fields)
         return sign_under(public_key, self._keys.history.network, content, signer)
 
     def waiting(self) -> tuple[SignedTransaction, ...]:
         """Return the uncommitted entries."""
-        return tuple(self._open.values())
+        return tuple(self._pending.values())
 
     def settle(self, entry: SignedTransaction, receipt: Receipt) -> None:
         """Drop a committed entry of this office, unless it was refused for an invalid key."""
         if receipt.reason in KEY_FAULTS:
-            self._rejected.add(entry.digest)
-        elif entry.digest not in self._rejected:
-            self._settle(entry, receipt)
+            self._rejected_for_key.add(entry.digest)
+        elif entry.digest not in self._rejected_for_key:
+            self._record_result(entry, receipt)
 
-    def _settle(self, entry: SignedTransaction, receipt: Receipt) -> None:
+    def _record_result(self, entry: SignedTransaction, receipt: Receipt) -> None:
+        """Remember the result of a committed entry, which another copy of this office may have signed."""
         reference = receipt.reference
-        is_from_this_store = self._open.get(reference) == entry
+        is_from_this_store = self._pending.get(reference) == entry
         if is_from_this_store:
-            del self._open[reference]
+            del self._pending[reference]
         elif not self._first_number or receipt.outcome == "repeated":
             return
+
         if self._first_number and receipt.reason == NUMBER_USED:
             if is_from_this_store:
                 self.refused_for_used_number.append(entry)
             return
-        self._open.pop(reference, None)  # if another copy of the office was first, its entry is the result
+
+        self._pending.pop(reference, None)  # if another copy of the office was first, its entry is the result
         if receipt.outcome == "refused" and not self.knows(reference):
             self._refusals[reference] = receipt.reason
         self.remember_reference(reference, self._keys.height)
@@ -173,6 +189,7 @@ class OwnEntries:
         """Return the entries that need a new signature because their key expired before they were committed."""
         return tuple(
             entry
-            for entry in self._open.values()
-            if self._keys.fault_now(entry.content) and (entry.digest in self._rejected or not mempool.is_settled(entry))
+            for entry in self._pending.values()
+            if self._keys.fault_now(entry.content)
+            and (entry.digest in self._rejected_for_key or not mempool.is_settled(entry))
         )

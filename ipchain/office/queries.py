@@ -32,7 +32,7 @@ class CertificateQuery:
 class CertificateCheck:
     """Asks whether a certificate is genuine and, with a legal date, whether it is still true (`OUTDATED`).
 
-    `right` is the one that it was issued for, where its entry concerns several, as a division does.
+    `right` names the right that it was issued for, if its entry concerns several rights, as a division does.
     """
 
     certificate: Certificate
@@ -52,7 +52,7 @@ class RightQuery:
 class ContentsQuery:
     """Asks for the confidential contents of the entry that an office made under this reference.
 
-    `code` is the access code that somebody else gives for a deposit; the office itself needs none.
+    `code` is the access code that a third party presents for a deposit; the depositing office needs none.
     """
 
     entered_by: OfficeId
@@ -62,7 +62,10 @@ class ContentsQuery:
 
 @dataclass(frozen=True, slots=True)
 class ContentsCheck:
-    """Asks whether disclosed contents match the ledger. With `keep`, a reader of a deposit also stores them."""
+    """Asks whether the disclosed contents in `shown` match the ledger.
+
+    With `keep`, an office that may read the deposit also stores them.
+    """
 
     shown: Disclosure
     keep: bool = False
@@ -71,14 +74,14 @@ class ContentsCheck:
 
 
 class LinkQuery(Struct, frozen=True, array_like=True, tag=14):
-    """Asks for the state of a link, with what has left over it from the number `start` on."""
+    """Asks for the state of a link to another ledger, with the items sent over it from the number `start` on."""
 
     link: str
     start: int = 0
 
 
 class ProofQuery(Struct, frozen=True, array_like=True, tag=15):
-    """Asks a member of this epoch to sign that the item with this number has left over a link."""
+    """Asks a member of this epoch to sign that the item with this number was sent over a link."""
 
     link: str
     number: int
@@ -106,7 +109,7 @@ class EndorsementCheck(EndorsementQuery, frozen=True, array_like=True, tag=446):
 
 
 OutsiderQuery = LinkQuery | ProofQuery | VoucherQuery | EndorsementQuery | EndorsementCheck
-"""The queries of those who gather proofs. They cross processes as they are."""
+"""The queries of clients that gather proofs. They can be sent between processes without conversion."""
 
 Question = CertificateQuery | CertificateCheck | RightQuery | ContentsQuery | ContentsCheck | OutsiderQuery
 """Any query. None of them changes the ledger."""
@@ -114,12 +117,12 @@ Question = CertificateQuery | CertificateCheck | RightQuery | ContentsQuery | Co
 
 @dataclass(frozen=True, slots=True)
 class Answer:
-    """`reason` is the code of a refusal, empty for a good answer.
+    """The response to a query. `reason` is the code of a refusal, and empty on success.
 
-    `certificate` is there when one was issued, `disclosed` when confidential contents were asked for and could be read.
-    `newest_entry` is what took effect last on a right that was asked about: its digest in hexadecimal.
-    `link`, `proof` and `voucher` answer the queries of those names. `deposit` is the one whose contents were asked for.
-    An endorsement is a `voucher` too.
+    - `certificate`: the certificate, if one was issued.
+    - `newest_entry`: the hexadecimal digest of the last entry that took effect on the queried right.
+    - `disclosed`: the confidential contents, if they could be read. `deposit`: the deposit that they belong to.
+    - `link`, `proof`, `voucher`: the responses to the queries of those names. An endorsement is a `voucher` too.
     """
 
     reason: str = ""
@@ -138,37 +141,38 @@ def answer(office: Office, cipher: TextCipher, question: Question) -> Answer:
         case CertificateQuery(right, on, goods):
             certificate = office.certify(right, on, goods)
             return Answer("" if certificate is not None else UNKNOWN_RIGHT, certificate)
-        case CertificateCheck(certificate, day, name):
+        case CertificateCheck(certificate, day, certified_right):
             reason = office.verify(certificate)
             if reason or day is None:
                 return Answer(reason)
-            return Answer(office.registers.why_outdated(certificate.entry, certificate.issuer, day, name))
+            return Answer(office.registers.why_outdated(certificate.entry, certificate.issuer, day, certified_right))
         case RightQuery(right, on):
-            seen = office.view(right, on)
-            return Answer(UNKNOWN_RIGHT) if seen is None else Answer(newest_entry=seen.newest_entry.entry.hex())
+            view = office.view(right, on)
+            if view is None:
+                return Answer(UNKNOWN_RIGHT)
+            return Answer(newest_entry=view.newest_entry.entry.hex())
         case ContentsQuery(entered_by, reference, code):
-            said = read_confidential(office, cipher, entered_by, reference, code)
+            contents_or_reason = read_confidential(office, cipher, entered_by, reference, code)
             deposit = office.registers.deposits.get((entered_by, reference))
-            return (
-                Answer(disclosed=said, deposit=deposit)
-                if isinstance(said, Disclosure)
-                else Answer(said, deposit=deposit)
-            )
-        case ContentsCheck(shown, keep, code):
-            return Answer(check_disclosure(office, cipher, shown, keep=keep, code=code))
+            if isinstance(contents_or_reason, Disclosure):
+                return Answer(disclosed=contents_or_reason, deposit=deposit)
+            return Answer(contents_or_reason, deposit=deposit)
+        case ContentsCheck(disclosure, keep, code):
+            return Answer(check_disclosure(office, cipher, disclosure, keep=keep, code=code))
         case VoucherQuery(height, block, index):
             voucher = office.vouch(height, block, index)
             return Answer(voucher=voucher) if isinstance(voucher, bytes) else Answer(voucher)
-        case EndorsementCheck(enters, reference, request):
-            return Answer(NOT_ENDORSED if office.state.awaits_endorsements(enters, reference, request) else "")
-        case EndorsementQuery(enters, reference, request):
-            is_act = act_named(request.verb, request.payload)
-            signature = office.endorse(enters, reference, request.verb, request.payload) if is_act else None
+        case EndorsementCheck(submitter, reference, request):
+            return Answer(NOT_ENDORSED if office.state.awaits_endorsements(submitter, reference, request) else "")
+        case EndorsementQuery(submitter, reference, request):
+            if not act_named(request.verb, request.payload):
+                return Answer(NOT_ENDORSED)
+            signature = office.endorse(submitter, reference, request.verb, request.payload)
             return Answer(NOT_ENDORSED) if signature is None else Answer(voucher=signature)
         case LinkQuery(link, start):
-            end = office.state.border.end(link)
-            time = office.decisions.chain.at(office.height).header.time if office.height else 0
-            return Answer("unknown-link") if end is None else Answer(link=end.view(start, time))
+            link_end = office.state.border.end(link)
+            ledger_time = office.decisions.chain.at(office.height).header.time if office.height else 0
+            return Answer("unknown-link") if link_end is None else Answer(link=link_end.view(start, ledger_time))
         case ProofQuery(link, number, epoch):
             proof = office.prove(link, number, epoch)
             return Answer(proof=proof) if isinstance(proof, Proof) else Answer(proof)

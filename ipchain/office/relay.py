@@ -1,10 +1,10 @@
-"""Decides when an office sends its own entries to the other members (decisions 5 and 26).
+"""Decides when an office sends its own entries to the other members (5 and 26 in `docs/decisions.md`).
 
-An entry leaves at once, unless it closely follows another that is not committed yet. Such entries leave together when
-the window ends or the earlier ones are committed, as in Nagle's algorithm (RFC 896).
+An entry is sent at once, unless it closely follows another that is not committed yet. Such entries are sent together
+when the window ends or the earlier ones are committed, as in Nagle's algorithm (RFC 896).
 
-An entry that stays uncommitted for a whole period is sent again. Further reminders are left out while the ledger works
-through entries that are just as old: the entry then waits in a queue, and nothing suggests that it was lost.
+An entry that stays uncommitted for a whole period is retransmitted. Further retransmissions are skipped while the
+ledger commits entries that are just as old: the entry then waits in a queue, and nothing suggests that it was lost.
 
 Not here: signing and persisting entries (`own_entries`, `office`), and admitting those of others (`mempool`).
 """
@@ -26,7 +26,7 @@ RELAY_AT_MOST: Final = 100
 
 
 class RelayWindow:
-    """Collects the entries that follow a message closely. `held` has them; read-only.
+    """Holds back entries that closely follow a relay message, to send them together. `held` lists them; read-only.
 
     They are durable and in the mempool, so a restart sends them like any uncommitted entry.
     """
@@ -41,31 +41,35 @@ class RelayWindow:
         self._held_bytes = 0
 
     def add(self, now: Micros, entry: SignedTransaction) -> Sequence[Effect]:
-        """Send a new entry of the mempool, or hold it."""
+        """Send an entry that was just added to the mempool, or hold it back until the window ends."""
         effects = NOTHING
         if len(self.held) == RELAY_AT_MOST or self._held_bytes + len(entry.body) > BATCH_BYTES:
             effects = self.flush(now)
+
         if not self.held:
-            left_us = self._sent_at + self._window_us - now
-            # More than a window is left if the clock was set back.
-            if not 0 < left_us <= self._window_us or self._mempool.oldest_own() is entry:
+            remaining_us = self._sent_at + self._window_us - now
+            # More than a whole window remains only if the clock was set back.
+            is_window_open = 0 < remaining_us <= self._window_us
+            if not is_window_open or self._mempool.oldest_own() is entry:
                 self._sent_at = now
                 return (*effects, Broadcast(Relay((entry,))))
-            effects += (SetTimer(WINDOW_TIMER, left_us),)
+            effects += (SetTimer(WINDOW_TIMER, remaining_us),)
+
         self.held.append(entry)
         self._held_bytes += len(entry.body)
         return effects
 
     @property
     def is_due(self) -> bool:
-        """True when all entries before the held ones are committed. The office may have proposed those too."""
+        """Whether all entries before the held ones are committed. The office may have proposed the held ones too."""
         oldest = self._mempool.oldest_own()
         return oldest is None or oldest in self.held
 
     def flush(self, now: Micros) -> tuple[Effect, ...]:
-        """Send the held entries, unless they are committed. A proposal of this office may still be dropped."""
+        """Send the held entries that are not committed yet, even if proposed, because a proposal may be dropped."""
         entries = tuple(filter(self._mempool.is_waiting, self.held))
-        self.held, self._held_bytes = [], 0
+        self.held = []
+        self._held_bytes = 0
         if not entries:
             return NOTHING
         self._sent_at = now
@@ -73,50 +77,72 @@ class RelayWindow:
 
 
 class Reminders:
-    """Sends again the entries that stayed uncommitted for a whole period.
+    """Retransmits the entries that stayed uncommitted for a whole period.
 
-    New requests do not reset the timer, or it would never expire at a busy office. A period is measured by entry
-    numbers, because the office's clock may be wrong.
+    New requests do not reset the timer, or it would never expire at a busy office. Entry numbers show which entries are
+    older than the period, because the office's clock may be wrong.
     """
 
-    __slots__ = ("_after_us", "_is_running", "_me", "_mempool", "_newest", "_reminded", "_spares_queue")
+    __slots__ = (
+        "_is_running",
+        "_me",
+        "_mempool",
+        "_newest_number",
+        "_period_us",
+        "_resent_up_to",
+        "_skips_queued_entries",
+    )
 
     def __init__(self, config: OfficeConfig, mempool: Mempool) -> None:
         self._me = config.me
-        self._after_us = config.retransmit_after_us
-        self._spares_queue = config.relay_window_us > 0
+        self._period_us = config.retransmit_after_us
+        self._skips_queued_entries = config.relay_window_us > 0
         self._mempool = mempool
         self._is_running = False
-        self._newest = 0
+        self._newest_number = 0
         """The number of the newest entry when the period began."""
-        self._reminded = 0
+        self._resent_up_to = 0
         """Entries up to this number were sent twice or more."""
 
-    def ensure_running(self, newest: int) -> Sequence[Effect]:
-        """Begin a period unless one is running. `newest` is the number of the office's newest entry."""
+    def ensure_running(self, newest_number: int) -> Sequence[Effect]:
+        """Begin a period unless one is running. `newest_number` is the number of the office's newest entry."""
         if self._is_running:
             return NOTHING
-        self._is_running, self._newest = True, newest
+        self._is_running = True
+        self._newest_number = newest_number
         self._mempool.newest_committed_since = None
-        return (SetTimer(RELAY_TIMER, self._after_us),)
+        return (SetTimer(RELAY_TIMER, self._period_us),)
 
     def expired(self) -> list[SignedTransaction]:
-        """End the period and return the entries to send, oldest first. Adopted ones wait since the start."""
+        """End the period and return the entries to retransmit, oldest first.
+
+        Entries of other offices that the mempool adopted have waited since the start, so they are always overdue.
+        """
         self._is_running = False
-        is_queued = self._spares_queue and self._is_queued()
-        if is_queued and self._reminded >= self._newest:
+        is_queued = self._skips_queued_entries and self._is_queued()
+        if is_queued and self._resent_up_to >= self._newest_number:
             return []
-        numbers = range(self._reminded + 1 if is_queued else 0, self._newest + 1)
-        overdue = (
-            one for one in self._mempool.own() if one.content.number in numbers or one.content.office != self._me
+
+        first_number = self._resent_up_to + 1 if is_queued else 0
+        overdue_numbers = range(first_number, self._newest_number + 1)
+        overdue_entries = (
+            entry
+            for entry in self._mempool.own()
+            if entry.content.number in overdue_numbers or entry.content.office != self._me
         )
-        due = list(islice(overdue, RELAY_AT_MOST))
-        self._reminded = max([self._reminded, *(one.content.number for one in due if one.content.office == self._me)])
-        return due
+        entries = list(islice(overdue_entries, RELAY_AT_MOST))
+
+        own_numbers = (entry.content.number for entry in entries if entry.content.office == self._me)
+        self._resent_up_to = max([self._resent_up_to, *own_numbers])
+        return entries
 
     def _is_queued(self) -> bool:
-        """True if entries were committed in this period, but none that came a period after the oldest own one."""
-        served, oldest = self._mempool.newest_committed_since, self._mempool.oldest_own()
-        if served is None or oldest is None:
+        """Return whether the oldest own entry seems to wait in a queue, rather than to be lost.
+
+        That is so if entries were committed in this period, but none that was admitted a whole period after it.
+        """
+        newest_committed_since = self._mempool.newest_committed_since
+        oldest_entry = self._mempool.oldest_own()
+        if newest_committed_since is None or oldest_entry is None:
             return False
-        return served < self._mempool.waiting_since(oldest) + self._after_us
+        return newest_committed_since < self._mempool.waiting_since(oldest_entry) + self._period_us

@@ -1,10 +1,12 @@
-"""The replicated state: registers, council (governance), keys and border, all driven by the same entries.
+"""The replicated state of an office, and the encoding of the requests that change it.
 
-`State.apply` dispatches each entry by its verb. The four parts share one sequence of entry numbers per office, and one
-root: the registers mix the results of the others into theirs. The registers refuse offices that the council suspended.
+The state has four parts, all driven by the same ledger entries: the registers of rights, the council (governance), the
+offices' keys, and the border (links to other ledgers). `State.apply` dispatches each entry by its verb, the name of its
+action. The parts share one sequence of entry numbers per office, and one state root: the registers mix the results of
+the others into theirs. The registers refuse offices that the council suspended.
 
-A block skips the dispatch if all its entries are about rights, no vote is open, no key has changed and no act needs
-endorsements.
+A block takes a fast path without the dispatch if all its entries are about rights, no vote is open, no key has changed
+and no act needs endorsements.
 
 Not here: the meaning of entries (`rights`, `governance`, `interop.border`).
 """
@@ -66,10 +68,10 @@ from ipchain.rights.register import ExecutionCache, Registers
 from ipchain.trace import BorderEvent
 
 MOTION: Final = "motion"
-"""`Receipt.kind` of an entry of governance, beside the kinds of rights."""
+"""The `Receipt.kind` of a governance entry. For an entry about a right, that field holds the kind of right."""
 
 ReadBarrier = Inquiry
-"""The class keeps the name of its released written form."""
+"""A request to confirm that the replica is up to date. The class keeps the name under which it was released."""
 
 INQUIRE: Final = "inquire"
 """The verb of a `ReadBarrier` in recordings and control messages."""
@@ -80,7 +82,9 @@ Request = Action | ConfidentialAction | Received | Act | KeyAct | BorderAct | Re
 CONFIDE: Final = "confide"
 """The verb of a request whose text is not encrypted yet. It is used on the control socket and never stored."""
 
-_WITH_TEXT: Final[Any] = ConfidentialRequest | DepositRequest | EndorsedConfidentialRequest | EndorsedDepositRequest
+_REQUESTS_WITH_TEXT: Final[Any] = (
+    ConfidentialRequest | DepositRequest | EndorsedConfidentialRequest | EndorsedDepositRequest
+)
 
 ENDORSED: Final = "endorsed"
 """The verb of an `Endorsed` request on the control socket."""
@@ -89,7 +93,7 @@ KEY: Final = "key"
 """`Receipt.kind` of an entry that changes a key."""
 
 NON_RIGHT_VERBS: Final = frozenset({*VERBS, *KEY_VERBS, REFOUND, NEW_DAY})
-"""The verbs of governance, key changes and notes of the day."""
+"""The verbs of governance, key changes and date notes."""
 
 _DISPATCHED_VERBS: Final = frozenset({*NON_RIGHT_VERBS, *BORDER_VERBS})
 
@@ -125,8 +129,8 @@ class State:
     """One office's replica of registers, council, keys and border."""
 
     __slots__ = (
-        "_changes",
         "_endorsers",
+        "_pending_settings",
         "_read_law",
         "_references",
         "_start",
@@ -162,10 +166,10 @@ class State:
         self.keys: Final = keys or KeyRegistry(KeyHistory("", {}))
         self.settings = settings
         """The settings of the next block. Read-only."""
-        self._changes: list[SettingsChange] = []
-        """The adopted changes that wait for their first block."""
+        self._pending_settings: list[SettingsChange] = []
+        """The adopted changes of settings that are not in force yet."""
         self._endorsers = Endorsers(self.keys, verifier)
-        self.registers: Final = _registers(profiles, shared, courts, links[0].neighbours if links else ALONE)
+        self.registers: Final = _build_registers(profiles, shared, courts, links[0].neighbours if links else ALONE)
         self.council: Final = Council(constitution, None if shared is None else shared.council)
         self.border: Final = Border(links, self.registers, self.keys, self.council)
         if self.council.suspended:
@@ -180,193 +184,247 @@ class State:
     def apply(
         self, height: Height, batch: Batch, decisions: DecidedBlocks
     ) -> tuple[Sequence[Receipt], tuple[StateEvent, ...]]:
-        """Execute the block that follows `decisions`. Returns one receipt per entry, and the other outcomes."""
+        """Execute the block that follows `decisions`. Return one receipt per entry, and the other outcomes."""
         keys = self.keys
         keys.height = height
-        at = decisions.chain.next_time(batch)
+        block_time = decisions.chain.next_time(batch)
         if self._start is not None:
-            self.registers.latest_day = latest_day(self._start, at)
-        is_plain = self.council.is_idle and keys.event_keys_unchanged and not (self.settings.endorse or self._changes)
-        if is_plain and self._is_about_rights(height, batch, 0):
-            plain = self.registers.apply(height, batch)
-            return plain, tuple(self.border.publish(height, at)) if self.registers.records else ()
+            self.registers.latest_day = latest_day(self._start, block_time)
+
+        settings_need_dispatch = self.settings.endorse or self._pending_settings
+        allows_fast_path = self.council.is_idle and keys.event_keys_unchanged and not settings_need_dispatch
+        if allows_fast_path and self._is_about_rights(height, batch, 0):
+            right_receipts = self.registers.apply(height, batch)
+            if not self.registers.records:  # no right is shared with another ledger
+                return right_receipts, ()
+            return right_receipts, tuple(self.border.publish(height, block_time))
+
         receipts: list[Receipt] = []
         state_events: list[StateEvent] = []
         for index, entry in enumerate(batch.entries):
             content = content_of(entry)
-            fault = "" if content is None else keys.fault(content, height)
-            if content is not None and not fault and (used := self._references.fault(content)):
-                receipts.append(self.registers.reject_signature(height, index, entry, used))
-            elif content is not None and content.kind in KEY_VERBS:
-                receipt, key_events = self._change_key(height, index, entry, content, fault)
-                receipts.append(receipt)
-                state_events += key_events
-                for applied in key_events:
-                    state_events += self.border.announce_key(height, index, at, entry, applied.change)
-            elif fault:
-                receipts.append(self.registers.reject_signature(height, index, entry, fault))
-            elif content is not None and self._lacks_endorsements(content, height):
-                receipts.append(self.registers.reject_signature(height, index, entry, NOT_ENDORSED))
-            elif content is not None and (refounding := self._refounding(content, height, decisions.chain.head)):
-                receipts.append(self._refound(entry, refounding))
-                state_events.append(refounding)
-            elif content is not None and content.kind in BORDER_VERBS and self.border.has_links:
-                receipt, border_events = self.border.execute(height, index, at, entry)
-                receipts.append(receipt)
-                state_events += border_events
-            elif content is not None and content.kind == NEW_DAY:
-                receipts.append(self.registers.note_day(height, index, entry))
-            elif content is None or content.kind not in VERBS:
+            if content is None:  # the registers refuse an unreadable entry
                 receipts.append(self.registers.execute(height, index, entry))
-            else:
-                receipt, council_events = self._execute(height, index, at, entry.digest, content)
-                receipts.append(receipt)
+                continue
+
+            key_fault = keys.fault(content, height)
+            reference_fault = "" if key_fault else self._references.fault(content)
+            if reference_fault:
+                receipt = self.registers.reject_signature(height, index, entry, reference_fault)
+            elif content.kind in KEY_VERBS:
+                receipt, key_events = self._change_key(height, index, entry, content, key_fault)
+                state_events += key_events
+                for key_event in key_events:
+                    state_events += self.border.announce_key(height, index, block_time, entry, key_event.change)
+            elif key_fault:
+                receipt = self.registers.reject_signature(height, index, entry, key_fault)
+            elif self._lacks_endorsements(content, height):
+                receipt = self.registers.reject_signature(height, index, entry, NOT_ENDORSED)
+            elif refounding := self._find_valid_refounding(content, height, decisions.chain.head):
+                receipt = self._refound(entry, refounding)
+                state_events.append(refounding)
+            elif content.kind in BORDER_VERBS and self.border.has_links:
+                receipt, border_events = self.border.execute(height, index, block_time, entry)
+                state_events += border_events
+            elif content.kind == NEW_DAY:
+                receipt = self.registers.note_day(height, index, entry)
+            elif content.kind in VERBS:
+                receipt, council_events = self._execute(height, index, block_time, entry.digest, content)
                 state_events += council_events
-            if content is not None:
-                self._note(content, receipts[-1])
-            if is_plain and not index and receipts[0].verb == NEW_DAY and self._is_about_rights(height, batch, 1):
+            else:
+                receipt = self.registers.execute(height, index, entry)
+            receipts.append(receipt)
+            self._mark_used(content, receipt)
+
+            # After a leading date note, the rest of the block can still take the fast path.
+            is_leading_note = index == 0 and receipt.verb == NEW_DAY
+            if allows_fast_path and is_leading_note and self._is_about_rights(height, batch, 1):
                 receipts += self.registers.apply(height, batch, 1)
                 break
-        before = self.council.root
-        state_events += (
-            self._enact(one) if isinstance(one, Enacted) else one for one in self.council.end_block(height, at)
-        )
-        self._change_settings(height + 1)
-        if self.council.root != before:
-            self.registers.mix_into_root(self.council.root, self.council.suspended)
-        if self.border.has_links:
-            state_events += self._follow_at_border(height, at, state_events)
-            state_events += self.border.publish(height, at)
+
+        self._end_block(height, block_time, state_events)
         return receipts, tuple(state_events)
 
+    def _end_block(self, height: Height, block_time: Micros, state_events: list[StateEvent]) -> None:
+        """Let the council and the border act at the end of a block. Append their outcomes to `state_events`."""
+        council_root_before = self.council.root
+        council_events = self.council.end_block(height, block_time)
+        state_events += (self._enact(event) if isinstance(event, Enacted) else event for event in council_events)
+        self._activate_settings(height + 1)
+        if self.council.root != council_root_before:
+            self.registers.mix_into_root(self.council.root, self.council.suspended)
+
+        if self.border.has_links:
+            state_events += self._notify_border(height, block_time, state_events)
+            state_events += self.border.publish(height, block_time)
+
     def _is_about_rights(self, height: Height, batch: Batch, first: int) -> bool:
+        """Return whether the entries from index `first` on need no dispatch. A cached result proves that too."""
         return self.registers.has_result(height, batch, first) or not needs_dispatch(batch, first)
 
     def awaits_endorsements(self, office: OfficeId, reference: str, request: Endorsed) -> bool:
-        """True if the next block would refuse the request, and further members could change that."""
+        """Return whether the request lacks endorsements for the next block, and further members could supply them."""
         needed = self.settings.signatures_for(act_named(request.verb, request.payload))
-        able = self._may_endorse()
-        return self._endorsers.count(able, office, reference, request, self.keys.height + 1) < needed <= len(able)
+        eligible = self._list_eligible_endorsers()
+        endorser_count = self._endorsers.count(eligible, office, reference, request, self.keys.height + 1)
+        return endorser_count < needed <= len(eligible)
 
-    def _may_endorse(self) -> set[OfficeId]:
+    def _list_eligible_endorsers(self) -> set[OfficeId]:
         return set(self.council.constitution.members).difference(self.council.suspended)
 
     def _lacks_endorsements(self, content: Transaction, height: Height) -> bool:
-        """The registers refuse an office that may not write, whoever endorses it."""
+        """Return whether the entry has fewer endorsements than the settings require.
+
+        Return False for a suspended office: the registers refuse its entry, whoever endorses it.
+        """
         if not self.settings.endorse or content.office in self.council.suspended:
             return False
         needed = self.settings.signatures_for(act_named(content.kind, content.payload))
-        return needed > 1 and self._signed(self._may_endorse(), content, height) < needed
+        return needed > 1 and self._signed(self._list_eligible_endorsers(), content, height) < needed
 
-    def _signed(self, among: Collection[OfficeId], content: Transaction, height: Height) -> int:
-        return self._endorsers.count(among, content.office, content.reference, _as_request(content), height)
+    def _signed(self, eligible: Collection[OfficeId], content: Transaction, height: Height) -> int:
+        """Count the eligible offices that have signed or endorsed the entry."""
+        return self._endorsers.count(eligible, content.office, content.reference, _as_request(content), height)
 
-    def _note(self, content: Transaction, receipt: Receipt) -> None:
+    def _mark_used(self, content: Transaction, receipt: Receipt) -> None:
         """Use up the reference and the endorsements of an entry, unless its office will sign the request again."""
         self._references.note(content, receipt)
         if endorsements_of(content) and is_last_try(receipt):
             self._endorsers.spend(content.office, content.reference, _as_request(content))
 
-    def _refounding(self, content: Transaction, height: Height, head: Digest) -> Refounding | None:
-        """The entry's refounding, if enough signers of the clause have signed it for this place in the ledger."""
-        clause, before = self.settings.emergency, self.council.constitution
+    def _find_valid_refounding(self, content: Transaction, height: Height, head: Digest) -> Refounding | None:
+        """Return the entry's refounding if it is valid; otherwise None.
+
+        It must name the current `head` and only known offices, and enough signers of the emergency clause must have
+        endorsed it.
+        """
+        clause = self.settings.emergency
+        constitution = self.council.constitution
         if clause is None or content.kind != REFOUND:
             return None
         try:
-            act = decode(content.payload, Refounding)
+            refounding = decode(content.payload, Refounding)
         except EncodingError:
             return None
-        signed = self._signed(set(clause.signers).intersection(before.members), content, height)
-        are_offices = bool(act.members) and {*before.members, *before.observers}.issuperset(act.members)
-        return act if act.head == head and are_offices and signed >= clause.needed else None
 
-    def _refound(self, entry: SignedTransaction, act: Refounding) -> Receipt:
+        eligible = set(clause.signers).intersection(constitution.members)
+        endorser_count = self._signed(eligible, content, height)
+        if refounding.head != head or endorser_count < clause.needed:
+            return None
+        known_offices = {*constitution.members, *constitution.observers}
+        if not refounding.members or not known_offices.issuperset(refounding.members):
+            return None
+        return refounding
+
+    def _refound(self, entry: SignedTransaction, refounding: Refounding) -> Receipt:
         content = entry.content
         self.registers.use_number(entry.digest, content.office, content.number)
-        self.council.refound(act.members)
+        self.council.refound(refounding.members)
         self.registers.mix_into_root(self.council.root, self.council.suspended)
-        return _non_right_receipt(entry.digest, content, MOTION, "", "final", "")
+        return _build_non_right_receipt(entry.digest, content, MOTION, "", "final", "")
 
-    def _change_settings(self, next_block: Height) -> None:
-        for change in self._changes:
+    def _activate_settings(self, next_block: Height) -> None:
+        """Put into force the adopted changes of settings that are due by `next_block`."""
+        for change in self._pending_settings:
             if change.from_block <= next_block:
                 self.settings = self.settings.changed(change)
-        self._changes = [change for change in self._changes if change.from_block > next_block]
+        self._pending_settings = [change for change in self._pending_settings if change.from_block > next_block]
 
-    def _follow_at_border(self, height: Height, at: Micros, happened: Sequence[StateEvent]) -> list[BorderEvent]:
+    def _notify_border(self, height: Height, block_time: Micros, events: Sequence[StateEvent]) -> list[BorderEvent]:
         """Pass the block's decisions on links, and its changes of members and keys, to the border."""
-        events: list[BorderEvent] = []
-        for one in happened:
-            if isinstance(one, Enacted):
-                self.border.following.enacted(one)
-            if isinstance(one, Enacted) and isinstance(one.content, Upgrade) and not one.obstacle:
-                events += self.border.adopt(height, at, one.content.version)
-        if any(isinstance(one, Enacted | KeyChangeApplied) for one in happened):
-            events += self.border.list_members(height, at, self.council.constitution)
-        return events
+        border_events: list[BorderEvent] = []
+        for event in events:
+            if not isinstance(event, Enacted):
+                continue
+            self.border.following.enacted(event)
+            if isinstance(event.content, Upgrade) and not event.obstacle:
+                border_events += self.border.adopt(height, block_time, event.content.version)
+
+        if any(isinstance(event, Enacted | KeyChangeApplied) for event in events):
+            border_events += self.border.list_members(height, block_time, self.council.constitution)
+        return border_events
 
     def _enact(self, decision: Enacted) -> Enacted:
-        """Apply a decision that changes the settings, or the law from the next block on."""
+        """Apply a decision that changes the settings, or the law from the next block on.
+
+        Return the decision, with an obstacle if its law cannot be read.
+        """
         version = decision.content.version if isinstance(decision.content, Upgrade) else ""
-        if (change := settings_in(version)) and self.registers.has(clauses.SETTINGS):
-            # A block that another ledger has named is none of this one.
-            self._changes.append(SettingsChange(change.schema, change.endorse) if decision.is_followed else change)
-        text = law_in(version)
-        if not text or self._read_law is None:
+        change = settings_in(version)
+        if change and self.registers.has(clauses.SETTINGS):
+            # The starting height in a decision of another ledger refers to that ledger, so it is dropped.
+            own_change = SettingsChange(change.schema, change.endorse) if decision.is_followed else change
+            self._pending_settings.append(own_change)
+
+        law_text = law_in(version)
+        if not law_text or self._read_law is None:
             return decision
-        law = self._read_law(text)
+        law = self._read_law(law_text)
         if law is None:
             return replace(decision, obstacle="amendment-impossible")
-        self.adopted_law, self._start = (text, decision.from_height), law.start
+
+        self.adopted_law = (law_text, decision.from_height)
+        self._start = law.start
         self._references.refuses = law.unique_references
         self.registers.change_law(law.profiles)
         self.registers.latest_day = LAST_DAY.toordinal()
         # A version that records this decision without applying it gets another root at once, not at some later entry.
-        self.registers.mix_into_root(digest_of(("law", text)), self.council.suspended)
+        self.registers.mix_into_root(digest_of(("law", law_text)), self.council.suspended)
         return decision
 
     def _change_key(
-        self, height: Height, index: int, entry: SignedTransaction, content: Transaction, fault: str
+        self, height: Height, index: int, entry: SignedTransaction, content: Transaction, key_fault: str
     ) -> tuple[Receipt, tuple[KeyChangeApplied, ...]]:
         """Execute a key change. It uses up a number only if it is accepted or validly signed by its office."""
         act = key_act_of(content)
         if act is None:
-            return self.registers.reject_signature(height, index, entry, fault or "unreadable"), ()
-        signed = change_of_act(act)
-        history, reason = self.keys.judge(signed, height)
-        if self.border.identities.is_kept_elsewhere(signed.change):
+            return self.registers.reject_signature(height, index, entry, key_fault or "unreadable"), ()
+
+        signed_change = change_of_act(act)
+        history, reason = self.keys.judge(signed_change, height)
+        if self.border.identities.is_kept_elsewhere(signed_change.change):
             reason = "key-at-registry"
-        if fault and (reason or not brings_its_key(content, signed)):
-            return self.registers.reject_signature(height, index, entry, fault), ()
+        if key_fault and (reason or not brings_its_key(content, signed_change)):
+            return self.registers.reject_signature(height, index, entry, key_fault), ()
+
         refusal = self.registers.use_number(entry.digest, content.office, content.number)
         if refusal == "repeated":
-            return _key_receipt(entry.digest, content, act, "repeated", ""), ()
+            return _build_key_receipt(entry.digest, content, act, "repeated", ""), ()
         refusal = refusal or reason
         self.registers.mix_into_root(digest_of(("key", height, index, entry.digest, refusal)), self.council.suspended)
         if refusal:
-            return _key_receipt(entry.digest, content, act, "refused", refusal), ()
-        begins = self.keys.take(history, signed, height)
-        return _key_receipt(entry.digest, content, act, "final", ""), (KeyChangeApplied(signed.change, begins),)
+            return _build_key_receipt(entry.digest, content, act, "refused", refusal), ()
+
+        first_height = self.keys.take(history, signed_change, height)
+        key_event = KeyChangeApplied(signed_change.change, first_height)
+        return _build_key_receipt(entry.digest, content, act, "final", ""), (key_event,)
 
     def _execute(
-        self, height: Height, index: int, at: Micros, entry: Digest, content: Transaction
+        self, height: Height, index: int, block_time: Micros, entry_digest: Digest, content: Transaction
     ) -> tuple[Receipt, tuple[Happening, ...]]:
         """Execute a governance entry."""
         council = self.council
         act = act_of(content)
-        refusal = self.registers.use_number(entry, content.office, content.number)
+        refusal = self.registers.use_number(entry_digest, content.office, content.number)
         if refusal == "repeated":
-            return _receipt(entry, content, act, "repeated", ""), ()
+            return _build_governance_receipt(entry_digest, content, act, "repeated", ""), ()
         if refusal:
-            self.registers.mix_into_root(digest_of((council.root, height, index, entry, refusal)), council.suspended)
-            return _receipt(entry, content, act, "refused", refusal), ()
-        ruling, state_events = council.enter(height, index, at, entry, content.office, act)
+            refusal_digest = digest_of((council.root, height, index, entry_digest, refusal))
+            self.registers.mix_into_root(refusal_digest, council.suspended)
+            return _build_governance_receipt(entry_digest, content, act, "refused", refusal), ()
+
+        ruling, state_events = council.enter(height, index, block_time, entry_digest, content.office, act)
         self.registers.mix_into_root(council.root, council.suspended)
-        return _receipt(entry, content, act, "final" if ruling.taken else "refused", ruling.reason), state_events
+        return _build_governance_receipt(
+            entry_digest, content, act, "final" if ruling.taken else "refused", ruling.reason
+        ), state_events
 
 
 def needs_dispatch(batch: Batch, first: int = 0) -> bool:
-    """False if all entries from `first` on are about rights, name no key and count from 1. It decodes no payload."""
+    """Return whether any entry from index `first` on needs the slow path of `State.apply`. Decodes no payload.
+
+    An entry needs it unless it is a plain `Transaction` about a right, with a number below `OWN_RANGE`.
+    """
     try:
         for entry in batch.entries[first:]:
             content = entry.content
@@ -386,7 +444,7 @@ def content_of(entry: SignedTransaction) -> Transaction | None:
 
 
 def act_named(verb: str, payload: bytes) -> str:
-    """The word of `ACTS` for an entry; empty if there is none."""
+    """Return the name by which the settings require endorsements for this entry (see `ACTS`); empty if it has none."""
     if verb != "send":
         return verb if verb in ACTS else ""
     try:
@@ -437,7 +495,7 @@ def encode_request(request: Request | ConfidentialRequest) -> tuple[str, bytes]:
 
 
 def as_endorsed(request: Request | ConfidentialRequest) -> Endorsed:
-    """What the endorsers see of a request, which is not its confidential text, and the signatures that it has."""
+    """Return a request as its endorsers see it: without its confidential text, and with its endorsements so far."""
     if isinstance(request, EndorsedConfidentialRequest | EndorsedDepositRequest):
         return Endorsed(request.verb, request.action, request.endorsements)
     if isinstance(request, ConfidentialRequest):
@@ -446,24 +504,30 @@ def as_endorsed(request: Request | ConfidentialRequest) -> Endorsed:
 
 
 def is_entry_of(request: Request | ConfidentialRequest, body: bytes) -> bool:
-    """True if the entry with this body has the same act. Dates, endorsements and confidential texts do not count."""
-    asked, content = as_endorsed(request), transaction_of(body)
-    enclosing = confidential_action_in(content.payload)
-    return asked.verb == content.kind and asked.payload in {content.payload, enclosing and enclosing.action}
+    """Return whether the entry with this body has the request's act.
+
+    Dates, endorsements and confidential texts are not compared.
+    """
+    requested_act = as_endorsed(request)
+    content = transaction_of(body)
+    envelope = confidential_action_in(content.payload)
+    if requested_act.verb != content.kind:
+        return False
+    return requested_act.payload in {content.payload, envelope and envelope.action}
 
 
-def with_endorsements(request: Request | ConfidentialRequest, signed: Endorsed) -> Request | ConfidentialRequest:
-    """The request with the signatures that were gathered for `as_endorsed(request)`."""
-    if not signed.endorsements:
+def with_endorsements(request: Request | ConfidentialRequest, endorsed: Endorsed) -> Request | ConfidentialRequest:
+    """Return the request with the endorsements that were gathered for `as_endorsed(request)`."""
+    if not endorsed.endorsements:
         return request
     if not isinstance(request, ConfidentialRequest):
-        return signed
-    kind = EndorsedDepositRequest if isinstance(request, DepositRequest) else EndorsedConfidentialRequest
-    return structs.replace(kind(*structs.astuple(request)), endorsements=signed.endorsements)
+        return endorsed
+    request_type = EndorsedDepositRequest if isinstance(request, DepositRequest) else EndorsedConfidentialRequest
+    return structs.replace(request_type(*structs.astuple(request)), endorsements=endorsed.endorsements)
 
 
 def decode_request(verb: str, payload: bytes) -> Request | ConfidentialRequest:
-    """The inverse of `encode_request`. Raises EncodingError."""
+    """Decode a request from the verb and payload that `encode_request` gives. Raises EncodingError."""
     if verb == INQUIRE:
         return decode(payload, ReadBarrier)
     if verb == NEW_DAY:
@@ -476,23 +540,25 @@ def decode_request(verb: str, payload: bytes) -> Request | ConfidentialRequest:
         endorsed = decode(payload, Endorsed)
         if not act_named(endorsed.verb, endorsed.payload):
             raise EncodingError(f"an entry to {endorsed.verb} takes no endorsements")
-        decode_request(endorsed.verb, endorsed.payload)
+        decode_request(endorsed.verb, endorsed.payload)  # only to validate it
         return endorsed
     if verb == CONFIDE:
-        asked: ConfidentialRequest = decode(payload, _WITH_TEXT)
-        decode_action(asked.verb, asked.action)
-        return asked
+        request: ConfidentialRequest = decode(payload, _REQUESTS_WITH_TEXT)
+        decode_action(request.verb, request.action)  # only to validate it
+        return request
     if verb in VERBS:
         return decode_act(verb, payload)
     action = decode_action(verb, payload)
     return decode_envelope(payload) if payload.startswith((CONFIDENTIAL_PREFIX, RECEIVED_PREFIX)) else action
 
 
-def _receipt(entry: Digest, content: Transaction, act: Act | None, outcome: Outcome, reason: str) -> Receipt:
-    return _non_right_receipt(entry, content, MOTION, motion_of(act) if act is not None else "", outcome, reason)
+def _build_governance_receipt(
+    entry: Digest, content: Transaction, act: Act | None, outcome: Outcome, reason: str
+) -> Receipt:
+    return _build_non_right_receipt(entry, content, MOTION, motion_of(act) if act is not None else "", outcome, reason)
 
 
-def _registers(
+def _build_registers(
     profiles: Mapping[OfficeId, LegalProfile],
     shared: SharedExecutions | None,
     courts: Mapping[OfficeId, OfficeId] | None,
@@ -505,19 +571,19 @@ def _registers(
     return Registers(profiles, shared.rights, shared.laws, courts, neighbours, shared.order)
 
 
-def _key_receipt(entry: Digest, content: Transaction, act: KeyAct, outcome: Outcome, reason: str) -> Receipt:
-    return _non_right_receipt(entry, content, KEY, f"{act.office}/{act.role}", outcome, reason)
+def _build_key_receipt(entry: Digest, content: Transaction, act: KeyAct, outcome: Outcome, reason: str) -> Receipt:
+    return _build_non_right_receipt(entry, content, KEY, f"{act.office}/{act.role}", outcome, reason)
 
 
-def _non_right_receipt(
-    entry: Digest, content: Transaction, kind: str, about: str, outcome: Outcome, reason: str
+def _build_non_right_receipt(
+    entry: Digest, content: Transaction, kind: str, subject: str, outcome: Outcome, reason: str
 ) -> Receipt:
     return Receipt(
         entry=entry,
         signer=content.office,
         reference=content.reference,
         verb=content.kind,
-        right=about,
+        right=subject,
         kind=kind,
         outcome=outcome,
         reason=reason,

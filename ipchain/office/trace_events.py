@@ -51,9 +51,9 @@ def executed(office: OfficeId, height: Height, index: int, entry: SignedTransact
     )
 
 
-def event_of(me: OfficeId, height: Height, one: Happening) -> Event:
+def event_of(me: OfficeId, height: Height, outcome: Happening) -> Event:
     """Return the event for a governance outcome of the block at `height`."""
-    match one:
+    match outcome:
         case Opened(poll):
             motion = poll.motion
             return MotionOpened(
@@ -84,29 +84,42 @@ def event_of(me: OfficeId, height: Height, one: Happening) -> Event:
         case Enacted(motion, content, from_height, obstacle):
             return DecisionEnacted(me, from_height, motion, KIND_OF[type(content)], subject_of(content), obstacle)
         case _:
-            assert_never(one)
+            assert_never(outcome)
 
 
-def key_changed(me: OfficeId, one: KeyChangeApplied, keys: KeyRegistry, chain: Chain) -> KeyChanged:
+def key_changed(me: OfficeId, applied: KeyChangeApplied, keys: KeyRegistry, chain: Chain) -> KeyChanged:
     """Return the event for a key change. `chain` includes the block with the change."""
-    change, last = one.change, one.from_height - 1
-    stolen = change.contested_after if isinstance(change, RevokeKey) else None
-    contested = (
-        ()
-        if change.role is not KeyRole.EVENT
-        else tuple(
-            entry.name
-            for height in range(last + 1 if stolen is None else stolen + 1, last + 1)
-            for entry in chain.at(height).batch.entries
-            if (content := content_of(entry)) is not None
-            and content.office == change.office
-            and content.kind not in KEY_VERBS
-            and keys.is_signed_with(change.old, content)
-        )
+    change = applied.change
+    last_height = applied.from_height - 1
+    if isinstance(change, RevokeKey):
+        is_revoked = True
+        new_key = b""
+        contested = _list_contested_entries(change, last_height, keys, chain)
+    else:
+        is_revoked = False
+        new_key = change.new
+        contested = ()
+    return KeyChanged(
+        me, last_height, change.office, change.role.value, change.old.hex(), new_key.hex(), is_revoked, contested
     )
-    new = b"" if isinstance(change, RevokeKey) else change.new
-    revoked = isinstance(change, RevokeKey)
-    return KeyChanged(me, last, change.office, change.role.value, change.old.hex(), new.hex(), revoked, contested)
+
+
+def _list_contested_entries(
+    revocation: RevokeKey, last_height: Height, keys: KeyRegistry, chain: Chain
+) -> tuple[str, ...]:
+    """List the entries, other than key changes, that a revoked event key signed after its `contested_after` height."""
+    if revocation.role is not KeyRole.EVENT or revocation.contested_after is None:
+        return ()
+
+    names = []
+    for height in range(revocation.contested_after + 1, last_height + 1):
+        for entry in chain.at(height).batch.entries:
+            content = content_of(entry)
+            if content is None or content.office != revocation.office or content.kind in KEY_VERBS:
+                continue
+            if keys.is_signed_with(revocation.old, content):
+                names.append(entry.name)
+    return tuple(names)
 
 
 def subject_of(content: Content) -> str:
@@ -131,10 +144,10 @@ def subject_of(content: Content) -> str:
 
 
 def votes_over_all(electorate: Electorate) -> tuple[tuple[OfficeId, int], ...]:
-    """The votes of each office whose ballot counts, all chambers together, in the order of the codes."""
-    held = dict.fromkeys(electorate.entitled, 0)
+    """Sum the votes of each office that is entitled to vote over all chambers, in the order of the office codes."""
+    totals = dict.fromkeys(electorate.entitled, 0)
     for chamber in electorate.chambers:
         for office, votes in chamber.weights:
             if votes:
-                held[office] += votes
-    return tuple(held.items())
+                totals[office] += votes
+    return tuple(totals.items())

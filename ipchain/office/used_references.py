@@ -1,7 +1,8 @@
 """The references that deployed offices have used on the ledger, so that a repeated request takes effect once.
 
-An office ignores a reference that it knows. A copy of its folder, or a new store, may not know one that is still on its
-way. Such starts number their entries from `OWN_RANGE` on; an office that counts from 1 knows all its entries.
+An office ignores a request whose reference it knows. But an office started from a copy of its folder, or with a new
+store, may not know a reference whose entry is still pending. Such an office numbers its entries from `OWN_RANGE` on,
+and only those entries are checked here. An office that counts from 1 knows all its entries.
 """
 
 from datetime import date
@@ -24,10 +25,11 @@ REFERENCE_USED: Final = "reference-used"
 
 
 class ListedEntry(Struct, frozen=True, array_like=True):
-    """The body of an entry and what became of it. A pending one is in no block yet.
+    """The body of an entry and its result. A pending entry is in no block yet.
 
-    `reason` is the code of a refusal; a final filing has one if its claim of priority failed. `counted_day` is the
-    ordinal of the day from which it counts; 0 while it is pending, and from an office of version 0.3.
+    `reason` is the code of a refusal; an accepted (`final`) filing has one if its priority claim failed.
+    `counted_day` is the ordinal of the day from which the entry counts. It is 0 while the entry is pending, and in a
+    response from an office of version 0.3.
     """
 
     body: bytes
@@ -39,17 +41,21 @@ class ListedEntry(Struct, frozen=True, array_like=True):
 
     @property
     def counted_on(self) -> date | None:
-        """The day from which it counts; None if that is not known."""
+        """The day from which the entry counts; None if that is not known."""
         return date.fromordinal(self.counted_day) if is_ordinal(self.counted_day) else None
 
 
 def is_last_try(receipt: Receipt | ListedEntry) -> bool:
-    """False for a repeated entry, and for one whose office will sign the request again."""
+    """Return whether this result settles the request: the entry is no repeat, and will not be signed again."""
     return receipt.outcome != "repeated" and receipt.reason != NUMBER_USED and receipt.reason not in KEY_FAULTS
 
 
 class UsedReferences:
-    """`refuses` is False under the first edition of the law, whose ledgers may have a reference twice."""
+    """The references used on the ledger, by office.
+
+    `refuses` says whether a second use is refused. It is False under the first edition of the law, whose ledgers may
+    contain a reference twice.
+    """
 
     __slots__ = ("_used", "refuses")
 
@@ -58,11 +64,13 @@ class UsedReferences:
         self._used = DigestSet()
 
     def fault(self, content: Transaction) -> str:
-        """`REFERENCE_USED` if the entry must be refused for its reference; otherwise empty."""
+        """Return `REFERENCE_USED` if the entry must be refused for its reference; otherwise an empty string."""
         is_checked = self.refuses and content.number >= OWN_RANGE
-        return REFERENCE_USED if is_checked and digest_of((content.office, content.reference)) in self._used else ""
+        if is_checked and digest_of((content.office, content.reference)) in self._used:
+            return REFERENCE_USED
+        return ""
 
     def note(self, content: Transaction, receipt: Receipt) -> None:
-        """An entry was executed. Its reference stays free if the office will sign the request again."""
+        """Mark the reference of an executed entry as used, unless the office will sign the request again."""
         if content.number >= OWN_RANGE and is_last_try(receipt):
             self._used.add(digest_of((content.office, content.reference)))

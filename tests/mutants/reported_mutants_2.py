@@ -143,7 +143,7 @@ REPORTED_2 = tuple(_reported(number, *row) for number, row in enumerate((
     ("raft", "tari-project/tari/issues/2065", "an entry that waits is relayed again only after a restart",
      around(Reminders, "expired", lambda honest: lambda *about: honest(*about)[:0])),
     ("pbft", "hyperledger-archives/fabric/pull/639", "an entry that arrives after its block waits again",
-     edited(Mempool.admit, " or name in self._settled", "")),
+     edited(Mempool.admit, " or digest in self._settled", "")),
     ("hotstuff", "tari-project/tari-ootle/pull/1741", "a request for missed blocks never times out",
      put(CatchUpSession, "on_timer", does_nothing)),
 ), start=1))  # fmt: skip
