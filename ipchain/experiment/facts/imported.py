@@ -1,4 +1,4 @@
-"""An import as if it were one entry for each right that the scenario names, so that their stories begin with it."""
+"""Presents a bulk import as one entry for each right that the scenario names, so that its history starts there."""
 
 from datetime import date
 
@@ -16,23 +16,26 @@ from ipchain.trace import EntryExecuted
 
 
 class ImportedRights:
-    """`holdings` has the named rights that were seen so far, by right and office."""
+    """Splits import entries by right. `holdings` has the named rights seen so far, by right and office."""
 
     def __init__(self, scenario: Scenario) -> None:
-        self._named = {right for one in scenario.holdings for right in one.named}
+        self._named_rights = {right for holdings in scenario.holdings for right in holdings.named}
         self._profiles = {office.code: office.legal for office in scenario.offices}
-        self._by_entry: dict[str, list[Holding]] = {}
+        self._holdings_by_entry: dict[str, list[Holding]] = {}
         self.holdings: dict[tuple[str, str], Holding] = {}
 
     def entries(self, event: EntryExecuted) -> list[EntryExecuted]:
-        """One for each named right that this import brought."""
-        if not self._named or event.outcome != "final":
+        """Return one entry for each named right in this import; empty unless the import became final."""
+        if not self._named_rights or event.outcome != "final":
             return []
-        if event.entry not in self._by_entry:
-            self._by_entry[event.entry] = [one for one in imported_by(event) if one.right in self._named]
-        return [self._entry(event, holding) for holding in self._by_entry[event.entry]]
+        if event.entry not in self._holdings_by_entry:
+            self._holdings_by_entry[event.entry] = [
+                holding for holding in imported_by(event) if holding.right in self._named_rights
+            ]
+        return [self._build_entry(event, holding) for holding in self._holdings_by_entry[event.entry]]
 
-    def _entry(self, event: EntryExecuted, holding: Holding) -> EntryExecuted:
+    def _build_entry(self, event: EntryExecuted, holding: Holding) -> EntryExecuted:
+        """Copy the import's event for one right, with that right's state and owners on the day of the import."""
         self.holdings[holding.right, event.signer] = holding
         day = date.fromordinal(transaction_of(event.body).legal_date)
         law = office_law(self._profiles[event.signer]).kinds.get(Kind(holding.kind))

@@ -1,4 +1,7 @@
-"""What the law makes of a run with several ledgers. Each office speaks from its own ledger, and the title from its."""
+"""Merges the legal state of several ledgers into one view of each right.
+
+Each office's part of a right comes from that office's own ledger, and the title from the ledger that holds it.
+"""
 
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
@@ -9,85 +12,96 @@ from msgspec.structs import replace
 from ipchain.experiment.facts.run_law import Change, RunLaw
 from ipchain.names import Micros
 from ipchain.rights.accounts import Account
+from ipchain.rights.receipt import Receipt
 from ipchain.rights.right import Right
-from ipchain.trace import EffectShown, ItemsShown, LifeShown
+from ipchain.trace import EffectShown, EntryExecuted, ItemsShown, LifeShown
 
-_BY_REGISTER = ("classes", "owners_in_law", "challenges", "interests", "uses", "rival_deals")
+_PER_REGISTER_FIELDS = ("classes", "owners_in_law", "challenges", "interests", "uses", "rival_deals")
+"""The fields of `ItemsShown` whose rows each begin with the office that they belong to."""
+
+_TITLE_ORDER = ("here", "moving", "elsewhere")
 
 
 class JoinedLaw:
-    """It answers as a `RunLaw` does. `moments` says when each entry was executed."""
+    """The counterpart of `RunLaw` for several ledgers. `execution_times` gives the time of each entry, by digest."""
 
-    def __init__(self, ledgers: Sequence[RunLaw], moments: Mapping[str, Micros]) -> None:
+    def __init__(self, ledgers: Sequence[RunLaw], execution_times: Mapping[str, Micros]) -> None:
         self._ledgers = ledgers
-        self.is_known = all(one.is_known for one in ledgers)
-        self.receipts = {
-            name: sorted(
-                chain.from_iterable(one.receipts.get(name, ()) for one in ledgers),
-                key=lambda pair: moments.get(pair[0].entry, 0),
-            )
-            for name in dict.fromkeys(name for one in ledgers for name in one.receipts)
-        }
-        self.deposits = {key: held for one in ledgers for key, held in one.deposits.items()}
-        self.day: date = max(one.day for one in ledgers)
-        names = dict.fromkeys(name for one in ledgers for name in one.rights)
-        self.rights = {name: self._joined(name) for name in names}
-        self.changes: dict[str, list[Change]] = {
-            name: sorted(
-                chain.from_iterable(one.changes.get(name, ()) for one in ledgers),
-                key=lambda change: moments.get(change.entry.entry, 0),
-            )
-            for name in names
-        }
+        self.is_known = all(ledger.is_known for ledger in ledgers)
+        self.deposits = {key: deposit for ledger in ledgers for key, deposit in ledger.deposits.items()}
+        self.day: date = max(ledger.day for ledger in ledgers)
 
-    def _having(self, right: str) -> list[RunLaw]:
-        """The ledgers that have a right, that with the title first."""
-        having = (one for one in self._ledgers if right in one.rights)
-        return sorted(having, key=lambda one: ("here", "moving", "elsewhere").index(one.rights[right].title_place))
+        self.receipts: dict[str, list[tuple[EntryExecuted, Receipt]]] = {}
+        for ledger in ledgers:
+            for name, receipts in ledger.receipts.items():
+                self.receipts.setdefault(name, []).extend(receipts)
+        for receipts in self.receipts.values():
+            receipts.sort(key=lambda pair: execution_times.get(pair[0].entry, 0))
 
-    def _joined(self, name: str) -> Right:
-        first, *others = self._having(name)
-        right = first.rights[name]
-        for ledger in others:
-            for part in ledger.rights[name].parts:
-                if part.office in ledger.offices and not (
-                    part.office in first.offices and right.part(part.office, self.day)
-                ):
+        right_ids = dict.fromkeys(right_id for ledger in ledgers for right_id in ledger.rights)
+        self.rights = {right_id: self._merge_right(right_id) for right_id in right_ids}
+        self.changes: dict[str, list[Change]] = {}
+        for right_id in right_ids:
+            changes = chain.from_iterable(ledger.changes.get(right_id, ()) for ledger in ledgers)
+            self.changes[right_id] = sorted(changes, key=lambda change: execution_times.get(change.entry.entry, 0))
+
+    def _find_ledgers_with(self, right: str) -> list[RunLaw]:
+        """Find the ledgers that have this right, beginning with the one that holds its title."""
+        ledgers = (ledger for ledger in self._ledgers if right in ledger.rights)
+        return sorted(ledgers, key=lambda ledger: _TITLE_ORDER.index(ledger.rights[right].title_place))
+
+    def _merge_right(self, right_id: str) -> Right:
+        """Take the right from the ledger with its title, and add the parts of the other ledgers' own offices."""
+        title_ledger, *other_ledgers = self._find_ledgers_with(right_id)
+        right = title_ledger.rights[right_id]
+        for ledger in other_ledgers:
+            for part in ledger.rights[right_id].parts:
+                if part.office not in ledger.offices:
+                    continue
+                is_on_title_ledger = part.office in title_ledger.offices and right.part(part.office, self.day)
+                if not is_on_title_ledger:
                     right = right.with_part(part)
         return right
 
     def effects(self) -> Iterator[EffectShown]:
-        """The effect of each dealing in a named right, at each office that it concerns."""
-        return chain.from_iterable(one.effects() for one in self._ledgers)
+        """Yield the legal effect of each dealing in a named right, at each office that it concerns."""
+        return chain.from_iterable(ledger.effects() for ledger in self._ledgers)
 
     def lives(self, right: str) -> list[LifeShown]:
-        """The states of a right in each register that has it."""
-        found = {life.office: life for one in reversed(self._having(right)) for life in one.lives(right)}
-        return [found[office] for office in sorted(found)]
+        """List the life cycle of a right in each register that has it. The ledger with the title takes precedence."""
+        ledgers = reversed(self._find_ledgers_with(right))
+        lives_by_office = {life.office: life for ledger in ledgers for life in ledger.lives(right)}
+        return [lives_by_office[office] for office in sorted(lives_by_office)]
 
     def items(self, right: str) -> ItemsShown | None:
-        """What a right has besides its record; None under a law before 2027-01."""
-        shown = [(one.offices, items) for one in self._having(right) if (items := one.items(right)) is not None]
-        if not shown:
+        """Return the items registered on a right, such as challenges and interests; None under a law before 2027-01."""
+        items_by_ledger = []
+        for ledger in self._find_ledgers_with(right):
+            items = ledger.items(right)
+            if items is not None:
+                items_by_ledger.append((ledger.offices, items))
+        if not items_by_ledger:
             return None
-        own = {
-            field: tuple(
-                dict.fromkeys(row for offices, one in shown for row in getattr(one, field) if row[0] in offices)
-            )
-            for field in _BY_REGISTER
-        }
-        missing = tuple(dict.fromkeys(row for _, one in shown for row in one.missing_facts))
-        return replace(shown[0][1], missing_facts=missing, **own)
+
+        merged_fields = {}
+        for field in _PER_REGISTER_FIELDS:
+            rows = (row for offices, items in items_by_ledger for row in getattr(items, field) if row[0] in offices)
+            merged_fields[field] = tuple(dict.fromkeys(rows))
+        missing_facts = tuple(dict.fromkeys(fact for _, items in items_by_ledger for fact in items.missing_facts))
+
+        _, first_items = items_by_ledger[0]
+        return replace(first_items, missing_facts=missing_facts, **merged_fields)
 
     def accounts(self, right: str) -> list[Account]:
-        """What is due on a right in each register."""
-        found = {
-            (one.office, one.duty, one.reference): one
-            for law in self._having(right)[::-1]
-            for one in law.accounts(right)
+        """List what is due on a right in each register. The ledger with the title takes precedence."""
+        accounts = {
+            (account.office, account.duty, account.reference): account
+            for ledger in reversed(self._find_ledgers_with(right))
+            for account in ledger.accounts(right)
         }
-        return list(found.values())
+        return list(accounts.values())
 
     def licensees(self, right: str) -> tuple[str, ...]:
-        """The parties with a licence in force on any ledger."""
-        return tuple(dict.fromkeys(party for one in self._having(right) for party in one.licensees(right)))
+        """List the parties with a licence in force on any ledger."""
+        parties = (party for ledger in self._find_ledgers_with(right) for party in ledger.licensees(right))
+        return tuple(dict.fromkeys(parties))

@@ -1,13 +1,14 @@
-"""Whether a register was offered more requests than it could finish.
+"""Detects overload: a register that was offered more requests than it could execute.
 
-No guarantee sees this: an overloaded register stays whole, and goes on deciding. The queue is the requests that are due
-and that no office has executed. It is read just after each block, when it is shortest.
+No guarantee catches this, because an overloaded register stays consistent and keeps deciding. The queue consists of the
+requests that are due and that no office has executed. It is measured just after each block, when it is shortest.
 
-Not here: a register that no longer decides (`stalls`).
+A register that no longer decides at all is detected by `stalls`.
 """
 
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterator
+from fractions import Fraction
 from math import isqrt
 from typing import Final
 
@@ -20,16 +21,16 @@ from ipchain.names import SECOND, Micros
 from ipchain.scenario.checking.limits import at_most_a_second
 
 SHORTEST_US: Final[Micros] = 5 * SECOND
-"""A queue that stops growing after less time shows only a burst."""
+"""A queue that stops growing sooner than this indicates only a burst."""
 
 LATER_US: Final[Micros] = 2 * SECOND
-"""By so much the wait must have grown. A rising rate alone lengthens the queue, but not the wait."""
+"""How much the wait must have grown. A rising rate alone lengthens the queue, but not the wait."""
 
 
 class Overload(Struct, frozen=True):
-    """From `since_us` until `until_us` so many requests came, and so many were finished.
+    """A period of overload, in which `offered` requests arrived and `finished` requests were executed.
 
-    `queued` waited then, and `left` at the end of the run.
+    `queued` is the length of the queue at `until_us`, and `left` its length at the end of the run.
     """
 
     since_us: Micros
@@ -40,79 +41,114 @@ class Overload(Struct, frozen=True):
     left: int
 
     def per_second(self, count: int) -> float:
-        """The rate of `offered` or `finished`."""
+        """Convert a count, such as `offered` or `finished`, to a rate over this period."""
         return count * SECOND / (self.until_us - self.since_us)
 
 
 def overload_of(run: RunFacts, requests: Requests) -> Overload | None:
-    """The time in which the queue grew most, if neither chance nor a fault explains that, and it did not drain."""
-    if not run.scenario.load or all(one.outcome for one in requests):
+    """Find the period in which the queue grew most.
+
+    Return None if random variation or a fault explains the growth, or if the queue drained afterwards.
+    """
+    if not run.scenario.load or all(request.outcome for request in requests):
         return None
+
     queue = _Queue(run, requests)
-    found = [*filter(None, map(queue.overload_in, _without_faults(run)))]
-    # No fault explains the queue of a load for which even full blocks have no room.
-    room = at_most_a_second(run.scenario) if run.faults else None
-    if room and (whole := queue.overload_in((0, run.end_us))):
-        fits = int(room * (whole.until_us - whole.since_us) / SECOND)
-        found += [whole] if _is_clearly_more(whole.offered, fits) else []
-    return max(found, key=lambda one: one.offered - one.finished, default=None)
+    candidates = (queue.find_overload(window) for window in _find_fault_free_windows(run))
+    overloads = [overload for overload in candidates if overload is not None]
+
+    # A fault is no explanation if the load exceeds even what full blocks can hold.
+    max_rate = at_most_a_second(run.scenario) if run.faults else None
+    if max_rate:
+        overall = queue.find_overload((0, run.end_us))
+        if overall is not None and _exceeds_rate(overall, max_rate):
+            overloads.append(overall)
+
+    return max(overloads, key=lambda overload: overload.offered - overload.finished, default=None)
 
 
-def _without_faults(run: RunFacts) -> Iterator[Window]:
-    """The parts of the run in which no fault is in force."""
-    since = 0
+def _find_fault_free_windows(run: RunFacts) -> Iterator[Window]:
+    start_us = 0
     for fault in run.faults:
-        if since < fault.from_us:
-            yield since, fault.from_us
-        since = max(since, fault.until_us)
-    if since < run.end_us:
-        yield since, run.end_us
+        if start_us < fault.from_us:
+            yield start_us, fault.from_us
+        start_us = max(start_us, fault.until_us)
+    if start_us < run.end_us:
+        yield start_us, run.end_us
 
 
-def _is_clearly_more(offered: int, other: int) -> bool:
-    """By more than three standard deviations of independent arrivals."""
-    return offered - other > 3 * isqrt(offered)
+def _exceeds_rate(overload: Overload, max_rate: Fraction) -> bool:
+    capacity = int(max_rate * (overload.until_us - overload.since_us) / SECOND)
+    return _is_significantly_more(overload.offered, capacity)
+
+
+def _is_significantly_more(offered: int, baseline: int) -> bool:
+    """Return whether `offered` exceeds `baseline` by more than three standard deviations of Poisson arrivals."""
+    return offered - baseline > 3 * isqrt(offered)
 
 
 class _Queue:
-    """When the requests of a run were due, and when they were finished."""
+    """The request queue of a run, reconstructed from the times at which requests were due and were executed."""
 
     def __init__(self, run: RunFacts, requests: Requests) -> None:
         self._end_us = run.end_us
-        self._due = sorted(one.due for one in requests)
-        done = sorted((one.executed, one.executed - one.due) for one in requests if one.executed is not None)
-        self._done = [at for at, _ in done]
-        self._waits = [waited for _, waited in done]
-        self._usual_us = run.scenario.consensus.settings.block_interval_us + min(self._waits, default=0)
-        """About the longest wait of a request that finds room in the next block."""
-        self._long_us = self._usual_us + LATER_US
+        self._due_times = sorted(request.due for request in requests)
+        executions = sorted(
+            (request.executed, request.executed - request.due) for request in requests if request.executed is not None
+        )
+        self._execution_times = [executed_us for executed_us, _ in executions]
+        self._waits = [wait_us for _, wait_us in executions]
+        self._normal_wait_us = run.scenario.consensus.settings.block_interval_us + min(self._waits, default=0)
+        """Roughly the longest wait of a request that fits into the next block."""
+        self._long_wait_us = self._normal_wait_us + LATER_US
 
-    def _length(self, moment: Micros) -> int:
-        return bisect_right(self._due, moment) - bisect_right(self._done, moment)
+    def _count_queued(self, moment: Micros) -> int:
+        return bisect_right(self._due_times, moment) - bisect_right(self._execution_times, moment)
 
     def _is_short(self, moment: Micros) -> bool:
-        return bisect_right(self._due, moment - self._usual_us) <= bisect_right(self._done, moment)
+        """Return whether as many requests have been executed as were due one normal wait earlier."""
+        due_earlier = bisect_right(self._due_times, moment - self._normal_wait_us)
+        return due_earlier <= bisect_right(self._execution_times, moment)
 
-    def overload_in(self, window: Window) -> Overload | None:
-        """From the last block that left a short queue until the queue was longest."""
-        first, last = (bisect_left(self._done, edge) for edge in window)
-        blocks = list(dict.fromkeys(self._done[first:last]))
-        if not blocks:
+    def find_overload(self, window: Window) -> Overload | None:
+        """Measure the period from the last block that left a short queue to the peak; None if it is no overload."""
+        window_start_us, window_end_us = window
+        start_index = bisect_left(self._execution_times, window_start_us)
+        end_index = bisect_left(self._execution_times, window_end_us)
+        block_times = list(dict.fromkeys(self._execution_times[start_index:end_index]))
+        if not block_times:
             return None
-        # Blocks that grow with the queue come ever more rarely, so the last one may lie far back.
-        last_due = self._due[bisect_left(self._due, window[1]) - 1]
-        until = max([*blocks, last_due] if last_due > blocks[-1] + self._long_us else blocks, key=self._length)
-        since = max((at for at in blocks if at <= until and self._is_short(at)), default=blocks[0])
-        offered, finished = (bisect_right(all_, until) - bisect_right(all_, since) for all_ in (self._due, self._done))
-        queued, left = self._length(until), len(self._due) - len(self._done)
-        longest_wait = max(self._waits[max(first, bisect_left(self._done, blocks[-1] - self._usual_us)) : last])
-        is_growing = bool(left) and until >= blocks[-1] and last_due >= self._end_us - self._usual_us
-        if is_growing:  # the longest wait is then that of a request which is not finished
-            longest_wait = max(longest_wait, self._end_us - self._due[-left])
-        is_overloaded = (
-            (is_growing or until - since >= SHORTEST_US)
-            and _is_clearly_more(offered, finished)
-            and longest_wait >= self._long_us
-            and min(self._length(blocks[-1]), left) > queued // 10
-        )
-        return Overload(since, until, offered, finished, queued, left) if is_overloaded else None
+        last_block_us = block_times[-1]
+
+        # Blocks that grow with the queue become ever rarer, so the peak may come long after the last block.
+        last_due_us = self._due_times[bisect_left(self._due_times, window_end_us) - 1]
+        peak_candidates = block_times
+        if last_due_us > last_block_us + self._long_wait_us:
+            peak_candidates = [*block_times, last_due_us]
+        peak_us = max(peak_candidates, key=self._count_queued)
+        short_queue_times = (block_us for block_us in block_times if block_us <= peak_us and self._is_short(block_us))
+        since_us = max(short_queue_times, default=block_times[0])
+
+        offered = _count_between(self._due_times, since_us, peak_us)
+        finished = _count_between(self._execution_times, since_us, peak_us)
+        peak_length = self._count_queued(peak_us)
+        unfinished = len(self._due_times) - len(self._execution_times)
+
+        recent_index = max(start_index, bisect_left(self._execution_times, last_block_us - self._normal_wait_us))
+        longest_wait_us = max(self._waits[recent_index:end_index])
+        is_load_ongoing = last_due_us >= self._end_us - self._normal_wait_us
+        is_growing = bool(unfinished) and peak_us >= last_block_us and is_load_ongoing
+        if is_growing:  # the longest wait is then that of an unfinished request
+            longest_wait_us = max(longest_wait_us, self._end_us - self._due_times[-unfinished])
+
+        is_burst = not is_growing and peak_us - since_us < SHORTEST_US
+        if is_burst or not _is_significantly_more(offered, finished):
+            return None
+        has_drained = min(self._count_queued(last_block_us), unfinished) <= peak_length // 10
+        if longest_wait_us < self._long_wait_us or has_drained:
+            return None
+        return Overload(since_us, peak_us, offered, finished, peak_length, unfinished)
+
+
+def _count_between(sorted_times: list[Micros], after_us: Micros, until_us: Micros) -> int:
+    return bisect_right(sorted_times, until_us) - bisect_right(sorted_times, after_us)

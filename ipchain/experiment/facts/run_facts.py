@@ -1,9 +1,10 @@
-"""The one reading of a finished run: its steps, requests, entries, faults, motions, keys and rights.
+"""Derives the facts of a finished run from its trace: steps, requests, entries, faults, motions, keys and rights.
 
-Every writer asks this class, so that no two parts of a report contradict each other. A fact is derived when it is first
-asked for. Of what all offices report alike, the first report of an honest office counts, as for the guarantees.
+All reports and answers read `RunFacts`, so that no two of their parts contradict each other. Each fact is derived on
+first use. Where all offices report the same event, the first report of an honest office counts, as it does for the
+guarantees.
 
-Not here: checkers, which must be independent, and metrics, which read a run as it is played.
+Checkers do not use this module, because they must be independent. Nor do metrics, which observe a run in progress.
 """
 
 from collections import defaultdict
@@ -14,19 +15,23 @@ from functools import cached_property
 from operator import itemgetter
 from typing import Any, Final, TypeVar
 
-from msgspec import Struct, field
-
 from ipchain.checkers.consensus.lost_votes import LostVote, lost_votes
 from ipchain.checkers.governance.each_ledger import events_of_ledger
 from ipchain.checkers.governance.held_blocks import HeldBlocks
 from ipchain.checkers.verdict import Verdict
 from ipchain.experiment.facts.imported import ImportedRights
 from ipchain.experiment.facts.joined_law import JoinedLaw
+from ipchain.experiment.facts.records import Ballot as Ballot  # noqa: PLC0414 - moved
+from ipchain.experiment.facts.records import Executed as Executed  # noqa: PLC0414 - moved
+from ipchain.experiment.facts.records import FaultSpan as FaultSpan  # noqa: PLC0414 - moved
+from ipchain.experiment.facts.records import Heights
+from ipchain.experiment.facts.records import Motion as Motion  # noqa: PLC0414 - moved
+from ipchain.experiment.facts.records import Request as Request  # noqa: PLC0414 - moved
+from ipchain.experiment.facts.records import StepResult as StepResult  # noqa: PLC0414 - moved
 from ipchain.experiment.facts.run_law import RunLaw
 from ipchain.experiment.facts.run_registers import RunRegisters, of_several_ledgers, run_registers
 from ipchain.experiment.facts.split import Split, split_after_refounding, split_of
 from ipchain.experiment.runner import Result
-from ipchain.governance.settings import settings_in
 from ipchain.metrics.coexisting_marks import Coexisting, coexisting_marks
 from ipchain.metrics.concentration import time_led_us
 from ipchain.metrics.crossed import Crossing, NewsWindow
@@ -50,7 +55,6 @@ from ipchain.scenario.checking.times import latest_start
 from ipchain.scenario.completing.guarantees import byzantine_offices
 from ipchain.scenario.completing.run_names import RunNames
 from ipchain.scenario.sections.expectations import Expectation
-from ipchain.scenario.sections.faults import Fault, Partition
 from ipchain.scenario.sections.steps import ENTERS_NOTHING, Recognise, Step
 from ipchain.trace import (
     BallotTaken,
@@ -89,114 +93,25 @@ from ipchain.trace.journal import show_in_turn
 E = TypeVar("E", bound=Event)
 F = TypeVar("F", bound=Fold)
 Item = TypeVar("Item")
-Executed = tuple[Micros, EntryExecuted]
 
-_OWN_TO_AN_OFFICE: Final = frozenset(
+_KEPT_FROM_BYZANTINE: Final = frozenset(
     {Lied, Refounded, Requested, CertificateIssued, CertificateChecked, EffectShown, LifeShown}
 )
-"""What a dishonest office did was still done, and its law is still its law."""
+"""Events that count even from a Byzantine office: they describe its own acts or its own law, not the ledger."""
 
-_OF_EACH_LEDGER: Final = frozenset({EntryExecuted, RegisterShown, ContentsTried})
-"""What a run with several ledgers reads from the traces of all of them."""
-
-
-class StepResult(Struct, frozen=True):
-    """What became of a step. `due_us` is None if it never came due; `outcome` is empty while it is undecided."""
-
-    due_us: Micros | None
-    decided_us: Micros | None = None
-    decided_on: date | None = None
-    outcome: str = ""
-    reason: str = ""
-    by_office: tuple[tuple[OfficeId, str], ...] = ()
-
-
-class Request(Struct, frozen=True):
-    """A step or a request of the load. `decided_us` is None while it waits; `entry` is None if it left none."""
-
-    id: str
-    office: OfficeId
-    is_step: bool
-    due_us: Micros
-    decided_us: Micros | None
-    entry: EntryExecuted | None
-
-
-class Heights(Struct, frozen=True):
-    """The height of the copy that answered a step, and the greatest of any honest office when the step was asked."""
-
-    own: Height
-    when_asked: Height
-
-
-class FaultSpan(Struct):
-    """A fault that began. `until_us` is its end, or the run's."""
-
-    fault: Fault
-    targets: tuple[OfficeId, ...]
-    from_us: Micros
-    until_us: Micros
-    ended_us: Micros | None = None
-
-    @property
-    def offices(self) -> tuple[OfficeId, ...]:
-        """The offices that suffer from it: its targets, but of a partition's groups all except the largest."""
-        what = self.fault.what
-        if not isinstance(what, Partition) or not what.groups:
-            return self.targets
-        largest = max(what.groups, key=len)
-        return tuple(office for group in what.groups if group is not largest for office in group)
-
-    def is_on(self, moment: Micros) -> bool:
-        """True while it is in force."""
-        return self.from_us <= moment and (self.ended_us is None or moment < self.ended_us)
-
-
-class Ballot(Struct, frozen=True):
-    """A ballot on the ledger. A refused one has a `reason` and no `choice`."""
-
-    motion: str
-    voter: OfficeId
-    choice: str
-    reason: str
-    height: Height
-    at_us: Micros
-
-
-class Motion(Struct):
-    """A motion that was opened, and what became of it."""
-
-    opened: MotionOpened
-    ballots: list[Ballot] = field(default_factory=list)
-    decided: MotionDecided | None = None
-    decided_us: Micros | None = None
-    enacted: DecisionEnacted | None = None
-    enacted_us: Micros | None = None
-
-    @property
-    def choices(self) -> dict[OfficeId, str]:
-        """The ballots that were taken, by voter."""
-        return {ballot.voter: ballot.choice for ballot in self.ballots if ballot.choice}
-
-    @property
-    def named_block(self) -> Height:
-        """The first block that it names for a setting; 0 if there is none."""
-        change = settings_in(self.opened.concerns)
-        return change.from_block if change else 0
-
-    @property
-    def in_force_from(self) -> Height | None:
-        """None unless it was adopted."""
-        if self.decided is None or self.decided.outcome != "adopted":
-            return None
-        return max(self.decided.in_force_from, self.named_block)
+_MERGED_ACROSS_LEDGERS: Final = frozenset({EntryExecuted, RegisterShown, ContentsTried})
+"""Events that a run with several ledgers collects from the traces of all its ledgers."""
 
 
 class RunFacts:
-    """The facts of one run. Steps and rights cover all its ledgers; `parts` has each ledger's own facts."""
+    """The facts of one run.
 
-    def __init__(self, result: Result, whole: "RunFacts | None" = None, day: date | None = None) -> None:
-        self._whole = whole
+    With several ledgers, steps and rights cover all of them, and `parts` has the facts of each ledger by its name.
+    `profiles` has this scenario's offices by code, `liars` the Byzantine offices and `honest` the others.
+    """
+
+    def __init__(self, result: Result, parent: "RunFacts | None" = None, day: date | None = None) -> None:
+        self._parent = parent  # for one ledger of several: the facts of the whole run
         self._day = day
         self.result = result
         self.scenario = scenario = result.scenario
@@ -206,478 +121,601 @@ class RunFacts:
         self.steps = {step.id: step for step in scenario.steps}
         self.profiles = {office.code: office for office in scenario.offices}
         self.files = {office.code: office for office in scenario.whole.offices}
-        """The offices of all ledgers: a shared right has parts on the others too."""
+        """The profiles of the offices of all ledgers, because a shared right has parts on other ledgers too."""
         self.liars = byzantine_offices(scenario)
         self.honest = tuple(code for code in self.profiles if code not in self.liars)
         self._events: dict[type[Event], Any] = {}
 
     def as_of(self, day: date | None) -> "RunFacts":
-        """The run as it stood on this legal day. After its last day, nothing more is entered."""
-        return self if day is None or day == self.day else RunFacts(_until(self.result, day), day=day)
+        """Return the facts as they stood on this legal day, or at the end of the run if `day` is None.
+
+        A day after the end of the run is allowed; no further entries are assumed.
+        """
+        if day is None or day == self.day:
+            return self
+        return RunFacts(_truncate_after(self.result, day), day=day)
 
     def events(self, kind: type[E]) -> Sequence[tuple[Micros, E]]:
-        """The events of one kind, in order, without those that a dishonest office reports of the ledger."""
+        """Return the events of one kind in order, without what Byzantine offices report about the ledger."""
         if kind not in self._events:
-            self._events[kind] = self._in_order(kind)
-        found: Sequence[tuple[Micros, E]] = self._events[kind]
-        return found
+            self._events[kind] = self._list_trusted_events(kind)
+        records: Sequence[tuple[Micros, E]] = self._events[kind]
+        return records
 
-    def _in_order(self, *kinds: type[Event]) -> list[tuple[Micros, Event]]:
-        records = self._recorded(*kinds)
-        if not self.liars or _OWN_TO_AN_OFFICE.issuperset(kinds):
+    def _list_trusted_events(self, *kinds: type[Event]) -> list[tuple[Micros, Event]]:
+        """List events in order, as `events` does, but of several kinds and without caching."""
+        records = self._list_all_events(*kinds)
+        if not self.liars or _KEPT_FROM_BYZANTINE.issuperset(kinds):
             return records
         return [record for record in records if getattr(record[1], "office", None) not in self.liars]
 
-    def _recorded(self, *kinds: type[Event]) -> list[tuple[Micros, Event]]:
-        if not self.parts or not _OF_EACH_LEDGER.issuperset(kinds):
+    def _list_all_events(self, *kinds: type[Event]) -> list[tuple[Micros, Event]]:
+        """List the events of these kinds in order, including those of Byzantine offices."""
+        if not self.parts or not _MERGED_ACROSS_LEDGERS.issuperset(kinds):
             return self.trace.only(*kinds)
-        return sorted((record for part in self.parts.values() for record in part.trace.only(*kinds)), key=itemgetter(0))
+        records = (record for part in self.parts.values() for record in part.trace.only(*kinds))
+        return sorted(records, key=itemgetter(0))
 
     def ledger_of(self, step: Step) -> "RunFacts":
-        """The facts of the one ledger on which a step is played."""
+        """Return the facts of the ledger on which this step runs."""
         return self.parts.get(step.ledger, self)
 
     def folded(self, fold: F) -> F:
-        """A metric's fold, after it has read the events of all offices."""
-        kinds, read = reader_of(fold)
-        repeated = (EntriesRepeated,) if EntryExecuted in kinds else ()
-        show_in_turn(self.trace.only(*kinds, *repeated), [(kinds, read)])
+        """Feed the events of all offices to a metric's fold, and return the fold."""
+        kinds, observe = reader_of(fold)
+        repeat_kinds = (EntriesRepeated,) if EntryExecuted in kinds else ()
+        show_in_turn(self.trace.only(*kinds, *repeat_kinds), [(kinds, observe)])
         return fold
 
     @cached_property
     def names(self) -> RunNames:
-        """What offices, parties, rights and steps are called."""
+        """The display names of offices, parties, rights and steps."""
         return RunNames(self.scenario)
 
     @cached_property
     def judged(self) -> Sequence[tuple[Expectation, Verdict]]:
-        """The expectations of the file, each with its verdict."""
+        """The scenario's own expectations, each with its verdict."""
         verdicts = {verdict.id: verdict for verdict in self.result.verdicts if not verdict.built_in}
-        return [(one, verdicts[one.id]) for one in self.scenario.expect if one.id in verdicts]
+        return [
+            (expectation, verdicts[expectation.id])
+            for expectation in self.scenario.expect
+            if expectation.id in verdicts
+        ]
 
     # ---- steps, requests and entries ---------------------------------------------------------------
 
     @cached_property
     def calendar(self) -> LegalCalendar:
-        """The legal date at each moment."""
+        """The legal date at each moment of the run."""
         return legal_calendar(self.scenario.calendar, self.events(CalendarJumped))
 
     @cached_property
     def results(self) -> Mapping[str, StepResult]:
-        """The result of every step. A jump and the steps around it share one moment, so the trace's order counts."""
-        due = {event.request: event.due for _, event in reversed(self.events(Requested)) if event.step}
+        """The result of every step, by step ID."""
+        due_times = {event.request: event.due for _, event in reversed(self.events(Requested)) if event.step}
+
+        # A calendar jump and the steps around it have the same timestamp, so only the order of the trace can date them.
         marks = iter(self.calendar.marks)
         calendar = LegalCalendar((next(marks),))
-        found: dict[str, StepResult] = {}
-        for at, event in self.trace.only(CalendarJumped, StepDecided):
+        results: dict[str, StepResult] = {}
+        for at_us, event in self.trace.only(CalendarJumped, StepDecided):
             if type(event) is not StepDecided:
                 calendar = LegalCalendar((next(marks),))
-            elif event.step not in found:
-                told = (event.outcome, event.reason, event.by_office)
-                found[event.step] = StepResult(due.get(event.step, at), at, calendar.on(at), *told)
-        return {step: found.get(step) or StepResult(due.get(step)) for step in self.steps}
+            elif event.step not in results:
+                results[event.step] = StepResult(
+                    due_us=due_times.get(event.step, at_us),
+                    decided_us=at_us,
+                    decided_on=calendar.on(at_us),
+                    outcome=event.outcome,
+                    reason=event.reason,
+                    by_office=event.by_office,
+                )
+
+        return {step: results.get(step) or StepResult(due_times.get(step)) for step in self.steps}
 
     def steps_on(self, right: str) -> Sequence[Step]:
-        """The steps that name a right, in the order of the file."""
+        """List the steps that name this right, in the order of the scenario file."""
         return self._steps_by_right.get(right, ())
 
     @cached_property
     def _steps_by_right(self) -> Mapping[str, Sequence[Step]]:
-        return _grouped(self.steps.values(), lambda step: step.right)
+        return _group_by(self.steps.values(), lambda step: step.right)
 
     def steps_naming(self, step: str) -> Sequence[Step]:
-        """The steps that are about the certificate, text, entry or motion of this one."""
-        return [one for _, one in self._steps_by_named.get(step, ())]
+        """List the steps that refer to the certificate, text, entry or motion of this step."""
+        return [referring_step for _, referring_step in self._references_by_step.get(step, ())]
 
     @cached_property
-    def _steps_by_named(self) -> Mapping[str, Sequence[tuple[str, Step]]]:
-        return _grouped(((name, step) for step in self.steps.values() for name in steps_named_by(step)), itemgetter(0))
+    def _references_by_step(self) -> Mapping[str, Sequence[tuple[str, Step]]]:
+        """Pairs of a step's ID and a step that refers to it, grouped by that ID."""
+        references = ((step_id, step) for step in self.steps.values() for step_id in steps_named_by(step))
+        return _group_by(references, itemgetter(0))
 
     def outcome(self, step: str) -> str:
-        """How a step ended; empty if it did not."""
+        """Return the outcome of a step; empty if it is undecided or unknown."""
         return self.results[step].outcome if step in self.results else ""
 
     def ruling(self, step: str) -> str:
-        """As `outcome`; for a step whose office has stopped or is cut off, what the others have made of its entry."""
+        """Return the outcome of a step, or else the outcome of its entry; empty if there is neither.
+
+        An office that has stopped or is cut off leaves its step undecided, although others may have executed the entry.
+        """
         request = self.requests.get(step)
-        return self.outcome(step) or (request.entry.outcome if request and request.entry else "")
+        if outcome := self.outcome(step):
+            return outcome
+        return request.entry.outcome if request and request.entry else ""
 
     @cached_property
     def entries(self) -> Mapping[str, Executed]:
-        """Every entry by its digest, where it was first executed."""
-        found: dict[str, Executed] = {}
+        """The first execution of every entry, by its digest."""
+        first_executions: dict[str, Executed] = {}
         for record in self.events(EntryExecuted):
-            if record[1].outcome != "repeated":
-                found.setdefault(record[1].entry, record)
-        return found
+            event = record[1]
+            if event.outcome != "repeated":
+                first_executions.setdefault(event.entry, record)
+        return first_executions
 
     @cached_property
     def entries_by_right(self) -> Mapping[str, Sequence[EntryExecuted]]:
-        """The same for each right, in order."""
-        return _grouped((entry for _, entry in self.entries.values()), lambda entry: entry.right)
+        """The first execution of every entry, in order and grouped by right."""
+        return _group_by((entry for _, entry in self.entries.values()), lambda entry: entry.right)
 
     @cached_property
     def executions_by_entry(self) -> Mapping[str, Sequence[EntryExecuted]]:
-        """What the honest offices made of each entry."""
-        return _grouped((event for _, event in self.events(EntryExecuted)), lambda event: event.entry)
+        """The executions at all honest offices, by the digest of the entry."""
+        return _group_by((event for _, event in self.events(EntryExecuted)), lambda event: event.entry)
 
     @cached_property
     def tried(self) -> Mapping[str, Sequence[ContentsTried]]:
-        """By step: the offices' attempts to read its confidential text at the end."""
-        return _grouped((event for _, event in self.events(ContentsTried)), lambda event: event.act)
+        """The offices' attempts to read confidential text at the end of the run, by the step that entered it."""
+        return _group_by((event for _, event in self.events(ContentsTried)), lambda event: event.act)
 
     @cached_property
     def at_home(self) -> Mapping[tuple[OfficeId, str], Executed]:
-        """By office and request: its entry, when that office first executed it. Of one signed again, the last entry."""
-        first: dict[str, Executed] = {}
-        for at, event in self._recorded(EntryExecuted):
+        """The first execution of each entry at the office that signed it, by that office and the request.
+
+        If a request was signed more than once, its last entry counts.
+        """
+        first_executions: dict[str, Executed] = {}
+        for at_us, event in self._list_all_events(EntryExecuted):
             if type(event) is EntryExecuted and event.office == event.signer and event.outcome != "repeated":
-                first.setdefault(event.entry, (at, event))
-        return {(event.signer, event.reference): (at, event) for at, event in first.values()}
+                first_executions.setdefault(event.entry, (at_us, event))
+        return {(event.signer, event.reference): (at_us, event) for at_us, event in first_executions.values()}
 
     @cached_property
     def requests(self) -> Mapping[str, Request]:
-        """The requests for an entry, in order. One is decided when its own office has it, else when any has."""
-        anywhere = {(event.signer, event.reference): (at, event) for at, event in self.entries.values()}
-        found: dict[str, Request] = {}
-        for _, asked in self.events(Requested):
-            if asked.verb in ENTERS_NOTHING or asked.verb == "vote":
+        """The requests for a ledger entry, in order and by ID. Ballots are not included.
+
+        A request is decided when its own office executes the entry. If that office is Byzantine or never executes it,
+        the first execution at an honest office counts.
+        """
+        first_executions = {(entry.signer, entry.reference): (at_us, entry) for at_us, entry in self.entries.values()}
+        requests: dict[str, Request] = {}
+        for _, event in self.events(Requested):
+            if event.verb in ENTERS_NOTHING or event.verb == "vote":
                 continue
-            key = (asked.office, asked.request)
-            at, entry = anywhere.get(key, (None, None))
-            decided = at if asked.office in self.liars or key not in self.at_home else self.at_home[key][0]
-            if decided is None and asked.step and asked.request in self.results:
-                decided = self.results[asked.request].decided_us
-            found.setdefault(asked.request, Request(asked.request, asked.office, asked.step, asked.due, decided, entry))
-        return found
+
+            key = (event.office, event.request)
+            decided_us, entry = first_executions.get(key, (None, None))
+            if event.office not in self.liars and key in self.at_home:
+                decided_us = self.at_home[key][0]
+            if decided_us is None and event.step and event.request in self.results:
+                decided_us = self.results[event.request].decided_us
+
+            request = Request(event.request, event.office, event.step, event.due, decided_us, entry)
+            requests.setdefault(event.request, request)
+        return requests
 
     def entered_after(self, moment: Micros) -> int:
-        """How many entries first took effect after this moment."""
-        return sum(at > moment and event.outcome in TAKES_EFFECT for at, event in self.entries.values())
+        """Count the entries that first took effect after this moment."""
+        return sum(at_us > moment and event.outcome in TAKES_EFFECT for at_us, event in self.entries.values())
 
     def waited(self, request: Request) -> Micros:
-        """From the request to its decision, or to the end of the run."""
-        return max(0, (self.end_us if request.decided_us is None else request.decided_us) - request.due_us)
+        """Return how long a request waited for its decision, or until the end of the run if it got none."""
+        until_us = self.end_us if request.decided_us is None else request.decided_us
+        return max(0, until_us - request.due_us)
 
     @cached_property
     def timings(self) -> Requests:
-        """The requests as the metrics time them: at their own office, ballots included."""
+        """The requests as the metrics time them: at their own office, and including ballots."""
         return self.folded(Requests())
 
     @cached_property
     def journeys(self) -> Sequence[Journey]:
-        """The packets between the ledgers, in the order of sending."""
+        """The packets between the ledgers, in the order in which they were sent."""
         return tuple(Journeys(self.trace.compact)) if self.scenario.links else ()
 
     # ---- faults and offices ------------------------------------------------------------------------
 
     @cached_property
     def faults(self) -> Sequence[FaultSpan]:
-        """The faults that began, in order."""
-        planned = {fault.id: fault for fault in self.scenario.faults}
+        """The faults that began during the run, in the order of their start."""
+        planned_faults = {fault.id: fault for fault in self.scenario.faults}
         spans: list[FaultSpan] = []
-        in_force: dict[str, FaultSpan] = {}
-        for at, event in self.trace.only(FaultBegan, FaultEnded):
-            if type(event) is FaultBegan and event.fault in planned:
-                in_force[event.fault] = FaultSpan(planned[event.fault], event.targets, at, self.end_us)
-                spans.append(in_force[event.fault])
-            elif type(event) is FaultEnded and (span := in_force.pop(event.fault, None)):
-                span.until_us = span.ended_us = at
+        open_spans: dict[str, FaultSpan] = {}
+        for at_us, event in self.trace.only(FaultBegan, FaultEnded):
+            if type(event) is FaultBegan and event.fault in planned_faults:
+                span = FaultSpan(planned_faults[event.fault], event.targets, at_us, self.end_us)
+                open_spans[event.fault] = span
+                spans.append(span)
+            elif type(event) is FaultEnded and event.fault in open_spans:
+                span = open_spans.pop(event.fault)
+                span.until_us = span.ended_us = at_us
         return spans
 
     @cached_property
     def split(self) -> Split | None:
-        """None if all honest offices held one ledger, also if they rewrote it together."""
+        """The fork between honest offices; None if they all held the same ledger, or all rewrote it together."""
         if self.events(Refounded):
             return split_after_refounding(self.held, self.honest)
-        found = split_of(self.trace, self.honest)
-        return None if found and not found.sides[1:] and self.taken_back else found
+
+        split = split_of(self.trace, self.honest)
+        is_joint_rewrite = split is not None and len(split.sides) <= 1 and bool(self.taken_back)
+        return None if is_joint_rewrite else split
 
     @cached_property
     def held(self) -> HeldBlocks:
-        """The refoundings, and what they lost."""
-        return HeldBlocks(self._in_order(*HeldBlocks.watches) if self.events(Refounded) else ())
+        """The refoundings of the ledger under the emergency clause, and the blocks that they dropped."""
+        records = self._list_trusted_events(*HeldBlocks.watches) if self.events(Refounded) else ()
+        return HeldBlocks(records)
 
     @cached_property
     def lost(self) -> Mapping[str, str]:
-        """The references of the final entries that were lost, each with the step of the refounding."""
+        """The references of the final entries that a refounding dropped, each with the step of that refounding."""
         return {entry.reference: step for step in self.held.refoundings for entry in self.held.lost(step)}
 
     @cached_property
     def history(self) -> History:
-        """The blocks of this one ledger that were taken back, and the looks of its witness."""
+        """The blocks of this single ledger that were rolled back, and what its witness observed."""
         return self.folded(History(self.scenario.witness))
 
     @cached_property
     def taken_back(self) -> Mapping[str, Micros]:
-        """The final entries that no office has at the end, and since when. Only a disk fault takes one back."""
+        """The final entries that no office has at the end, each with the time at which it was rolled back.
+
+        Only a disk fault can roll back a final entry.
+        """
         if not any(fault.kind == "disk" for fault in self.scenario.faults):
             return {}
-        gone, blocks = self.history.taken_back, self.history.blocks
-        kept = {entry for name, (_, block) in blocks.items() if name not in gone for entry in block.entries}
-        return {entry: at for name, at in gone.items() for entry in blocks[name][1].entries if entry not in kept}
+
+        rollback_times = self.history.taken_back
+        blocks = self.history.blocks
+        surviving_entries: set[str] = set()
+        for block_hash, (_, block) in blocks.items():
+            if block_hash not in rollback_times:
+                surviving_entries.update(block.entries)
+
+        lost_entries: dict[str, Micros] = {}
+        for block_hash, at_us in rollback_times.items():
+            _, block = blocks[block_hash]
+            lost_entries |= {entry: at_us for entry in block.entries if entry not in surviving_entries}
+        return lost_entries
 
     @cached_property
     def left_out(self) -> frozenset[OfficeId]:
-        """The offices that followed no refounding to its end: on their ledger nobody owes them a decision."""
-        followed = {event.office: event.step for _, event in self.events(Refounded)}
-        given_up = {event.continues for _, event in self.events(Refounded)}
-        return frozenset(office for office in self.profiles if followed.get(office, "") in given_up)
+        """The offices that stayed on a ledger that a refounding abandoned. No decision is owed to them there."""
+        # A ledger is identified by the step that refounded it; the original ledger by "".
+        last_ledgers = {event.office: event.step for _, event in self.events(Refounded)}
+        abandoned_ledgers = {event.continues for _, event in self.events(Refounded)}
+        return frozenset(office for office in self.profiles if last_ledgers.get(office, "") in abandoned_ledgers)
 
     def lies_ahead(self, height: Height) -> bool:
-        """True if the ledger has not reached the block before this one."""
+        """Return whether the ledger has not yet reached the block before this height."""
         return height > 1 and all(block.height + 1 < height for _, block in self.events(BlockCommitted))
 
     @cached_property
     def heights(self) -> Mapping[str, Heights]:
-        """For each step that was decided."""
-        held, final, asked = defaultdict[str, Height](int), 0, dict[str, Height]()
-        found: dict[str, Heights] = {}
+        """The ledger heights at the request and at the decision of each decided step."""
+        office_heights: dict[str, Height] = defaultdict(int)
+        max_honest_height = 0
+        heights_at_request: dict[str, Height] = {}
+        step_heights: dict[str, Heights] = {}
         for _, event in self.trace.only(BlockCommitted, OfficeStarted, Requested, StepDecided):
             if isinstance(event, BlockCommitted | OfficeStarted):
-                held[event.office] = event.height
-                final = final if event.office in self.liars else max(final, event.height)
+                office_heights[event.office] = event.height
+                if event.office not in self.liars:
+                    max_honest_height = max(max_honest_height, event.height)
             elif type(event) is Requested and event.step:
-                asked.setdefault(event.request, final)
+                heights_at_request.setdefault(event.request, max_honest_height)
             elif type(event) is StepDecided and event.step in self.steps:
                 office = self.steps[event.step].office
-                found.setdefault(event.step, Heights(held[office], asked.get(event.step, final)))
-        return found
+                height_at_request = heights_at_request.get(event.step, max_honest_height)
+                step_heights.setdefault(event.step, Heights(office_heights[office], height_at_request))
+        return step_heights
 
     @cached_property
     def down(self) -> Mapping[OfficeId, Sequence[Window]]:
-        """When each office was stopped: by a crash, or by itself."""
-        since: dict[OfficeId, Micros] = {}
-        spans: dict[OfficeId, list[Window]] = {office: [] for office in self.profiles}
+        """The downtime of each office, whether it crashed or halted itself."""
+        down_since: dict[OfficeId, Micros] = {}
+        downtimes: dict[OfficeId, list[Window]] = {office: [] for office in self.profiles}
         for now, event in self.trace.only(OfficeStopped, OfficeHalted, OfficeStarted):
             if isinstance(event, OfficeStopped | OfficeHalted):
-                since.setdefault(event.office, now)
-            elif isinstance(event, OfficeStarted) and event.office in since:
-                spans[event.office].append((since.pop(event.office), now))
-        for office, stopped in since.items():
-            spans[office].append((stopped, self.end_us))
-        return spans
+                down_since.setdefault(event.office, now)
+            elif isinstance(event, OfficeStarted) and event.office in down_since:
+                downtimes[event.office].append((down_since.pop(event.office), now))
+
+        for office, stopped_us in down_since.items():
+            downtimes[office].append((stopped_us, self.end_us))
+        return downtimes
 
     @cached_property
     def leadership(self) -> Leadership:
-        """Who led when."""
+        """Which office was the leader at which time."""
         return self.folded(Leadership())
 
     @cached_property
     def led_us(self) -> Mapping[str, Micros]:
-        """How long each office led."""
+        """How long each office was the leader."""
         return dict(time_led_us(tuple(self.profiles), self.leadership, self.end_us))
 
     @cached_property
     def lost_votes(self) -> tuple[LostVote, ...]:
-        """The offices that may have forgotten their votes."""
+        """The offices that may have forgotten their consensus votes."""
         return lost_votes(self.trace.only(KeyChanged, StoreOpened, OfficeStarted))
 
     @cached_property
     def keys(self) -> Sequence[tuple[Micros, KeyChanged]]:
-        """The end of each key. One that was revoked may be replaced later: then it had ended already."""
-        ends: dict[str, tuple[Micros, KeyChanged]] = {}
-        for record in self.events(KeyChanged):
-            ends.setdefault(record[1].old, record)
-        return tuple(ends.values())
+        """The event that retired each key. For a key that was revoked and later replaced, this is the revocation."""
+        retirements: dict[str, tuple[Micros, KeyChanged]] = {}
+        for at_us, event in self.events(KeyChanged):
+            retirements.setdefault(event.old, (at_us, event))
+        return tuple(retirements.values())
 
     @cached_property
     def contested(self) -> frozenset[str]:
-        """The entries that a key signed since it is said to be stolen."""
+        """The entries that were signed with a key after the time of its reported theft."""
         return frozenset(entry for _, event in self.events(KeyChanged) for entry in event.contested)
 
     # ---- motions -----------------------------------------------------------------------------------
 
     @cached_property
     def ballots(self) -> Sequence[Ballot]:
-        """Every ballot, taken or refused, in the order of the ledger."""
-        found: dict[object, Ballot] = {}
+        """Every ballot, accepted or refused, in ledger order."""
         has_votes = self.scenario.voting is not None or any(step.verb == "vote" for step in self.steps.values())
-        for at, event in self._in_order(BallotTaken, EntryExecuted) if has_votes else self.events(BallotTaken):
+        records = self._list_trusted_events(BallotTaken, EntryExecuted) if has_votes else self.events(BallotTaken)
+
+        ballots: dict[object, Ballot] = {}
+        for at_us, event in records:
             if type(event) is BallotTaken:
-                ballot = Ballot(event.motion, event.voter, event.choice, "", event.height, at)
-                found.setdefault((event.motion, event.voter), ballot)
+                ballot = Ballot(event.motion, event.voter, event.choice, "", event.height, at_us)
+                ballots.setdefault((event.motion, event.voter), ballot)
             elif type(event) is EntryExecuted and event.verb == "vote" and event.outcome == "refused":
-                found.setdefault(event.entry, Ballot(event.right, event.signer, "", event.reason, event.height, at))
-        return tuple(found.values())
+                refused_ballot = Ballot(event.right, event.signer, "", event.reason, event.height, at_us)
+                ballots.setdefault(event.entry, refused_ballot)
+        return tuple(ballots.values())
 
     @cached_property
     def motions(self) -> Mapping[str, Motion]:
-        """The motions that were opened, in the order of the ledger."""
-        found: dict[str, Motion] = {}
-        for at, event in self._in_order(MotionOpened, MotionDecided, DecisionEnacted):
+        """The opened motions, in ledger order and by ID."""
+        motions: dict[str, Motion] = {}
+        for at_us, event in self._list_trusted_events(MotionOpened, MotionDecided, DecisionEnacted):
             if type(event) is MotionOpened:
-                found.setdefault(event.motion, Motion(event))
-            elif type(event) is MotionDecided and (motion := found.get(event.motion)) and not motion.decided:
-                motion.decided, motion.decided_us = event, at
-            elif type(event) is DecisionEnacted and (motion := found.get(event.motion)) and not motion.enacted:
-                motion.enacted, motion.enacted_us = event, at
+                motions.setdefault(event.motion, Motion(event))
+            elif type(event) is MotionDecided:
+                motion = motions.get(event.motion)
+                if motion is not None and motion.decided is None:
+                    motion.decided = event
+                    motion.decided_us = at_us
+            elif type(event) is DecisionEnacted:
+                motion = motions.get(event.motion)
+                if motion is not None and motion.enacted is None:
+                    motion.enacted = event
+                    motion.enacted_us = at_us
+
         for ballot in self.ballots:
-            if ballot.motion in found:
-                found[ballot.motion].ballots.append(ballot)
-        return found
+            if ballot.motion in motions:
+                motions[ballot.motion].ballots.append(ballot)
+        return motions
 
     @cached_property
     def motions_of_load(self) -> Sequence[MeasuredMotion]:
-        """What became of the motions of the key `motions`, as the metrics see them."""
+        """The motions that the scenario's `motions` key generated, as the metrics measure them."""
         fold = Motions()
-        for at, event in self._in_order(*Motions.watches) if self.scenario.voting else ():
-            if type(event) is not Requested or not event.step:
-                fold.observe(at, event)
+        records = self._list_trusted_events(*Motions.watches) if self.scenario.voting else ()
+        for at_us, event in records:
+            is_step_request = type(event) is Requested and event.step
+            if not is_step_request:
+                fold.observe(at_us, event)
         return list(fold)
 
     # ---- rights ------------------------------------------------------------------------------------
 
     @cached_property
     def imported(self) -> ImportedRights:
-        """The existing rights that the scenario names."""
+        """The pre-existing rights that the scenario imports and names."""
         return ImportedRights(self.scenario)
 
     @cached_property
     def executions(self) -> Mapping[str, Sequence[Executed]]:
-        """By right: what every office executed. Only the rights that the scenario names, and their divisions."""
-        found: dict[str, list[Executed]] = defaultdict(list)
-        for at, event in self._about_named_rights():
-            found[event.right].append((at, event))
-        return dict(found)
+        """The executions at every office, by right. Covers only rights that the scenario names, and their divisions."""
+        executions: dict[str, list[Executed]] = defaultdict(list)
+        for at_us, event in self._find_executions_on_named_rights():
+            executions[event.right].append((at_us, event))
+        return dict(executions)
 
-    def _about_named_rights(self) -> Iterator[Executed]:
-        named = {step.right for step in self.steps.values()} - {""}
-        for at, event in self.trace.only(EntryExecuted) if named or self.scenario.holdings else ():
+    def _find_executions_on_named_rights(self) -> Iterator[Executed]:
+        named_rights = {step.right for step in self.steps.values()} - {""}
+        if not named_rights and not self.scenario.holdings:
+            return
+
+        for at_us, event in self.trace.only(EntryExecuted):
             assert type(event) is EntryExecuted, event
             if event.verb == "import":
-                yield from ((at, one) for one in self.imported.entries(event))
-            elif event.right in named or event.right.rpartition("/")[0] in named:
-                yield at, event
+                yield from ((at_us, entry) for entry in self.imported.entries(event))
+            elif event.right in named_rights or event.right.rpartition("/")[0] in named_rights:
+                yield at_us, event
 
     @cached_property
     def items(self) -> Mapping[str, ItemsShown]:
-        """What each right has besides its record."""
-        return {right: shown for right in self.law.rights if (shown := self.law.items(right)) is not None}
+        """The items registered on each right, such as challenges and interests."""
+        items_by_right = {}
+        for right in self.law.rights:
+            items = self.law.items(right)
+            if items is not None:
+                items_by_right[right] = items
+        return items_by_right
 
     @cached_property
     def law(self) -> RunLaw | JoinedLaw:
-        """The rights that the scenario names, on all its ledgers."""
+        """The legal state of the rights that the scenario names, across all its ledgers."""
         if not self.parts:
             return self.copy
-        return JoinedLaw(
-            [part.copy for part in self.parts.values()], {name: at for name, (at, _) in self.entries.items()}
-        )
+        ledgers = [part.copy for part in self.parts.values()]
+        execution_times = {digest: at_us for digest, (at_us, _) in self.entries.items()}
+        return JoinedLaw(ledgers, execution_times)
 
     @cached_property
     def families(self) -> Mapping[str, Sequence[Right]]:
-        """Each undivided right with its divisions."""
-        return _grouped(self.law.rights.values(), lambda right: right.id.partition("/")[0])
+        """Each original right together with its divisions, by the ID of the original."""
+        return _group_by(self.law.rights.values(), lambda right: right.id.partition("/")[0])
 
     @cached_property
     def namesakes(self) -> Mapping[str, Sequence[Right]]:
-        """The rights by their `normalise_mark` words."""
-        return _grouped(self.law.rights.values(), lambda right: normalise_mark(right.words))
+        """The rights, grouped by their words as `normalise_mark` normalises them."""
+        return _group_by(self.law.rights.values(), lambda right: normalise_mark(right.words))
 
     @cached_property
     def copy(self) -> RunLaw:
-        """The rights that the scenario names, from the longest copy of this one ledger, or the refounded one."""
-        return RunLaw(self.scenario, self._longest_copy(), self._day or self.calendar.on(self.end_us), self._flaws)
+        """The legal state of the named rights on this single ledger, replayed from its longest or refounded copy."""
+        return RunLaw(
+            self.scenario, self._longest_copy(), self._day or self.calendar.on(self.end_us), self._flaws_by_reference
+        )
 
     def copy_at(self, moment: Micros) -> RunLaw:
-        """The same as it stood before the next rewrite after this moment, if there is one."""
-        until = min((at for at in self.taken_back.values() if at > moment), default=None)
-        if until is None:
+        """Return `copy` as it stood just before the first rollback after this moment, or at the end if none follows."""
+        rollback_us = min((at_us for at_us in self.taken_back.values() if at_us > moment), default=None)
+        if rollback_us is None:
             return self.copy
-        return RunLaw(self.scenario, self._longest_copy(until), self.calendar.on(until), self._flaws)
+        records = self._longest_copy(rollback_us)
+        return RunLaw(self.scenario, records, self.calendar.on(rollback_us), self._flaws_by_reference)
 
-    def _longest_copy(self, until: Micros | None = None) -> list[tuple[Micros, Event]]:
+    def _longest_copy(self, until_us: Micros | None = None) -> list[tuple[Micros, Event]]:
+        """Select the events from which the registers are replayed.
+
+        After a refounding, these are the events of the newest ledger. Otherwise, blocks that were rolled back before
+        `until_us` are left out, and after a fork only the side with the most entries counts.
+        """
         if refoundings := self.held.refoundings:
-            newest = events_of_ledger(self._in_order(*WATCHED, OfficeStarted, Refounded), [*refoundings][-1])
-            return [record for record in newest if type(record[1]) in WATCHED]
-        records = self._in_order(*WATCHED)
+            last_refounding = list(refoundings)[-1]
+            all_records = self._list_trusted_events(*WATCHED, OfficeStarted, Refounded)
+            return [record for record in events_of_ledger(all_records, last_refounding) if type(record[1]) in WATCHED]
+
+        records = self._list_trusted_events(*WATCHED)
         if self.taken_back:
-            records = list(self.history.standing(records, self.end_us + 1 if until is None else until))
+            cutoff_us = self.end_us + 1 if until_us is None else until_us
+            records = list(self.history.standing(records, cutoff_us))
         if self.split is None:
             return records
-        longest = max(self.split.sides, key=lambda side: len(side.entries)).holder
-        return [record for record in records if getattr(record[1], "office", None) == longest]
+
+        longest_side = max(self.split.sides, key=lambda side: len(side.entries))
+        return [record for record in records if getattr(record[1], "office", None) == longest_side.holder]
 
     @cached_property
     def registers(self) -> RunRegisters:
-        """Every right in every register at the end; each office's are those of its own ledger."""
+        """Every right in every register at the end of the run. Each office's register comes from its own ledger."""
         if not self.parts:
             return run_registers(self.scenario, self._longest_copy(), self.calendar.on(self.end_us))
         return of_several_ledgers([part.registers for part in self.parts.values()])
 
     @cached_property
     def day(self) -> date:
-        """The legal date at the end, of which every legal sentence speaks."""
+        """The legal date at the end of the run. Every legal statement in a report is made as of this date."""
         return self.law.day
 
     @cached_property
     def effects(self) -> Mapping[str, Sequence[EffectShown]]:
-        """The effect of each step under the law of each office, in the order of the scenario's offices.
+        """The legal effect of each step under the law of each office, in the order of the scenario's offices.
 
-        With several ledgers, each office speaks from its own, and what crossed stands under the step that sent it.
+        With several ledgers, each office's effect comes from its own ledger. An entry that arrived from another ledger
+        is listed under the step that sent it.
         """
-        shown: dict[str, dict[OfficeId, EffectShown]] = defaultdict(dict)
-        for ledger, run in (self.parts or {"": self}).items():
-            for row in run.copy.effects():
-                shown[self.sent_by.get((ledger, row.act), row.act)][row.office] = row
-        return {
-            step: [shown[step][office] for office in self.profiles if office in shown[step]]
-            for step in self.steps
-            if step in shown
-        }
+        ledgers = self.parts or {"": self}
+        effects: dict[str, dict[OfficeId, EffectShown]] = defaultdict(dict)
+        for ledger, facts in ledgers.items():
+            for effect in facts.copy.effects():
+                step = self.sent_by.get((ledger, effect.act), effect.act)
+                effects[step][effect.office] = effect
+
+        ordered_effects = {}
+        for step in self.steps:
+            if step in effects:
+                ordered_effects[step] = [effects[step][office] for office in self.profiles if office in effects[step]]
+        return ordered_effects
 
     @cached_property
     def window(self) -> NewsWindow:
-        """What several ledgers entered before they had heard of each other."""
+        """The entries that one ledger made before the news of another ledger's entries had reached it."""
         return NewsWindow(self.scenario, self.trace.compact)
 
     @cached_property
     def crossed(self) -> Mapping[str, Crossing]:
-        """The steps that one ledger would have judged otherwise, in the order of their entries."""
-        return {one.reference: one for one in self.window.crossed if one.reference in self.steps} if self.parts else {}
+        """The steps that would have had another outcome on a single ledger, in the order of their entries."""
+        if not self.parts:
+            return {}
+        return {crossing.reference: crossing for crossing in self.window.crossed if crossing.reference in self.steps}
 
     @cached_property
     def flaws(self) -> Mapping[str, str]:
-        """The steps whose entries are forged, revoked or crossed, or rest on such a one."""
+        """The flaw of each step whose entry is forged, revoked or `crossed`, or depends on such an entry."""
         if self.parts:
-            found = {step: flaw for part in self.parts.values() for step, flaw in part.flaws.items()}
-            sources = {step.id: step.act.source for step in self.steps.values() if isinstance(step.act, Recognise)}
-            return found | {step: found[source] for step, source in sources.items() if source in found}
+            return self._merge_flaws_of_ledgers()
         if self.split is not None and len(self.split.sides) > 1:
             return dict.fromkeys(self.steps, "ledgers-differ")
-        crossed = {step: "crossed" for step in (self._whole.crossed if self._whole else ()) if step in self.steps}
-        may_have = any(step.by_thief for step in self.steps.values()) or self.contested or self.motions or crossed
-        return self.folded(Flaws(self.scenario.steps, self.scenario.law)).by_step(crossed) if may_have else {}
+
+        crossed_steps = self._parent.crossed if self._parent else ()
+        crossed = {step: "crossed" for step in crossed_steps if step in self.steps}
+        has_forgery = any(step.by_thief for step in self.steps.values())
+        may_have_flaws = has_forgery or self.contested or self.motions or crossed
+        if not may_have_flaws:
+            return {}
+        return self.folded(Flaws(self.scenario.steps, self.scenario.law)).by_step(crossed)
+
+    def _merge_flaws_of_ledgers(self) -> dict[str, str]:
+        """Collect the flaws of all ledgers. A recognition inherits the flaw of the step that it recognises."""
+        flaws = {step: flaw for part in self.parts.values() for step, flaw in part.flaws.items()}
+        sources = {step.id: step.act.source for step in self.steps.values() if isinstance(step.act, Recognise)}
+        inherited_flaws = {step: flaws[source] for step, source in sources.items() if source in flaws}
+        return flaws | inherited_flaws
 
     @property
-    def _flaws(self) -> Mapping[str, str]:
-        """By the references of this ledger's entries, which for a packet is not that of its step."""
-        whole, here = self._whole, self.scenario.ledger
-        if whole is None:
+    def _flaws_by_reference(self) -> Mapping[str, str]:
+        """The flaws by the references of this ledger's entries.
+
+        An entry that received a packet has a reference of its own, and the flaw of the step that sent the packet.
+        """
+        if self._parent is None:
             return self.flaws
-        taken = {entry: whole.flaws.get(step, "") for (ledger, entry), step in whole.sent_by.items() if ledger == here}
-        return {**self.flaws, **taken}
+
+        flaws_of_packets = {}
+        for (ledger, reference), step in self._parent.sent_by.items():
+            if ledger == self.scenario.ledger:
+                flaws_of_packets[reference] = self._parent.flaws.get(step, "")
+        return {**self.flaws, **flaws_of_packets}
 
     @cached_property
     def sent_by(self) -> Mapping[tuple[str, str], str]:
-        """By ledger and reference of an entry that took a packet: the step that sent it."""
-        steps = {one.sent.packet: one.step for one in self.journeys}
-        return {
-            (one.ledger, one.seen.reference): steps[one.seen.packet]
-            for _, one in self.events(OnLedger)
-            if type(one.seen) is PacketTaken and one.seen.packet in steps
-        }
+        """The step that sent each packet, by the receiving ledger and the reference of the entry that received it."""
+        steps_by_packet = {journey.sent.packet: journey.step for journey in self.journeys}
+        senders: dict[tuple[str, str], str] = {}
+        for _, on_ledger in self.events(OnLedger):
+            event = on_ledger.seen
+            if type(event) is PacketTaken and event.packet in steps_by_packet:
+                senders[on_ledger.ledger, event.reference] = steps_by_packet[event.packet]
+        return senders
 
     @cached_property
     def deals(self) -> tuple[DealSeen, ...]:
-        """The deals, in the order of the file."""
-        return tuple(deal for run in self.parts.values() or (self,) for deal in run.folded(Deals()).all())
+        """The deals, in the order of the scenario file."""
+        ledgers = self.parts.values() or (self,)
+        return tuple(deal for facts in ledgers for deal in facts.folded(Deals()).all())
 
     @cached_property
     def claims(self) -> tuple[PriorityClaim, ...]:
-        """The claims of priority. Only steps make them, and finding them decodes every entry."""
+        """The priority claims."""
         if self.parts:
             return tuple(claim for part in self.parts.values() for claim in part.claims)
+
+        # Finding the claims decodes every entry. Only steps make claims, so skip that work if no step does.
         if not any(filing.priority_of for filing in self.names.filings.values()):
             return ()
         laws = {office.code: office.legal for office in self.scenario.offices}
@@ -685,24 +723,27 @@ class RunFacts:
 
     @cached_property
     def identical_marks(self) -> Coexisting:
-        """Marks of different owners with the same words and a common class in one register, at the end."""
+        """Marks of different owners with the same words and a common class in one register, at the end of the run."""
         if self.parts:
             return tuple(pair for part in self.parts.values() for pair in part.identical_marks)
         return coexisting_marks(self.scenario, self.trace.compact)
 
 
-def _until(result: Result, day: date) -> Result:
-    """The result without what came after the calendar had jumped beyond this day."""
+def _truncate_after(result: Result, day: date) -> Result:
+    """Cut off the result at the first calendar jump to a date after `day`."""
     trace = Trace()
     for record in result.trace.compact:
-        if type(event := record[1]) is CalendarJumped and date.fromisoformat(event.to) > day:
+        event = record[1]
+        if type(event) is CalendarJumped and date.fromisoformat(event.to) > day:
             break
         trace.compact.append(record)
-    parts = {name: _until(part, day) for name, part in result.parts.items()}
-    return replace(result, trace=trace, parts=parts, ended_at_us=trace.compact[-1][0] if trace.compact else 0)
+
+    parts = {name: _truncate_after(part, day) for name, part in result.parts.items()}
+    ended_at_us = trace.compact[-1][0] if trace.compact else 0
+    return replace(result, trace=trace, parts=parts, ended_at_us=ended_at_us)
 
 
-def _grouped(items: Iterable[Item], key: Callable[[Item], str]) -> dict[str, list[Item]]:
+def _group_by(items: Iterable[Item], key: Callable[[Item], str]) -> dict[str, list[Item]]:
     groups: dict[str, list[Item]] = {}
     for item in items:
         groups.setdefault(key(item), []).append(item)

@@ -1,9 +1,9 @@
-"""What the law makes of a finished run, on its last day.
+"""Computes the legal state of the rights that a scenario names, as of the last day of a finished run.
 
-The registers are made again from the longest copy of the ledger. So an office that is stopped or behind has its
-register too, and a run under an old edition of the law is read by the same function as a new one.
+The registers are replayed from the longest copy of the ledger. An office that is stopped or behind therefore has a
+register too, and the same code reads runs under old and new editions of the law.
 
-Not here: what each office's own copy shows at the end (`RegisterShown`), and the rules (`ipchain.rights`).
+What each office's own copy shows at the end is in `RegisterShown`; the rules themselves are in `ipchain.rights`.
 """
 
 from collections import defaultdict
@@ -30,7 +30,7 @@ from ipchain.trace import EffectShown, EntryExecuted, ItemsShown, LifeShown
 
 
 class Change(Struct, frozen=True):
-    """An entry that changed a right, on this day of the ledger. `before` is None for the right's first entry."""
+    """An entry that changed a right, with its legal date. `before` is None for the right's first entry."""
 
     entry: EntryExecuted
     day: date
@@ -39,107 +39,161 @@ class Change(Struct, frozen=True):
 
 
 class RunLaw:
-    """The rights that a scenario names, and their divisions.
+    """The replayed state and history of the rights that a scenario names, and of their divisions.
 
-    If the entries cannot be judged again as the run judged them, `is_known` is False and there are no rights.
+    If the replay does not reproduce the run's rulings on these rights, `is_known` is False and `rights` is empty.
     """
 
     def __init__(self, scenario: Scenario, records: Sequence[TimedEvent], day: date, flaws: Mapping[str, str]) -> None:
         self.offices = tuple(office.code for office in scenario.offices)
-        self._held = {name for one in scenario.whole.holdings for name in one.named}
-        self._named = {step.right for step in scenario.whole.steps if step.right} | self._held
+        self._imported_rights = {right for holdings in scenario.whole.holdings for right in holdings.named}
+        self._named_rights = {step.right for step in scenario.whole.steps if step.right} | self._imported_rights
         self._flaws = flaws
         self.changes: dict[str, list[Change]] = defaultdict(list)
         self.receipts: dict[str, list[tuple[EntryExecuted, Receipt]]] = defaultdict(list)
-        """The entries with the receipts that have their grounds: by named right, or by reference if on no right."""
+        """Entries with their receipts, which give the grounds. Keyed by named right, or by reference if on no right."""
+
         profiles = {office.code: office.legal for office in scenario.offices}
-        is_needed = self._named or any(step.is_deposit for step in scenario.steps)
-        run = replay(
-            records if is_needed else (), profiles, latest_start(scenario), scenario.courts, neighbours_of(scenario)
+        needs_replay = self._named_rights or any(step.is_deposit for step in scenario.steps)
+        replayed = replay(
+            records if needs_replay else (), profiles, latest_start(scenario), scenario.courts, neighbours_of(scenario)
         )
-        if self._named and scenario.load:
-            run.keep_only(self._named)
-        self._registers = run.registers
-        last: EntryExecuted | None = None
-        for entry in run:
-            self._note(last, run.receipt)
-            last = entry
-        self._note(last, run.receipt)
-        self.is_known = self._named.isdisjoint(run.judged_otherwise)
+        if self._named_rights and scenario.load:
+            replayed.keep_only(self._named_rights)
+        self._registers = replayed.registers
+
+        # The replay executes an entry after yielding it, so its effect is visible only in the next iteration.
+        previous_entry: EntryExecuted | None = None
+        for entry in replayed:
+            self._record_entry(previous_entry, replayed.receipt)
+            previous_entry = entry
+        self._record_entry(previous_entry, replayed.receipt)
+
+        self.is_known = self._named_rights.isdisjoint(replayed.judged_otherwise)
         self.day = max(day, self._registers.today)
-        own = {key: one for key, one in run.registers.deposits.items() if key in run.registers.confidential_entries}
-        self.deposits = own if self.is_known and "" not in run.judged_otherwise else {}
-        self.rights = {name: changes[-1].after for name, changes in self.changes.items() if self.is_known}
+        registers = replayed.registers
+        deposits = {
+            key: deposit for key, deposit in registers.deposits.items() if key in registers.confidential_entries
+        }
+        are_deposits_known = self.is_known and "" not in replayed.judged_otherwise
+        self.deposits = deposits if are_deposits_known else {}
+        self.rights = {right_id: changes[-1].after for right_id, changes in self.changes.items() if self.is_known}
 
-    def _note(self, entry: EntryExecuted | None, receipt: Receipt | None) -> None:
-        """Keep what this entry, which was just executed, made of the named rights."""
-        if entry is not None and receipt is not None and (not entry.right or entry.right in self._named):
-            self.receipts[entry.right or entry.reference].append((entry, receipt))
-        if entry is None or not (entry.verb == "import" or entry.right in self._named):
+    def _record_entry(self, entry: EntryExecuted | None, receipt: Receipt | None) -> None:
+        """Record the receipt of the entry that was just executed, and its changes to the named rights."""
+        if entry is None:
             return
-        for name in sorted(self._held) if entry.verb == "import" else (entry.right, *self._divisions(entry.right)):
-            after = self._registers.right(RightId(name))
-            before = self.changes[name][-1].after if name in self.changes else None
-            if after is not None and (before is None or len(before.history) != len(after.history)):
-                self._named.add(name)
-                self.changes[name].append(Change(entry, self._registers.today, before, after))
+        if receipt is not None and (not entry.right or entry.right in self._named_rights):
+            self.receipts[entry.right or entry.reference].append((entry, receipt))
 
-    def _divisions(self, right: str) -> Iterator[str]:
+        if entry.verb == "import":
+            right_ids = sorted(self._imported_rights)
+        elif entry.right in self._named_rights:
+            right_ids = [entry.right, *self._find_divisions(entry.right)]
+        else:
+            return
+
+        for right_id in right_ids:
+            after = self._registers.right(RightId(right_id))
+            before = self.changes[right_id][-1].after if right_id in self.changes else None
+            if after is not None and (before is None or len(before.history) != len(after.history)):
+                self._named_rights.add(right_id)
+                self.changes[right_id].append(Change(entry, self._registers.today, before, after))
+
+    def _find_divisions(self, right: str) -> Iterator[str]:
+        """Yield the IDs of the right's existing divisions, which are numbered from 2."""
         return takewhile(self._registers.right, (RightId(f"{right}/{number}") for number in count(2)))
 
     def effects(self) -> Iterator[EffectShown]:
-        """The effect of each dealing in a named right, at each office that it concerns."""
-        for office in self.offices if self.rights else ():
+        """Yield the legal effect of each dealing in a named right, at each office that it concerns."""
+        if not self.rights:
+            return
+        for office in self.offices:
             views = self._registers.effects(office, self.day, self._flaws)
             yield from (effect_shown(view) for view in views if view.right in self.rights)
 
     def lives(self, right: str) -> list[LifeShown]:
-        """The states of a right in each register that has it."""
+        """List the life cycle of a right in each register that has it."""
+        if right not in self.rights:
+            return []
         lives = (self._registers.life(RightId(right), office, self.day) for office in sorted(self.offices))
-        return [life_shown(life) for life in lives if life is not None] if right in self.rights else []
+        return [life_shown(life) for life in lives if life is not None]
 
     def items(self, right: str) -> ItemsShown | None:
-        """What a right has besides its record; None under a law before 2027-01."""
-        view = self._registers.view(RightId(right), self.day) if right in self.rights else None
-        return items_shown(self.offices[0], view) if view is not None and view.classes else None
+        """Return the items registered on a right, such as challenges and interests; None under a law before 2027-01."""
+        if right not in self.rights:
+            return None
+        view = self._registers.view(RightId(right), self.day)
+        if view is None or not view.classes:
+            return None
+        return items_shown(self.offices[0], view)
 
     def accounts(self, right: str) -> list[Account]:
-        """What is due on a right in each register of this ledger."""
-        held = self.rights.get(right)
-        offices = self.offices if held is not None and held.items.duties else ()
-        accounts = (one for office in offices for one in self._registers.accounts(RightId(right), office, self.day))
-        return [one for one in accounts if one.right == right]
+        """List what is due on a right in each register of this ledger."""
+        current_right = self.rights.get(right)
+        if current_right is None or not current_right.items.duties:
+            return []
+
+        accounts: list[Account] = []
+        for office in self.offices:
+            office_accounts = self._registers.accounts(RightId(right), office, self.day)
+            accounts += [account for account in office_accounts if account.right == right]
+        return accounts
 
     def licensees(self, right: str) -> tuple[str, ...]:
-        """The parties with a licence in force."""
+        """List the parties with a licence in force."""
         return licensees_of(self.rights[right], self.day)
 
     def history(self, right: str, height: Height) -> Sequence[Change]:
-        """The changes of a right that a copy of this height has."""
-        return [one for one in self.changes.get(right, ()) if one.entry.height <= height] if self.is_known else ()
+        """List the changes of a right up to this ledger height."""
+        if not self.is_known:
+            return ()
+        return [change for change in self.changes.get(right, ()) if change.entry.height <= height]
 
     def outdated(self, certified: Change, issuer: OfficeId, height: Height, day: date) -> tuple[str, date] | None:
-        """Why, and since when, a certificate of this change is no longer true in a copy of this height."""
-        signed, history = (
-            SignedTransaction(certified.entry.body, certified.entry.signature),
-            self.history(certified.after.id, height),
-        )
+        """Return why and since when a certificate of this change is outdated; None if it still holds.
 
-        def why(last: Change, on: date) -> str:
-            retitled = [
-                len(one.after.history)
-                for one in history
-                if one.before and (one.before.title, one.before.scope) != (one.after.title, one.after.scope)
-            ]
-            known = max((place for place in retitled if place <= len(last.after.history)), default=0)
-            action = read(signed).action
+        Only the changes up to this ledger height are considered.
+        """
+        transaction = SignedTransaction(certified.entry.body, certified.entry.signature)
+        history = self.history(certified.after.id, height)
+        if not history:
+            return None
+
+        # A position is the length of the right's history just after a change of its title or scope.
+        title_positions = [len(change.after.history) for change in history if _changes_title_or_scope(change)]
+
+        def find_reason(latest: Change, on: date) -> str:
+            positions_so_far = (position for position in title_positions if position <= len(latest.after.history))
+            retitled = max(positions_so_far, default=0)
+            action = read(transaction).action
             return why_outdated(
-                last.after, issuer, signed.digest, action, entered_on=certified.day, retitled=known, on=on
+                latest.after, issuer, transaction.digest, action, entered_on=certified.day, retitled=retitled, on=on
             )
 
-        reason = why(history[-1], day) if history else ""
+        reason = find_reason(history[-1], day)
+        if not reason:
+            return None
         if reason == "right-ended":
-            ends = {part.office: part.stays[-1].since for part in history[-1].after.parts_on(day) if not part.is_live}
-            is_own = issuer in ends and (ends[issuer] > certified.day or len(ends) < len(history[-1].after.parts))
-            return reason, ends[issuer] if is_own else max(ends.values())
-        return (reason, next((one.day for one in history if why(one, one.day)), day)) if reason else None
+            return reason, _find_end_date(history[-1].after, issuer, certified.day, day)
+        outdated_since = next((change.day for change in history if find_reason(change, change.day)), day)
+        return reason, outdated_since
+
+
+def _changes_title_or_scope(change: Change) -> bool:
+    if change.before is None:
+        return False
+    return (change.before.title, change.before.scope) != (change.after.title, change.after.scope)
+
+
+def _find_end_date(right: Right, issuer: OfficeId, certified_on: date, day: date) -> date:
+    """Find the date on which a certified right ended.
+
+    That is the end of the issuer's own part, if it ended after the certified entry or another part is still live.
+    Otherwise it is the end of the last part.
+    """
+    end_dates = {part.office: part.stays[-1].since for part in right.parts_on(day) if not part.is_live}
+    has_live_part = len(end_dates) < len(right.parts)
+    if issuer in end_dates and (end_dates[issuer] > certified_on or has_live_part):
+        return end_dates[issuer]
+    return max(end_dates.values())

@@ -1,4 +1,4 @@
-"""The registers of a finished run, made again from its ledger: all rights, also those of holdings and loads."""
+"""Replays the ledger of a finished run to get register extracts of all rights, imported and generated ones too."""
 
 from collections import deque
 from collections.abc import Mapping, Sequence
@@ -14,9 +14,9 @@ from ipchain.scenario.parts import neighbours_of
 
 
 class RunRegisters(NamedTuple):
-    """The extracts as of `day`, and the names of the scenario's parties by their ids.
+    """The register extracts as of `day`, and the names of the scenario's parties by their IDs.
 
-    The rights in `unknown` have no extract, because their entries cannot be judged again as the run judged them.
+    The rights in `unknown` have no extract, because the replay does not reproduce the run's rulings on them.
     """
 
     day: date
@@ -26,21 +26,30 @@ class RunRegisters(NamedTuple):
 
 
 def run_registers(scenario: Scenario, records: Sequence[TimedEvent], day: date) -> RunRegisters:
-    """The registers of one ledger on a day, or on the ledger's own if that is later."""
+    """Replay one ledger, and extract its registers as of `day`, or as of the ledger's own date if that is later."""
     profiles = {office.code: office.legal for office in scenario.offices}
-    run = replay(records, profiles, latest_start(scenario), scenario.courts, neighbours_of(scenario))
-    deque(run, maxlen=0)
-    day = max(day, run.registers.today)
-    extracts = tuple(one for one in run.registers.extracts(profiles, day) if one.right not in run.judged_otherwise)
+    replayed = replay(records, profiles, latest_start(scenario), scenario.courts, neighbours_of(scenario))
+    deque(replayed, maxlen=0)  # iterating executes the entries
+
+    day = max(day, replayed.registers.today)
+    all_extracts = replayed.registers.extracts(profiles, day)
+    extracts = tuple(extract for extract in all_extracts if extract.right not in replayed.judged_otherwise)
     names: dict[str, str] = {party.id: party.name for party in scenario.whole.parties}
-    return RunRegisters(day, extracts, names, tuple(sorted(run.judged_otherwise)))
+    return RunRegisters(day, extracts, names, tuple(sorted(replayed.judged_otherwise)))
 
 
-def of_several_ledgers(parts: Sequence[RunRegisters]) -> RunRegisters:
-    """An office that has a right on several ledgers gives it once: from the one with the title, else the first."""
+def of_several_ledgers(ledgers: Sequence[RunRegisters]) -> RunRegisters:
+    """Merge the registers of several ledgers.
+
+    If an office has a right on more than one ledger, keep the extract of the ledger with the title, or else the first.
+    """
     extracts: dict[tuple[str, str], Extract] = {}
-    for one in (one for part in parts for one in part.extracts):
-        if (one.office, one.right) not in extracts or "title-elsewhere" not in one.remarks:
-            extracts[one.office, one.right] = one
-    unknown = tuple(dict.fromkeys(name for part in parts for name in part.unknown))
-    return RunRegisters(max(part.day for part in parts), tuple(extracts.values()), parts[0].names, unknown)
+    for ledger in ledgers:
+        for extract in ledger.extracts:
+            key = (extract.office, extract.right)
+            if key not in extracts or "title-elsewhere" not in extract.remarks:
+                extracts[key] = extract
+
+    unknown_rights = tuple(dict.fromkeys(right for ledger in ledgers for right in ledger.unknown))
+    day = max(ledger.day for ledger in ledgers)
+    return RunRegisters(day, tuple(extracts.values()), ledgers[0].names, unknown_rights)

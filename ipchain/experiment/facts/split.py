@@ -1,4 +1,4 @@
-"""Finds out whether honest offices came to hold different ledgers: when, who, and which entries they lack."""
+"""Detects a fork between the ledgers of honest offices: when it began, and each side's offices and entries."""
 
 from collections.abc import Mapping, Sequence
 
@@ -10,9 +10,9 @@ from ipchain.trace import BlockCommitted, LedgerShown, OfficeStarted, Trace
 
 
 class Side(Struct, frozen=True):
-    """One of the ledgers at the end: the offices that hold it or a beginning of it alone, and its entries.
+    """One branch of a fork at the end of the run, with all entries on it.
 
-    `holder` is an office that has all of it.
+    `offices` are those whose copy is a prefix of this branch and of no other. `holder` is an office that has all of it.
     """
 
     offices: tuple[OfficeId, ...]
@@ -21,7 +21,10 @@ class Side(Struct, frozen=True):
 
 
 class Split(Struct, frozen=True):
-    """At `at_us` two `offices` had different blocks at `height`. `sides` are those of the end, the largest first."""
+    """A fork: at `at_us`, the two `offices` had different blocks at `height`.
+
+    `sides` are the branches at the end of the run, the one with the most offices first.
+    """
 
     at_us: Micros
     height: Height
@@ -29,59 +32,80 @@ class Split(Struct, frozen=True):
     sides: tuple[Side, ...]
 
 
-_SHOW_HEADS = (BlockCommitted, OfficeStarted, LedgerShown)
+_HEAD_EVENTS = (BlockCommitted, OfficeStarted, LedgerShown)
+"""The events that reveal the head of an office's ledger."""
 
 
 def split_of(trace: Trace, honest: Sequence[OfficeId]) -> Split | None:
-    """The split of a run; None if all honest offices held one ledger. This needs no check of the scenario."""
-    first_at: dict[Height, BlockCommitted] = {}
+    """Find the first fork in a run; None if all honest offices held the same ledger.
+
+    This reads only the trace, so it does not depend on which checks the scenario enables.
+    """
+    first_commits: dict[Height, BlockCommitted] = {}
     blocks: dict[str, BlockCommitted] = {}
     heads: dict[OfficeId, str] = {}
     fork: tuple[Micros, Height, tuple[OfficeId, OfficeId]] | None = None
-    for at, event in trace.only(*_SHOW_HEADS):
-        if not isinstance(event, _SHOW_HEADS) or event.office not in honest:
+    for at_us, event in trace.only(*_HEAD_EVENTS):
+        if not isinstance(event, _HEAD_EVENTS) or event.office not in honest:
             continue
+
         if isinstance(event, BlockCommitted):
-            first_at.setdefault(event.height, event)
+            first_commits.setdefault(event.height, event)
             blocks.setdefault(event.block, event)
-        head = event.block if isinstance(event, BlockCommitted) else event.head
+            head = event.block
+        else:
+            head = event.head
+
         if head in blocks:
             heads[event.office] = head
-        elif not event.height and isinstance(event, OfficeStarted):
+        elif not event.height and isinstance(event, OfficeStarted):  # it started with an empty ledger
             heads.pop(event.office, None)
-        first = first_at.get(event.height)
-        if fork is None and first is not None and first.block != head:
-            fork = (at, event.height, (first.office, event.office))
+
+        first_commit = first_commits.get(event.height)
+        if fork is None and first_commit is not None and first_commit.block != head:
+            fork = (at_us, event.height, (first_commit.office, event.office))
+
     if fork is None:
         return None
-    in_order = {office: heads[office] for office in honest if office in heads}
-    return Split(*fork, _sides(in_order, blocks))
+    ordered_heads = {office: heads[office] for office in honest if office in heads}
+    return Split(*fork, _find_sides(ordered_heads, blocks))
 
 
-def split_after_refounding(held: HeldBlocks, honest: Sequence[OfficeId]) -> Split | None:
-    """The same for a run with refoundings. Offices that were left behind hold no second ledger."""
-    if held.fork is None:
+def split_after_refounding(held_blocks: HeldBlocks, honest: Sequence[OfficeId]) -> Split | None:
+    """Find the fork in a run with refoundings, or None. Offices that stayed on an abandoned ledger are no fork."""
+    fork = held_blocks.fork
+    if fork is None:
         return None
-    heads = {office: head for office in honest if (head := held.heads.get(office, "")) in held.blocks}
-    return Split(held.fork.at, held.fork.blocks[0].height, held.fork.offices, _sides(heads, held.blocks))
+
+    heads = {}
+    for office in honest:
+        head = held_blocks.heads.get(office, "")
+        if head in held_blocks.blocks:
+            heads[office] = head
+    return Split(fork.at, fork.blocks[0].height, fork.offices, _find_sides(heads, held_blocks.blocks))
 
 
-def _sides(heads: Mapping[OfficeId, str], blocks: Mapping[str, BlockCommitted]) -> tuple[Side, ...]:
-    chains = {head: _chain(head, blocks) for head in heads.values()}
-    tips = [head for head in chains if not any(head != other and head in chain for other, chain in chains.items())]
-    follows = {office: [tip for tip in tips if head in chains[tip]] for office, head in heads.items()}
-    sides = (
-        Side(
-            tuple(office for office, found in follows.items() if found == [tip]),
-            next(office for office, head in heads.items() if head == tip),
-            frozenset(entry for block in chains[tip] for entry in blocks[block].entries),
-        )
-        for tip in tips
-    )
+def _find_sides(heads: Mapping[OfficeId, str], blocks: Mapping[str, BlockCommitted]) -> tuple[Side, ...]:
+    """Build one side for each tip, that is, for each head that no other head extends."""
+    chains = {head: _collect_chain(head, blocks) for head in heads.values()}
+    tips = [head for head in chains if not _is_extended(head, chains)]
+    tips_by_office = {office: [tip for tip in tips if head in chains[tip]] for office, head in heads.items()}
+
+    sides = []
+    for tip in tips:
+        offices = tuple(office for office, office_tips in tips_by_office.items() if office_tips == [tip])
+        holder = next(office for office, head in heads.items() if head == tip)
+        entries = frozenset(entry for block in chains[tip] for entry in blocks[block].entries)
+        sides.append(Side(offices, holder, entries))
     return tuple(sorted(sides, key=lambda side: (-len(side.offices), -len(side.entries))))
 
 
-def _chain(head: str, blocks: Mapping[str, BlockCommitted]) -> frozenset[str]:
+def _is_extended(head: str, chains: Mapping[str, frozenset[str]]) -> bool:
+    return any(head != other_head and head in chain for other_head, chain in chains.items())
+
+
+def _collect_chain(head: str, blocks: Mapping[str, BlockCommitted]) -> frozenset[str]:
+    """Collect the hashes of a block and of all its known ancestors."""
     chain = set()
     while head in blocks and head not in chain:
         chain.add(head)

@@ -1,6 +1,6 @@
-"""Whether a run ended with a register that no longer decides.
+"""Detects a stall: a run that ended with a register that no longer decides requests.
 
-No guarantee sees this while a fault lasts: without a quorum, standing still is all that a protocol can do.
+No guarantee catches this while a fault lasts, because a protocol without a quorum can only stand still.
 """
 
 from collections.abc import Sequence
@@ -11,42 +11,47 @@ from ipchain.experiment.facts.run_facts import Request, RunFacts
 from ipchain.names import SECOND, Micros
 
 STALL_US: Final = 30 * SECOND
-"""A request that has waited this long at the end, beyond its office's review, counts as left undecided."""
+"""A request counts as undecided if, at the end, it has waited this long beyond its office's review time."""
 
 
 def has_stalled(run: RunFacts) -> bool:
-    """True if requests stay undecided and no office goes on, unless only offices wait that the others can spare."""
-    if _last_entry_us(run) > run.end_us - STALL_US:
+    """Return whether requests are left undecided and no office makes progress.
+
+    It is no stall if requests wait only at faulty offices whose failure the protocol tolerates.
+    """
+    if _find_last_entry_us(run) > run.end_us - STALL_US:
         return False
     waiting = undecided(run)
-    return bool(waiting) and has_stopped(run, waiting) and not _only_the_faulty_wait(run, waiting)
+    return bool(waiting) and has_stopped(run, waiting) and not _are_only_faulty_offices_waiting(run, waiting)
 
 
 def undecided(run: RunFacts) -> Sequence[Request]:
-    """The requests at honest offices that had waited long when the run ended, the oldest first."""
+    """List the requests at honest offices that had waited too long when the run ended, the oldest first."""
     return [
-        one
-        for one in run.requests.values()
-        if one.decided_us is None
-        and one.office in run.honest
-        and one.office not in run.left_out
-        and run.waited(one) >= STALL_US + run.profiles[one.office].review_us
+        request
+        for request in run.requests.values()
+        if request.decided_us is None
+        and request.office in run.honest
+        and request.office not in run.left_out
+        and run.waited(request) >= STALL_US + run.profiles[request.office].review_us
     ]
 
 
 def has_stopped(run: RunFacts, waiting: Sequence[Request]) -> bool:
-    """True if no office has entered anything since soon after the oldest of these requests."""
-    return _last_entry_us(run) <= min(waiting[0].due_us + STALL_US, run.end_us - STALL_US)
+    """Return whether no office has executed a new entry since shortly after the oldest of these requests."""
+    return _find_last_entry_us(run) <= min(waiting[0].due_us + STALL_US, run.end_us - STALL_US)
 
 
-def _last_entry_us(run: RunFacts) -> Micros:
-    return max((at for at, _ in run.entries.values()), default=-STALL_US)
+def _find_last_entry_us(run: RunFacts) -> Micros:
+    return max((at_us for at_us, _ in run.entries.values()), default=-STALL_US)
 
 
-def _only_the_faulty_wait(run: RunFacts, waiting: Sequence[Request]) -> bool:
-    """True if requests wait only at offices that are still under a fault, and the others could do without them."""
-    faulty = {office for one in run.faults if one.until_us >= run.end_us for office in one.offices}
-    faulty |= {lost.office for lost in run.lost_votes if lost.until_us is None}
+def _are_only_faulty_offices_waiting(run: RunFacts, waiting: Sequence[Request]) -> bool:
+    """Return whether requests wait only at offices that are still faulty, and the protocol tolerates that many."""
+    faulty_offices = {office for span in run.faults if span.until_us >= run.end_us for office in span.offices}
+    faulty_offices |= {lost_vote.office for lost_vote in run.lost_votes if lost_vote.until_us is None}
+
     consensus = run.scenario.consensus
-    is_tolerated = len(faulty & set(consensus.members)) <= MODELS[consensus.model].tolerated(len(consensus.members))
-    return is_tolerated and all(one.office in faulty for one in waiting)
+    faulty_members = faulty_offices & set(consensus.members)
+    is_tolerated = len(faulty_members) <= MODELS[consensus.model].tolerated(len(consensus.members))
+    return is_tolerated and all(request.office in faulty_offices for request in waiting)
