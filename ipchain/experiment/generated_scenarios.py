@@ -34,12 +34,12 @@ from ipchain.scenario.sections.governance import Governance
 from ipchain.scenario.sections.network import Jitter, Network, Shape
 from ipchain.scenario.sections.steps import Load, Step
 
-_SINCE: Final = date(2026, 1, 1)
+_START_DATE: Final = date(2026, 1, 1)
 Value = TypeVar("Value")
 
 
 def office_codes(count: int) -> tuple[OfficeId, ...]:
-    """`count` codes of places that do not exist: X00, X01, ..., in order."""
+    """Generate `count` fictitious office codes: X00, X01 and so on."""
     return tuple(OfficeId(f"X{number:02d}") for number in range(count))
 
 
@@ -52,7 +52,7 @@ def uniform_network(
     duplicate: Fraction = Fraction(0),
     disk_us: Micros = 0,
 ) -> Network:
-    """Every pair has the same delay and spread."""
+    """Build a full mesh in which every link has the same delay and jitter."""
     return Network(
         profile="ideal",
         topology="mesh",
@@ -67,7 +67,7 @@ def uniform_network(
 
 
 def filings(rate: Fraction, offices: tuple[OfficeId, ...], from_us: Micros, until_us: Micros) -> Load:
-    """Trade-mark filings over all these offices together, at `rate` per second."""
+    """Build a load of trade-mark filings, with `rate` filings per second shared among these offices."""
     return Load("filings", Kind.TRADE_MARK, rate, offices, shared=True, from_us=from_us, until_us=until_us, line=0)
 
 
@@ -84,7 +84,7 @@ def generated_scenario(
     faults: tuple[Fault, ...] = (),
     expect: tuple[Expectation, ...] = (),
 ) -> Scenario:
-    """A scenario of numbered offices under these settings; the built-in guarantees are on."""
+    """Build a scenario of fictitious offices with these consensus settings. The built-in guarantees are checked."""
     return Scenario(
         name=name,
         path="",
@@ -94,7 +94,7 @@ def generated_scenario(
         authors=(),
         tags=(),
         language="en",
-        calendar=_SINCE,
+        calendar=_START_DATE,
         law=EDITION_2026,
         seed=seed,
         duration_us=duration_us,
@@ -111,8 +111,8 @@ def generated_scenario(
     )
 
 
-def _invented(value: Value) -> Fact[Value]:
-    return Fact(value, "invented", _SINCE, Confidence.UNVERIFIED)
+def _invent_fact(value: Value) -> Fact[Value]:
+    return Fact(value, "invented", _START_DATE, Confidence.UNVERIFIED)
 
 
 @cache
@@ -125,17 +125,17 @@ def _office(code: OfficeId) -> OfficeProfile:
         latitude_udeg=0,
         longitude_udeg=0,
         time_zone="Etc/UTC",
-        legal=_neutral_law(code),
+        legal=_build_neutral_law(code),
         invented=True,
     )
 
 
-def _neutral_law(code: OfficeId) -> LegalProfile:
+def _build_neutral_law(code: OfficeId) -> LegalProfile:
     return LegalProfile(
         office=code,
         kinds=(Kind.TRADE_MARK,),
-        opposition={Kind.TRADE_MARK: Opposition(_invented(OppositionMode.NONE), None)},
-        protection={Kind.TRADE_MARK: Protection(_invented(Term(years=10)), _invented(True))},
-        licence=LicenceRules(_invented(True), _invented(Effect.DECLARATORY), _invented(False)),
-        transfer=TransferRules(_invented(Effect.DECLARATORY)),
+        opposition={Kind.TRADE_MARK: Opposition(_invent_fact(OppositionMode.NONE), None)},
+        protection={Kind.TRADE_MARK: Protection(_invent_fact(Term(years=10)), _invent_fact(True))},
+        licence=LicenceRules(_invent_fact(True), _invent_fact(Effect.DECLARATORY), _invent_fact(False)),
+        transfer=TransferRules(_invent_fact(Effect.DECLARATORY)),
     )

@@ -1,7 +1,6 @@
-"""Which runs and comparisons a command asks for: files, seeds, selection.
+"""Turns the files, seeds and selection flags of a command into the runs and comparisons to execute.
 
-Every file that may be asked for is read before the first run: a mistake in one of them stops the command, and
-nothing is run.
+All candidate files are loaded before the first run, so an error in any of them stops the command before anything runs.
 """
 
 import os
@@ -30,7 +29,7 @@ MOST_RUNS: Final = 10_000
 
 
 class PlannedRun(Struct, frozen=True):
-    """One run: where its scenario is found, with which seed and overrides. `allow_large` lifts the caps on size."""
+    """One run: the path or name of its scenario, its seed and its overrides. `allow_large` lifts the size limits."""
 
     scenario: str
     seed: int
@@ -39,7 +38,7 @@ class PlannedRun(Struct, frozen=True):
 
 
 class Selection(Struct, frozen=True):
-    """The flags that select among the named files."""
+    """The command-line flags that select and modify the named scenarios."""
 
     seeds: tuple[int, ...] = ()
     overrides: tuple[str, ...] = ()
@@ -50,7 +49,10 @@ class Selection(Struct, frozen=True):
 
 
 class PlannedComparison(Struct, frozen=True):
-    """One comparison: the file as it was named, the scenario of its baseline, the cells and seeds to be played."""
+    """One comparison, with the cells and seeds to run.
+
+    `named` is the file as the user named it, `scenario` the baseline, and `comparing` its `compare` section.
+    """
 
     named: str
     scenario: Scenario
@@ -59,13 +61,13 @@ class PlannedComparison(Struct, frozen=True):
     seeds: tuple[int, ...]
     selection: Selection
     command: str = ""
-    """For a repeated comparison: the command that first made it."""
+    """For a repeated comparison: the command that originally produced it."""
     advice: Mapping[str, "Advice"] = {}
-    """For repeated advice: what it said, by the hash of its runs and by the verdicts of its cells."""
+    """For repeated advice: the earlier advice, keyed by the hash of its runs and by the verdicts of its cells."""
 
     @property
     def runs(self) -> int:
-        """How many there are, with the further seeds of single cells."""
+        """The number of runs, including the extra seeds of individual cells."""
         return sum(len(self.comparing.seeds_of(cell.name, self.seeds)) for cell in self.cells)
 
 
@@ -81,43 +83,39 @@ def plan(
     is_live: bool = False,
     on_corrections: Callable[[Sequence[Problem]], None] | None = None,
 ) -> tuple[Plan, tuple[PlannedComparison, ...]]:
-    """Every run and every comparison asked for, in order.
+    """Load the named scenarios, and list the selected runs and comparisons in order.
 
-    `on_corrections` gets the advice on spellings, on the budget, and on what has no effect.
-    Raises ScenarioError with the problems of all files (under `strict`, also when there is only advice),
-    NothingToRun when nothing is left.
+    `on_corrections` receives the warnings about spellings, about the budget, and about settings that have no effect.
+    Raises ScenarioError with the problems of all files (under `strict`, also if there are only warnings), and
+    NothingToRun if the selection leaves no scenario.
     """
-    scenarios, advice = _loaded(found(named), selection, strict=strict)
+    scenarios, warnings = _load_scenarios(found(named), selection, strict=strict)
     if on_corrections is not None:
-        advice += _find_overruled(selection, is_live=is_live)
-        on_corrections([problem for problem in dict.fromkeys(advice) if problem.code in {SPELLING, "W660", IGNORED}])
-    chosen = [(where, scenario) for where, scenario in scenarios if _is_chosen(scenario, selection)]
-    if not chosen:
-        raise NothingToRun(_nothing(named, selection))
-    runs = tuple(
-        (PlannedRun(where, seed, selection.overrides, selection.allow_large), scenario)
-        for where, scenario in chosen
-        if scenario.compare is None
-        for seed in selection.seeds or (scenario.seed,)
-    )
-    comparisons = tuple(
-        PlannedComparison(
-            where,
-            scenario,
-            scenario.compare,
-            cells_where(scenario.compare, selection.where),
-            selection.seeds or scenario.compare.seeds,
-            selection,
-        )
-        for where, scenario in chosen
-        if scenario.compare is not None
-    )
+        warnings += _find_overruled(selection, is_live=is_live)
+        on_corrections([problem for problem in dict.fromkeys(warnings) if problem.code in {SPELLING, "W660", IGNORED}])
+
+    selected = [(location, scenario) for location, scenario in scenarios if _is_selected(scenario, selection)]
+    if not selected:
+        raise NothingToRun(_describe_no_match(named, selection))
+
+    runs = []
+    comparisons = []
+    for location, scenario in selected:
+        if scenario.compare is None:
+            for seed in selection.seeds or (scenario.seed,):
+                run = PlannedRun(location, seed, selection.overrides, selection.allow_large)
+                runs.append((run, scenario))
+        else:
+            cells = cells_where(scenario.compare, selection.where)
+            cell_seeds = selection.seeds or scenario.compare.seeds
+            comparisons.append(PlannedComparison(location, scenario, scenario.compare, cells, cell_seeds, selection))
+
     if selection.where and not comparisons:
         raise UsageError(f"--where {selection.where[0]} chooses cells of a comparison, and no comparison was named")
-    count = len(runs) + sum(len(one.cells) * len(one.seeds) for one in comparisons)
-    if count > MOST_RUNS and not selection.allow_large:
-        raise UsageError(f"{count} runs are too many for one command; at most {MOST_RUNS}. Split the seeds.")
-    return runs, comparisons
+    run_count = len(runs) + sum(len(comparison.cells) * len(comparison.seeds) for comparison in comparisons)
+    if run_count > MOST_RUNS and not selection.allow_large:
+        raise UsageError(f"{run_count} runs are too many for one command; at most {MOST_RUNS}. Split the seeds.")
+    return tuple(runs), tuple(comparisons)
 
 
 def _find_overruled(selection: Selection, *, is_live: bool) -> Iterator[Problem]:
@@ -130,125 +128,140 @@ def _find_overruled(selection: Selection, *, is_live: bool) -> Iterator[Problem]
 
 
 def cells_where(comparing: ComparisonPlan, where: Sequence[str]) -> tuple[Cell, ...]:
-    """The cells that `--where axis=variant` leaves; several of one axis mean any of them.
+    """Select the cells that match the `--where axis=variant` options. Options on the same axis are alternatives.
 
-    Raises UsageError for an axis or variant that there is not, NothingToRun when no cell is left.
+    Raises UsageError for an unknown axis or variant, and NothingToRun if no cell matches.
     """
-    wanted: dict[str, tuple[str, ...]] = {}
-    known = {axis.key: tuple(dict(cell.choice)[axis.key] for cell in comparing.cells) for axis in comparing.axes}
+    selected_variants: dict[str, tuple[str, ...]] = {}
+    known_variants = {
+        axis.key: tuple(dict(cell.choice)[axis.key] for cell in comparing.cells) for axis in comparing.axes
+    }
     for text in where:
         axis, equals, variant = (part.strip() for part in text.partition("="))
         axis = ALIASES.get(axis, axis)
         if "," in variant:
-            apart = " ".join(f"--where {part.strip()}" for part in text.split(","))
-            raise UsageError(f"--where {text}: one choice each; repeat the option: {apart}")
-        if not equals or axis not in known:
-            hint = did_you_mean(axis, known) or f"axes: {', '.join(known)}"
+            separate_options = " ".join(f"--where {part.strip()}" for part in text.split(","))
+            raise UsageError(f"--where {text}: one choice each; repeat the option: {separate_options}")
+        if not equals or axis not in known_variants:
+            hint = did_you_mean(axis, known_variants) or f"axes: {', '.join(known_variants)}"
             raise UsageError(f"--where {text}: write it like 'axis=variant'; {hint}")
-        if variant not in known[axis]:
-            known_here = f"variants: {', '.join(dict.fromkeys(known[axis]))}"
-            hint = did_you_mean(variant, known[axis]) or known_here
+        if variant not in known_variants[axis]:
+            variant_list = f"variants: {', '.join(dict.fromkeys(known_variants[axis]))}"
+            hint = did_you_mean(variant, known_variants[axis]) or variant_list
             raise UsageError(f"--where {text}: no cell of this comparison has '{variant}'; {hint}")
-        wanted[axis] = (*wanted.get(axis, ()), variant)
-    cells = tuple(cell for cell in comparing.cells if applies(wanted, cell.choice))
+        selected_variants[axis] = (*selected_variants.get(axis, ()), variant)
+
+    cells = tuple(cell for cell in comparing.cells if applies(selected_variants, cell.choice))
     if not cells:
         raise NothingToRun(f"no cell matched --where {' --where '.join(where)}")
     return cells
 
 
 def seeds_of(text: str) -> tuple[int, ...]:
-    """`7`, `1-30` or `1-10,42`: whole numbers and inclusive ranges, in the order written, without repeats."""
-    chosen: dict[int, None] = {}
+    """Parse seeds such as `7`, `1-30` or `1-10,42`. Ranges are inclusive, order is kept and duplicates are dropped."""
+    unique_seeds: dict[int, None] = {}
     for part in text.split(","):
-        these = seeds(part)
-        if isinstance(these, InvalidValue):
-            raise UsageError(f"--seeds {text}: {these.message}; {these.note}")
-        if len(chosen) + len(these) > MOST_SEEDS:
+        part_seeds = seeds(part)
+        if isinstance(part_seeds, InvalidValue):
+            raise UsageError(f"--seeds {text}: {part_seeds.message}; {part_seeds.note}")
+        if len(unique_seeds) + len(part_seeds) > MOST_SEEDS:
             raise UsageError(f"--seeds {text} are too many for one command; at most {MOST_SEEDS}")
-        chosen |= dict.fromkeys(these)
-    return tuple(chosen)
+        unique_seeds |= dict.fromkeys(part_seeds)
+    return tuple(unique_seeds)
 
 
 def found(named: Sequence[str], suffixes: Sequence[str] = (SUFFIX,)) -> Iterator[str]:
-    """Names and files as they are; for a folder every scenario file below it, sorted. No file comes twice."""
+    """Yield each name or file as given, and for a folder its scenario files, recursively and sorted.
+
+    No file is yielded twice.
+    """
     if not named:
         raise UsageError(
             f"say which scenario to run: a file (*{SUFFIX}), a folder, or a name of 'ipchain list examples'\n"
             "More: ipchain list examples"
         )
-    files: dict[tuple[str, str], str] = {}
+
+    paths_by_location: dict[tuple[str, str], str] = {}
     for name in named:
         if "\0" in name:
             raise UsageError("a path holds no zero byte")
-        paths = [name]
-        if names_a_folder(Path(name)):
-            below = sorted(path for suffix in suffixes for path in Path(name).rglob(f"*{suffix}"))
-            wanted = (path for path in below if path.parent == Path(name) or not _is_exclusion(path))
-            paths = [str(path) for path in wanted if path.is_file() and not is_stored_input(path)]
+        paths = _list_scenarios_in(Path(name), suffixes) if names_a_folder(Path(name)) else [name]
         for path in paths:
-            files.setdefault((os.path.realpath(Path(path).parent), Path(path).name), path)
-    yield from files.values()
+            location = (os.path.realpath(Path(path).parent), Path(path).name)
+            paths_by_location.setdefault(location, path)
+    yield from paths_by_location.values()
+
+
+def _list_scenarios_in(folder: Path, suffixes: Sequence[str]) -> list[str]:
+    all_paths = sorted(path for suffix in suffixes for path in folder.rglob(f"*{suffix}"))
+    candidates = (path for path in all_paths if path.parent == folder or not _is_exclusion(path))
+    return [str(path) for path in candidates if path.is_file() and not is_stored_input(path)]
 
 
 def is_stored_run(folder: Path) -> bool:
-    """True for the folder of a run or comparison, even if one of its files is missing."""
+    """Return whether this is the output folder of a run or comparison, even if one of its files is missing."""
     return sum((folder / name).is_file() for name in ("provenance.json", "scenario.resolved.yaml", "summary.json")) > 1
 
 
 def is_archive(file: Path) -> bool:
-    """True for a ZIP file, under any name, and for a file that is named like one."""
+    """Return whether this file has the content or the suffix of a ZIP file."""
     if not file.is_file():
         return False
     try:
-        with file.open("rb") as opened:
-            return file.suffix.lower() == ".zip" or opened.read(4) == b"PK\x03\x04"
+        with file.open("rb") as stream:
+            return file.suffix.lower() == ".zip" or stream.read(4) == b"PK\x03\x04"
     except OSError:
         return False
 
 
 def is_stored_input(file: Path) -> bool:
-    """True for a run folder's copy of a file that its scenario named. It is not collected as a scenario."""
+    """Return whether this is a run folder's copy of a file that its scenario referred to, and so no scenario to run."""
     return any(folder.name == "beside" and is_stored_run(folder.parent) for folder in file.parents)
 
 
 def _is_exclusion(file: Path) -> bool:
-    """True for a scenario of stored advice. It is meant to fail, and is collected only from its own folder."""
+    """Return whether this is a scenario with which stored advice demonstrates an exclusion.
+
+    Such a scenario is meant to fail, so it is collected only if its own folder is named.
+    """
     return file.parent.name == EXCLUSIONS and is_stored_run(file.parent.parent)
 
 
-_ANSWERED_BY_STRICT: Final = frozenset({"W601", "W660", IGNORED, SPELLING})
-"""Advice that stops no run under `strict`.
+_TOLERATED_UNDER_STRICT: Final = frozenset({"W601", "W660", IGNORED, SPELLING})
+"""Warnings that do not stop a run under `strict`.
 
-Guarantees are then enforced, the run shows whether its budget holds, and neither an accepted spelling nor
-what has no effect changes a verdict.
+Guarantees are then enforced anyway, the run itself shows whether its budget holds, and neither an accepted spelling nor
+a setting without effect changes a verdict.
 """
 
 
-def _loaded(
-    wanted: Iterable[str], selection: Selection, *, strict: bool
+def _load_scenarios(
+    locations: Iterable[str], selection: Selection, *, strict: bool
 ) -> tuple[list[tuple[str, Scenario]], list[Problem]]:
     scenarios: list[tuple[str, Scenario]] = []
     problems: list[Problem] = []
-    for where in wanted:
+    for location in locations:
         # Files that `--only` excludes are not parsed, so their errors do not matter.
-        if selection.only and Path(where).is_file() and short_name(Path(where).name) not in selection.only:
+        if selection.only and Path(location).is_file() and short_name(Path(location).name) not in selection.only:
             continue
-        scenario, told = examine(where, overrides=selection.overrides, allow_large=selection.allow_large)
-        problems += told
+        scenario, file_problems = examine(location, overrides=selection.overrides, allow_large=selection.allow_large)
+        problems += file_problems
         if scenario is not None:
-            scenarios.append((where, scenario))
-    if has_errors(problems) or (strict and any(problem.code not in _ANSWERED_BY_STRICT for problem in problems)):
+            scenarios.append((location, scenario))
+
+    is_stopped_by_strict = strict and any(problem.code not in _TOLERATED_UNDER_STRICT for problem in problems)
+    if has_errors(problems) or is_stopped_by_strict:
         raise ScenarioError(problems)
     return scenarios, problems
 
 
-def _is_chosen(scenario: Scenario, selection: Selection) -> bool:
-    named = not selection.only or scenario.name in selection.only
-    tagged = not selection.tags or any(tag in scenario.tags for tag in selection.tags)
-    return named and tagged
+def _is_selected(scenario: Scenario, selection: Selection) -> bool:
+    matches_name = not selection.only or scenario.name in selection.only
+    matches_tag = not selection.tags or any(tag in scenario.tags for tag in selection.tags)
+    return matches_name and matches_tag
 
 
-def _nothing(named: Sequence[str], selection: Selection) -> str:
-    limits = [f"--only {name}" for name in selection.only] + [f"--tag {tag}" for tag in selection.tags]
-    chosen = f" with {' '.join(limits)}" if limits else ""
-    return f"no scenario matched {' '.join(named)}{chosen}"
+def _describe_no_match(named: Sequence[str], selection: Selection) -> str:
+    filters = [f"--only {name}" for name in selection.only] + [f"--tag {tag}" for tag in selection.tags]
+    filter_text = f" with {' '.join(filters)}" if filters else ""
+    return f"no scenario matched {' '.join(named)}{filter_text}"

@@ -1,7 +1,7 @@
-"""Apply a function to items in worker processes of this computer.
+"""A pool of local worker processes that applies a function to items.
 
 A worker is forked where that is safe, because it then inherits the imported program and starts at once. Otherwise it is
-a new interpreter, which does not import the user's script. Both kinds are served over a pipe in the same way.
+a new interpreter, which does not import the user's script. Both kinds talk to the parent over a pipe in the same way.
 
 joblib cannot stream results from forked workers, and `concurrent.futures` cannot stop running ones.
 """
@@ -29,7 +29,7 @@ Item = TypeVar("Item")
 Result = TypeVar("Result")
 
 MOST_ON_WINDOWS: Final = 61
-"""Python waits there for at most 63 handles, and needs two itself."""
+"""On Windows, Python can wait for at most 63 handles, and needs two of them itself."""
 
 _NEW_INTERPRETER: Final = f"import sys; sys.path[:] = sys.argv[2:]; import {__name__} as it; it.main(int(sys.argv[1]))"
 
@@ -39,55 +39,60 @@ class BugInWorker(IpchainError):
 
 
 def can_fork() -> bool:
-    """True on Linux while no other thread could hold a lock. The progress bar's thread holds none that workers use.
+    """Return whether forking is safe: on Linux, while no other thread could hold a lock.
 
-    The system is asked for the threads, because Python does not know those of libraries such as polars and numpy.
+    The progress bar's thread is ignored, because it holds no lock that workers use. The threads are read from the
+    system, because Python does not know those of libraries such as polars and numpy.
     """
     if sys.platform != "linux" or not hasattr(os, "fork") or multiprocessing.current_process().daemon:
         return False
-    bars = {thread.native_id for thread in threading.enumerate() if type(thread).__module__ == "rich.live"}
+
+    progress_threads = {thread.native_id for thread in threading.enumerate() if type(thread).__module__ == "rich.live"}
     try:
-        return set(map(int, os.listdir("/proc/self/task"))) - bars == {threading.get_native_id()}  # noqa: PTH208 - names
+        all_threads = set(map(int, os.listdir("/proc/self/task")))  # noqa: PTH208 - only the names are needed
     except OSError:
         return False
+    return all_threads - progress_threads == {threading.get_native_id()}
 
 
 class Processes(Generic[Item, Result]):
-    """At most `most` workers, started when they are needed and killed at the end of the `with` block.
+    """A pool of workers that are started on demand and killed at the end of the `with` block.
 
-    `work`, items and results must be picklable. Methods raise ComputerError if a worker dies, and what `picklable`
-    makes of an error in `work`.
+    The attribute `most` is the maximum number of workers. `work`, items and results must be picklable. Methods raise
+    ComputerError if a worker dies. An error in `work` is raised in the form that `picklable` gives it.
     """
 
-    def __init__(self, work: Callable[[Item], Result], most: int) -> None:
-        self.most = min(most, MOST_ON_WINDOWS) if sys.platform == "win32" else most
+    def __init__(self, work: Callable[[Item], Result], max_workers: int) -> None:
+        self.most = min(max_workers, MOST_ON_WINDOWS) if sys.platform == "win32" else max_workers
         self._work = work
         self._idle: list[Connection] = []
         self._running: dict[Connection, int] = {}
-        self._ending = ExitStack()
+        self._cleanup = ExitStack()
 
     def __enter__(self) -> Self:
         return self
 
     def __exit__(self, *_: object) -> None:
-        self._ending.close()
+        self._cleanup.close()
 
     def map(self, items: Sequence[Item]) -> Iterator[Result]:
-        """The results in the order of the items. Work for one worker is done in this process."""
+        """Yield the results in the order of the items. If one worker would do, work in this process instead."""
         if min(self.most, len(items)) <= 1:
             yield from map(self._work, items)
             return
-        finished, early = self.unordered(items), dict[int, Result]()
+
+        completions = self.unordered(items)
+        buffered_results: dict[int, Result] = {}
         for index in range(len(items)):
-            while index not in early:
-                early.update([next(finished)])
-            yield early.pop(index)
+            while index not in buffered_results:
+                buffered_results.update([next(completions)])
+            yield buffered_results.pop(index)
 
     def unordered(self, items: Iterable[Item]) -> Iterator[tuple[int, Result]]:
-        """The index and result of each item as it finishes. An item is taken only when a worker is free."""
-        waiting = enumerate(items)
+        """Yield the index and result of each item as it finishes. An item is consumed only when a worker is free."""
+        pending_items = enumerate(items)
         while True:
-            for index, item in islice(waiting, self.most - len(self._running)):
+            for index, item in islice(pending_items, self.most - len(self._running)):
                 self.start(index, item)
             if not self._running:
                 return
@@ -95,21 +100,21 @@ class Processes(Generic[Item, Result]):
 
     def start(self, number: int, item: Item) -> None:
         """Give an item to a free worker. `take` returns its result with this number."""
-        with _worker_alive():
+        with _report_dead_worker():
             if not self._idle:
                 self._add_worker()
             self._idle[-1].send((item,))
         self._running[self._idle.pop()] = number
 
     def wait(self) -> Connection:
-        """Wait until a result is ready. An interruption meanwhile loses nothing."""
+        """Wait until a result is ready, and return its pipe. No result is lost if the wait is interrupted."""
         return cast("Connection", wait(list(self._running))[0])
 
     def take(self) -> tuple[int, Result]:
-        """The next result, with the number of its item."""
+        """Wait for the next result, and return the number of its item together with the result."""
         pipe = self.wait()
         number = self._running.pop(pipe)
-        with _worker_alive():
+        with _report_dead_worker():
             result, error = pipe.recv()
         self._idle.append(pipe)
         if error is not None:
@@ -128,82 +133,85 @@ class Processes(Generic[Item, Result]):
             pipe.poll(None)
 
     def _add_worker(self) -> None:
-        ours, theirs = multiprocessing.Pipe()
-        self._ending.callback(ours.close)
+        parent_end, worker_end = multiprocessing.Pipe()
+        self._cleanup.callback(parent_end.close)
         import_module("ipchain.simulation.world")  # once here, instead of in every forked worker
-        with theirs, _signals_blocked():
+        with worker_end, _block_all_signals():
             if can_fork():
-                self._fork(ours, theirs)
+                self._fork(parent_end, worker_end)
             else:
-                self._spawn(theirs)
-                ours.send(self._work)
-            self._idle.append(ours)
+                self._spawn(worker_end)
+                parent_end.send(self._work)
+            self._idle.append(parent_end)
 
-    def _fork(self, ours: Connection, theirs: Connection) -> None:
+    def _fork(self, parent_end: Connection, worker_end: Connection) -> None:
         def serve() -> None:
             gc.freeze()  # collecting inherited objects would copy their pages
-            for pipe in (ours, *self._idle, *self._running):
+            for pipe in (parent_end, *self._idle, *self._running):
                 pipe.close()  # so that `recv` fails when the parent dies
-            _serve(theirs, self._work)
+            _serve(worker_end, self._work)
 
         process = multiprocessing.get_context("fork").Process(target=serve, daemon=True)
         process.start()
-        self._ending.callback(process.join)
-        self._ending.callback(process.kill)
+        self._cleanup.callback(process.join)
+        self._cleanup.callback(process.kill)
 
-    def _spawn(self, theirs: Connection) -> None:
+    def _spawn(self, worker_end: Connection) -> None:
         python = (sys.executable, "-X", f"utf8={sys.flags.utf8_mode}", "-c", _NEW_INTERPRETER)
         process = subprocess.Popen(  # noqa: S603 - our own interpreter and program
-            (*python, str(theirs.fileno()), *map(str, sys.path)),
+            (*python, str(worker_end.fileno()), *map(str, sys.path)),
             stdin=subprocess.DEVNULL,
             stdout=2 if sys.stdout is sys.stderr else None,  # as `--json` redirects it
-            **_inheriting(theirs.fileno()),
+            **_build_inheritance_options(worker_end.fileno()),
         )
-        self._ending.callback(process.wait)
-        self._ending.callback(process.kill)
-        theirs.close()  # so that `send` fails if the worker dies
+        self._cleanup.callback(process.wait)
+        self._cleanup.callback(process.kill)
+        worker_end.close()  # so that `send` fails if the worker dies
 
 
-def _inheriting(pipe: int) -> dict[str, Any]:
-    """The arguments of `Popen` that pass a pipe on. On Windows, a group of its own keeps Ctrl-C from the worker."""
+def _build_inheritance_options(pipe: int) -> dict[str, Any]:
+    """Build the `Popen` arguments that let a worker inherit a pipe.
+
+    On Windows, a separate process group shields the worker from Ctrl-C.
+    """
     if sys.platform == "win32":
         os.set_handle_inheritable(pipe, True)
-        start = subprocess.STARTUPINFO(lpAttributeList={"handle_list": [pipe]})
-        return {"startupinfo": start, "creationflags": subprocess.CREATE_NEW_PROCESS_GROUP}
+        startup_info = subprocess.STARTUPINFO(lpAttributeList={"handle_list": [pipe]})
+        return {"startupinfo": startup_info, "creationflags": subprocess.CREATE_NEW_PROCESS_GROUP}
     return {"pass_fds": (pipe,)}
 
 
 @contextmanager
-def _worker_alive() -> Iterator[None]:
+def _report_dead_worker() -> Iterator[None]:
     try:
         yield
-    except (EOFError, ConnectionError) as lost:
-        raise ComputerError("a worker process was ended from outside, perhaps for lack of memory") from lost
+    except (EOFError, ConnectionError) as error:
+        raise ComputerError("a worker process was ended from outside, perhaps for lack of memory") from error
 
 
 @contextmanager
-def _signals_blocked() -> Iterator[None]:
-    """A worker inherits the block, and lifts it when it has set its own handlers."""
-    before = _block_only(signal.valid_signals())
+def _block_all_signals() -> Iterator[None]:
+    """Block all signals temporarily. A new worker inherits the mask, and clears it once it has set its handlers."""
+    previous_mask = _block_only(signal.valid_signals())
     try:
         yield
     finally:
-        _block_only(before)
+        _block_only(previous_mask)
 
 
 def _block_only(signals: Iterable[int]) -> Iterable[int]:
-    """Block these signals, and return those that were blocked. Windows blocks none."""
+    """Set the signal mask to these signals, and return the previous mask. Do nothing on Windows."""
     return signal.pthread_sigmask(signal.SIG_SETMASK, signals) if hasattr(signal, "pthread_sigmask") else ()
 
 
 # ---- in a worker --------------------------------------------------------------------------------
 
-_PARENT: Final[list[Connection]] = []
-"""The pipe to the parent; empty in a process that is no worker."""
+_PARENT_PIPE: Final[list[Connection]] = []
+"""The pipe to the parent, as a list of one; empty if this process is not a worker."""
 
 
 def main(descriptor: int) -> None:
-    """Serve as a new interpreter. The first message is the function to apply."""
+    """Run a worker that was started as a new interpreter. The first message on the pipe is the function to apply."""
     gc.set_threshold(20_000)  # as the command does
     if sys.platform == "win32":
         pipe = multiprocessing.connection.PipeConnection(descriptor)
@@ -216,13 +224,15 @@ def main(descriptor: int) -> None:
 
 
 def _serve(pipe: Connection, work: Callable[[Any], object]) -> None:
-    _PARENT[:] = [pipe]
+    """Apply `work` to each item from the parent and send back the result or error, until the pipe closes."""
+    _PARENT_PIPE[:] = [pipe]
     signal.set_wakeup_fd(-1)
-    for number in signal.valid_signals():
-        if callable(signal.getsignal(number)):
-            signal.signal(number, signal.SIG_DFL)
+    for signal_number in signal.valid_signals():
+        if callable(signal.getsignal(signal_number)):
+            signal.signal(signal_number, signal.SIG_DFL)
     signal.signal(signal.SIGINT, signal.SIG_IGN)  # only the parent decides to stop
     _block_only(())
+
     with suppress(EOFError, ConnectionError):
         while True:
             for item in pipe.recv():  # an interruption is an empty message
@@ -236,12 +246,12 @@ def _serve(pipe: Connection, work: Callable[[Any], object]) -> None:
 
 def check_interrupt() -> None:
     """Raise KeyboardInterrupt in a worker whose parent has interrupted it, or is gone."""
-    if any(pipe.poll() for pipe in _PARENT):
+    if any(pipe.poll() for pipe in _PARENT_PIPE):
         raise KeyboardInterrupt
 
 
 def picklable(error: Exception) -> IpchainError:
-    """The error in a form that a worker can send to its parent."""
+    """Convert an error to a form that a worker can send to its parent."""
     if isinstance(error, MemoryError):
         return ComputerError("this computer does not have enough memory for this run")
     if isinstance(error, ComputerError):

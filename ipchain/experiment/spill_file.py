@@ -17,7 +17,7 @@ IN_MEMORY_BYTES: Final = 2 * 1024 * 1024
 
 
 class SpillFile:
-    """The file has no name, and is closed when the trace is freed."""
+    """Stores chunks of bytes, first in memory and then in an anonymous file that closes when the trace is freed."""
 
     def __init__(self) -> None:
         self._stored_bytes = 0
@@ -25,7 +25,10 @@ class SpillFile:
         self._lock = Lock()
 
     def store(self, data: bytes) -> Callable[[], bytes]:
-        """A `Store`. If the disk is full or read-only, the bytes stay in memory."""
+        """Store the bytes, and return a function that reads them back. This implements `Store`.
+
+        If the disk is full or read-only, the bytes stay in memory.
+        """
         self._stored_bytes += len(data)
         if self._stored_bytes > IN_MEMORY_BYTES:
             with self._lock, suppress(OSError):

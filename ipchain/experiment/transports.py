@@ -1,7 +1,7 @@
-"""Choose the world for a transport: simulated, live in one process, or live with one process per office.
+"""Builds the world that runs a scenario: simulated, live in one process, or live with one process per office.
 
-All worlds write the same kind of trace. Live runs use real disks and clocks, so they cannot play every fault; such a
-scenario is refused before it starts (E607).
+All worlds write the same kind of trace. Live runs use real disks and clocks, so they cannot inject every fault; a
+scenario that needs such a fault is refused before it starts (E607).
 """
 
 from collections.abc import Callable, Mapping
@@ -33,10 +33,13 @@ Transport = Literal["simulated", "memory", "mqtt", "mqtts"]
 """`mqtts` is `mqtt` with TLS and a certificate for every office."""
 
 BY_PROCESSES: Final = ("mqtt", "mqtts")
-"""Transports between offices that are processes."""
+"""The transports on which each office is a separate process."""
 
 MOST_PROCESSES: Final = 128
-"""Offices and relayers of several ledgers. The run holds five descriptors for each, and 1,024 is the usual limit."""
+"""The limit on offices plus relayers in a run with several ledgers.
+
+The run holds five file descriptors for each process, and systems usually allow 1,024.
+"""
 
 Speed = Fraction | Literal["max"]
 """Scenario seconds per real second; `max` skips all idle time."""
@@ -55,7 +58,7 @@ class LiveRun(Struct, frozen=True):
 
 
 class Playable(Protocol):
-    """One run of one scenario. With several ledgers, its trace is what happened between them."""
+    """One run of one scenario. With several ledgers, its trace has the events between the ledgers."""
 
     @property
     def trace(self) -> Trace:
@@ -64,15 +67,15 @@ class Playable(Protocol):
 
     @property
     def lateness(self) -> Lateness | None:
-        """How late the run was so far; None for a simulated one."""
+        """How far a live run has lagged behind real time so far; None for a simulated run."""
         ...
 
     def listen(self, listeners: Listeners) -> None:
-        """Add listeners that get events as soon as they are known. Those of other processes enter `trace` later."""
+        """Add listeners that get events as soon as they are known. Events of other processes enter `trace` later."""
         ...
 
     def run(self, progress: Callable[[Micros], None] | None = None) -> None:
-        """Play it once, to its end or until it is interrupted. `progress` may raise StopRun."""
+        """Run the scenario once, to its end or until it is interrupted. `progress` may raise StopRun."""
         ...
 
 
@@ -80,16 +83,16 @@ class PlayedWorld(Playable, Protocol):
     """The run of one ledger."""
 
     def ledgers(self) -> Mapping[OfficeId, tuple[BlockRecord, ...]]:
-        """Each office's own copy of the ledger."""
+        """Return each office's own copy of the ledger."""
         ...
 
 
 def budget_us(scenario: Scenario, transport: Transport, speed: Speed) -> Micros | None:
-    """The real-time limit of a run: the scenario's budget, plus the waiting time of a live run."""
-    own = scenario.budget.wall_time_us
-    if own is None or transport == "simulated" or speed == "max":
-        return own
-    return own + round(scenario.duration_us / speed)
+    """Compute the wall-time limit of a run: the scenario's budget plus a live run's duration. None means no limit."""
+    scenario_budget_us = scenario.budget.wall_time_us
+    if scenario_budget_us is None or transport == "simulated" or speed == "max":
+        return scenario_budget_us
+    return scenario_budget_us + round(scenario.duration_us / speed)
 
 
 def worlds_for(
@@ -101,14 +104,15 @@ def worlds_for(
     keep_messages: bool,
     speed: Speed,
 ) -> tuple[Playable, Mapping[str, PlayedWorld]]:
-    """What to run on this transport, and the world of each ledger in it. A single ledger is run itself and has no name.
+    """Build the run for this transport, and return it with the world of each ledger by name.
 
-    `speed` applies to live worlds, where processing costs are real.
+    With a single ledger, the run is that ledger's world and the name is empty. `speed` applies only to live worlds.
     """
     options: dict[str, Any] = {"keep_messages": keep_messages}
     match transport:
         case "simulated":
-            options |= {"signatures": signatures, "noise": noise_for if scenario.ledgers else noise_for(scenario)}
+            noise = noise_for if scenario.ledgers else noise_for(scenario)
+            options |= {"signatures": signatures, "noise": noise}
         case "memory":
             from ipchain.live.in_process.event_loop import RunTimeLoop  # noqa: PLC0415 - asyncio, which few runs need
 
@@ -120,35 +124,42 @@ def worlds_for(
             }
         case "mqtt" | "mqtts":
             require_linux(f"the transport '{transport}'")
-            options |= {"speed": _speed_of_processes(speed), "secured": transport == "mqtts"}
+            options |= {"speed": _require_numeric_speed(speed), "secured": transport == "mqtts"}
             _check_number_of_processes(scenario)
         case _:
             assert_never(transport)
-    one, several = _WORLDS[transport]
+
+    world_path, ecosystem_path = _WORLDS[transport]
     if scenario.ledgers:
-        ecosystem = resolve_name(several)(_as_played(scenario, transport), watchers=watchers, **options)
+        ecosystem_class = resolve_name(ecosystem_path)
+        ecosystem = ecosystem_class(_adapt_to_transport(scenario, transport), watchers=watchers, **options)
         return ecosystem, ecosystem.worlds
-    world = resolve_name(one)(_as_played(scenario, transport), watchers=partial(watchers, scenario), **options)
+    world_class = resolve_name(world_path)
+    world = world_class(_adapt_to_transport(scenario, transport), watchers=partial(watchers, scenario), **options)
     return world, {scenario.ledger: world}
 
 
-_PROCESSES: Final = ("ipchain.live.processes.world:ProcessWorld", "ipchain.live.processes.ecosystem:ProcessEcosystem")
+_PROCESS_WORLDS: Final = (
+    "ipchain.live.processes.world:ProcessWorld",
+    "ipchain.live.processes.ecosystem:ProcessEcosystem",
+)
 _WORLDS: Final[Mapping[Transport, tuple[str, str]]] = {
     "simulated": ("ipchain.simulation.world:SimulatedWorld", "ipchain.ecosystem.simulated:SimulatedEcosystem"),
     "memory": ("ipchain.live.in_process.world:InProcessWorld", "ipchain.live.in_process.ecosystem:InProcessEcosystem"),
-    "mqtt": _PROCESSES,
-    "mqtts": _PROCESSES,
+    "mqtt": _PROCESS_WORLDS,
+    "mqtts": _PROCESS_WORLDS,
 }
-"""The classes for one ledger and for several. A run imports only its own."""
+"""The import paths of the classes for one ledger and for several. A run imports only the class that it needs."""
 
 
-def _as_played(scenario: Scenario, transport: Transport) -> Scenario:
+def _adapt_to_transport(scenario: Scenario, transport: Transport) -> Scenario:
+    """Remove the simulated processing costs for a live run, which has real ones."""
     if transport == "simulated":
         return scenario
     return replace(scenario, costs=None, network=replace(scenario.network, handling_us=0, processing_us=0))
 
 
-def _speed_of_processes(speed: Speed) -> Fraction:
+def _require_numeric_speed(speed: Speed) -> Fraction:
     if speed == "max":
         raise UsageError("separate processes cannot skip idle time; let the speed be a number")
     return speed
@@ -165,7 +176,7 @@ def _check_number_of_processes(scenario: Scenario) -> None:
 
 
 def noise_for(scenario: Scenario) -> "Noise | None":
-    """What garbles messages in a simulation; None where no fault does."""
+    """Build the object that garbles simulated messages; None if the scenario has no `garble` fault."""
     if not any(fault.kind == "garble" for fault in scenario.faults):
         return None
     from ipchain.node.wire.garbling import Garbling  # noqa: PLC0415 - the wire, which few simulations need
@@ -174,17 +185,17 @@ def noise_for(scenario: Scenario) -> "Noise | None":
 
 
 def check_plays_live(scenario: Scenario, *, has_bytes: bool) -> None:
-    """Raises ScenarioError with every fault and step of the scenario that this live run cannot play.
+    """Raise ScenarioError with every fault and step of the scenario that this live run does not support.
 
-    `has_bytes`: messages travel as frames, so that some of them can be changed.
+    `has_bytes` says whether messages travel as encoded frames, which a `garble` fault needs.
     """
     problems = [
-        _problem(scenario, "fault", fault.id, fault.kind, fault.line)
+        _build_unsupported_problem(scenario, "fault", fault.id, fault.kind, fault.line)
         for fault in scenario.faults
         if fault.is_simulated_only or (fault.kind == "garble" and not has_bytes)
     ]
     problems += [
-        _problem(scenario, "step", step.id, step.verb, step.line)
+        _build_unsupported_problem(scenario, "step", step.id, step.verb, step.line)
         for step in scenario.steps
         if isinstance(step.act, NewStore | Refound)
     ]
@@ -194,11 +205,14 @@ def check_plays_live(scenario: Scenario, *, has_bytes: bool) -> None:
         refuse_simulated_only(ledger)
 
 
-def _problem(scenario: Scenario, what: str, name: str, kind: str, line: int) -> Problem:
+def _build_unsupported_problem(scenario: Scenario, category: str, name: str, kind: str, line: int) -> Problem:
+    """Report an unsupported fault or step at its line in the scenario file. `category` is "fault" or "step"."""
     source = Source.of(scenario.path, scenario.source.decode("utf-8", "replace"))
-    text = source.lines[line - 1] if 0 < line <= len(source.lines) else ""
-    begins = len(text) - len(text.lstrip(" -"))
-    spot = Position(source, line, begins + 1, max(1, len(text) - begins))
-    said = f"the {what} '{name}' ({kind}) cannot be played by this live run"
-    said += "; the emergency clause is simulated only" if kind == "refound" else ""
-    return Problem("E607", spot, said, f"leave out '--transport', or take the {what} away")
+    line_text = source.lines[line - 1] if 0 < line <= len(source.lines) else ""
+    indent = len(line_text) - len(line_text.lstrip(" -"))
+    position = Position(source, line, indent + 1, max(1, len(line_text) - indent))
+
+    message = f"the {category} '{name}' ({kind}) cannot be played by this live run"
+    if kind == "refound":
+        message += "; the emergency clause is simulated only"
+    return Problem("E607", position, message, f"leave out '--transport', or take the {category} away")
