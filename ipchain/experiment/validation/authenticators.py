@@ -1,15 +1,15 @@
 """V9: growth of the number of signatures sent with the number of offices (HotStuff paper, table 1).
 
 Every message carries its sender's signature, and perhaps others. A certificate counts as one where the paper assumes
-threshold signatures. Ours list each signature, which costs up to one more power of n; the row's remark gives that
-figure.
+threshold signatures. Our certificates list each signature, which costs up to one more power of n; the row's remark
+gives that exponent.
 
 The exponent is the slope of a log-log fit over 16 to 64 offices; below that, n - 1 grows visibly faster than n. As in
 the paper, "leader fails" counts all messages from the crash to the next decision, including catch-up requests.
 
 A protocol is responsive if a new leader decides at network speed, regardless of timeouts.
 
-Not here: bytes, and verification time.
+Not measured: bytes and verification time.
 """
 
 from collections.abc import Callable, Iterator, Sequence
@@ -32,7 +32,7 @@ NORMAL: Final = {"pbft": (2, 0.1), "tendermint": (2, 0.1), "hotstuff": (1, 0.1)}
 """The published exponent under a correct leader, and the tolerance."""
 
 FAILURE: Final = {"pbft": (3, 0.2), "hotstuff": (1, 0.1)}
-"""The same for a leader failure."""
+"""The published exponent after a leader failure, and the tolerance."""
 
 THRESHOLD: Final = frozenset({"hotstuff"})
 """Protocols whose paper counts a certificate as one signature."""
@@ -41,75 +41,84 @@ TIMEOUTS: Final = {"pbft": "view_change_timeout_us", "hotstuff": "pacemaker_time
 """Timeouts that must not delay the new leader of a responsive protocol."""
 
 _SIZES: Final = (16, 32, 64)
-_LINE: Final = Lines(40 * MILLISECOND)
+_LINKS: Final = Lines(40 * MILLISECOND)
 
 
 Weigh = Callable[[Message], int]
 
 
 def authenticators(message: Message, *, threshold: bool) -> int:
-    """The signatures in a message, its sender's included; with threshold signatures a certificate is one."""
-    return 1 + _inside(message, threshold)
+    """Count the signatures in a message, including its sender's. With `threshold`, a certificate counts as one."""
+    return 1 + _count_nested_signatures(message, threshold)
 
 
-def _inside(part: object, threshold: bool) -> int:  # noqa: FBT001 - handed on
+def _count_nested_signatures(part: object, threshold: bool) -> int:  # noqa: FBT001 - handed on
     if isinstance(part, tuple):
-        return sum(_inside(one, threshold) for one in part)
+        return sum(_count_nested_signatures(element, threshold) for element in part)
     if not isinstance(part, Struct):
         return 0
-    found = 0
+    count = 0
     for name in part.__struct_fields__:
         value = getattr(part, name)
         if name == "signatures":
-            found += 1 if threshold else len(value)
+            count += 1 if threshold else len(value)
         elif name == "signature":
-            found += 1
+            count += 1
         elif name != "batch":  # the filing office signs entries, not the protocol
-            found += _inside(value, threshold)
-    return found
+            count += _count_nested_signatures(value, threshold)
+    return count
 
 
 def power(sizes: Sequence[int], counts: Sequence[float]) -> float:
-    """The least-squares slope of these points on log-log axes."""
-    across, up = [ln(size) for size in sizes], [ln(count) for count in counts]
-    middle, height = sum(across) / len(across), sum(up) / len(up)
-    rise = sum((x - middle) * (y - height) for x, y in zip(across, up, strict=True))
-    return rise / sum((x - middle) ** 2 for x in across)
+    """Fit `count = c * size ** exponent` by least squares on log-log axes, and return the exponent."""
+    log_sizes = [ln(size) for size in sizes]
+    log_counts = [ln(count) for count in counts]
+    mean_x = sum(log_sizes) / len(log_sizes)
+    mean_y = sum(log_counts) / len(log_counts)
+    cross_products = sum((x - mean_x) * (y - mean_y) for x, y in zip(log_sizes, log_counts, strict=True))
+    return cross_products / sum((x - mean_x) ** 2 for x in log_sizes)
 
 
 def in_a_decision(model: str, members: int, weigh: Weigh) -> int:
-    """What one decision under a correct leader sends."""
-    return decisions(model, members, _LINE, 2, weigh=weigh)[1].said.total()
+    """Sum the weights of the messages for one decision under a correct leader."""
+    return decisions(model, members, _LINKS, 2, weigh=weigh)[1].said.total()
 
 
 def under_the_next(model: str, timeout_us: Micros) -> Micros:
-    """How long the leader after a crashed one takes for its first decision."""
-    running = Running(usual(model, **{TIMEOUTS[model]: timeout_us}), 4, _LINE)
-    running.crash(0, running.places[0])
-    running.file(1 * SECOND, 1)
-    running.run(60 * SECOND)
-    return running.decisions[0].at - running.leaders[-1][0]
+    """Crash the first leader, and measure the time from the election of its successor to the first decision."""
+    cluster = Running(usual(model, **{TIMEOUTS[model]: timeout_us}), 4, _LINKS)
+    cluster.crash(0, cluster.places[0])
+    cluster.file(1 * SECOND, 1)
+    cluster.run(60 * SECOND)
+    elected_us, _ = cluster.leaders[-1]
+    return cluster.decisions[0].at - elected_us
 
 
 def rerun(_extent: Extent) -> Iterator[Row]:
-    """Correct leaders, failing leaders, and responsiveness; it takes seconds, so the quick slice is the whole."""
-    for model, (published, room) in NORMAL.items():
+    """Measure correct leaders, failing leaders and responsiveness. This takes seconds, so a quick run does it all."""
+    for model, (published, tolerance) in NORMAL.items():
         if model in MODELS:
-            yield _power_of_n(f"{model}, correct leader", model, in_a_decision, published, room)
-    for model, (published, room) in FAILURE.items():
-        yield _power_of_n(f"{model}, leader fails", model, until_the_next_decision, published, room)
+            yield _compare_exponent(f"{model}, correct leader", model, in_a_decision, published, tolerance)
+    for model, (published, tolerance) in FAILURE.items():
+        yield _compare_exponent(f"{model}, leader fails", model, until_the_next_decision, published, tolerance)
     for model in TIMEOUTS:
-        short, long = (under_the_next(model, timeout_us) / MILLISECOND for timeout_us in (2 * SECOND, 20 * SECOND))
-        yield near(f"{model}, next leader, timeouts ten times as long", short, long, "ms", 1)
+        short_timeout_ms = under_the_next(model, 2 * SECOND) / MILLISECOND
+        long_timeout_ms = under_the_next(model, 20 * SECOND) / MILLISECOND
+        yield near(f"{model}, next leader, timeouts ten times as long", short_timeout_ms, long_timeout_ms, "ms", 1)
 
 
-def _power_of_n(what: str, model: str, count: Callable[[str, int, Weigh], int], published: float, room: float) -> Row:
-    ours, listed = (
-        power(_SIZES, [count(model, members, partial(authenticators, threshold=threshold)) for members in _SIZES])
-        for threshold in (model in THRESHOLD, False)
-    )
-    remark = f"signatures listed one by one: {listed:.2f}" if model in THRESHOLD else ""
-    return between(what, published, ours, "", (published - room, published + room), f"+-{room}", remark)
+def _compare_exponent(
+    label: str, model: str, count: Callable[[str, int, Weigh], int], published: float, tolerance: float
+) -> Row:
+    def measure_exponent(*, threshold: bool) -> float:
+        weigh = partial(authenticators, threshold=threshold)
+        return power(_SIZES, [count(model, members, weigh) for members in _SIZES])
+
+    exponent = measure_exponent(threshold=model in THRESHOLD)
+    listed_exponent = measure_exponent(threshold=False)
+    remark = f"signatures listed one by one: {listed_exponent:.2f}" if model in THRESHOLD else ""
+    bounds = (published - tolerance, published + tolerance)
+    return between(label, published, exponent, "", bounds, f"+-{tolerance}", remark)
 
 
 AUTHENTICATORS: Final = Measurement(

@@ -1,4 +1,4 @@
-"""The table of repeated measurements, ordered by number. Each has its own module."""
+"""Lists the published measurements that ipchain reproduces, ordered by number. Each has its own module."""
 
 from collections.abc import Callable, Mapping
 from types import MappingProxyType
@@ -23,8 +23,8 @@ from ipchain.experiment.validation.twins import TWINS
 
 MEASUREMENTS: Final[Mapping[str, Measurement]] = MappingProxyType(
     {
-        one.name: one
-        for one in (
+        measurement.name: measurement
+        for measurement in (
             RAFT_LAN,
             RAFT_WAN,
             SPLIT_VOTES,
@@ -46,12 +46,12 @@ MEASUREMENTS: Final[Mapping[str, Measurement]] = MappingProxyType(
 
 
 def rerun(
-    measurement: Measurement, extent: Extent, on_progress: Callable[[Row | Standing], None] = lambda _news: None
+    measurement: Measurement, extent: Extent, on_progress: Callable[[Row | Standing], None] = lambda _update: None
 ) -> Rerun:
-    """Repeat a measurement with fixed seeds, which may take minutes. `on_progress` receives rows and progress."""
+    """Reproduce a measurement with fixed seeds, which may take minutes. `on_progress` receives rows and progress."""
     rows: list[Row] = []
-    for news in measurement.rerun(extent):
-        if isinstance(news, Row):
-            rows.append(news)
-        on_progress(news)
+    for update in measurement.rerun(extent):
+        if isinstance(update, Row):
+            rows.append(update)
+        on_progress(update)
     return Rerun(measurement, tuple(rows))

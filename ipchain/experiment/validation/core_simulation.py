@@ -1,9 +1,9 @@
-"""Simulate protocol cores alone: real replicas and the real network model, without offices.
+"""Simulates protocol cores alone: real replicas and the real network model, without offices.
 
 Published measurements need thousands of elections or decisions. Registers, law and signed entries would only cost time,
 so each core gets a minimal mempool and ledger (`seats`).
 
-A machine keeps the contract of `consensus.core` as `node.host` does: it takes inputs while its disk writes, and
+A machine honours the contract of `consensus.core`, as `node.host` does: it accepts inputs while its disk writes, and
 external effects wait until earlier records are durable.
 """
 
@@ -39,16 +39,16 @@ Watch = Callable[[Micros, OfficeId, Outward, Sequence[Micros]], None]
 """Observes an office's effects, and the arrival times of messages. May raise `Stop`."""
 
 Tamper = Callable[[Micros, OfficeId, OfficeId, Message], Message]
-"""Returns the message to deliver: the original, or a liar's replacement."""
+"""Returns the message to deliver: the original, or a Byzantine sender's replacement."""
 
 WriteTime = Callable[[OfficeId, Record], Micros]
-"""How long this record of this office takes to become durable."""
+"""Returns how long an office takes to make a record durable."""
 
 
 class Machine:
     """One core with its timers and pending writes. Without a core the machine is down.
 
-    `place` is its network address, `office` its identity.
+    `place` is its network address, and `office` its identity.
     """
 
     __slots__ = ("core", "durable_at", "office", "place", "timers")
@@ -66,15 +66,15 @@ class Machine:
 
 
 class CoreWorld:
-    """These cores on this network. Places of the network without a core are down. It runs once.
+    """A single-use simulation of these cores on this network. An address without a core is down.
 
-    Where `twins` are named, the machine at such a place is a second one of that office, with the same keys: the others
-    cannot tell them apart, and what is sent to the office goes to both.
+    `twins` maps addresses to offices. The machine at such an address is a second replica of that office, with the same
+    keys: the others cannot tell the two apart, and what is sent to the office goes to both.
     """
 
     def __init__(
         self,
-        places: Sequence[OfficeId],
+        addresses: Sequence[OfficeId],
         cores: Mapping[OfficeId, Core],
         network: Network,
         watch: Watch,
@@ -87,118 +87,127 @@ class CoreWorld:
         self._watch = watch
         self._write_us = write_us
         self._size_matters = network.is_limited
-        self._machines = {place: Machine(place, twins.get(place, place), cores.get(place)) for place in places}
-        self._doors: Mapping[OfficeId, Receiver] = self._machines
+        self._machines = {
+            address: Machine(address, twins.get(address, address), cores.get(address)) for address in addresses
+        }
+        self._inboxes: Mapping[OfficeId, Receiver] = self._machines
         if processing_us:
-            self._doors = {
-                place: ServiceQueue(self.scheduler, machine.office, machine, processing_us)
-                for place, machine in self._machines.items()
+            self._inboxes = {
+                address: ServiceQueue(self.scheduler, machine.office, machine, processing_us)
+                for address, machine in self._machines.items()
             }
-        self._others = {
-            place: tuple(other.place for other in self._machines.values() if other.office != machine.office)
-            for place, machine in self._machines.items()
+        self._peer_addresses = {
+            address: tuple(peer.place for peer in self._machines.values() if peer.office != machine.office)
+            for address, machine in self._machines.items()
         }
-        self._other_doors = {
-            place: tuple(self._doors[other] for other in others) for place, others in self._others.items()
+        self._peer_inboxes = {
+            address: tuple(self._inboxes[peer] for peer in peers) for address, peers in self._peer_addresses.items()
         }
-        self._places = {
-            machine.office: tuple(other.place for other in self._machines.values() if other.office == machine.office)
+        self._addresses_by_office = {
+            machine.office: tuple(
+                replica.place for replica in self._machines.values() if replica.office == machine.office
+            )
             for machine in self._machines.values()
         }
         self._has_twins = bool(twins)
         self.tamper: Tamper | None = None
 
     def run(self, until_us: Micros) -> None:
-        """Start every core at 0 and go on until `watch` stops it, or until this moment."""
+        """Start every core at time 0, and run until `watch` raises `Stop` or `until_us` is reached."""
         self.scheduler.at(until_us, _stop)
-        for place, machine in self._machines.items():
+        for address, machine in self._machines.items():
             if machine.core is not None:
-                self.ask(0, place, lambda core, now: core.start(now))
-        self.scheduler.run(self._carry_out)
+                self.ask(0, address, lambda core, now: core.start(now))
+        self.scheduler.run(self._apply_effects)
 
-    def ask(self, moment: Micros, place: OfficeId, question: Callable[[Core, Micros], Sequence[Effect]]) -> None:
+    def ask(self, moment: Micros, address: OfficeId, give_input: Callable[[Core, Micros], Sequence[Effect]]) -> None:
         """Schedule an input for this machine; it is dropped if the machine is down."""
-        machine = self._machines[place]
+        machine = self._machines[address]
 
-        def give(now: Micros) -> None:
+        def deliver(now: Micros) -> None:
             if machine.core is not None:
-                self._carry_out(machine, now, question(machine.core, now))
+                self._apply_effects(machine, now, give_input(machine.core, now))
 
-        self.scheduler.at(moment, give)
+        self.scheduler.at(moment, deliver)
 
-    def crash(self, place: OfficeId) -> None:
+    def crash(self, address: OfficeId) -> None:
         """Stop the machine. Messages already sent still arrive."""
-        self._machines[place].core = None
+        self._machines[address].core = None
 
     # ---- effects ---------------------------------------------------------------------------------
 
-    def _carry_out(self, machine: Machine, now: Micros, effects: Sequence[Effect]) -> None:
+    def _apply_effects(self, machine: Machine, now: Micros, effects: Sequence[Effect]) -> None:
         """Set timers at once. External effects wait until earlier records are durable."""
         for effect in effects:
             match effect:
                 case Persist():
                     if self._write_us is not None:
-                        takes_us = self._write_us(machine.office, effect.record)
-                        machine.durable_at = max(machine.durable_at, now + takes_us)
+                        write_us = self._write_us(machine.office, effect.record)
+                        machine.durable_at = max(machine.durable_at, now + write_us)
                 case SetTimer():
                     self._set_timer(now, machine, effect)
                 case CancelTimer():
                     machine.timers.pop(effect.timer, None)
                 case Commit() | Observe() | Send() | Broadcast():
                     if machine.durable_at <= now:
-                        self._leave(now, machine, effect)
+                        self._emit(now, machine, effect)
                     else:
-                        self._hold_back(machine, effect)
+                        self._emit_when_durable(machine, effect)
 
-    def _hold_back(self, machine: Machine, effect: Outward) -> None:
-        def leave(now: Micros) -> None:
+    def _emit_when_durable(self, machine: Machine, effect: Outward) -> None:
+        def emit_unless_crashed(now: Micros) -> None:
             if machine.core is not None:
-                self._leave(now, machine, effect)
+                self._emit(now, machine, effect)
 
-        self.scheduler.at(machine.durable_at, leave)
+        self.scheduler.at(machine.durable_at, emit_unless_crashed)
 
-    def _leave(self, now: Micros, machine: Machine, effect: Outward) -> None:
+    def _emit(self, now: Micros, machine: Machine, effect: Outward) -> None:
+        """Report an effect to `watch`, and put its messages on the network."""
         if isinstance(effect, Commit | Observe):
             self._watch(now, machine.place, effect, ())
             return
+
         if isinstance(effect, Send):
-            to = self._places.get(effect.to, ())
+            addresses = self._addresses_by_office.get(effect.to, ())
             if effect.to == machine.office:
-                # An office votes for its twin's proposal, but the network has no link to oneself.
-                to = tuple(place for place in to if place != machine.place)
-            self._copy(now, machine, effect, to)
+                # An office votes for its twin's proposal, but the network has no link from a machine to itself.
+                addresses = tuple(address for address in addresses if address != machine.place)
+            self._send_individually(now, machine, effect, addresses)
             return
+
         arrivals = None if self._has_twins or self.tamper else self._network.broadcast(now, machine.place, 0)
         if arrivals is None:
-            self._copy(now, machine, effect, self._others[machine.place])
+            self._send_individually(now, machine, effect, self._peer_addresses[machine.place])
             return
         self._watch(now, machine.place, effect, arrivals)
-        for arrival, door in zip(arrivals, self._other_doors[machine.place], strict=True):
+        for arrival, inbox in zip(arrivals, self._peer_inboxes[machine.place], strict=True):
             if arrival != NEVER:
-                self.scheduler.put(arrival, door, machine.office, effect.message)
+                self.scheduler.put(arrival, inbox, machine.office, effect.message)
 
-    def _copy(self, now: Micros, machine: Machine, effect: Broadcast | Send, to: tuple[OfficeId, ...]) -> None:
-        """One copy after the other, where lines may lose or repeat them."""
+    def _send_individually(
+        self, now: Micros, machine: Machine, effect: Broadcast | Send, addresses: tuple[OfficeId, ...]
+    ) -> None:
+        """Send one copy to each address, over links that may lose or duplicate it."""
         size = size_bytes(effect.message) if self._size_matters else 0
-        receivers, arrivals = self._network.copies(now, machine.place, to, size)
+        receivers, arrivals = self._network.copies(now, machine.place, addresses, size)
         self._watch(now, machine.place, effect, arrivals)
         for receiver, arrival in zip(receivers, arrivals, strict=True):
             if arrival != NEVER:
-                said = self.tamper(now, machine.place, receiver, effect.message) if self.tamper else effect.message
-                self.scheduler.put(arrival, self._doors[receiver], machine.office, said)
+                message = self.tamper(now, machine.place, receiver, effect.message) if self.tamper else effect.message
+                self.scheduler.put(arrival, self._inboxes[receiver], machine.office, message)
 
     def _set_timer(self, now: Micros, machine: Machine, effect: SetTimer) -> None:
-        setting = self.scheduler.serial
+        serial = self.scheduler.serial
         timer = effect.timer
-        machine.timers[timer] = setting
+        machine.timers[timer] = serial
 
-        def ring(then: Micros) -> None:
-            # It may have been cancelled, or set again.
-            if machine.core is not None and machine.timers.get(timer) == setting:
+        def fire(fired_at: Micros) -> None:
+            # The timer may have been cancelled or reset since.
+            if machine.core is not None and machine.timers.get(timer) == serial:
                 del machine.timers[timer]
-                self._carry_out(machine, then, machine.core.timeout(then, timer))
+                self._apply_effects(machine, fired_at, machine.core.timeout(fired_at, timer))
 
-        self.scheduler.at(now + effect.after_us, ring)
+        self.scheduler.at(now + effect.after_us, fire)
 
 
 def _stop(_now: Micros) -> None:

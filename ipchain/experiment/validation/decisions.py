@@ -1,4 +1,4 @@
-"""Measure latency and messages of successive decisions under any protocol.
+"""Measures the latency and the messages of successive decisions under any protocol.
 
 Each entry is given to all offices at once, so any leader can propose it. The next entry comes when the network is quiet
 again. Unrelated timers are set too long to fire.
@@ -24,37 +24,46 @@ VARIANTS: Final[Mapping[str, tuple[str, Mapping[str, object]]]] = {
     "hotstuff, two chains": ("hotstuff", {"variant": "two-chain"}),
     "hotstuff, busy": ("hotstuff", {}),
 }
-"""Names for a protocol with other settings, or under other conditions."""
+"""Named variants of a protocol: its model, and the settings that differ from the defaults."""
 
-_RARELY: Final[Mapping[str, int]] = {"checkpoint_interval": 1_000_000, "leader_window": 1_000_000}
-"""Settings of periodic work, such as checkpoints."""
+_RARE_PERIODIC_WORK: Final[Mapping[str, int]] = {"checkpoint_interval": 1_000_000, "leader_window": 1_000_000}
+"""Settings that make periodic work, such as checkpoints, too rare to occur."""
 
 
 def is_here(name: str) -> bool:
-    """True when the catalogue has this protocol. Figures of others are left out."""
+    """Return whether this protocol or variant is implemented. Published results for others are skipped."""
     model, _ = VARIANTS.get(name, (name, {}))
     return model in MODELS
 
 
 def quiet(name: str, leader: OfficeId, **chosen: object) -> Settings:
-    """Settings without timeouts, block interval or periodic work, and with one entry per block."""
-    model, changes = VARIANTS.get(name, (name, {}))
-    kind = MODELS[model].settings
-    chosen = {"first_leader": leader, "block_interval_us": 0, "block_size": 1, **changes, **chosen}
-    for one in fields(kind):
-        if one.name.endswith("_us") and one.name not in chosen:
-            chosen[one.name] = (2 * _FAR_US, 3 * _FAR_US) if isinstance(one.default, tuple) else _FAR_US
-        elif one.name in _RARELY:
-            chosen[one.name] = _RARELY[one.name]
-    made: Settings = kind(**chosen)
-    return made
+    """Build settings without timeouts, block interval or periodic work, and with one entry per block."""
+    model, variant_settings = VARIANTS.get(name, (name, {}))
+    settings_class = MODELS[model].settings
+    values: dict[str, object] = {
+        "first_leader": leader,
+        "block_interval_us": 0,
+        "block_size": 1,
+        **variant_settings,
+        **chosen,
+    }
+    for setting in fields(settings_class):
+        if setting.name.endswith("_us") and setting.name not in values:
+            is_range = isinstance(setting.default, tuple)
+            values[setting.name] = (2 * _FAR_US, 3 * _FAR_US) if is_range else _FAR_US
+        elif setting.name in _RARE_PERIODIC_WORK:
+            values[setting.name] = _RARE_PERIODIC_WORK[setting.name]
+
+    settings: Settings = settings_class(**values)
+    return settings
 
 
 @dataclass(frozen=True, slots=True)
 class Decided:
-    """One decision. `after_us` is how long each office took to have it, in the order in which they had it.
+    """The measurements of one decision.
 
-    `said` counts all messages until the next entry comes, once for each receiver, by kind.
+    `after_us` is the commit latency at each office, in the order in which they committed. `said` counts the messages
+    sent until the next entry arrives, by type and once per receiver.
     """
 
     after_us: dict[OfficeId, Micros] = field(default_factory=dict)
@@ -81,32 +90,33 @@ def decisions(
     """
     seats = Seats(members, seed)
     gap_us = 100 * (lines.mean_us + lines.spread_us)
-    up = seats.offices[: members - down]
-    papers = {office: Papers(office) for office in up}
-    settings = quiet(name, up[0])
-    cores = {office: seats.core(office, settings, papers=papers[office]) for office in up}
-    found = [Decided() for _ in range(count)]
+    live_offices = seats.offices[: members - down]
+    stores = {office: Papers(office) for office in live_offices}
+    settings = quiet(name, live_offices[0])
+    cores = {office: seats.core(office, settings, papers=stores[office]) for office in live_offices}
+    results = [Decided() for _ in range(count)]
 
     def watch(now: Micros, office: OfficeId, effect: Outward, arrivals: Sequence[Micros]) -> None:
         if isinstance(effect, Commit):
-            papers[office].enter(effect)
+            stores[office].enter(effect)
             for number in numbers(effect.batch):
-                place = (number - 1) // at_once
-                found[place].after_us[office] = now - (place + 1) * gap_us
+                index = (number - 1) // at_once
+                results[index].after_us[office] = now - (index + 1) * gap_us
         elif isinstance(effect, Broadcast | Send) and now >= gap_us:
-            found[now // gap_us - 1].said[type(effect.message).__name__] += len(arrivals) * weigh(effect.message)
+            results[now // gap_us - 1].said[type(effect.message).__name__] += len(arrivals) * weigh(effect.message)
 
-    def file_at(office: OfficeId) -> Callable[[Core, Micros], Sequence[Effect]]:
-        def file(core: Core, now: Micros) -> Sequence[Effect]:
-            for one in range(at_once):
-                papers[office].file(now, entry((now // gap_us - 1) * at_once + one + 1))
+    def build_submission(office: OfficeId) -> Callable[[Core, Micros], Sequence[Effect]]:
+        def submit(core: Core, now: Micros) -> Sequence[Effect]:
+            earlier_entries = (now // gap_us - 1) * at_once
+            for offset in range(at_once):
+                stores[office].file(now, entry(earlier_entries + offset + 1))
             return core.request(now)
 
-        return file
+        return submit
 
     world = CoreWorld(seats.offices, cores, seats.network(lines), watch, write_us, processing_us=lines.processing_us)
     for number in range(1, count + 1):
-        for office in up:
-            world.ask(number * gap_us, office, file_at(office))
+        for office in live_offices:
+            world.ask(number * gap_us, office, build_submission(office))
     world.run((count + 1) * gap_us - 1)
-    return found
+    return results

@@ -1,7 +1,7 @@
-"""Measure Raft elections with given timeouts and logs.
+"""Measures Raft elections with given timeouts and logs.
 
-Each election has new cores, a new clock and only the given log; the random streams continue. By default heartbeats come
-after half the lowest timeout, and pre-vote and check-quorum are off, as in the measured protocol.
+Each election has new cores, a new clock and only the given logs; the random streams continue. By default the heartbeat
+interval is half the lowest timeout, and pre-vote and check-quorum are off, as in the published measurements.
 """
 
 from collections.abc import Mapping, Sequence
@@ -22,22 +22,27 @@ from ipchain.simulation.scheduler import Stop
 from ipchain.trace import LeaderChosen
 
 TERM: Final = 1
-"""The term in which all offices are when the clock starts, and of all entries in their logs."""
+"""The term of all offices when the clock starts, and of all entries in their logs."""
 
 
 Until = Literal["chosen", "heard", "stays"]
-"""When an election is over: a candidate has its majority, another office hears it lead, or its first heartbeat is due
-and it still leads (with different logs, an office that may not vote for it can unseat it before)."""
+"""The point at which an election counts as over.
 
-_AT_MOST_US: Final = 600 * SECOND
+- `chosen`: a candidate has its majority.
+- `heard`: another office receives the new leader's first message.
+- `stays`: the leader still leads when its first heartbeat is due. With different logs, an office that may not vote for
+  it can unseat it before then.
+"""
+
+_MAX_ELECTION_US: Final = 600 * SECOND
 
 
 @dataclass(frozen=True, slots=True)
 class Election:
-    """How one election went. Times since the clocks started, in microseconds.
+    """The result of one election. Times are in microseconds since the clocks started.
 
-    `chosen_at` is the moment the leader had its majority, `heard_at` when the first office heard it;
-    `term` counts the elections it took, 1 when the first succeeded.
+    `chosen_at` is when the leader had its majority, and `heard_at` when the first office heard from it.
+    `term` is the number of terms that it took: 1 if the first attempt succeeded.
     """
 
     chosen_at: Micros
@@ -46,7 +51,7 @@ class Election:
 
 
 class Elections:
-    """Elections among the same members under the same conditions, one after the other."""
+    """A series of elections among the same members, under the same conditions."""
 
     def __init__(
         self,
@@ -71,12 +76,16 @@ class Elections:
         )
 
     def hold(self, logs: Mapping[OfficeId, int], until: Until = "stays") -> Election:
-        """One election among the offices with a log, of so many entries; the others are down."""
-        cores = {office: self.seats.core(office, self._settings, _disk(length)) for office, length in logs.items()}
+        """Hold one election. `logs` gives the log length of each live office; the others are down."""
+        cores = {
+            office: self.seats.core(office, self._settings, _build_disk_records(length))
+            for office, length in logs.items()
+        }
         observer = _ElectionObserver(until)
         CoreWorld(
             self.seats.offices, cores, self._network, observer, self._write_us, processing_us=self._processing_us
-        ).run(_AT_MOST_US)
+        ).run(_MAX_ELECTION_US)
+
         invariant(observer.is_over, "validation.a-leader-is-chosen", logs=dict(logs))
         return Election(observer.chosen_at, observer.heard_at, observer.term - TERM)
 
@@ -97,24 +106,27 @@ class _ElectionObserver:
     def __call__(self, now: Micros, office: OfficeId, effect: Outward, arrivals: Sequence[Micros]) -> None:
         if type(effect) is Observe:
             if type(effect.event) is LeaderChosen:
-                self.leader, self.chosen_at, self.heard_at, self.term = office, now, 0, effect.event.round
-                self._end("chosen")
+                self.leader = office
+                self.chosen_at = now
+                self.heard_at = 0
+                self.term = effect.event.round
+                self._stop_if_over("chosen")
         elif office == self.leader and isinstance(effect, Broadcast | Send):
             message = effect.message
             if type(message) is AppendEntries and not self.heard_at:
                 self.heard_at = min(arrivals)
-                self._end("heard")
+                self._stop_if_over("heard")
             elif type(message) is Heartbeat:
-                self._end("stays")
+                self._stop_if_over("stays")
 
-    def _end(self, reached: Until) -> None:
+    def _stop_if_over(self, reached: Until) -> None:
         if reached == self._until:
             self.is_over = True
             raise Stop
 
 
 @cache
-def _disk(length: int) -> tuple[Record, ...]:
-    """The records of an office in the first term whose log has so many entries."""
-    entries = tuple(Entry(TERM, Batch(OfficeId("X00"), place, ())) for place in range(length))
+def _build_disk_records(length: int) -> tuple[Record, ...]:
+    """Build the durable records of an office in the first term whose log has `length` entries."""
+    entries = tuple(Entry(TERM, Batch(OfficeId("X00"), index, ())) for index in range(length))
     return (HardState(TERM, None), LogRecord(0, entries)) if length else (HardState(TERM, None),)

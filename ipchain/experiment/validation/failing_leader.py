@@ -1,4 +1,4 @@
-"""Count the messages that a leader crash causes, in the two published ways."""
+"""Counts the messages that a leader crash causes, in the two ways that the literature uses."""
 
 from collections import Counter
 from collections.abc import Callable
@@ -9,42 +9,47 @@ from ipchain.experiment.validation.running import Running, usual
 from ipchain.experiment.validation.seats import Lines
 from ipchain.names import MILLISECOND, SECOND
 
-_LINE: Final = Lines(40 * MILLISECOND)
+_LINKS: Final = Lines(40 * MILLISECOND)
 _CRASH_US: Final = 2 * SECOND
 _HOURLY_US: Final = 3600 * SECOND
 
 
 def at_a_failure(model: str, members: int) -> int:
-    """Count the message kinds that occur only after a leader failure, once per receiver."""
-    sound, broken = (_with_leader(model, members, crashes=crashes).said for crashes in (False, True))
-    return sum(count for kind, count in broken.items() if kind not in sound)
+    """Count the messages of those types that occur only after a leader failure, once per receiver."""
+    counts_without_crash = _run_cluster(model, members, crashes=False).said
+    counts_with_crash = _run_cluster(model, members, crashes=True).said
+    return sum(count for kind, count in counts_with_crash.items() if kind not in counts_without_crash)
 
 
 def until_the_next_decision(model: str, members: int, weigh: Callable[[Message], int]) -> int:
-    """The total weight of all messages from the crash until the next entry is decided everywhere.
+    """Sum the weights of all messages from the crash until the next entry is decided everywhere.
 
-    Catch-up requests count. Periodic status messages do not occur, because their interval is an hour here.
+    Catch-up requests count. Periodic status messages do not occur, because their interval is set to an hour.
     """
-    before: Counter[str] = Counter()
-    running = _with_leader(model, members, weigh, before, crashes=True)
-    return (running.said - before).total()
+    counts_before_crash: Counter[str] = Counter()
+    cluster = _run_cluster(model, members, weigh, counts_before_crash, crashes=True)
+    return (cluster.said - counts_before_crash).total()
 
 
-def _with_leader(
+def _run_cluster(
     model: str,
     members: int,
     weigh: Callable[[Message], int] = lambda _message: 1,
-    before: Counter[str] | None = None,
+    counts_before_crash: Counter[str] | None = None,
     *,
     crashes: bool,
 ) -> Running:
-    changes = {} if before is None else {"status_interval_us": _HOURLY_US}
-    running = Running(usual(model, **changes), members, _LINE, weigh=weigh)
+    """Run two decisions, with a leader crash between them if `crashes`.
+
+    If `counts_before_crash` is given, it is filled with the message counts at the time of the crash.
+    """
+    changes = {} if counts_before_crash is None else {"status_interval_us": _HOURLY_US}
+    cluster = Running(usual(model, **changes), members, _LINKS, weigh=weigh)
     if crashes:
-        running.crash(_CRASH_US, running.places[0])
-    if before is not None:
-        running.world.scheduler.at(_CRASH_US, lambda _now: before.update(running.said))
-    running.file(1 * SECOND, 1)
-    running.file(3 * SECOND, 2)
-    running.run(12 * SECOND)
-    return running
+        cluster.crash(_CRASH_US, cluster.places[0])
+    if counts_before_crash is not None:
+        cluster.world.scheduler.at(_CRASH_US, lambda _now: counts_before_crash.update(cluster.said))
+    cluster.file(1 * SECOND, 1)
+    cluster.file(3 * SECOND, 2)
+    cluster.run(12 * SECOND)
+    return cluster

@@ -1,9 +1,9 @@
-"""V4: messages per decision, counted from each protocol's definition.
+"""V4: messages per decision, compared with the count that follows from each protocol's definition.
 
 There are no faults and no batching. A message counts once per receiver other than its sender. Every office already has
 the entry, so there are no client messages.
 
-Not here: heartbeats, checkpoints and retransmissions, which belong to no single decision.
+Not counted: heartbeats, checkpoints and retransmissions, which belong to no single decision.
 """
 
 from collections.abc import Iterator, Mapping
@@ -23,36 +23,41 @@ PUBLISHED: Final[Mapping[str, Mapping[int, int]]] = {
     "hotstuff": {4: 21, 7: 42, 10: 63, 13: 84, 16: 105, 31: 210},
     "hotstuff, busy": {4: 6, 7: 12, 10: 18, 13: 24, 16: 30, 31: 60},
 }
-"""By protocol and members.
+"""Messages per decision, by protocol and number of members.
 
 An isolated HotStuff decision needs three voting rounds and a final message. Under load decisions share rounds, and each
-costs one more.
+adds one round.
 """
 
 VIEW_CHANGE: Final = {4: 12, 7: 42, 10: 90, 13: 156, 16: 240, 31: 930}
-"""PBFT after its primary has crashed: every other replica tells the others, and the next primary answers them all."""
+"""Messages of a PBFT view change, by number of members.
 
-_QUICK: Final = (4, 7)
+After the primary has crashed, every other replica broadcasts once, and the next primary answers them all.
+"""
+
+_QUICK_SIZES: Final = (4, 7)
 
 
 def rerun(extent: Extent) -> Iterator[Row]:
-    """For each protocol and size."""
+    """Count the messages for each protocol and cluster size."""
     for name, by_members in PUBLISHED.items():
         for members, published in by_members.items():
-            if is_here(name) and (extent == "whole" or members in _QUICK):
-                yield equal(f"{name}, {members} offices", published, _one_more(name, members), "messages")
+            if is_here(name) and (extent == "whole" or members in _QUICK_SIZES):
+                yield equal(
+                    f"{name}, {members} offices", published, _measure_marginal_messages(name, members), "messages"
+                )
     for members, published in VIEW_CHANGE.items():
-        if extent == "whole" or members in _QUICK:
+        if extent == "whole" or members in _QUICK_SIZES:
             yield equal(f"pbft, view change, {members} offices", published, at_a_failure("pbft", members), "messages")
 
 
-def _one_more(name: str, members: int) -> int:
-    """The marginal cost of a decision: the second of two, or one more among many."""
-    line = Lines(40 * MILLISECOND)
+def _measure_marginal_messages(name: str, members: int) -> int:
+    """Measure the messages that one more decision costs: the second of two, or the tenth of ten under load."""
+    links = Lines(40 * MILLISECOND)
     if name.endswith("busy"):
-        some, more = (decisions(name, members, line, 1, at_once=count)[0].said.total() for count in (9, 10))
-        return more - some
-    return decisions(name, members, line, 2)[1].said.total()
+        for_nine, for_ten = (decisions(name, members, links, 1, at_once=count)[0].said.total() for count in (9, 10))
+        return for_ten - for_nine
+    return decisions(name, members, links, 2)[1].said.total()
 
 
 MESSAGE_COUNTS: Final = Measurement(

@@ -1,9 +1,9 @@
-"""V5: after how many message delays a decision is known (each protocol's paper; Abraham et al., arXiv 2102.07240).
+"""V5: the number of message delays until a decision (each protocol's paper; Abraham et al., arXiv 2102.07240).
 
-Every message takes exactly the same time, computers and disks take none, so a decision comes after a whole number of
-delays, to the microsecond.
+Every message takes exactly the same time, and processing and disk writes take none. A decision therefore comes after a
+whole number of delays, to the microsecond.
 
-Not here: clients outside the consortium. An office asks for itself, and has its answer when it has the decision.
+Not measured: clients outside the consortium. An office is its own client, and has its response when it commits.
 """
 
 from collections.abc import Iterator, Mapping
@@ -27,25 +27,29 @@ PUBLISHED: Final[Mapping[tuple[str, Who], int]] = {
     ("hotstuff", "everybody"): 7,
     ("hotstuff, two chains", "everybody"): 5,
 }
-"""Delays until the leader, or the last replica, has the decision. Raft's followers have it with the commit notice."""
+"""Delays until the leader, or the last replica, commits. Raft's followers commit on the commit notice."""
 
-_DELAY: Final = Lines(40 * MILLISECOND)
+_LINKS: Final = Lines(40 * MILLISECOND)
 
 
 def rerun(extent: Extent) -> Iterator[Row]:
-    """With a small and a larger consortium: the number of delays does not depend on the size."""
-    for (name, who), published in PUBLISHED.items():
-        for members in (4,) if extent == "quick" else (4, 16):
-            if is_here(name):
-                took = _delays(decisions(name, members, _DELAY, 1)[0], who, members)
-                yield equal(f"{name}, {members} offices: {who}", published, took, "delays")
+    """Count the delays in a small and a larger cluster. Their number must not depend on the size."""
+    sizes = (4,) if extent == "quick" else (4, 16)
+    for (name, observer), published in PUBLISHED.items():
+        if not is_here(name):
+            continue
+        for members in sizes:
+            decision = decisions(name, members, _LINKS, 1)[0]
+            delays = _count_delays(decision, observer, members)
+            yield equal(f"{name}, {members} offices: {observer}", published, delays, "delays")
 
 
-def _delays(decided: Decided, who: Who, members: int) -> float:
-    """Of the leader, who has the decision first, or of the last of all."""
-    assert who == "leader" or len(decided.after_us) == members, decided
-    after_us = tuple(decided.after_us.values())
-    return (after_us[0] if who == "leader" else max(after_us)) / _DELAY.mean_us
+def _count_delays(decision: Decided, observer: Who, members: int) -> float:
+    """Count the delays until the commit at the leader, which commits first, or at the last replica."""
+    assert observer == "leader" or len(decision.after_us) == members, decision
+    latencies_us = tuple(decision.after_us.values())
+    latency_us = latencies_us[0] if observer == "leader" else max(latencies_us)
+    return latency_us / _LINKS.mean_us
 
 
 MESSAGE_DELAYS: Final = Measurement(

@@ -1,14 +1,14 @@
-"""V18: what requests and replies of 4 kB cost under PBFT (Castro and Liskov, OSDI 1999, section 7.2, table 1).
+"""V18: the cost of 4 kB requests and replies under PBFT (Castro and Liskov, OSDI 1999, section 7.2, table 1).
 
-One client calls one operation at a time. Two numbers are fitted on the paper's unreplicated server alone: the time for
-a message, and for a byte. They become the `costs` and `clients` of a scenario, which runs as a lone server and as four
-offices under PBFT.
+One client calls one operation at a time. Two parameters are fitted to the paper's unreplicated server only: the time
+per message and the time per byte. They become the `costs` and `clients` of a scenario, which runs once as a single
+server and once as four offices under PBFT.
 
-The paper's replicas do not pass a request around before they order it, so `Relay` costs nothing here. The remark of
-each row has the time if it does.
+The paper's replicas do not relay a request before they order it, so `Relay` costs nothing here. The remark of each row
+gives the time if relaying has a cost.
 
-Not here: the time for cryptography, which the lone server does not show; tentative execution; read-only operations;
-a client that waits for a second reply.
+Not modelled: the time for cryptography, which the unreplicated server does not reveal; tentative execution; read-only
+operations; a client that waits for a second reply.
 """
 
 from collections.abc import Callable, Iterator, Mapping
@@ -21,7 +21,7 @@ from ipchain.names import MILLISECOND
 from ipchain.scenario.loader import parse
 
 SIZES: Final = {"0/0": (0, 0), "4/0": (4096, 0), "0/4": (0, 4096)}
-"""Bytes of argument and result."""
+"""The bytes of argument and result, by the paper's name for the operation."""
 ALONE_MS: Final = {"0/0": 0.82, "4/0": 4.62, "0/4": 4.66}
 REPLICATED_MS: Final = {"0/0": 3.35, "4/0": 14.19, "0/4": 8.01}
 
@@ -53,24 +53,24 @@ load:
 
 @dataclass(frozen=True, slots=True)
 class Fit:
-    """How long a message, and each of its bytes, occupies the computer that receives it."""
+    """The fitted costs: the receiver's processing time per message and per byte."""
 
     message_us: int
     byte_ns: int
 
     @property
     def delay_us(self) -> int:
-        """A client has no processor, so its time for the reply is spread over both ways."""
+        """The client's one-way delay. A client has no processor, so its time for the reply is split over both ways."""
         return self.message_us // 2
 
     @property
     def bandwidth_bps(self) -> int:
-        """The same time per byte, for the client's line."""
+        """The bandwidth of the client's link that gives the same time per byte."""
         return 8_000_000_000 // self.byte_ns
 
 
 def fitted(alone_ms: Mapping[str, float]) -> Fit:
-    """An empty call is two messages. What 4 kB add gives the time for a byte."""
+    """Fit the costs to the unreplicated times. An empty call is two messages, and 4 kB more give the cost per byte."""
     extra_ms = (alone_ms["4/0"] + alone_ms["0/4"]) / 2 - alone_ms["0/0"]
     byte_ns = round(extra_ms * 1_000_000 / 4096)
     # Our smallest request is a filing, whose bytes take some of that time.
@@ -79,39 +79,42 @@ def fitted(alone_ms: Mapping[str, float]) -> Fit:
 
 
 def response_ms(model: str, fit: Fit, argument_bytes: int, result_bytes: int, *, pays_relay: bool = False) -> float:
-    """The client's median time for a call."""
+    """Run the benchmark, and return the client's median response time."""
     relay = "" if pays_relay else "receive: 0 ns, receive_byte: 0 ns"
     text = _SCENARIO.format(model=model, fit=fit, relay=relay, argument_bytes=argument_bytes, result_bytes=result_bytes)
     scenario, problems = parse(text, "micro-benchmark")
     assert scenario is not None, problems
-    (replies,) = (one for one in run(scenario).measurements if one.name == "time_to_reply")
+    (replies,) = (measurement for measurement in run(scenario).measurements if measurement.name == "time_to_reply")
     return float(replies.stats["median"] / MILLISECOND)
 
 
 def rerun(_extent: Extent) -> Iterator[Row]:
-    """The fit, then the times with replication, then their shape."""
+    """Check the fit, then the times under PBFT, and then their order and ratio."""
     fit = fitted(ALONE_MS)
-    alone, ours = ({name: response_ms(model, fit, *sizes) for name, sizes in SIZES.items()} for model in (LONE, PBFT))
-    yield from (near(f"{name}, lone server (fitted)", ALONE_MS[name], alone[name], "ms", 5) for name in SIZES)
+    single_ms = {name: response_ms(LONE, fit, *sizes) for name, sizes in SIZES.items()}
+    pbft_ms = {name: response_ms(PBFT, fit, *sizes) for name, sizes in SIZES.items()}
+
+    for name in SIZES:
+        yield near(f"{name}, lone server (fitted)", ALONE_MS[name], single_ms[name], "ms", 5)
     for name, sizes in SIZES.items():
         remark = f"{response_ms(PBFT, fit, *sizes, pays_relay=True):.2f} ms if relaying the request costs too"
-        yield replace(near(f"{name}, PBFT", REPLICATED_MS[name], ours[name], "ms", 25), remark=remark)
-    yield equal("by time", _order(REPLICATED_MS.__getitem__), _order(ours.__getitem__))
+        yield replace(near(f"{name}, PBFT", REPLICATED_MS[name], pbft_ms[name], "ms", 25), remark=remark)
+
+    yield equal("by time", _format_ranking(REPLICATED_MS.__getitem__), _format_ranking(pbft_ms.__getitem__))
     yield equal(
         "by overhead",
-        _order(lambda name: REPLICATED_MS[name] / ALONE_MS[name]),
-        _order(lambda name: ours[name] / alone[name]),
+        _format_ranking(lambda name: REPLICATED_MS[name] / ALONE_MS[name]),
+        _format_ranking(lambda name: pbft_ms[name] / single_ms[name]),
     )
-    yield near(
-        "cost of 4 kB, request over reply", _request_over_reply(REPLICATED_MS), _request_over_reply(ours), "", 25
-    )
+    published_ratio = _compute_request_to_reply_cost(REPLICATED_MS)
+    yield near("cost of 4 kB, request over reply", published_ratio, _compute_request_to_reply_cost(pbft_ms), "", 25)
 
 
-def _order(value: Callable[[str], float]) -> str:
-    return " < ".join(sorted(SIZES, key=value))
+def _format_ranking(sort_key: Callable[[str], float]) -> str:
+    return " < ".join(sorted(SIZES, key=sort_key))
 
 
-def _request_over_reply(times_ms: Mapping[str, float]) -> float:
+def _compute_request_to_reply_cost(times_ms: Mapping[str, float]) -> float:
     return (times_ms["4/0"] - times_ms["0/0"]) / (times_ms["0/4"] - times_ms["0/0"])
 
 

@@ -27,11 +27,11 @@ from ipchain.names import MILLISECOND, SECOND, Micros, OfficeId
 Case = Literal["quorum lost", "constrained election", "chained"]
 Outcome = Literal["goes on", "stalls"]
 
-_PLAIN: Final = {"pre_vote": False, "check_quorum": False}
+_PLAIN_RAFT: Final = {"pre_vote": False, "check_quorum": False}
 
 PUBLISHED: Final[Mapping[Case, Mapping[str, tuple[str, Mapping[str, bool], Outcome]]]] = {
     "quorum lost": {
-        "raft, plain": ("raft", _PLAIN, "goes on"),
+        "raft, plain": ("raft", _PLAIN_RAFT, "goes on"),
         "raft, pre-vote": ("raft", {"check_quorum": False}, "stalls"),
         "raft, quorum check": ("raft", {"pre_vote": False}, "goes on"),
         "raft, both": ("raft", {}, "goes on"),
@@ -41,7 +41,7 @@ PUBLISHED: Final[Mapping[Case, Mapping[str, tuple[str, Mapping[str, bool], Outco
         "authority": ("authority", {}, "goes on"),
     },
     "constrained election": {
-        "raft, plain": ("raft", _PLAIN, "stalls"),
+        "raft, plain": ("raft", _PLAIN_RAFT, "stalls"),
         "raft, pre-vote": ("raft", {"check_quorum": False}, "stalls"),
         "raft, quorum check": ("raft", {"pre_vote": False}, "stalls"),
         "raft, both": ("raft", {}, "stalls"),
@@ -51,7 +51,7 @@ PUBLISHED: Final[Mapping[Case, Mapping[str, tuple[str, Mapping[str, bool], Outco
         "authority": ("authority", {}, "goes on"),
     },
     "chained": {
-        "raft, plain": ("raft", _PLAIN, "goes on"),
+        "raft, plain": ("raft", _PLAIN_RAFT, "goes on"),
         "raft, pre-vote": ("raft", {"check_quorum": False}, "goes on"),
         "raft, quorum check": ("raft", {"pre_vote": False}, "goes on"),
         "raft, both": ("raft", {}, "goes on"),
@@ -61,49 +61,53 @@ PUBLISHED: Final[Mapping[Case, Mapping[str, tuple[str, Mapping[str, bool], Outco
         "authority": ("authority", {}, "goes on"),
     },
 }
-"""By case: each protocol, its changed settings and its outcome."""
+"""For each case and row name: the protocol, its changed settings and the expected outcome."""
 
-_LINE: Final = Lines(40 * MILLISECOND)
+_LINKS: Final = Lines(40 * MILLISECOND)
 _CUT_AT: Final[Micros] = 10 * SECOND
-_STILL: Final[Micros] = _CUT_AT + 90 * SECOND
+_LIVE_AFTER: Final[Micros] = _CUT_AT + 90 * SECOND
 _END: Final[Micros] = _CUT_AT + 130 * SECOND
 
 
 def play(model: str, case: Case, changes: Mapping[str, bool]) -> tuple[Outcome, str]:
-    """The outcome, and a remark with the time without decisions and the number of leaders."""
+    """Run one case. Return the outcome, and a remark with the time to recover and the number of new leaders."""
     leader, _, hub = office_codes(3)
-    running = Running(usual(model, first_leader=leader, **changes), _members(model, case), _LINE)
-    if case == "constrained election":
-        running.connect(_CUT_AT - 3 * SECOND // 2, lambda sender, receiver: hub not in {sender, receiver})
-    running.connect(_CUT_AT, lambda sender, receiver: _is_open(case, {sender, receiver}))
+    cluster = Running(usual(model, first_leader=leader, **changes), _choose_cluster_size(model, case), _LINKS)
+    if case == "constrained election":  # isolate the hub beforehand, so that it misses an entry
+        cluster.connect(_CUT_AT - 3 * SECOND // 2, lambda sender, receiver: hub not in {sender, receiver})
+    cluster.connect(_CUT_AT, lambda sender, receiver: _is_link_up(case, {sender, receiver}))
     for number in range(1, _END // SECOND):
-        running.file(number * SECOND, number)
-    running.run(_END)
-    since_cut = [one.at for one in running.decisions if one.entries and min(one.entries) * SECOND >= _CUT_AT]
-    leaders = sum(moment > _CUT_AT for moment, _ in running.leaders)
-    if not since_cut or since_cut[-1] < _STILL:
+        cluster.file(number * SECOND, number)
+    cluster.run(_END)
+
+    # Entry number n was submitted at second n, so these are the commits of entries submitted after the cut.
+    commit_times = [block.at for block in cluster.decisions if block.entries and min(block.entries) * SECOND >= _CUT_AT]
+    new_leaders = sum(moment > _CUT_AT for moment, _ in cluster.leaders)
+    if not commit_times or commit_times[-1] < _LIVE_AFTER:
         return "stalls", ""
-    return "goes on", f"after {(since_cut[0] - _CUT_AT) / SECOND:.1f} s, new leaders: {leaders}"
+    return "goes on", f"after {(commit_times[0] - _CUT_AT) / SECOND:.1f} s, new leaders: {new_leaders}"
 
 
-def _members(model: str, case: Case) -> int:
-    return 5 if case != "chained" else max(3, MODELS[model].smallest)
+def _choose_cluster_size(model: str, case: Case) -> int:
+    return max(3, MODELS[model].smallest) if case == "chained" else 5
 
 
-def _is_open(case: Case, pair: set[OfficeId]) -> bool:
-    leader, other, hub = office_codes(3)
+def _is_link_up(case: Case, pair: set[OfficeId]) -> bool:
+    leader, follower, hub = office_codes(3)
     if case == "chained":
-        return pair != {leader, other}
-    return hub in pair and not (case == "constrained election" and leader in pair)
+        return pair != {leader, follower}
+    if case == "constrained election" and leader in pair:
+        return False
+    return hub in pair
 
 
 def rerun(_extent: Extent) -> Iterator[Row]:
-    """Every case with every protocol; it takes seconds, so the quick slice is the whole."""
+    """Run every case under every protocol. This takes seconds, so a quick run does it all."""
     for case, by_name in PUBLISHED.items():
         for name, (model, changes, published) in by_name.items():
             if model in MODELS:
-                ours, remark = play(model, case, changes)
-                yield equal(f"{case}: {name}", published, ours, remark=remark)
+                outcome, remark = play(model, case, changes)
+                yield equal(f"{case}: {name}", published, outcome, remark=remark)
 
 
 PARTIAL_LINES: Final = Measurement(

@@ -1,9 +1,9 @@
 """V12: a write costs as much with five Raft servers as with two (Ongaro's dissertation, section 10.3).
 
-The leader waits for a majority, and all disks write at the same time; so where the disk takes most of the time, more
-servers hardly make it longer. The dissertation gives 1.0 ms for two to five servers, with 0.25 ms for a write to disk.
+The leader waits for a majority, and all disks write in parallel. Where the disk dominates the latency, more servers
+therefore hardly increase it. The dissertation gives 1.0 ms for two to five servers, with 0.25 ms for a disk write.
 
-Not here: the processors and the client of the measured computers, which make up the rest of that millisecond.
+Not modelled: processing time and the client, which make up the rest of that millisecond.
 """
 
 from collections.abc import Iterator
@@ -18,30 +18,30 @@ from ipchain.names import MILLISECOND, Micros, OfficeId
 from ipchain.random_streams import RandomStream
 
 WRITE_US: Final = (225, 275)
-"""The shortest and longest write."""
+"""The shortest and the longest disk write."""
 
-_LINE: Final = Lines(50, 10)
+_LINKS: Final = Lines(50, 10)
 
 
 def latency_ms(servers: int, count: int) -> float:
-    """Mean time until the leader knows that an entry is decided."""
-    disk = RandomStream(12, "disk")
+    """Measure the mean time until the leader commits an entry, over `count` entries."""
+    disk_rng = RandomStream(12, "disk")
 
     def write_us(_office: OfficeId, _record: Record) -> Micros:
-        return disk.between(*WRITE_US)
+        return disk_rng.between(*WRITE_US)
 
-    found = decisions("raft", servers, _LINE, count, write_us=write_us)
-    average = mean([min(one.after_us.values()) for one in found])
+    results = decisions("raft", servers, _LINKS, count, write_us=write_us)
+    average = mean([min(decision.after_us.values()) for decision in results])
     assert average is not None
     return float(average / MILLISECOND)
 
 
 def rerun(extent: Extent) -> Iterator[Row]:
-    """Three, four and five servers against two."""
+    """Compare the latency with three, four and five servers to that with two."""
     count = 200 if extent == "quick" else 2_000
-    two = latency_ms(2, count)
+    baseline_ms = latency_ms(2, count)
     for servers in (3, 4, 5):
-        yield near(f"{servers} servers, as many times as long as 2", 1, latency_ms(servers, count) / two, "", 5)
+        yield near(f"{servers} servers, as many times as long as 2", 1, latency_ms(servers, count) / baseline_ms, "", 5)
 
 
 RAFT_DISK: Final = Measurement(

@@ -1,17 +1,17 @@
-"""V1: how long a Raft cluster in one room is without a leader after a crash (Raft paper, figure 16).
+"""V1: how long a Raft cluster on a LAN is without a leader after a crash (Raft paper, figure 16).
 
-The leader of five sends a heartbeat to all at once and crashes at some moment before the next. The logs of the others
-have four different lengths, so that only two of them can win. What counts is the time from the crash until another
-office hears the new leader.
+The leader of five broadcasts a heartbeat and crashes at a random moment before the next. The logs of the others have
+four different lengths, so that only two of them can win. The downtime runs from the crash until another office hears
+from the new leader.
 
-Published of the computers is one number, a broadcast time of about 15 ms. What else our clock needs to know:
-- a line takes 0.25 ms, as one in a room does;
-- the measured program, LogCabin, drew its timeouts in whole milliseconds;
-- it wrote a newer term to disk and then a vote in it; ours writes both at once, so such a record takes two writes here;
-- a write takes 3.25 ms. This is read off the row 150-155 ms, which depends on it more than any other; the seven other
-  rows have no share in it, and are what this measurement tests (docs/validation.md).
+The paper gives only one number for its hardware, a broadcast time of about 15 ms. The simulation also assumes:
+- A link has a delay of 0.25 ms, as on a LAN.
+- Timeouts are drawn in whole milliseconds, as in LogCabin, the measured implementation.
+- LogCabin wrote a newer term to disk and then its vote. Ours writes both at once, so that record takes two writes here.
+- A write takes 3.25 ms. This is fitted to the row 150-155 ms, which is the most sensitive to it. The seven other rows
+  play no part in the fit, and are what this measurement tests (docs/validation.md).
 
-Not here: the rows 150-150 and 150-151 ms, which depend on the split of single milliseconds in the measured computers.
+Not measured: the rows 150-150 and 150-151 ms, which depend on sub-millisecond details of the paper's hardware.
 """
 
 from collections.abc import Iterator
@@ -40,9 +40,9 @@ PUBLISHED: Final = {
 
 LINE: Final = Lines(250, 50)
 WRITE_US: Final[Micros] = 3_250
-"""On average; a single write takes half to one and a half of it."""
+"""The mean time of a disk write. A single write takes between half and one and a half times this."""
 
-_QUICK: Final = ((150, 300), (50, 100))
+_QUICK_TIMEOUTS: Final = ((150, 300), (50, 100))
 
 
 class WholeMilliseconds(RandomStream):
@@ -51,37 +51,41 @@ class WholeMilliseconds(RandomStream):
     __slots__ = ()
 
     def between(self, lowest: int, highest: int) -> int:
-        """One whole number of milliseconds, in microseconds; both ends are such numbers."""
+        """Draw a whole number of milliseconds. The bounds and the result are in microseconds."""
         return MILLISECOND * super().between(lowest // MILLISECOND, highest // MILLISECOND)
 
 
 def crashes(timeout_ms: tuple[int, int], count: int) -> list[Micros]:
-    """For each of so many crashes, how long no office heard a leader."""
-    chance, disk = RandomStream(1, "crash"), RandomStream(1, "disk")
+    """Simulate `count` leader crashes, and return for each how long no office heard from a leader."""
+    crash_rng = RandomStream(1, "crash")
+    disk_rng = RandomStream(1, "disk")
 
     def write_us(office: OfficeId, record: Record) -> Micros:
-        is_two = isinstance(record, HardState) and record.voted_for not in {None, office}
-        return sum(disk.between(WRITE_US // 2, WRITE_US * 3 // 2) for _ in range(2 if is_two else 1))
+        is_vote_for_peer = isinstance(record, HardState) and record.voted_for not in {None, office}
+        writes = 2 if is_vote_for_peer else 1
+        return sum(disk_rng.between(WRITE_US // 2, WRITE_US * 3 // 2) for _ in range(writes))
 
     lowest, highest = timeout_ms
     timeout_us = (lowest * MILLISECOND, highest * MILLISECOND)
     elections = Elections(5, timeout_us, LINE, 1, write_us, WholeMilliseconds)
-    found: list[Micros] = []
+    downtimes: list[Micros] = []
     for _ in range(count):
-        logs = dict(zip(elections.seats.offices[1:], chance.sample(range(1, 5), 4), strict=True))
-        # Clocks start when the last heartbeat arrives, one line after it was sent.
+        logs = dict(zip(elections.seats.offices[1:], crash_rng.sample(range(1, 5), 4), strict=True))
+        # Clocks start when the last heartbeat arrives, one link delay after it was sent.
         heard_at = LINE.mean_us + elections.hold(logs, "heard").heard_at
-        found.append(heard_at - chance.below(lowest * MILLISECOND // 2))
-    return found
+        crashed_at = crash_rng.below(lowest * MILLISECOND // 2)
+        downtimes.append(heard_at - crashed_at)
+    return downtimes
 
 
 def rerun(extent: Extent) -> Iterator[Row]:
-    """Median and mean for each range of timeouts."""
-    quick = extent == "quick"
-    work = partial(crashes, count=300 if quick else 1000)
-    for timeout_ms, found in over_processors(work, tuple(_QUICK if quick else PUBLISHED), extent):
-        room = (10, 15) if timeout_ms == (150, 155) else (10, 10)
-        yield from times(f"timeouts {timeout_ms[0]}-{timeout_ms[1]} ms", PUBLISHED[timeout_ms], found, room)
+    """Compare the median and the mean downtime for each range of timeouts."""
+    is_quick = extent == "quick"
+    work = partial(crashes, count=300 if is_quick else 1000)
+    cases = tuple(_QUICK_TIMEOUTS if is_quick else PUBLISHED)
+    for timeout_ms, downtimes in over_processors(work, cases, extent):
+        tolerances = (10, 15) if timeout_ms == (150, 155) else (10, 10)
+        yield from times(f"timeouts {timeout_ms[0]}-{timeout_ms[1]} ms", PUBLISHED[timeout_ms], downtimes, tolerances)
 
 
 RAFT_LAN: Final = Measurement(

@@ -1,11 +1,10 @@
-"""V2: how long a Raft cluster takes to elect a leader over long lines (Ongaro's dissertation, chapter 9).
+"""V2: how long a Raft cluster takes to elect a leader over a WAN (Ongaro's dissertation, chapter 9).
 
-The author's own simulation: all five clocks start at once, messages take 30 to 40 ms, computers and disks no time.
-"Different logs" are five logs of five lengths, dealt out anew each time, also to servers that are down. An election is
-over when a leader has its majority and keeps it until its first heartbeat is due.
+This repeats the author's own simulation: all five clocks start at once, messages take 30 to 40 ms, and processing and
+disk writes take no time. "Different logs" are five logs of five lengths, reassigned at random for each election, also
+to servers that are down. An election is over when a leader has its majority and keeps it until its first heartbeat.
 
-Not here: different terms at the start, lines that differ by direction, heavy loss: the dissertation asks, and has no
-figures.
+Not measured: different initial terms, asymmetric links and heavy loss. The dissertation raises them without results.
 """
 
 from collections.abc import Iterator
@@ -33,30 +32,30 @@ PUBLISHED: Final[dict[tuple[int, Logs], tuple[float, float]]] = {
 LINE: Final = Lines(35 * MILLISECOND, 5 * MILLISECOND)
 TIMEOUT_US: Final = (300 * MILLISECOND, 600 * MILLISECOND)
 
-_ROOM: Final[dict[Logs, float]] = {"equal": 3, "different": 5}
-_QUICK: Final[tuple[tuple[int, Logs], ...]] = ((0, "equal"), (0, "different"))
+_TOLERANCE_PERCENT: Final[dict[Logs, float]] = {"equal": 3, "different": 5}
+_QUICK_CASES: Final[tuple[tuple[int, Logs], ...]] = ((0, "equal"), (0, "different"))
 
 
 def elections(case: tuple[int, Logs], count: int) -> list[Micros]:
-    """How long each of so many elections took, with so many servers down and such logs."""
+    """Measure the duration of `count` elections. `case` is the number of servers down and the kind of logs."""
     down, logs = case
-    chance = RandomStream(2, "logs")
-    among = Elections(5, TIMEOUT_US, LINE, 2)
-    found: list[Micros] = []
+    rng = RandomStream(2, "logs")
+    cluster = Elections(5, TIMEOUT_US, LINE, 2)
+    durations: list[Micros] = []
     for _ in range(count):
-        lengths = chance.sample(range(5), 5) if logs == "different" else (0,) * 5
-        up = tuple(zip(among.seats.offices, lengths, strict=True))[down:]
-        found.append(among.hold(dict(up)).chosen_at)
-    return found
+        lengths = rng.sample(range(5), 5) if logs == "different" else (0,) * 5
+        live_logs = tuple(zip(cluster.seats.offices, lengths, strict=True))[down:]
+        durations.append(cluster.hold(dict(live_logs)).chosen_at)
+    return durations
 
 
 def rerun(extent: Extent) -> Iterator[Row]:
-    """Median and mean for each number of servers down and each kind of logs."""
-    quick = extent == "quick"
-    work = partial(elections, count=600 if quick else 10_000)
-    for (down, logs), found in over_processors(work, tuple(_QUICK if quick else PUBLISHED), extent):
-        room = _ROOM[logs]
-        yield from times(f"{down} of 5 down, {logs} logs", PUBLISHED[down, logs], found, (room, room))
+    """Compare the median and the mean election time for each number of servers down and each kind of logs."""
+    is_quick = extent == "quick"
+    work = partial(elections, count=600 if is_quick else 10_000)
+    for (down, logs), durations in over_processors(work, tuple(_QUICK_CASES if is_quick else PUBLISHED), extent):
+        tolerance = _TOLERANCE_PERCENT[logs]
+        yield from times(f"{down} of 5 down, {logs} logs", PUBLISHED[down, logs], durations, (tolerance, tolerance))
 
 
 RAFT_WAN: Final = Measurement(

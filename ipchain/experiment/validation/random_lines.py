@@ -1,8 +1,8 @@
 """V6: decision latency under random delays (order statistics of each protocol's quorums).
 
-With independent delays and no other costs, each step waits for the k-th of some messages. The expected time follows
-from the protocol's definition, so a quorum that is off by one shows. The figures come from an independent script
-(`tests/experiment/latency_oracle.py`) and agree with BFT-Simulator's for its default delay, N(250, 50) ms.
+With independent delays and no other costs, each step waits for the k-th of several messages. The expected time follows
+from the protocol's definition, so a quorum that is off by one is detected. The expected values come from an independent
+script (`tests/experiment/latency_oracle.py`) and agree with BFT-Simulator's for its default delay, N(250, 50) ms.
 
 HotStuff is chained: a proposal that overtakes its parent must wait, which costs up to 3 % under long-tailed delays.
 
@@ -28,7 +28,7 @@ LINES: Final[dict[Line, Lines]] = {
     "U(30, 40)": Lines(35 * MILLISECOND, 5 * MILLISECOND),
     "5 + Exp(45)": Lines(5 * MILLISECOND, 45 * MILLISECOND, "exponential"),
 }
-"""Delays in milliseconds."""
+"""The delay distributions, named in milliseconds."""
 
 COLUMNS: Final[tuple[tuple[str, Who], ...]] = (
     ("pbft", "first"),
@@ -37,7 +37,10 @@ COLUMNS: Final[tuple[tuple[str, Who], ...]] = (
     ("hotstuff", "quorum"),
     ("raft", "first"),
 )
-"""Whose time counts: the first replica's, that of the (n - f)-th, or a client's who needs f + 1 equal answers."""
+"""The protocol, and whose latency counts.
+
+That is the first replica to commit, the (n - f)-th, or a client that needs f + 1 matching replies.
+"""
 
 PUBLISHED: Final[dict[tuple[Line, int, int], tuple[float, ...]]] = {
     ("N(250, 50)", 4, 0): (678.1, 733.4, 1201.4, 1750.6, 500.1),
@@ -55,67 +58,81 @@ PUBLISHED: Final[dict[tuple[Line, int, int], tuple[float, ...]]] = {
     ("5 + Exp(45)", 16, 0): (141.2, 169.6, 241.1, 382.9, 87.0),
     ("5 + Exp(45)", 16, 5): (332.6, 492.2, 479.2, 790.5, 132.7),
 }
-"""Mean times in milliseconds, by the line, the number of offices and how many of them are down (with Raft never more
-than it bears); one for each column."""
+"""Mean latencies in milliseconds, one per column, by delay distribution, cluster size and number of offices down.
 
-_QUICK: Final[tuple[Line, int, int]] = ("N(250, 50)", 4, 1)
-_ROOM: Final = 1
-_TOGETHER: Final = 100
+Under Raft, no more offices are down than it tolerates.
+"""
+
+_QUICK_CASE: Final[tuple[Line, int, int]] = ("N(250, 50)", 4, 1)
+_TOLERANCE_PERCENT: Final = 1
+_DECISIONS_PER_CLUSTER: Final = 100
 
 
 def rerun(extent: Extent) -> Iterator[Row]:
-    """Every column of every row."""
-    cases = (_QUICK,) if extent == "quick" else tuple(PUBLISHED)
-    for case, means_ms in over_processors(partial(_means_ms, extent=extent), cases, extent):
-        line, members, down = case
-        where = f"{line} ms, {members} offices" + (f", {down} down" if down else "")
-        for (model, who), expected, ours in zip(COLUMNS, PUBLISHED[case], means_ms, strict=True):
-            yield near(f"{where}: {model}, {who}", expected, ours, "ms", _ROOM)
+    """Compare the mean latency of every column in every case."""
+    cases = (_QUICK_CASE,) if extent == "quick" else tuple(PUBLISHED)
+    for case, means_ms in over_processors(partial(_measure_means_ms, extent=extent), cases, extent):
+        distribution, members, down = case
+        label = f"{distribution} ms, {members} offices" + (f", {down} down" if down else "")
+        for (model, observer), expected_ms, measured_ms in zip(COLUMNS, PUBLISHED[case], means_ms, strict=True):
+            yield near(f"{label}: {model}, {observer}", expected_ms, measured_ms, "ms", _TOLERANCE_PERCENT)
 
 
-def _means_ms(case: tuple[Line, int, int], extent: Extent) -> tuple[float, ...]:
-    """One for each column."""
-    line, members, down = case
-    # A long tail needs more decisions for the same certainty.
-    count = 1_000 if extent == "quick" else 16_000 if line == "5 + Exp(45)" and members < 10 else 4_000
-    found = {
-        model: _decided(model, members, LINES[line], count, stopped)
-        for model, stopped in (("raft", min(down, (members - 1) // 2)), ("pbft", down), ("hotstuff", down))
-    }
-    return tuple(_mean_ms(found[model], who, LINES[line], members) for model, who in COLUMNS)
+def _measure_means_ms(case: tuple[Line, int, int], extent: Extent) -> tuple[float, ...]:
+    """Measure the mean latency of each column."""
+    distribution, members, down = case
+    links = LINES[distribution]
+    if extent == "quick":
+        count = 1_000
+    elif distribution == "5 + Exp(45)" and members < 10:
+        count = 16_000  # a long tail needs more decisions for the same confidence
+    else:
+        count = 4_000
+
+    down_by_model = {"raft": min(down, (members - 1) // 2), "pbft": down, "hotstuff": down}
+    results = {model: _run_decisions(model, members, links, count, stopped) for model, stopped in down_by_model.items()}
+    return tuple(_compute_mean_ms(results[model], observer, links, members) for model, observer in COLUMNS)
 
 
-def _decided(model: str, members: int, line: Lines, count: int, down: int) -> list[Decided]:
-    """So many decisions, of fresh replicas every hundred: none falls behind for good because it missed a message."""
+def _run_decisions(model: str, members: int, links: Lines, count: int, down: int) -> list[Decided]:
+    """Run `count` decisions, with fresh replicas for every hundred, so that none stays behind for good."""
     return [
-        one
-        for seed in range(1, count // _TOGETHER + 1)
-        for one in decisions(model, members, line, _TOGETHER, down=down, seed=seed)
+        decision
+        for seed in range(1, count // _DECISIONS_PER_CLUSTER + 1)
+        for decision in decisions(model, members, links, _DECISIONS_PER_CLUSTER, down=down, seed=seed)
     ]
 
 
-def _mean_ms(found: Sequence[Decided], who: Who, line: Lines, members: int) -> float:
-    faulty = (members - 1) // 3
-    if who == "client":
-        times = _answered(found, line, members, faulty + 1)
+def _compute_mean_ms(results: Sequence[Decided], observer: Who, links: Lines, members: int) -> float:
+    max_faulty = (members - 1) // 3
+    if observer == "client":
+        latencies_us = _simulate_client_latencies(results, links, members, max_faulty + 1)
     else:
-        place = 0 if who == "first" else members - faulty - 1
-        times = [tuple(one.after_us.values())[place] for one in found]
-    average = mean(times)
+        rank = 0 if observer == "first" else members - max_faulty - 1
+        latencies_us = [tuple(decision.after_us.values())[rank] for decision in results]
+
+    average = mean(latencies_us)
     assert average is not None
     return float(average / MILLISECOND)
 
 
-def _answered(found: Sequence[Decided], line: Lines, members: int, needed: int) -> list[Micros]:
-    """When a client has so many answers, counted from its request to the leader."""
+def _simulate_client_latencies(
+    results: Sequence[Decided], links: Lines, members: int, replies_needed: int
+) -> list[Micros]:
+    """Add a client's request and reply delays to each decision, and return the times until it has enough replies."""
     seats = Seats(members + 1, 6)
-    network, *replicas, client = seats.network(line), *seats.offices
-    times: list[Micros] = []
-    for one in found:
-        request_us, *answers_us = network.copies(0, client, (replicas[0], *replicas[: len(one.after_us)]), 0)[1]
-        answers = sorted(after + answer for after, answer in zip(one.after_us.values(), answers_us, strict=True))
-        times.append(request_us + answers[needed - 1])
-    return times
+    network = seats.network(links)
+    *replicas, client = seats.offices
+
+    latencies_us: list[Micros] = []
+    for decision in results:
+        # Draw one delay for the request to the leader, and one for the reply of each replica that committed.
+        commits_us = decision.after_us.values()
+        _, delays_us = network.copies(0, client, (replicas[0], *replicas[: len(commits_us)]), 0)
+        request_us, *replies_us = delays_us
+        arrivals_us = sorted(commit_us + reply_us for commit_us, reply_us in zip(commits_us, replies_us, strict=True))
+        latencies_us.append(request_us + arrivals_us[replies_needed - 1])
+    return latencies_us
 
 
 RANDOM_LINES: Final = Measurement(

@@ -21,61 +21,68 @@ from ipchain.names import MILLISECOND, SECOND
 Outcome = Literal["goes on", "stalls"]
 Ledgers = Literal["one ledger", "two ledgers"]
 
-CRASHES: Final[dict[tuple[str, int, int], Outcome]] = {
-    **{
-        (model, members, crashed): "goes on" if 2 * crashed < members else "stalls"
-        for model in ("raft", "authority")
-        for members, crashed in ((3, 1), (3, 2), (5, 2), (5, 3))
-    },
-    **{
-        (model, members, crashed): "goes on" if 3 * crashed < members else "stalls"
-        for model in ("pbft", "hotstuff", "tendermint")
-        for members, crashed in ((4, 1), (4, 2), (7, 2), (7, 3))
-    },
+_CFT_PROTOCOLS: Final = ("raft", "authority")
+_BFT_PROTOCOLS: Final = ("pbft", "hotstuff", "tendermint")
+
+_CFT_CRASH_OUTCOMES: Final[dict[tuple[str, int, int], Outcome]] = {
+    (model, members, crashed): "goes on" if 2 * crashed < members else "stalls"
+    for model in _CFT_PROTOCOLS
+    for members, crashed in ((3, 1), (3, 2), (5, 2), (5, 3))
 }
-"""By protocol, offices, and how many of them crash, the leader among them."""
+_BFT_CRASH_OUTCOMES: Final[dict[tuple[str, int, int], Outcome]] = {
+    (model, members, crashed): "goes on" if 3 * crashed < members else "stalls"
+    for model in _BFT_PROTOCOLS
+    for members, crashed in ((4, 1), (4, 2), (7, 2), (7, 3))
+}
+
+CRASHES: Final[dict[tuple[str, int, int], Outcome]] = _CFT_CRASH_OUTCOMES | _BFT_CRASH_OUTCOMES
+"""The expected outcome by protocol, cluster size and number of crashed offices, which include the leader."""
 
 LIES: Final[dict[tuple[str, int, int], Ledgers]] = {
     ("raft", 3, 1): "two ledgers",
     **{
         (model, members, twins): "one ledger" if 3 * twins < members else "two ledgers"
-        for model in ("pbft", "hotstuff", "tendermint")
+        for model in _BFT_PROTOCOLS
         for members, twins in ((3, 1), (4, 1), (4, 2), (5, 1), (6, 1), (7, 2), (7, 3), (8, 2))
     },
     ("tendermint", 3, 1): "one ledger",
 }
-"""By protocol, offices, and how many of them run twice. Among three, Tendermint asks all for more than two thirds."""
+"""The expected outcome by protocol, cluster size and number of twins.
 
-_QUICK: Final = ((3, 1), (4, 1), (4, 2))
-_LINE: Final = Lines(40 * MILLISECOND)
+Tendermint's quorum is more than two thirds, so with three offices it needs all of them and cannot fork.
+"""
+
+_QUICK_CASES: Final = ((3, 1), (4, 1), (4, 2))
+_LINKS: Final = Lines(40 * MILLISECOND)
 
 
 def after_crashes(model: str, members: int, crashed: int) -> Outcome:
-    """The outcome for an entry submitted after the crashes."""
-    running = Running(usual(model), members, _LINE)
-    for place in running.places[:crashed]:
-        running.crash(5 * SECOND, place)
-    running.file(2 * SECOND, 1)
-    running.file(6 * SECOND, 2)
-    running.run(120 * SECOND)
-    return "goes on" if any(2 in decision.entries for decision in running.decisions) else "stalls"
+    """Crash the first offices, and return whether an entry submitted afterwards is still decided."""
+    cluster = Running(usual(model), members, _LINKS)
+    for address in cluster.places[:crashed]:
+        cluster.crash(5 * SECOND, address)
+    cluster.file(2 * SECOND, 1)
+    cluster.file(6 * SECOND, 2)
+    cluster.run(120 * SECOND)
+    return "goes on" if any(2 in decision.entries for decision in cluster.decisions) else "stalls"
 
 
 def under_lies(case: tuple[str, int, int]) -> Ledgers:
-    """The worst outcome over all two-way partitions, by protocol, offices and twins."""
+    """Return the worst outcome over all two-way partitions. `case` is the protocol, cluster size and twin count."""
     model, members, twins = case
-    parted = any(has_two_ledgers(model, members, twins, [side], 20 * SECOND) for side in sides(members + twins))
-    return "two ledgers" if parted else "one ledger"
+    has_fork = any(has_two_ledgers(model, members, twins, [side], 20 * SECOND) for side in sides(members + twins))
+    return "two ledgers" if has_fork else "one ledger"
 
 
 def rerun(extent: Extent) -> Iterator[Row]:
-    """Crashes first, then lies."""
+    """Check the crash cases, and then the Byzantine cases."""
     for (model, members, crashed), expected in CRASHES.items():
-        if model in MODELS and (extent == "whole" or (members, crashed) in _QUICK):
+        if model in MODELS and (extent == "whole" or (members, crashed) in _QUICK_CASES):
             yield equal(f"{model}, {crashed} of {members} crash", expected, after_crashes(model, members, crashed))
-    cases = [case for case in LIES if case[0] in MODELS and (extent == "whole" or case[1:] in _QUICK)]
-    for (model, members, twins), ours in over_processors(under_lies, cases, extent):
-        yield equal(f"{model}, {twins} of {members} lie", LIES[model, members, twins], ours)
+
+    cases = [case for case in LIES if case[0] in MODELS and (extent == "whole" or case[1:] in _QUICK_CASES)]
+    for (model, members, twins), outcome in over_processors(under_lies, cases, extent):
+        yield equal(f"{model}, {twins} of {members} lie", LIES[model, members, twins], outcome)
 
 
 RESILIENCE: Final = Measurement(

@@ -1,4 +1,4 @@
-"""A published figure beside ours, with its tolerance and verdict.
+"""The rows of a validation: a published value beside ours, with its tolerance and verdict.
 
 A measurement consists of such rows, and holds when all of them do. `report.validation` prints them.
 """
@@ -16,26 +16,26 @@ Figure = float | str
 """A number, or a word such as `stalls`."""
 
 Extent = Literal["whole", "quick"]
-"""All published rows, or a quick slice: fewer rows and repetitions under the same conditions and bounds."""
+"""All published rows, or a quick subset: fewer rows and repetitions under the same conditions and bounds."""
 
 
-Given = TypeVar("Given")
-Made = TypeVar("Made")
+Case = TypeVar("Case")
+Result = TypeVar("Result")
 
 
 def over_processors(
-    work: Callable[[Given], Made], cases: Sequence[Given], extent: Extent
-) -> Iterator[tuple[Given, Made]]:
-    """Yield each case with its result, in order. A full run uses all processors, a slice only one.
+    work: Callable[[Case], Result], cases: Sequence[Case], extent: Extent
+) -> Iterator[tuple[Case, Result]]:
+    """Yield each case with its result, in order. A full run uses all processors, and a quick run only one.
 
-    The function must be picklable.
+    `work` must be picklable.
     """
     yield from zip(cases, each(work, cases, WorkerPool(1 if extent == "quick" else None)), strict=True)
 
 
 @dataclass(frozen=True, slots=True)
 class Standing:
-    """Progress within a long row."""
+    """Progress within a long row: `done` of `parts` are finished."""
 
     done: int
     parts: int
@@ -43,7 +43,7 @@ class Standing:
 
 @dataclass(frozen=True, slots=True)
 class Row:
-    """One pair of figures. `allowed` describes the tolerance; `remark` gives further results."""
+    """A published value and ours. `what` is the label, `allowed` describes the tolerance, `remark` adds results."""
 
     what: str
     published: Figure
@@ -87,38 +87,38 @@ class Rerun:
         """The verdict over all rows."""
         if not self.rows:
             return Finding.NOT_TESTED
-        return _word(all(row.finding is Finding.HOLDS for row in self.rows))
+        return _to_finding(all(row.finding is Finding.HOLDS for row in self.rows))
 
 
-def near(what: str, published: float, ours: float, unit: str, per_cent: float) -> Row:
-    """Ours may differ by so many per cent of the published figure."""
-    holds = abs(ours - published) <= abs(published) * per_cent / 100
-    return Row(what, published, ours, unit, f"+-{per_cent:g} %", _word(holds))
+def near(label: str, published: float, ours: float, unit: str, tolerance_percent: float) -> Row:
+    """Build a row that holds if our value is within `tolerance_percent` of the published one."""
+    holds = abs(ours - published) <= abs(published) * tolerance_percent / 100
+    return Row(label, published, ours, unit, f"+-{tolerance_percent:g} %", _to_finding(holds))
 
 
 def between(
-    what: str, published: float, ours: float, unit: str, bounds: tuple[float, float], allowed: str, remark: str = ""
+    label: str, published: float, ours: float, unit: str, bounds: tuple[float, float], allowed: str, remark: str = ""
 ) -> Row:
-    """Ours must lie within these bounds, which `allowed` explains."""
-    return Row(what, published, ours, unit, allowed, _word(bounds[0] <= ours <= bounds[1]), remark)
+    """Build a row that holds if our value lies within these bounds, which `allowed` describes."""
+    return Row(label, published, ours, unit, allowed, _to_finding(bounds[0] <= ours <= bounds[1]), remark)
 
 
-def equal(what: str, published: Figure, ours: Figure, unit: str = "", remark: str = "") -> Row:
-    """Ours must be the very same."""
-    return Row(what, published, ours, unit, "equal", _word(ours == published), remark)
+def equal(label: str, published: Figure, ours: Figure, unit: str = "", remark: str = "") -> Row:
+    """Build a row that holds if our value equals the published one."""
+    return Row(label, published, ours, unit, "equal", _to_finding(ours == published), remark)
 
 
-def _word(holds: bool) -> Finding:  # noqa: FBT001 - said at its only calls
+def _to_finding(holds: bool) -> Finding:  # noqa: FBT001 - every caller passes a condition
     return Finding.HOLDS if holds else Finding.DOES_NOT_HOLD
 
 
 def times(
-    what: str, published_ms: tuple[float, float], found_us: Sequence[Micros], per_cent: tuple[float, float]
+    label: str, published_ms: tuple[float, float], samples_us: Sequence[Micros], tolerances_percent: tuple[float, float]
 ) -> tuple[Row, Row]:
     """Compare median and mean with the published ones, each with its own tolerance."""
-    middle, average = median(found_us), mean(found_us)
-    assert middle is not None and average is not None, what  # noqa: PT018 - both or none
+    median_us, mean_us = median(samples_us), mean(samples_us)
+    assert median_us is not None and mean_us is not None, label  # noqa: PT018 - both or none
     return (
-        near(f"{what}: median", published_ms[0], float(middle / MILLISECOND), "ms", per_cent[0]),
-        near(f"{what}: mean", published_ms[1], float(average / MILLISECOND), "ms", per_cent[1]),
+        near(f"{label}: median", published_ms[0], float(median_us / MILLISECOND), "ms", tolerances_percent[0]),
+        near(f"{label}: mean", published_ms[1], float(mean_us / MILLISECOND), "ms", tolerances_percent[1]),
     )

@@ -1,4 +1,4 @@
-"""Run protocol cores with their default timeouts, under link failures, crashes and twins.
+"""Runs protocol cores with their default timeouts, under link failures, crashes and twins.
 
 A twin is a second correct machine with an office's keys. Together the two equivocate (Bano et al., Twins: BFT Systems
 Made Robust, 2021).
@@ -20,7 +20,7 @@ from ipchain.trace import LeaderChosen
 
 @dataclass(frozen=True, slots=True)
 class Decision:
-    """A block committed by one machine: time, height, digest and entries."""
+    """A block committed at time `at` by the machine with the address `place`. `entries` are the entries' numbers."""
 
     at: Micros
     place: OfficeId
@@ -30,9 +30,10 @@ class Decision:
 
 
 class Running:
-    """So many members, the first few of them twice. `places` are the machines: members first, then the twins.
+    """A simulated cluster of `members` offices, of which the first `twins` each run on two machines.
 
-    `said` counts messages once for each receiver, by kind, and each as much as `weigh` says.
+    `places` are the machines' addresses: the members first, then the twins. `said` counts the messages sent, by type
+    and once per receiver, each with the weight that `weigh` gives it.
     """
 
     def __init__(
@@ -52,26 +53,29 @@ class Running:
         self.decisions: Final[list[Decision]] = []
         self.leaders: Final[list[tuple[Micros, OfficeId]]] = []
         self.said: Final[Counter[str]] = Counter()
-        self._seats, self._lines, self._weigh = seats, lines, weigh
+        self._seats = seats
+        self._lines = lines
+        self._weigh = weigh
         self._entry_bytes = entry_bytes
-        self._papers = {place: Papers(seats.office_at(place)) for place in seats.places}
+        self._papers = {address: Papers(seats.office_at(address)) for address in seats.places}
         self._network = seats.network(lines)
-        cores = {place: seats.core(place, settings, papers=self._papers[place]) for place in seats.places}
+        cores = {address: seats.core(address, settings, papers=self._papers[address]) for address in seats.places}
         self.world: Final = CoreWorld(
             seats.places, cores, self._network, self._watch, write_us, seats.twins, lines.processing_us
         )
 
     def file(self, moment: Micros, number: int, at: Sequence[OfficeId] | None = None) -> None:
-        """Schedule an entry with this number at these machines; None means all."""
+        """Schedule the submission of an entry with this number at these machines; None means all."""
         self.file_many(moment, (number,), at)
 
     def file_many(self, moment: Micros, these: Sequence[int], at: Sequence[OfficeId] | None = None) -> None:
-        """The same for many entries, which come at once."""
-        for place in self.places if at is None else at:
-            self.world.ask(moment, place, self._filing(place, these))
+        """Schedule the simultaneous submission of `these` entry numbers at the machines `at`; None means all."""
+        addresses = self.places if at is None else at
+        for address in addresses:
+            self.world.ask(moment, address, self._build_submission(address, these))
 
     def connect(self, moment: Micros, is_open: IsOpen) -> None:
-        """From then on only these lines are open."""
+        """Schedule a change of connectivity: from this moment, only the links that `is_open` accepts are up."""
         self.world.scheduler.at(moment, lambda _now: self._network.replace(self._seats.lanes(self._lines, is_open)))
 
     def crash(self, moment: Micros, place: OfficeId) -> None:
@@ -79,11 +83,11 @@ class Running:
         self.world.scheduler.at(moment, lambda _now: self.world.crash(place))
 
     def lie(self, place: OfficeId, liar: Callable[[Signer], Tamper]) -> None:
-        """From the start this machine's messages go through a liar, who has its keys."""
+        """Make this machine Byzantine from the start. `liar` gets its keys, and returns what tampers with messages."""
         self.world.tamper = liar(self._seats.signer(place))
 
     def has_two_ledgers(self, honest: Sequence[OfficeId]) -> bool:
-        """True when two of these have different blocks at one height."""
+        """Return whether two of these machines committed different blocks at the same height."""
         blocks: dict[Height, Digest] = {}
         return any(
             blocks.setdefault(decision.height, decision.block) != decision.block
@@ -92,29 +96,31 @@ class Running:
         )
 
     def run(self, until_us: Micros) -> None:
-        """Play it, once."""
+        """Run the simulation. This can be called only once."""
         self.world.run(until_us)
 
-    def _filing(self, place: OfficeId, these: Sequence[int]) -> Callable[[Core, Micros], Sequence[Effect]]:
-        def file(core: Core, now: Micros) -> Sequence[Effect]:
-            for number in these:
-                self._papers[place].file(now, entry(number, self._entry_bytes))
+    def _build_submission(
+        self, address: OfficeId, entry_numbers: Sequence[int]
+    ) -> Callable[[Core, Micros], Sequence[Effect]]:
+        def submit(core: Core, now: Micros) -> Sequence[Effect]:
+            for number in entry_numbers:
+                self._papers[address].file(now, entry(number, self._entry_bytes))
             return core.request(now)
 
-        return file
+        return submit
 
-    def _watch(self, now: Micros, place: OfficeId, effect: Outward, arrivals: Sequence[Micros]) -> None:
+    def _watch(self, now: Micros, address: OfficeId, effect: Outward, arrivals: Sequence[Micros]) -> None:
         if isinstance(effect, Commit):
-            self._papers[place].enter(effect)
+            self._papers[address].enter(effect)
             batch = effect.batch
-            self.decisions.append(Decision(now, place, effect.height, batch.digest, numbers(batch)))
+            self.decisions.append(Decision(now, address, effect.height, batch.digest, numbers(batch)))
         elif isinstance(effect, Observe) and isinstance(effect.event, LeaderChosen):
-            self.leaders.append((now, place))
+            self.leaders.append((now, address))
         elif isinstance(effect, Broadcast | Send):
             self.said[type(effect.message).__name__] += len(arrivals) * self._weigh(effect.message)
 
 
 def usual(model: str, **changes: object) -> Settings:
-    """The settings a protocol has in a scenario, without a pause between blocks, and with these changes."""
-    made: Settings = MODELS[model].settings(**{"block_interval_us": 0, **changes})
-    return made
+    """Build a protocol's default settings, with no block interval and with these changes."""
+    settings: Settings = MODELS[model].settings(**{"block_interval_us": 0, **changes})
+    return settings

@@ -1,10 +1,10 @@
 """V10: throughput of an overloaded Tendermint network (CometBFT's quality reports).
 
 The reports give the transactions that 200 nodes processed in 89 s, by offered rate: linear at first, then constant. The
-knee depends on the machines, so the proposer's uplink is set to match it. The measurement tests the shape on both
-sides.
+knee depends on the machines, so the proposer's uplink is set to match it. The measurement tests the shape of the curve
+on both sides of the knee.
 
-Not here: latencies, and concurrent clients, which reduced the measured throughput again.
+Not measured: latencies, and concurrent clients, which reduced the published throughput further.
 """
 
 from collections.abc import Iterator
@@ -17,7 +17,7 @@ from ipchain.experiment.validation.seats import Lines
 from ipchain.names import MILLISECOND, SECOND
 
 PUBLISHED: Final = {200: 17_800, 400: 31_200, 800: 51_146, 1_600: 50_889}
-"""Transactions processed, by how many came each second from one client."""
+"""Transactions processed, by the rate per second at which one client offered them."""
 
 WINDOW_S: Final = 89
 MEMBERS: Final = 8
@@ -25,33 +25,38 @@ FULL: Final = 575
 """The measured capacity in transactions of 1,024 bytes per second: the published 51,146 in 89 s."""
 
 _ENTRY_BYTES: Final = 1_024
-_LINES: Final = Lines(50 * MILLISECOND, 10 * MILLISECOND, uplink_bps=FULL * (_ENTRY_BYTES + 70) * 8 * (MEMBERS - 1))
+_LINKS: Final = Lines(50 * MILLISECOND, 10 * MILLISECOND, uplink_bps=FULL * (_ENTRY_BYTES + 70) * 8 * (MEMBERS - 1))
 
 
 def processed(rate: int) -> int:
-    """How many entries the first office has after the window, when so many come each second."""
+    """Count the entries that the first office has committed after the window, at an offered `rate` per second."""
     # The proposer must be able to send a full block before the timeout.
     settings = usual("tendermint", block_interval_us=1 * SECOND, block_size=1_000)
-    running = Running(settings, MEMBERS, _LINES, entry_bytes=_ENTRY_BYTES)
+    cluster = Running(settings, MEMBERS, _LINKS, entry_bytes=_ENTRY_BYTES)
     for second in range(WINDOW_S):
-        running.file_many(second * SECOND, range(second * rate + 1, (second + 1) * rate + 1))
-    running.run(WINDOW_S * SECOND)
-    first = running.places[0]
-    return sum(len(one.entries) for one in running.decisions if one.place == first)
+        cluster.file_many(second * SECOND, range(second * rate + 1, (second + 1) * rate + 1))
+    cluster.run(WINDOW_S * SECOND)
+
+    first_office = cluster.places[0]
+    return sum(len(block.entries) for block in cluster.decisions if block.place == first_office)
 
 
 def rerun(extent: Extent) -> Iterator[Row]:
-    """Every rate. The one of 800 says how wide the line is, and so tests nothing; the others do."""
-    for rate, published in PUBLISHED.items() if "tendermint" in MODELS else ():
-        came = rate * WINDOW_S
+    """Compare the throughput at every rate. The rate of 800 calibrates the uplink, so only the others are a test."""
+    if "tendermint" not in MODELS:
+        return
+
+    for rate, published in PUBLISHED.items():
         if extent == "quick" and rate != min(PUBLISHED):
             continue
-        ours, what = processed(rate), f"{rate:,} a second"
-        if published < came < FULL * WINDOW_S:
-            # The measured network lost some of what came just below its limit.
-            yield between(what, published, ours, "", (0.9 * published, came), f"-10 %, up to {came:,}")
+        offered = rate * WINDOW_S
+        measured = processed(rate)
+        label = f"{rate:,} a second"
+        if published < offered < FULL * WINDOW_S:
+            # The published network lost some transactions just below its capacity.
+            yield between(label, published, measured, "", (0.9 * published, offered), f"-10 %, up to {offered:,}")
         else:
-            yield near(what, published, ours, "", 10)
+            yield near(label, published, measured, "", 10)
 
 
 SATURATION: Final = Measurement(

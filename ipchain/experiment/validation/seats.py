@@ -22,7 +22,7 @@ from ipchain.scenario.sections.network import Shape
 from ipchain.scenario_driver.network import DirectedLink, Network, out_of_whole
 
 IsOpen = Callable[[OfficeId, OfficeId], bool]
-"""True when the line from the first to the second lets messages through."""
+"""Returns whether the link from the first address to the second delivers messages."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,50 +43,50 @@ class Lines:
 
 
 def entry(number: int, size_bytes: int = 8) -> SignedTransaction:
-    """An entry that only bears its number; numbers begin with 1, and there are at least 8 bytes."""
+    """Build an entry that carries only its number. Numbers start at 1, and the body has at least 8 bytes."""
     return SignedTransaction(number.to_bytes(size_bytes, "big"), bytes(64))
 
 
 def numbers(batch: Batch) -> tuple[int, ...]:
-    """Which entries a batch holds."""
-    return tuple(int.from_bytes(one.body, "big") for one in batch.entries)
+    """Return the numbers of the entries in a batch."""
+    return tuple(int.from_bytes(transaction.body, "big") for transaction in batch.entries)
 
 
 class Papers:
-    """Mempool and ledger of one office, as far as a core asks (`consensus.core.Pending` and `History`)."""
+    """The mempool and ledger of one office, with just what a core needs (`consensus.core.Pending` and `History`)."""
 
     __slots__ = ("_me", "_ready", "_waiting", "decided")
 
     def __init__(self, me: OfficeId) -> None:
         self._me = me
         self._waiting: dict[SignedTransaction, Micros] = {}
-        """Entries with the moment when they came, the oldest first."""
+        """The undecided entries with their arrival times, the oldest first."""
         self._ready: dict[SignedTransaction, None] = {}
         self.decided: list[tuple[Batch, Proof | None]] = []
 
     def file(self, now: Micros, filed: SignedTransaction) -> None:
-        """An entry waits for its decision."""
+        """Add an entry to the mempool."""
         self._waiting[filed] = now
         self._ready[filed] = None
 
     def enter(self, decision: Commit) -> None:
-        """The core has committed."""
+        """Append a committed batch to the ledger, and remove its entries from the mempool."""
         self.decided.append((decision.batch, decision.proof))
-        for one in decision.batch.entries:
-            self._waiting.pop(one, None)
-            self._ready.pop(one, None)
+        for transaction in decision.batch.entries:
+            self._waiting.pop(transaction, None)
+            self._ready.pop(transaction, None)
 
     def next_batch(self, now: Micros, limit: int) -> Batch | None:
-        """The oldest entries that are in no proposal yet."""
-        taken = tuple(islice(self._ready, limit))
-        for one in taken:
-            del self._ready[one]
-        return Batch(self._me, now, taken) if taken else None
+        """Take the oldest entries that are in no proposal yet; None if there are none."""
+        entries = tuple(islice(self._ready, limit))
+        for transaction in entries:
+            del self._ready[transaction]
+        return Batch(self._me, now, entries) if entries else None
 
     def hand_out(self, batch: Batch) -> None:
         """Mark these entries as proposed."""
-        for one in batch.entries:
-            self._ready.pop(one, None)
+        for transaction in batch.entries:
+            self._ready.pop(transaction, None)
 
     def adopt(self, batch: Batch) -> None:
         """Do nothing: no key is renewed here."""
@@ -96,7 +96,7 @@ class Papers:
         self._ready = dict.fromkeys(self._waiting)
 
     def oldest_since(self) -> Micros | None:
-        """The arrival time of the oldest pending entry."""
+        """Return the arrival time of the oldest pending entry; None if there is none."""
         return next(iter(self._waiting.values()), None)
 
     def acceptable(self, batch: Batch, height: Height) -> bool:
@@ -105,11 +105,11 @@ class Papers:
 
     @property
     def height(self) -> Height:
-        """How far this office has committed."""
+        """The height of this office's ledger."""
         return len(self.decided)
 
     def decision(self, height: Height) -> tuple[Batch, Proof | None]:
-        """The decision at this height."""
+        """Return the batch and the proof that were committed at this height."""
         return self.decided[height - 1]
 
 
@@ -124,24 +124,24 @@ class Seats:
         self.offices: Final = self.places[:members]
         self.twins: Final = dict(zip(self.places[members:], self.offices, strict=False))
         self._roster = Roster(Membership(tuple(Member(office) for office in self.offices)))
-        self._dice = {place: dice(seed, f"office:{place}") for place in self.places}
+        self._dice = {address: dice(seed, f"office:{address}") for address in self.places}
         self._notary = IdealSignatures("validation")
         self._chance = ReadAhead(RandomStream(seed, "network"))
 
     def office_at(self, place: OfficeId) -> OfficeId:
-        """The office whose machine has this address."""
+        """Return the office whose machine has this address."""
         return self.twins.get(place, place)
 
     def signer(self, place: OfficeId) -> Signer:
-        """The signer of the office at this address."""
+        """Return the signer of the office at this address."""
         return self._notary.signer(self.office_at(place))
 
     def network(self, lines: Lines) -> Network:
-        """Every pair of machines has a line of its own with this delay, and nothing else happens there."""
+        """Build a full mesh of links with these properties."""
         return Network(self.places, self.lanes(lines), lines.shape, self._chance, lines.uplink_bps)
 
     def lanes(self, lines: Lines, is_open: IsOpen = lambda _sender, _receiver: True) -> list[DirectedLink]:
-        """The lines with this delay, of which some may be closed."""
+        """Build a directed link between every two machines. Those that `is_open` rejects are down."""
         return [
             DirectedLink(
                 sender,
@@ -160,15 +160,15 @@ class Seats:
     def core(
         self, place: OfficeId, settings: Settings, recovered: Sequence[Record] = (), papers: Papers | None = None
     ) -> Core:
-        """A new core for the office there, which finds these records on its disk."""
+        """Create a core for the office at this address, with the `recovered` records on its disk."""
         office = self.office_at(place)
-        mine = papers or Papers(office)
+        store = papers or Papers(office)
         return core_factory(settings)(
             CoreContext(
                 me=office,
                 roster=self._roster,
-                pending=mine,
-                history=mine,
+                pending=store,
+                history=store,
                 signer=self.signer(place),
                 verifier=self._notary,
                 dice=self._dice[place],

@@ -1,13 +1,13 @@
 """V16: one Byzantine replica of four mutates messages, under random partitions (Winter et al., ByzzFuzz, 2023).
 
-A test draws rounds with a partition and rounds in which the liar changes its messages to some receivers. A small
-mutation changes the view or sequence by one, or swaps the request. Other mutations are arbitrary. The liar signs them
-all.
+Each test draws some rounds with a partition, and some in which the Byzantine replica mutates its messages to some
+receivers. A small-scope mutation changes the view or sequence number by one, or swaps the request. Any-scope mutations
+are arbitrary. The Byzantine replica signs them all.
 
 The paper counts the failures that 200 tests of each kind found in a faulty PBFT. Ours must have none. With a planted
-bug, small mutations find it more often, as published.
+bug, small-scope mutations find it more often, as published.
 
-Not here: mutations of view changes and checkpoints.
+Not tested: mutations of view changes and checkpoints.
 """
 
 from collections.abc import Iterator
@@ -33,71 +33,78 @@ TESTS: Final = {"whole": 200, "quick": 8}
 
 _ROUND_US: Final[Micros] = 40 * MILLISECOND
 _ROUNDS: Final = 8
-_KINDS: Final = {PrePrepare: PRE_PREPARE, Prepare: PREPARE, CommitVote: COMMIT}
+_PHASES: Final = {PrePrepare: PRE_PREPARE, Prepare: PREPARE, CommitVote: COMMIT}
 
 
 class Liar:
-    """Mutates the messages to some offices in some rounds."""
+    """A Byzantine replica's `Tamper`: in the given rounds, it mutates each message with probability one half."""
 
-    def __init__(self, chance: RandomStream, signer: Signer, rounds: frozenset[int], scope: Scope) -> None:
-        self._chance = chance
+    def __init__(self, rng: RandomStream, signer: Signer, rounds: frozenset[int], scope: Scope) -> None:
+        self._rng = rng
         self._signer = signer
         self._rounds = rounds
         self._scope = scope
-        self._other = Batch(signer.office, 1, (entry(99),))
+        self._forged_batch = Batch(signer.office, 1, (entry(99),))
 
-    def __call__(self, now: Micros, place: OfficeId, _receiver: OfficeId, message: Message) -> Message:
-        """What this receiver gets."""
-        lies = place == self._signer.office and now // _ROUND_US in self._rounds and self._chance.below(2)
-        if not lies or not isinstance(message, PrePrepare | Prepare | CommitVote):
+    def __call__(self, now: Micros, sender: OfficeId, _receiver: OfficeId, message: Message) -> Message:
+        """Return the message that this receiver gets."""
+        if sender != self._signer.office or now // _ROUND_US not in self._rounds:
             return message
-        field = ("view", "sequence", "digest")[self._chance.below(3)]
-        view = self._changed(message.view) if field == "view" else message.view
-        sequence = self._changed(message.sequence) if field == "sequence" else message.sequence
-        digest = self._request() if field == "digest" else message.digest
-        signature = self._signer.sign(PURPOSE, vote_statement(_KINDS[type(message)], view, sequence, digest))
+        should_mutate = self._rng.below(2)
+        if not should_mutate or not isinstance(message, PrePrepare | Prepare | CommitVote):
+            return message
+
+        field = ("view", "sequence", "digest")[self._rng.below(3)]
+        view = self._mutate_number(message.view) if field == "view" else message.view
+        sequence = self._mutate_number(message.sequence) if field == "sequence" else message.sequence
+        digest = self._mutate_digest() if field == "digest" else message.digest
+        signature = self._signer.sign(PURPOSE, vote_statement(_PHASES[type(message)], view, sequence, digest))
         if isinstance(message, PrePrepare):
-            batch = self._other if field == "digest" else message.batch
+            batch = self._forged_batch if field == "digest" else message.batch
             return PrePrepare(view, sequence, digest, signature, batch)
         return type(message)(view, sequence, digest, signature)
 
-    def _changed(self, number: int) -> int:
+    def _mutate_number(self, number: int) -> int:
         if self._scope == "any":
-            return self._chance.below(1_000_000)
-        return max(0, number + (1, -1)[self._chance.below(2)])
+            return self._rng.below(1_000_000)
+        return max(0, number + (1, -1)[self._rng.below(2)])
 
-    def _request(self) -> Digest:
+    def _mutate_digest(self) -> Digest:
         if self._scope == "small":
-            return self._other.digest
-        return Digest(self._chance.below(2**48).to_bytes(32, "big"))
+            return self._forged_batch.digest
+        return Digest(self._rng.below(2**48).to_bytes(32, "big"))
 
 
-def forks(seed: int, parted: int, lied: int, scope: Scope) -> bool:
-    """Whether honest replicas have different blocks at one height after a test with so many rounds of each kind."""
-    chance = RandomStream(seed, f"lies:{parted}:{lied}:{scope}")
-    running = Running(usual("pbft"), 4, Lines(_ROUND_US), seed=seed)
-    rounds = frozenset(chance.sample(range(_ROUNDS), lied))
-    running.lie(running.places[0], lambda signer: Liar(chance, signer, rounds, scope))
-    for number in sorted(chance.sample(range(_ROUNDS), parted)):
-        side = sides(4)[chance.below(8)]
-        running.connect(number * _ROUND_US, within([running.places[place] for place in side]))
-        running.connect((number + 1) * _ROUND_US - 1, lambda _one, _other: True)
+def forks(seed: int, partitioned_rounds: int, byzantine_rounds: int, scope: Scope) -> bool:
+    """Run one test with these numbers of faulty rounds, and return whether the honest replicas forked."""
+    rng = RandomStream(seed, f"lies:{partitioned_rounds}:{byzantine_rounds}:{scope}")
+    cluster = Running(usual("pbft"), 4, Lines(_ROUND_US), seed=seed)
+    rounds = frozenset(rng.sample(range(_ROUNDS), byzantine_rounds))
+    cluster.lie(cluster.places[0], lambda signer: Liar(rng, signer, rounds, scope))
+
+    for round_number in sorted(rng.sample(range(_ROUNDS), partitioned_rounds)):
+        side = sides(4)[rng.below(8)]
+        cluster.connect(round_number * _ROUND_US, within([cluster.places[index] for index in side]))
+        cluster.connect((round_number + 1) * _ROUND_US - 1, lambda _sender, _receiver: True)
+
     for number in (1, 2, 3):
-        running.file((number - 1) * 2 * _ROUND_US, number)
-    running.run(15 * SECOND)
-    return running.has_two_ledgers(running.places[1:])
+        cluster.file((number - 1) * 2 * _ROUND_US, number)
+    cluster.run(15 * SECOND)
+    return cluster.has_two_ledgers(cluster.places[1:])
 
 
 def rerun(extent: Extent) -> Iterator[Row]:
-    """Every number of rounds of each kind, with small lies and with any."""
+    """Count the forks for each mutation scope and each number of faulty rounds. There must be none."""
     cases: tuple[tuple[Scope, int, int], ...] = tuple(product(("small", "any"), (1, 2), (0, 1, 2)))
-    for (scope, lied, parted), found in over_processors(partial(_parted, tests=TESTS[extent]), cases, extent):
-        yield equal(f"{scope} lies in {lied}, partitions in {parted} rounds: forks", 0, found)
+    for case, fork_count in over_processors(partial(_count_forks, tests=TESTS[extent]), cases, extent):
+        scope, byzantine_rounds, partitioned_rounds = case
+        label = f"{scope} lies in {byzantine_rounds}, partitions in {partitioned_rounds} rounds: forks"
+        yield equal(label, 0, fork_count)
 
 
-def _parted(case: tuple[Scope, int, int], tests: int) -> int:
-    scope, lied, parted = case
-    return sum(forks(seed, parted, lied, scope) for seed in range(tests))
+def _count_forks(case: tuple[Scope, int, int], tests: int) -> int:
+    scope, byzantine_rounds, partitioned_rounds = case
+    return sum(forks(seed, partitioned_rounds, byzantine_rounds, scope) for seed in range(tests))
 
 
 SMALL_LIES: Final = Measurement(

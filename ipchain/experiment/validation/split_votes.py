@@ -2,7 +2,7 @@
 
 A vote is split when so many servers time out before the first candidate's request arrives that it cannot get a
 majority. With uniform timeouts and a fixed delay the probability is a binomial sum, so a wrong election timer or a
-double vote shows. The tests recompute the sum.
+double vote is detected. The tests recompute the sum.
 """
 
 from collections.abc import Iterator, Mapping
@@ -25,38 +25,40 @@ PUBLISHED: Final = {
     (7, 2, 10): 8.15,
     (9, 3, 10): 11.43,
 }
-"""Split votes in per cent, by members, how many of them are down, and a line's length in per cent of the range."""
+"""The percentage of split votes, by cluster size, servers down, and link delay in per cent of the timeout range."""
 
 SURE: Final[Mapping[Extent, float]] = {"whole": 2.576, "quick": 3.891}
-"""Standard deviations for a 99 % interval.
+"""The half-width of a 99 % confidence interval, in standard deviations.
 
-The quick slice uses 99.99 %, so that unrelated changes to the random draws do not fail it once in a hundred times.
+A quick run uses 99.99 %, so that unrelated changes to the random draws do not fail it once in a hundred times.
 """
 
 _RANGE_US: Final[Micros] = 1 * SECOND
-_QUICK: Final = ((5, 1, 20),)
+_QUICK_CASES: Final = ((5, 1, 20),)
 
 
 def split(case: tuple[int, int, int], count: int) -> int:
-    """How many of so many elections had no winner in their first term; by servers, those down, and length of line."""
-    members, down, line = case
-    among = Elections(members, (_RANGE_US, 2 * _RANGE_US), Lines(_RANGE_US * line // 100), 3)
-    logs = dict.fromkeys(among.seats.offices[down:], 0)
-    return sum(among.hold(logs, "chosen").term > 1 for _ in range(count))
+    """Hold `count` elections, and count those without a winner in the first term. `case` is a key of `PUBLISHED`."""
+    members, down, delay_percent = case
+    elections = Elections(members, (_RANGE_US, 2 * _RANGE_US), Lines(_RANGE_US * delay_percent // 100), 3)
+    logs = dict.fromkeys(elections.seats.offices[down:], 0)
+    return sum(elections.hold(logs, "chosen").term > 1 for _ in range(count))
 
 
 def rerun(extent: Extent) -> Iterator[Row]:
-    """The share of split votes for each size of cluster and length of line."""
+    """Compare the share of split votes for each cluster size and link delay."""
     count = 1_500 if extent == "quick" else 20_000
-    cases = tuple(_QUICK if extent == "quick" else PUBLISHED)
-    for (members, down, line), splits in over_processors(partial(split, count=count), cases, extent):
-        expected = PUBLISHED[members, down, line]
+    cases = tuple(_QUICK_CASES if extent == "quick" else PUBLISHED)
+    for (members, down, delay_percent), splits in over_processors(partial(split, count=count), cases, extent):
+        expected = PUBLISHED[members, down, delay_percent]
         share = expected / 100
-        # Half a vote more on each side, because counts are whole numbers.
-        room = 100 * (SURE[extent] * sqrt(count * share * (1 - share)) + 0.5) / count
-        ours = 100 * splits / count
-        what = f"{members} servers, {down} down, line {line} % of the range"
-        yield between(what, expected, ours, "%", (expected - room, expected + room), f"+-{room:.2f} points")
+        # Add half an election on each side, as a continuity correction.
+        tolerance = 100 * (SURE[extent] * sqrt(count * share * (1 - share)) + 0.5) / count
+        measured = 100 * splits / count
+        label = f"{members} servers, {down} down, line {delay_percent} % of the range"
+        yield between(
+            label, expected, measured, "%", (expected - tolerance, expected + tolerance), f"+-{tolerance:.2f} points"
+        )
 
 
 SPLIT_VOTES: Final = Measurement(

@@ -22,63 +22,68 @@ from ipchain.experiment.validation.seats import IsOpen, Lines
 from ipchain.names import MILLISECOND, SECOND, Micros
 
 Side = frozenset[int]
-"""The places of the machines that are on the side of the first one."""
+"""A two-way partition, given as the indices of the machines on the side of machine 0."""
 
 PROTOCOLS: Final = ("pbft", "hotstuff", "tendermint")
-_LINE: Final = Lines(40 * MILLISECOND)
+_LINKS: Final = Lines(40 * MILLISECOND)
 _ROUND_US: Final[Micros] = 5 * SECOND
-_EVERY: Final = {"whole": 1, "quick": 251}
+_SCHEDULE_STRIDE: Final = {"whole": 1, "quick": 251}
 
 
 def sides(machines: int) -> list[Side]:
-    """All two-way partitions of the machines; the last has all in one group."""
+    """List all two-way partitions of the machines. The last one has all machines in one group."""
     return [
-        frozenset({0, *(place for place in range(1, machines) if chosen >> place & 1)})
-        for chosen in range(0, 2**machines, 2)
+        frozenset({0, *(index for index in range(1, machines) if bitmask >> index & 1)})
+        for bitmask in range(0, 2**machines, 2)
     ]
 
 
 def has_two_ledgers(
     model: str, members: int, twins: int, rounds: Sequence[Side], round_us: Micros, leads_first: int = 0
 ) -> bool:
-    """Whether honest offices fork after these partitions and an equally long connected period.
+    """Return whether honest offices fork under one partition per round, followed by one fully connected round.
 
-    The first offices have twins. `leads_first` is another office that may lead before them.
+    The first `twins` offices have twins. `leads_first` is the index of the first leader.
     """
-    running = Running(usual(model, first_leader=office_codes(members)[leads_first]), members, _LINE, twins=twins)
+    cluster = Running(usual(model, first_leader=office_codes(members)[leads_first]), members, _LINKS, twins=twins)
     for number, side in enumerate(rounds):
-        running.connect(number * round_us, within([running.places[place] for place in side]))
-    running.connect(len(rounds) * round_us, lambda _sender, _receiver: True)
-    for number, place in enumerate(running.places, 1):
-        running.file(0, number, [place])
-    running.run((len(rounds) + 1) * round_us)
-    return running.has_two_ledgers(running.places[twins:members])
+        cluster.connect(number * round_us, within([cluster.places[index] for index in side]))
+    cluster.connect(len(rounds) * round_us, lambda _sender, _receiver: True)
+    for number, address in enumerate(cluster.places, 1):
+        cluster.file(0, number, [address])
+    cluster.run((len(rounds) + 1) * round_us)
+    return cluster.has_two_ledgers(cluster.places[twins:members])
 
 
-def within(together: Sequence[str]) -> IsOpen:
-    """The links that do not cross the partition."""
-    return lambda sender, receiver: (sender in together) == (receiver in together)
+def within(side: Sequence[str]) -> IsOpen:
+    """Build the filter that keeps only those links up that do not cross the partition."""
+    return lambda sender, receiver: (sender in side) == (receiver in side)
 
 
 def rerun(extent: Extent) -> Iterator[Row | Standing]:
     """Count the schedules that fork the ledger; there must be none."""
     for model in PROTOCOLS:
-        if model in MODELS:
-            played, broken = 0, 0
-            cases = tuple(product(range(4), sides(5)))
-            work = partial(_after_one_parting, model=model, every=_EVERY[extent])
-            for done, (_, (count, found)) in enumerate(over_processors(work, cases, extent), 1):
-                played, broken = played + count, broken + found
-                yield Standing(done, len(cases))
-            yield equal(f"{model}, forks in {played:,} schedules", 0, broken)
+        if model not in MODELS:
+            continue
+
+        cases = tuple(product(range(4), sides(5)))
+        work = partial(_count_forks, model=model, stride=_SCHEDULE_STRIDE[extent])
+        total_schedules = 0
+        total_forks = 0
+        for done, (_, counts) in enumerate(over_processors(work, cases, extent), 1):
+            schedules, forks = counts
+            total_schedules += schedules
+            total_forks += forks
+            yield Standing(done, len(cases))
+        yield equal(f"{model}, forks in {total_schedules:,} schedules", 0, total_forks)
 
 
-def _after_one_parting(case: tuple[int, Side], model: str, every: int) -> tuple[int, int]:
-    """Count all schedules, and the forking ones, that begin with this leader and partition."""
-    leads_first, first = case
-    schedules = [(first, *others) for others in product(sides(5), repeat=2)][::every]
-    broken = (has_two_ledgers(model, 4, 1, rounds, _ROUND_US, leads_first) for rounds in schedules)
-    return len(schedules), sum(broken)
+def _count_forks(case: tuple[int, Side], model: str, stride: int) -> tuple[int, int]:
+    """Run every `stride`-th schedule with this first leader and first partition. Count those run and those forking."""
+    first_leader, first_side = case
+    schedules = [(first_side, *later_sides) for later_sides in product(sides(5), repeat=2)][::stride]
+    forks = sum(has_two_ledgers(model, 4, 1, rounds, _ROUND_US, first_leader) for rounds in schedules)
+    return len(schedules), forks
 
 
 TWINS: Final = Measurement(
