@@ -1,6 +1,7 @@
-"""The JSON form of each act, made from the table of acts. The same types check a request and give its schema.
+"""Parses the JSON body of a request for an act, using types that are derived from the table of acts.
 
-Not here: whether the law allows the act (`ipchain.rights`).
+The same types validate a request and generate its JSON Schema. Whether the law allows the act is decided in
+`ipchain.rights`.
 """
 
 import json
@@ -33,13 +34,13 @@ Registers = tuple[OfficeId, ...]
 
 
 def matching(pattern: str, description: str) -> Any:
-    """The type of a text that matches as a whole. Python's `$` would let a final line break pass."""
+    """Build the type of a string that fully matches the pattern. Python's `$` would accept a final line break."""
     schema = {"pattern": f"^(?:{pattern})$"}
     return Annotated[str, Meta(pattern=rf"^(?:{pattern})\Z", description=description, extra_json_schema=schema)]
 
 
 def one_of(*words: str) -> Any:
-    """The type of one of these words."""
+    """Build the type of a string that is one of these words."""
     return Annotated[cast("Any", Literal)[words], Meta(description=f"one of {', '.join(words)}")]
 
 
@@ -48,83 +49,109 @@ _NOT_BLANK: Final = "[^\t-\r\x1c- \x85\xa0\u1680\u2000-\u200a\u2028\u2029\u202f\
 _Name = Annotated[str, Meta(pattern=_NOT_BLANK, description="a text that is not blank")]
 _Amount = Annotated[int, Meta(ge=1, le=LARGEST_AMOUNT, description="a whole amount")]
 
-_PAIRED: Final = {"correct": {"field": ["value"]}, "pay": {"amount": ["currency"], "currency": ["amount"]}}
-"""By verb, the fields that a field needs beside it."""
+_DEPENDENT_FIELDS: Final = {"correct": {"field": ["value"]}, "pay": {"amount": ["currency"], "currency": ["amount"]}}
+"""By verb: for each field, the other fields that it requires."""
 
-_IF_NOT: Final = {"answer": ("accept", "reason")}
-"""By verb, a field and the one that is needed if it is false."""
+_REQUIRED_IF_FALSE: Final = {"answer": ("accept", "reason")}
+"""By verb: a boolean field, and the field that is required if it is false."""
 
 
 def read_act(verb: str, raw: bytes, registers: Registers) -> Action:
-    """The action of a request's body. Raises Refusal."""
+    """Parse and validate the body of a request for this act. Raises Refusal."""
     try:
-        sent = json.loads(raw, object_pairs_hook=_without_repeats, parse_float=_number)
-        msgspec.json.encode(sent)  # it refuses half of a surrogate pair
+        document = json.loads(raw, object_pairs_hook=_reject_duplicate_keys, parse_float=_parse_float)
+        msgspec.json.encode(document)  # rejects lone surrogates
     except (ValueError, OverflowError, RecursionError) as error:
         raise Refusal(400, "not-json", f"the body cannot be read: {error}", "send one JSON object in UTF-8") from None
-    form = form_of(verb, registers)
+
+    request_type = form_of(verb, registers)
     try:
-        body = msgspec.to_builtins(msgspec.convert(sent, form), builtin_types=(date,))
+        body = msgspec.to_builtins(msgspec.convert(document, request_type), builtin_types=(date,))
     except msgspec.ValidationError as error:
-        raise _invalid(verb, form, str(error)) from None
-    needed = [other for name, others in _PAIRED.get(verb, {}).items() if name in body for other in others]
-    if verb in _IF_NOT and not body[_IF_NOT[verb][0]]:
-        needed.append(_IF_NOT[verb][1])
-    for name in needed:
+        raise _build_invalid_refusal(verb, request_type, str(error)) from None
+
+    for name in _list_dependent_fields(verb, body):
         if name not in body:
-            raise _invalid(verb, form, f"A needed field is missing - at `$.{name}`")
+            raise _build_invalid_refusal(verb, request_type, f"A needed field is missing - at `$.{name}`")
     for name, value in body.items():
         if isinstance(value, tuple) and len(set(value)) < len(value):
-            raise _invalid(verb, form, f"An item is repeated - at `$.{name}`")
-    return action_with(verb, {name: _CONVERTED.get(name, _plain)(value) for name, value in body.items()})
+            raise _build_invalid_refusal(verb, request_type, f"An item is repeated - at `$.{name}`")
+
+    values = {name: _CONVERTERS.get(name, _normalise_value)(value) for name, value in body.items()}
+    return action_with(verb, values)
+
+
+def _list_dependent_fields(verb: str, body: Mapping[str, Any]) -> list[str]:
+    """List the fields that are required because of other fields in this body."""
+    required: list[str] = []
+    for name, dependencies in _DEPENDENT_FIELDS.get(verb, {}).items():
+        if name in body:
+            required += dependencies
+    if verb in _REQUIRED_IF_FALSE:
+        flag, dependency = _REQUIRED_IF_FALSE[verb]
+        if not body[flag]:
+            required.append(dependency)
+    return required
 
 
 @cache
 def form_of(verb: str, registers: Registers) -> type[Struct]:
-    """The body of a request for this act."""
-    required, fields = {"right", *ACTS[verb].required}, list[Any]()
-    for name, kind in fields_of(verb).items():
-        typed = _special_types(registers).get(name) or _type_of(kind, registers, is_required=name in required)
-        fields.append((name, typed) if name in required else (name, typed, UNSET))
+    """Build the struct type of the request body for this act."""
+    required = {"right", *ACTS[verb].required}
+    fields: list[Any] = []
+    for name, annotation in fields_of(verb).items():
+        is_required = name in required
+        special_type = _build_special_types(registers).get(name)
+        field_type = special_type or _build_field_type(annotation, registers, is_required=is_required)
+        fields.append((name, field_type) if is_required else (name, field_type, UNSET))
+
     title = f"{VERBS[verb].__name__}Act"
     return msgspec.defstruct(title, fields, kw_only=True, forbid_unknown_fields=True, module=__name__)
 
 
 def rules_of(verb: str) -> dict[str, Any]:
-    """What `read_act` asks of several fields together, as JSON Schema."""
-    rules: dict[str, Any] = {"dependentRequired": _PAIRED[verb]} if verb in _PAIRED else {}
-    if verb in _IF_NOT:
-        flag, needed = _IF_NOT[verb]
-        rules["anyOf"] = [{"properties": {flag: {"const": True}}}, {"required": [needed]}]
-    return rules
+    """Express as JSON Schema the dependencies between fields that `read_act` enforces."""
+    schema: dict[str, Any] = {}
+    if verb in _DEPENDENT_FIELDS:
+        schema["dependentRequired"] = _DEPENDENT_FIELDS[verb]
+    if verb in _REQUIRED_IF_FALSE:
+        flag, dependency = _REQUIRED_IF_FALSE[verb]
+        schema["anyOf"] = [{"properties": {flag: {"const": True}}}, {"required": [dependency]}]
+    return schema
 
 
-def _type_of(kind: Any, registers: Registers, *, is_required: bool = True) -> Any:
-    if get_origin(kind) is tuple:
-        item = get_args(kind)[0]
+def _build_field_type(annotation: Any, registers: Registers, *, is_required: bool = True) -> Any:
+    """Derive the constrained type of a request's field from the annotation of the action's field."""
+    if get_origin(annotation) is tuple:
+        item_annotation = get_args(annotation)[0]
         nice_class = Annotated[int, Meta(ge=1, le=45, description="a Nice class from 1 to 45")]
-        return _list_of(nice_class if item is int else _type_of(item, registers), at_least=int(is_required))
-    return {
-        bool: Annotated[bool, Meta(description="true or false")],
-        int: Annotated[int, Meta(ge=0, le=10_000, description="a whole number up to 10000")],
-        OfficeId: one_of(*sorted(registers)),
-    }.get(kind, _Name if is_required else Annotated[str, Meta(description="a text")])
+        item_type = nice_class if item_annotation is int else _build_field_type(item_annotation, registers)
+        return _build_list_type(item_type, at_least=int(is_required))
+
+    if annotation is bool:
+        return Annotated[bool, Meta(description="true or false")]
+    if annotation is int:
+        return Annotated[int, Meta(ge=0, le=10_000, description="a whole number up to 10000")]
+    if annotation is OfficeId:
+        return one_of(*sorted(registers))
+    return _Name if is_required else Annotated[str, Meta(description="a text")]
 
 
-def _list_of(item: Any, what: str = "", at_least: int = 0) -> Any:
-    description = f"a list without repeats; each item is {what or _wanted(item)}"
+def _build_list_type(item_type: Any, item_description: str = "", at_least: int = 0) -> Any:
+    description = f"a list without repeats; each item is {item_description or _describe_type(item_type)}"
     meta = Meta(min_length=at_least, description=description, extra_json_schema={"uniqueItems": True})
-    return Annotated[GenericAlias(tuple, (item, ...)), meta]
+    return Annotated[GenericAlias(tuple, (item_type, ...)), meta]
 
 
 @cache
-def _special_types(registers: Registers) -> Mapping[str, Any]:
-    """The fields that allow less than their type in the action does."""
+def _build_special_types(registers: Registers) -> Mapping[str, Any]:
+    """Build the types of the fields that accept fewer values than their annotation in the action suggests."""
 
-    def pairs(first: Any, second: Any, example: str) -> Any:
-        return _list_of(GenericAlias(tuple, (first, second)), f"a pair such as {example}")
+    def build_pair_list(first: Any, second: Any, example: str) -> Any:
+        return _build_list_type(GenericAlias(tuple, (first, second)), f"a pair such as {example}")
 
-    office, currency = one_of(*sorted(registers)), one_of(*CURRENCIES)
+    office = one_of(*sorted(registers))
+    currency = one_of(*CURRENCIES)
     period = matching("[1-9][0-9]{0,3} (day|month|year)s?", "a period such as '3 months'")
     terms = [("amount", _Amount), ("currency", currency), ("every", period)]
     royalty = msgspec.defstruct("Royalty", terms, forbid_unknown_fields=True, module=__name__)
@@ -139,49 +166,61 @@ def _special_types(registers: Registers) -> Mapping[str, Any]:
         "reason": one_of(*OF_REGISTERS),
         "ground": one_of(*GROUNDS),
         "duty": one_of(*FEES, ROYALTY),
-        "duties": pairs(office, one_of(*FEES), '["DE", "annual-fee"]'),
-        "awaits": pairs(office, one_of(ADVERTISE, GRANT), '["EM", "advertise"]'),
-        "homes": pairs(_Name, one_of(*sorted({*real_codes(), *ALL_INVENTED_CODES})), '["birch", "VE"]'),
+        "duties": build_pair_list(office, one_of(*FEES), '["DE", "annual-fee"]'),
+        "awaits": build_pair_list(office, one_of(ADVERTISE, GRANT), '["EM", "advertise"]'),
+        "homes": build_pair_list(_Name, one_of(*sorted({*real_codes(), *ALL_INVENTED_CODES})), '["birch", "VE"]'),
         "royalty": Annotated[royalty, Meta(description='{"amount": 1000, "currency": "USD", "every": "3 months"}')],
         "amount": _Amount,
         "currency": currency,
     }
 
 
-def _plain(value: Any) -> Any:
-    """A value as the command line enters it: a text without outer blanks, and a day as its ordinal."""
+def _normalise_value(value: Any) -> Any:
+    """Convert a value to the form that the command line enters: strings are stripped, and dates become ordinals."""
     if isinstance(value, tuple):
-        return tuple(map(_plain, value))
-    return value.strip() if isinstance(value, str) else value.toordinal() if isinstance(value, date) else value
+        return tuple(map(_normalise_value, value))
+    if isinstance(value, str):
+        return value.strip()
+    if isinstance(value, date):
+        return value.toordinal()
+    return value
 
 
-def _royalty(terms: Mapping[str, Any]) -> RoyaltyTerms:
+def _parse_royalty(terms: Mapping[str, Any]) -> RoyaltyTerms:
     count, unit = terms["every"].removesuffix("s").split()
-    years, months, days = (int(count) * (unit == one) for one in ("year", "month", "day"))
+    years = int(count) if unit == "year" else 0
+    months = int(count) if unit == "month" else 0
+    days = int(count) if unit == "day" else 0
     return RoyaltyTerms(terms["amount"], terms["currency"], (years, months, days))
 
 
-_CONVERTED: Final[Mapping[str, Callable[[Any], Any]]] = {"share": Fraction, "royalty": _royalty}
+_CONVERTERS: Final[Mapping[str, Callable[[Any], Any]]] = {"share": Fraction, "royalty": _parse_royalty}
 
 
-def _without_repeats(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
-    if len(found := dict(pairs)) < len(pairs):
+def _reject_duplicate_keys(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
+    json_object = dict(pairs)
+    if len(json_object) < len(pairs):
         raise ValueError("a field is given twice")
-    return found
+    return json_object
 
 
-def _number(text: str) -> float:
-    """JSON Schema takes `9.0` for a whole number."""
-    return int(number) if (number := float(text)).is_integer() else number
+def _parse_float(text: str) -> float:
+    """Parse a JSON float. Return an int for a value such as `9.0`, which JSON Schema counts as an integer."""
+    number = float(text)
+    return int(number) if number.is_integer() else number
 
 
-def _wanted(kind: Any) -> str:
-    return str(get_args(kind)[-1].description)
+def _describe_type(field_type: Any) -> str:
+    return str(get_args(field_type)[-1].description)
 
 
-def _invalid(verb: str, form: type[Struct], why: str) -> Refusal:
-    fields = {one.name: one.type for one in msgspec.structs.fields(form)}
-    named = re.search(r"(?:at `\$\.|required field `)(\w+)[^`]*`$", why)
-    name = named[1] if named else ""
-    remedy = f"'{name}' is {_wanted(fields[name])}" if name in fields else f"its fields are {', '.join(fields)}"
-    return Refusal(400, "invalid", f"this is no request to {verb}: {truncate(why, 200)}", remedy)
+def _build_invalid_refusal(verb: str, request_type: type[Struct], message: str) -> Refusal:
+    """Turn a validation message into a refusal whose remedy describes the offending field, or lists all fields."""
+    field_types = {field.name: field.type for field in msgspec.structs.fields(request_type)}
+    match = re.search(r"(?:at `\$\.|required field `)(\w+)[^`]*`$", message)
+    name = match[1] if match else ""
+    if name in field_types:
+        remedy = f"'{name}' is {_describe_type(field_types[name])}"
+    else:
+        remedy = f"its fields are {', '.join(field_types)}"
+    return Refusal(400, "invalid", f"this is no request to {verb}: {truncate(message, 200)}", remedy)

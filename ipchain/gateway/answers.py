@@ -1,4 +1,4 @@
-"""What the gateway answers, as JSON. The docstrings are the descriptions in the OpenAPI file."""
+"""The JSON response bodies of the gateway. The class docstrings are the descriptions in the OpenAPI document."""
 
 from datetime import UTC, date, datetime
 from typing import Literal, Self
@@ -35,12 +35,23 @@ class Entry(Struct, frozen=True):
 
     @classmethod
     def of(cls, listed: ListedEntry) -> Self:
-        """From the office's reply."""
-        one, reason = read(SignedTransaction(listed.body, b"")), listed.reason
+        """Convert an entry as the office lists it."""
+        parsed = read(SignedTransaction(listed.body, b""))
+        reason = listed.reason
         message = str(OF_REGISTERS.get(reason) or OF_VOTES.get(reason) or "") if reason else ""
-        block, entry = (listed.height, one.entry.hex()) if listed.height else (None, None)
-        on = None if one.action is None else listed.counted_on
-        return cls(one.signer, one.reference, one.verb, one.right, listed.outcome, reason, message, block, entry, on)
+        is_in_block = bool(listed.height)
+        return cls(
+            office=parsed.signer,
+            reference=parsed.reference,
+            act=parsed.verb,
+            right=parsed.right,
+            state=listed.outcome,
+            reason=reason,
+            message=message,
+            block=listed.height if is_in_block else None,
+            entry=parsed.entry.hex() if is_in_block else None,
+            on=None if parsed.action is None else listed.counted_on,
+        )
 
 
 class Block(Struct, frozen=True):
@@ -54,8 +65,9 @@ class Block(Struct, frozen=True):
 
     @classmethod
     def of(cls, told: BlockTold) -> Self:
-        """From the office's reply."""
-        header, entries = told.header, [Entry.of(one) for one in told.entries]
+        """Convert the office's reply about a block."""
+        header = told.header
+        entries = [Entry.of(listed) for listed in told.entries]
         time = datetime.fromtimestamp(header.time // SECOND, UTC)
         return cls(header.height, header.digest.hex(), header.previous.hex(), time, entries)
 
@@ -105,7 +117,7 @@ class Right(Struct, frozen=True):
 
     @classmethod
     def of(cls, told: RightTold) -> Self:
-        """From the office's reply on a right that exists."""
+        """Convert the office's reply about a right, which must exist."""
         view = told.view
         assert view is not None
         return cls(
@@ -114,12 +126,14 @@ class Right(Struct, frozen=True):
             words=view.words,
             nice_classes=view.nice_classes,
             origin=view.origin,
-            owners=[Owner(party, f"{part}/{whole}") for party, part, whole in view.owners],
+            owners=[Owner(party, f"{numerator}/{denominator}") for party, numerator, denominator in view.owners],
             registers=told.entries,
             awaiting=view.awaiting,
             frozen_at=view.frozen_at,
             licences=view.licences,
-            interests=[Interest(one.office, one.sort, one.holder, rank) for one, rank in view.interests],
+            interests=[
+                Interest(interest.office, interest.sort, interest.holder, rank) for interest, rank in view.interests
+            ],
             on=told.on,
             height=told.height,
         )

@@ -1,4 +1,4 @@
-"""A gateway's one connection to its office, which it opens again when the office has restarted."""
+"""A gateway's single connection to its office, which is reopened when the office has restarted."""
 
 import asyncio
 from contextlib import AsyncExitStack
@@ -10,7 +10,10 @@ from ipchain.node.control_client import ControlClient, connect
 
 
 class OfficeLink:
-    """`data` is the data folder of the office `code`. `registers` are known after the first connection."""
+    """The connection to the office `code`, whose data folder is `data`.
+
+    `registers` are the offices of the network. They are empty until the first connection.
+    """
 
     def __init__(self, code: OfficeId, data: Path) -> None:
         self.code = code
@@ -18,21 +21,25 @@ class OfficeLink:
         self.registers: tuple[OfficeId, ...] = ()
         self._client: ControlClient | None = None
         self._open = AsyncExitStack()
-        self._connecting = asyncio.Lock()
+        self._connect_lock = asyncio.Lock()
 
     async def client(self) -> ControlClient:
-        """The connection. Raises OfficeGone, RequestRefused beside an older release, and ComputerError."""
-        async with self._connecting:
+        """Return the connection, and open it first if necessary.
+
+        Raises OfficeGone, ComputerError, and RequestRefused if the office runs an older release.
+        """
+        async with self._connect_lock:
             if self._client is None or self._client.gone.is_set():
                 await self.close()
                 client = await self._open.enter_async_context(connect(self.data))
                 status = await client.standing()
                 if status.office != self.code:
                     raise ComputerError(f"the office in {self.data} is {status.office}, not {self.code}")
-                await client.members()  # an office of an older release lacks it, and must get no filing
-                self._client, self.registers = client, status.registers
+                await client.members()  # fails on an office of an older release, which must not get any filing
+                self._client = client
+                self.registers = status.registers
             return self._client
 
     async def close(self) -> None:
-        """End the connection."""
+        """Close the connection."""
         await self._open.aclose()

@@ -1,4 +1,4 @@
-"""The OpenAPI file of a gateway, made from its routes and the table of acts."""
+"""Generates the OpenAPI document of a gateway from its routes and the table of acts."""
 
 import inspect
 import re
@@ -16,47 +16,58 @@ from ipchain.version import VERSION
 
 @cache
 def openapi(registers: Registers, *, reads_need_token: bool) -> dict[str, Any]:
-    """The document for a network of these offices."""
-    forms = {verb: form_of(verb, registers) for verb in VERBS}
-    answers = (kind for route in ROUTES for kind in route.answers.values() if kind)
-    types = [Problem, *answers, *forms.values(), *PARAMETERS.values()]
+    """Build the document for a network of these offices."""
+    request_types = {verb: form_of(verb, registers) for verb in VERBS}
+    response_types = (body_type for route in ROUTES for body_type in route.answers.values() if body_type)
+    types = [Problem, *response_types, *request_types.values(), *PARAMETERS.values()]
     references, schemas = json.schema_components(types, ref_template="#/components/schemas/{name}")
-    schema_of: dict[Any, Any] = {None: {"type": "string"}, **dict(zip(types, references, strict=True))}
+    # The type None stands for a text body.
+    schema_by_type: dict[Any, Any] = {None: {"type": "string"}, **dict(zip(types, references, strict=True))}
 
-    def operation(route: Route, name: str, body: Any) -> dict[str, Any]:
-        content = {media: {"schema": schema_of[kind]} for media, kind in route.answers.items()}
-        problem = {"description": "An error.", "content": {PROBLEM: {"schema": schema_of[Problem]}}}
-        in_path = [
-            {"name": one, "in": "path", "required": True, "schema": {"type": "string", "minLength": 1}}
-            for one in re.findall(r"{(\w+):path}", route.path)
-        ]
-        others = [
-            {"name": one, "in": "header" if one[0].isupper() else "query", "required": one in REQUIRED}
-            | {"schema": schema_of[PARAMETERS[one]]}
-            for one in route.parameters
-        ]
-        described: dict[str, Any] = {
-            "operationId": name,
+    def describe_operation(route: Route, operation_id: str, request_type: Any) -> dict[str, Any]:
+        content = {media: {"schema": schema_by_type[body_type]} for media, body_type in route.answers.items()}
+        problem = {"description": "An error.", "content": {PROBLEM: {"schema": schema_by_type[Problem]}}}
+        operation: dict[str, Any] = {
+            "operationId": operation_id,
             "description": inspect.getdoc(route.handle),
-            "parameters": in_path + others,
+            "parameters": _describe_parameters(route, schema_by_type),
             "security": [{"token": []}] if route.takes or reads_need_token else [],
             "responses": {"2XX": {"description": "The answer.", "content": content}, "default": problem},
         }
-        sent = {"required": True, "content": {route.takes: {"schema": schema_of[body]}}}
-        return {"post": {**described, "requestBody": sent}} if route.takes else {"get": described}
+        if not route.takes:
+            return {"get": operation}
+        request_body = {"required": True, "content": {route.takes: {"schema": schema_by_type[request_type]}}}
+        return {"post": {**operation, "requestBody": request_body}}
 
     paths: dict[str, Any] = {}
     for route in ROUTES:
         if "{verb}" in route.path:
-            paths |= {route.path.format(verb=verb): operation(route, verb, form) for verb, form in forms.items()}
+            for verb, request_type in request_types.items():
+                paths[route.path.format(verb=verb)] = describe_operation(route, verb, request_type)
         else:
-            paths[route.path.replace(":path", "")] = operation(route, route.handle.__name__, None)
-    for verb, form in forms.items():
-        schemas[form.__name__] |= {"description": str(VERBS[verb].__doc__).partition(".")[0] + ".", **rules_of(verb)}
-    about = "One office of a network of ipchain. Simulated law, no legal effect."
+            paths[route.path.replace(":path", "")] = describe_operation(route, route.handle.__name__, None)
+
+    for verb, request_type in request_types.items():
+        first_sentence = str(VERBS[verb].__doc__).partition(".")[0] + "."
+        schemas[request_type.__name__] |= {"description": first_sentence, **rules_of(verb)}
+
+    description = "One office of a network of ipchain. Simulated law, no legal effect."
     return {
         "openapi": "3.1.0",
-        "info": {"title": "ipchain gateway", "version": VERSION, "description": about},
+        "info": {"title": "ipchain gateway", "version": VERSION, "description": description},
         "paths": paths,
         "components": {"schemas": schemas, "securitySchemes": {"token": {"type": "http", "scheme": "bearer"}}},
     }
+
+
+def _describe_parameters(route: Route, schema_by_type: dict[Any, Any]) -> list[dict[str, Any]]:
+    """Describe the route's path parameters, and then its header and query parameters."""
+    parameters: list[dict[str, Any]] = [
+        {"name": name, "in": "path", "required": True, "schema": {"type": "string", "minLength": 1}}
+        for name in re.findall(r"{(\w+):path}", route.path)
+    ]
+    for name in route.parameters:
+        location = "header" if name[0].isupper() else "query"
+        schema = schema_by_type[PARAMETERS[name]]
+        parameters.append({"name": name, "in": location, "required": name in REQUIRED, "schema": schema})
+    return parameters

@@ -1,4 +1,7 @@
-"""The page of a running network, as one office sees it: members, the newest entries, and a search for rights."""
+"""The gateway's HTML page: the members of the network, the newest entries and a search for rights.
+
+It shows the running network as one office sees it.
+"""
 
 from collections.abc import Sequence
 from typing import Final
@@ -27,130 +30,145 @@ NEWEST_ENTRIES: Final = 30
 NEWEST_BLOCKS: Final = 100
 MOST_FOUND: Final = 20
 
-_Placed = tuple[BlockTold, ListedEntry]
+_EntryInBlock = tuple[BlockTold, ListedEntry]
 
 
 async def page(call: Call) -> Response:
-    """The page. Its script fetches it again, without the search."""
-    say, status, text = _writer(call.request), await status_of(call.office), call.given.get("q", "").strip()
-    found: Content = None
-    if text:
-        told, following = await search(call, 0, MOST_FOUND)
-        named = await call.office.read(text, call.on)
-        best = {one.view.right: Right.of(one) for one in (named, *told) if one.view}
-        more = say("first-found", count=len(best)) if following else ""
-        found = (_rights(list(best.values()), say), Paragraph(more, "note")) if best else Paragraph(say("none-found"))
-    newest = await _newest(call.office)
-    leads = say("leads", office=status.leader, height=status.height) if status.leader else say("no-leader")
-    answering = sum(one.answers for one in status.members)
-    return _page(
+    """Serve the page. Its script refreshes it by fetching it again without the search."""
+    say = _choose_localizer(call.request)
+    status = await status_of(call.office)
+    query = call.given.get("q", "").strip()
+    search_results = await _build_search_results(call, query, say) if query else None
+    newest = await _fetch_newest_entries(call.office)
+
+    leader_text = say("leads", office=status.leader, height=status.height) if status.leader else say("no-leader")
+    responding = sum(member.answers for member in status.members)
+    return _render_page(
         say,
         status.office,
         title=say("title", network=status.network, office=status.office),
-        answer=(leads, say("answering", count=answering, members=len(status.members), waiting=status.waiting)),
+        answer=(leader_text, say("answering", count=responding, members=len(status.members), waiting=status.waiting)),
         ailment=status.ailment,
-        text=text,
+        text=query,
         parts={
-            "found": found,
-            "members": _members(status, say),
-            "entries": _entries(newest, say) if newest else Paragraph(say("no-entries")),
+            "found": search_results,
+            "members": _build_members_table(status, say),
+            "entries": _build_entries_table(newest, say) if newest else Paragraph(say("no-entries")),
         },
     )
 
 
+async def _build_search_results(call: Call, query: str, say: SectionLocalizer) -> Content:
+    """Search for rights. A right whose name is exactly the query comes first."""
+    matches, next_offset = await search(call, 0, MOST_FOUND)
+    exact_match = await call.office.read(query, call.on)
+    rights = {match.view.right: Right.of(match) for match in (exact_match, *matches) if match.view}
+    note = say("first-found", count=len(rights)) if next_offset else ""
+    if not rights:
+        return Paragraph(say("none-found"))
+    return _build_rights_table(list(rights.values()), say), Paragraph(note, "note")
+
+
 def page_of_problem(request: Request, office: str, problem: Problem) -> Response:
-    """The page while the office does not answer."""
-    say = _writer(request)
-    response = _page(
+    """Render the page that is shown while the office does not respond."""
+    say = _choose_localizer(request)
+    response = _render_page(
         say, office, title=office, answer=(say("down", office=office),), ailment=problem.detail, text="", parts={}
     )
     response.status_code = problem.status
     return response
 
 
-def _page(say: SectionLocalizer, office: str, **facts: object) -> Response:
+def _render_page(say: SectionLocalizer, office: str, **facts: object) -> Response:
     draw = Html(say.language, ENGLISH).draw
-    styles, scripts = ("page/assets/page.css", "page/assets/network.css"), ("page/assets/network.js",)
-    shown = {"say": say, "draw": draw, "office": office, "language": language_tag(say.language), **facts}
-    return HTMLResponse(bare("network.html.j2", styles, scripts, is_served=True, **shown))
+    styles = ("page/assets/page.css", "page/assets/network.css")
+    scripts = ("page/assets/network.js",)
+    context = {"say": say, "draw": draw, "office": office, "language": language_tag(say.language), **facts}
+    return HTMLResponse(bare("network.html.j2", styles, scripts, is_served=True, **context))
 
 
-def _writer(request: Request) -> SectionLocalizer:
-    asked = request.query_params.get("lang") or request.headers.get("accept-language", "")
-    return SectionLocalizer(next((one for one in LANGUAGES if asked.lower().startswith(one)), ENGLISH), "network")
+def _choose_localizer(request: Request) -> SectionLocalizer:
+    """Choose the language from the `lang` parameter or the Accept-Language header. The default is English."""
+    preference = request.query_params.get("lang") or request.headers.get("accept-language", "")
+    language = next((code for code in LANGUAGES if preference.lower().startswith(code)), ENGLISH)
+    return SectionLocalizer(language, "network")
 
 
-async def _newest(office: ControlClient) -> list[_Placed]:
-    height = (await office.read_blocks(0, 0)).height
-    found: list[_Placed] = []
-    for at in range(height, max(0, height - NEWEST_BLOCKS), -1):
-        for block in (await office.read_blocks(at, 1)).blocks:
-            found += ((block, one) for one in reversed(block.entries))
-        if len(found) >= NEWEST_ENTRIES:
+async def _fetch_newest_entries(office: ControlClient) -> list[_EntryInBlock]:
+    head_height = (await office.read_blocks(0, 0)).height
+    entries: list[_EntryInBlock] = []
+    for height in range(head_height, max(0, head_height - NEWEST_BLOCKS), -1):
+        for block in (await office.read_blocks(height, 1)).blocks:
+            entries += ((block, listed) for listed in reversed(block.entries))
+        if len(entries) >= NEWEST_ENTRIES:
             break
-    return found[:NEWEST_ENTRIES]
+    return entries[:NEWEST_ENTRIES]
 
 
-def _members(status: Status, say: SectionLocalizer) -> Table:
-    def role(one: MemberTold) -> str:
-        roles = {"leader": one.office == status.leader, "this-office": one.office == status.office}
-        return say.list(say(key) for key, has in roles.items() if has)
+def _build_members_table(status: Status, say: SectionLocalizer) -> Table:
+    def describe_role(member: MemberTold) -> str:
+        roles = {"leader": member.office == status.leader, "this-office": member.office == status.office}
+        return say.list(say(key) for key, has_role in roles.items() if has_role)
 
-    def progress(one: MemberTold) -> Content:
-        if not one.answers:
+    def describe_progress(member: MemberTold) -> Content:
+        if not member.answers:
             return badge("stop", say("silent"))
-        if one.height is None:
+        if member.height is None:
             return badge("wait", say("unreported"))
-        behind = status.height - one.height
+        behind = status.height - member.height
         return badge("wait", say("behind", count=behind)) if behind > 0 else badge("good", say("level"))
 
     return say.table(
         "members",
         say("members"),
         status.members,
-        member=lambda one: one.office,
-        role=role,
-        height=lambda one: "" if one.height is None else say.number(one.height),
-        progress=progress,
+        member=lambda member: member.office,
+        role=describe_role,
+        height=lambda member: "" if member.height is None else say.number(member.height),
+        progress=describe_progress,
     )
 
 
-def _entries(newest: Sequence[_Placed], say: SectionLocalizer) -> Table:
+def _build_entries_table(newest: Sequence[_EntryInBlock], say: SectionLocalizer) -> Table:
     of_rights = SectionLocalizer(say.language, "rights")
     rows: list[Sequence[Content]] = []
     for block, listed in newest:
-        entry, (details, _) = Entry.of(listed), details_of(listed.body)
-        did = action_said(entry.act, details, of_rights) if entry.act in ALL_VERBS else say("other", act=entry.act)
+        entry = Entry.of(listed)
+        details, _ = details_of(listed.body)
+        action = action_said(entry.act, details, of_rights) if entry.act in ALL_VERBS else say("other", act=entry.act)
         key, tone = outcome_of(entry.state)
         reason = OF_REGISTERS.get(entry.reason) or OF_VOTES.get(entry.reason)
         time = Block.of(BlockTold(block.header, ())).time
-        rows.append(
-            (
-                add_notes(say.number(listed.height), Span(f"{time:%Y-%m-%d %H:%M:%S} UTC", "time")),
-                entry.office,
-                entry.right and add_notes(AuthorText(entry.right), details.words and AuthorText(details.words)),
-                of_rights("attempt", did=did) if entry.state == "refused" else did,
-                add_notes(badge(tone, say(key)), reason and reason.text(say.language)),
-            )
-        )
+
+        block_cell = add_notes(say.number(listed.height), Span(f"{time:%Y-%m-%d %H:%M:%S} UTC", "time"))
+        right_cell = _build_right_cell(entry.right, details.words) if entry.right else ""
+        action_cell = of_rights("attempt", did=action) if entry.state == "refused" else action
+        result_cell = add_notes(badge(tone, say(key)), reason and reason.text(say.language))
+        rows.append((block_cell, entry.office, right_cell, action_cell, result_cell))
     head = (say("block"), say("rights.head-office"), say("right"), say("rights.head-did"), say("rights.head-result"))
     return Table(head, rows, "entries", say("entries"))
 
 
-def _rights(found: Sequence[Right], say: SectionLocalizer) -> Table:
-    def states(one: Right) -> str:
-        entered = (f"{part.office} {say.status(part.state)}" for part in one.registers)
-        return say.list((*entered, *(say("awaited", office=office) for office in one.awaiting)))
+def _build_right_cell(right: str, words: str) -> Content:
+    return add_notes(AuthorText(right), words and AuthorText(words))
+
+
+def _build_rights_table(rights: Sequence[Right], say: SectionLocalizer) -> Table:
+    def describe_owners(right: Right) -> AuthorText:
+        return AuthorText(say.list(f"{owner.party} {owner.share}".removesuffix(" 1/1") for owner in right.owners))
+
+    def describe_states(right: Right) -> str:
+        entered = (f"{part.office} {say.status(part.state)}" for part in right.registers)
+        awaited = (say("awaited", office=office) for office in right.awaiting)
+        return say.list((*entered, *awaited))
 
     return say.table(
         "rights",
         say("search"),
-        found,
-        right=lambda one: add_notes(AuthorText(one.right), one.words and AuthorText(one.words)),
-        kind=lambda one: say(f"status.kind-{one.kind}"),
-        owners=lambda one: AuthorText(
-            say.list(f"{owner.party} {owner.share}".removesuffix(" 1/1") for owner in one.owners)
-        ),
-        states=states,
-        as_of=lambda one: say.number(one.height),
+        rights,
+        right=lambda right: _build_right_cell(right.right, right.words),
+        kind=lambda right: say(f"status.kind-{right.kind}"),
+        owners=describe_owners,
+        states=describe_states,
+        as_of=lambda right: say.number(right.height),
     )

@@ -28,7 +28,7 @@ class Problem(Struct, frozen=True):
 
 
 class Refusal(IpchainError):
-    """The gateway does not carry out a request."""
+    """Raised when the gateway rejects a request. `problem` is the body of the error response."""
 
     def __init__(self, status: int, code: str, detail: str, remedy: str) -> None:
         super().__init__(detail)
@@ -36,5 +36,5 @@ class Refusal(IpchainError):
         self.problem = Problem(HTTPStatus(status).phrase, status, code, detail, remedy)
 
     def response(self) -> Response:
-        """The answer to the client."""
+        """Build the HTTP response for the client."""
         return Response(json.encode(self.problem), self.problem.status, _HEADERS.get(self.problem.status), PROBLEM)

@@ -1,8 +1,7 @@
-"""The routes of the gateway: what each takes, asks of the office, and answers.
+"""The routes of the gateway. Each handler reads its parameters, queries the office and builds the response.
 
-A route uses only the reading requests of the control socket, `HandIn` with an act on a right, and vouchers.
-
-Not here: tokens and limits (`server`).
+Handlers use only the read requests of the control socket, `HandIn` with an act on a right, and vouchers. A handler's
+name and docstring appear in the OpenAPI document. Tokens and rate limits are checked in `server`.
 """
 
 import asyncio
@@ -65,13 +64,13 @@ PARAMETERS: Final[Mapping[str, Any]] = {
     "goods": Annotated[str, Meta(description="a batch of goods under the right")],
     "lang": Annotated[str, Meta(description="the code of a language")],
 }
-"""The type of every parameter. One that begins with a capital is a header, the others stand in the query."""
+"""The type of every parameter. Names that begin with a capital letter are headers; the others are in the query."""
 
 REQUIRED: Final = frozenset({"Idempotency-Key"})
 
 
 class Call(NamedTuple):
-    """A request with its checked parameters, and the connection to the office."""
+    """A request with its validated parameters (`given`), and the connection to the office."""
 
     request: Request
     given: Mapping[str, Any]
@@ -80,61 +79,78 @@ class Call(NamedTuple):
 
     @property
     def on(self) -> date:
-        """The legal date that was asked for, or today in UTC."""
+        """The requested legal date; by default today in UTC."""
         return self.given.get("on") or datetime.now(UTC).date()
 
     @property
     def wait_s(self) -> int:
-        """How long the client prefers to wait (RFC 7240)."""
-        found = re.search(r'\bwait *= *"?([0-9]{1,9})', self.given.get("Prefer", ""), re.IGNORECASE)
-        return min(int(found[1]), LONGEST_WAIT_S) if found else 0
+        """How many seconds the client prefers to wait (RFC 7240), up to the gateway's limit."""
+        match = re.search(r'\bwait *= *"?([0-9]{1,9})', self.given.get("Prefer", ""), re.IGNORECASE)
+        return min(int(match[1]), LONGEST_WAIT_S) if match else 0
 
     async def body(self, most_bytes: int) -> bytes:
-        """The body. Raises Refusal as soon as it is too long or too slow."""
-        raw = bytearray()
+        """Read the body. Raises Refusal as soon as it is too long or too slow."""
         try:
             async with asyncio.timeout(BODY_TIMEOUT_S):
-                if int(self.request.headers.get("content-length", 0)) <= most_bytes:
-                    async for piece in self.request.stream():
-                        raw += piece
-                        if len(raw) > most_bytes:
-                            break
-                    else:
-                        return bytes(raw)
+                body = await _read_limited_body(self.request, most_bytes)
         except TimeoutError:
             raise Refusal(408, "slow", f"the body took over {BODY_TIMEOUT_S} s", "send it again") from None
-        raise Refusal(413, "too-long", f"a body has at most {most_bytes:,} bytes", "shorten it")
+        if body is None:
+            raise Refusal(413, "too-long", f"a body has at most {most_bytes:,} bytes", "shorten it")
+        return body
+
+
+async def _read_limited_body(request: Request, max_bytes: int) -> bytes | None:
+    """Read the body; return None as soon as its declared or actual length exceeds the limit."""
+    if int(request.headers.get("content-length", 0)) > max_bytes:
+        return None
+
+    body = bytearray()
+    async for chunk in request.stream():
+        body += chunk
+        if len(body) > max_bytes:
+            return None
+    return bytes(body)
 
 
 def prefers(request: Request, media: str) -> bool:
-    """True if the client ranks this media type above JSON, and asks for no page as a browser does."""
-    ranks = {}
-    for one in request.headers.get("accept", "").lower().split(","):
-        quality = re.search(r";\s*q=([01](?:\.[0-9]*)?)", one)
-        ranks[one.partition(";")[0].strip()] = float(quality[1]) if quality else 1
-    return ranks.get(media, 0) > max(ranks.get(JSON, 0), ranks.get("text/html", 0))
+    """Return whether the Accept header ranks this media type above JSON, and above the HTML that browsers ask for."""
+    qualities = {}
+    for media_range in request.headers.get("accept", "").lower().split(","):
+        media_type = media_range.partition(";")[0].strip()
+        match = re.search(r";\s*q=([01](?:\.[0-9]*)?)", media_range)
+        qualities[media_type] = float(match[1]) if match else 1
+    return qualities.get(media, 0) > max(qualities.get(JSON, 0), qualities.get("text/html", 0))
 
 
 def reply(value: object, status: int = 200, headers: Mapping[str, str] | None = None) -> Response:
-    """A value as JSON, in one line."""
+    """Build a response with the value as one line of JSON."""
     return Response(json.encode(value) + b"\n", status, headers, JSON)
 
 
 async def file(call: Call) -> Response:
     """File an act. 202: stored and pending; 200: decided, so read `state`. Repeat with the same key when in doubt."""
-    verb, key = call.request.path_params["verb"], call.given["Idempotency-Key"].strip('"')
+    verb = call.request.path_params["verb"]
+    key = call.given["Idempotency-Key"].strip('"')
     if verb not in VERBS:
         raise Refusal(404, "unknown-act", f"there is no act '{truncate(verb)}'", f"use one of {', '.join(VERBS)}")
     action = read_act(verb, await call.body(MOST_BODY_BYTES), call.link.registers)
-    taken = await call.office.hand_in(call.on, key, action)
-    if taken.refusal == "too-long" and not taken.is_in:
-        raise Refusal(413, taken.refusal, f"a signed entry has at most {MOST_BODY_BYTES:,} bytes", "shorten it")
-    listed = await call.office.read_filing(key, 0 if taken.is_other else call.wait_s) if taken.is_in else None
+
+    submission = await call.office.hand_in(call.on, key, action)
+    if submission.refusal == "too-long" and not submission.is_in:
+        raise Refusal(413, submission.refusal, f"a signed entry has at most {MOST_BODY_BYTES:,} bytes", "shorten it")
+
+    listed = None
+    if submission.is_in:
+        wait_s = 0 if submission.is_other else call.wait_s
+        listed = await call.office.read_filing(key, wait_s)
     if listed is None:
-        raise Refusal(503, taken.refusal or "not-taken", "the office cannot take it now", "repeat the request later")
+        code = submission.refusal or "not-taken"
+        raise Refusal(503, code, "the office cannot take it now", "repeat the request later")
     if not is_entry_of(action, listed.body):
         remedy = f"use a new key; {API}/filings/{key} shows the first request"
         raise Refusal(409, "key-reused", f"another request has the key '{key}', so this one is not entered", remedy)
+
     return reply(Entry.of(listed), 200 if listed.height else 202, {"Location": f"{API}/filings/{key}"})
 
 
@@ -149,12 +165,12 @@ async def filing(call: Call) -> Response:
 async def right(call: Call) -> Response:
     """A right by this office's copy of the ledger, or as WIPO ST.96 from its own register."""
     name = RightId(call.request.path_params["right"])
-    told = await call.office.read(name, call.on)
-    if told.view is None:
+    lookup = await call.office.read(name, call.on)
+    if lookup.view is None:
         raise Refusal(404, "unknown-right", f"there is no right '{truncate(name)}'", f"search: {API}/rights?q=TEXT")
     if not prefers(call.request, XML):
-        return reply(Right.of(told))
-    if document := await _st96(call, [Right.of(told)]):
+        return reply(Right.of(lookup))
+    if document := await _export_st96(call, [Right.of(lookup)]):
         return Response(document, media_type=XML)
     raise Refusal(406, "no-st96", "it is not in this office's register, or ST.96 lacks its kind", f"accept {JSON}")
 
@@ -164,29 +180,35 @@ async def rights(call: Call) -> Response:
 
     As ST.96 a page has those of one `kind` in this office's register, and is 204 without any; `Link` names the next.
     """
-    given = call.given
-    told, following = await search(call, given.get("offset", 0), given.get("limit", 100))
-    found = [Right.of(one) for one in told if one.view and given.get("kind", one.view.kind) is one.view.kind]
-    after = following and f"{API}/rights?{urlencode({**call.request.query_params, 'offset': following})}"
-    headers = {"Link": f'<{after}>; rel="next"'} if after else {}
+    matches, next_offset = await search(call, call.given.get("offset", 0), call.given.get("limit", 100))
+    kind = call.given.get("kind")
+    items = [Right.of(match) for match in matches if match.view and (kind is None or kind is match.view.kind)]
+
+    next_url = None
+    headers: dict[str, str] = {}
+    if next_offset:
+        next_url = f"{API}/rights?{urlencode({**call.request.query_params, 'offset': next_offset})}"
+        headers["Link"] = f'<{next_url}>; rel="next"'
+
     if not prefers(call.request, XML):
-        return reply(Rights(found, after or None), 200, headers)
-    document = await _st96(call, found)
+        return reply(Rights(items, next_url), 200, headers)
+    document = await _export_st96(call, items)
     return Response(document, 200, headers, XML) if document else Response(None, 204, headers)
 
 
-async def search(call: Call, first: int | None, limit: int) -> tuple[list[RightTold], int | None]:
-    """Up to `limit` rights that have the parameter `q`, and the position to go on from."""
-    found: list[RightTold] = []
-    while first is not None and len(found) < limit:
-        page = await call.office.read_rights(call.on, first, limit - len(found), call.given.get("q", "").strip())
-        found += page.rights
-        first = page.following
-    return found, first
+async def search(call: Call, offset: int | None, limit: int) -> tuple[list[RightTold], int | None]:
+    """Find up to `limit` rights that match the parameter `q`. Return them and the next offset, None at the end."""
+    matches: list[RightTold] = []
+    while offset is not None and len(matches) < limit:
+        page = await call.office.read_rights(call.on, offset, limit - len(matches), call.given.get("q", "").strip())
+        matches += page.rights
+        offset = page.following
+    return matches, offset
 
 
-async def _st96(call: Call, found: list[Right]) -> bytes:
-    page = await call.office.read_extracts(call.on, [RightId(one.right) for one in found])
+async def _export_st96(call: Call, items: list[Right]) -> bytes:
+    """Export these rights as one WIPO ST.96 document; empty if none of them can be exported."""
+    page = await call.office.read_extracts(call.on, [RightId(item.right) for item in items])
     files = as_st96(page.extracts, page.on, {}).files
     if len(files) > 1:
         raise Refusal(
@@ -198,18 +220,20 @@ async def _st96(call: Call, found: list[Right]) -> bytes:
 async def certificate(call: Call) -> Response:
     """A certificate of the newest entry on a right, with the vouchers of the members on this computer."""
     try:
-        made, _ = await certificate_from(call.link.data, call.request.path_params["right"], call.given.get("goods", ""))
+        right_id = call.request.path_params["right"]
+        issued, _ = await certificate_from(call.link.data, right_id, call.given.get("goods", ""))
     except UsageError:
         detail = "the office has no such right or goods, or no key to sign with"
         raise Refusal(404, "no-certificate", detail, f"see {API}/rights and {API}/status") from None
-    return Response(certificate_file.certificate_text(made), media_type=TEXT)
+    return Response(certificate_file.certificate_text(issued), media_type=TEXT)
 
 
 async def vouch(call: Call) -> Response:
     """Add this office's voucher to a certificate of another member. 409: it does not confirm that file."""
-    raw, known = await call.body(certificate_file.MOST_BYTES), read_keys(await call.office.keys_file())
+    body = await call.body(certificate_file.MOST_BYTES)
+    known_keys = read_keys(await call.office.keys_file())
     try:
-        vouched = await with_voucher_of(call.office, certificate_file.read_certificate(raw), known)
+        vouched = await with_voucher_of(call.office, certificate_file.read_certificate(body), known_keys)
     except (UsageError, certificate_file.NotRead) as error:
         remedy = "send the certificate as it was issued; 'ipchain verify' says what is wrong with it"
         raise Refusal(409, "not-vouched", str(error), remedy) from None
@@ -226,30 +250,45 @@ async def blocks(call: Call) -> Response:
 
     As server-sent events they do not end, each id is a height, and `Last-Event-ID` goes on without a gap.
     """
-    last = call.given.get("Last-Event-ID")
-    first = call.given.get("from") if last is None else int(last) + 1
-    first = (await call.office.read_blocks(0, 0)).height + 1 if first is None else max(1, first)
+    first_height = await _find_first_height(call)
     if prefers(call.request, EVENTS) and call.request.method == "GET":
-        return StreamingResponse(_events(call.link, first), media_type=EVENTS)
+        return StreamingResponse(_stream_blocks(call.link, first_height), media_type=EVENTS)
+
     limit = call.given.get("limit", 100)
-    told = await call.office.read_blocks(first, limit, call.wait_s)
-    after = f"{API}/blocks?from={first + len(told.blocks)}&limit={limit}"
-    return reply(Blocks([Block.of(one) for one in told.blocks], after))
+    page = await call.office.read_blocks(first_height, limit, call.wait_s)
+    next_url = f"{API}/blocks?from={first_height + len(page.blocks)}&limit={limit}"
+    return reply(Blocks([Block.of(block) for block in page.blocks], next_url))
 
 
-async def _events(link: OfficeLink, first: int) -> AsyncIterator[bytes]:
-    """The stream stays open while the office is down, because a browser does not reconnect after an error."""
-    yield b"id: %d\n\n" % (first - 1)
+async def _find_first_height(call: Call) -> int:
+    """Find the first block to send: the one after `Last-Event-ID`, else `from`, else the next to be committed."""
+    if "Last-Event-ID" in call.given:
+        return int(call.given["Last-Event-ID"]) + 1
+    if "from" in call.given:
+        requested_height: int = call.given["from"]
+        return max(1, requested_height)
+    return (await call.office.read_blocks(0, 0)).height + 1
+
+
+async def _stream_blocks(link: OfficeLink, next_height: int) -> AsyncIterator[bytes]:
+    """Stream blocks as server-sent events, without end.
+
+    The stream stays open while the office is down, because a browser does not reconnect after an error.
+    """
+    yield b"id: %d\n\n" % (next_height - 1)
     while True:
-        told = None
+        page = None
         with suppress(IpchainError):
-            told = await (await link.client()).read_blocks(first, MOST_ITEMS, PING_S)
-        for one in told.blocks if told else ():
-            yield b"id: %d\nevent: block\ndata: %b\n\n" % (first, json.encode(Block.of(one)))
-            first += 1
-        if not (told and told.blocks):
-            yield b":\n\n"
-            await asyncio.sleep(0 if told else 1)
+            client = await link.client()
+            page = await client.read_blocks(next_height, MOST_ITEMS, PING_S)
+
+        new_blocks = page.blocks if page else ()
+        for block in new_blocks:
+            yield b"id: %d\nevent: block\ndata: %b\n\n" % (next_height, json.encode(Block.of(block)))
+            next_height += 1
+        if not new_blocks:
+            yield b":\n\n"  # a comment line, as a keep-alive
+            await asyncio.sleep(0 if page else 1)
 
 
 async def status(call: Call) -> Response:
@@ -258,13 +297,27 @@ async def status(call: Call) -> Response:
 
 
 async def status_of(office: ControlClient) -> Status:
-    """The office's view of the network."""
-    now, seen = await office.standing(), await office.members()
-    return Status(seen.network, seen.model, now.office, ailment(now), now.height, now.waiting, now.leader, seen.members)
+    """Fetch the office's own status and its view of the network."""
+    standing = await office.standing()
+    membership = await office.members()
+    return Status(
+        network=membership.network,
+        model=membership.model,
+        office=standing.office,
+        ailment=ailment(standing),
+        height=standing.height,
+        waiting=standing.waiting,
+        leader=standing.leader,
+        members=membership.members,
+    )
 
 
 class Route(NamedTuple):
-    """`answers` has the type for each media type; None for text. A route that `takes` a media type is a write."""
+    """A path with its handler.
+
+    `answers` maps each media type of the response to its type, or to None for text. `takes` is the media type of the
+    request body; a route that has one is a write.
+    """
 
     path: str
     handle: Callable[[Call], Awaitable[Response]]

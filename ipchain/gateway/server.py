@@ -1,4 +1,4 @@
-"""Runs a gateway: who may ask, how much, and how a failure becomes an answer."""
+"""The gateway's HTTP server: authentication, rate and size limits, and the translation of errors to responses."""
 
 import asyncio
 import hmac
@@ -46,21 +46,26 @@ from ipchain.problems import truncate
 from ipchain.scenario_driver.gc_pause import gc_reduced
 
 MOST_OPEN: Final = {"requests": 200, "streams": 32}
-"""For the clients with the token, and again for those without it, who so cannot shut the others out."""
+"""The limits on concurrent requests and streams.
+
+They apply separately to clients with and without the token, so that anonymous clients cannot shut out the others.
+"""
 
 MOST_CONNECTIONS: Final = 512
 MOST_HEAD_BYTES: Final = 16 * 1024
 OFFICE_TIMEOUT_S: Final = LONGEST_WAIT_S + 10
 
-_READS: Final = frozenset({"GET", "HEAD"})
+_READ_METHODS: Final = frozenset({"GET", "HEAD"})
 _HEADERS: Final = {"Cache-Control": "no-store", "X-Content-Type-Options": "nosniff", "X-Frame-Options": "DENY"}
-_REPEAT: Final = f"repeat the request when {API}/status shows no ailment; a filing with the same key is entered once"
+_RETRY_REMEDY: Final = (
+    f"repeat the request when {API}/status shows no ailment; a filing with the same key is entered once"
+)
 
 
-def serve(link: OfficeLink, listening: socket.socket, token: str, rate: int) -> None:
-    """Answer on this socket until SIGTERM or SIGINT."""
+def serve(link: OfficeLink, listener: socket.socket, token: str, rate: int) -> None:
+    """Serve requests on this socket until SIGTERM or SIGINT."""
     config = uvicorn.Config(
-        Gateway(link, token, rate, reads_need_token=not _is_loopback(listening.getsockname()[0])),
+        Gateway(link, token, rate, reads_need_token=not _is_loopback(listener.getsockname()[0])),
         http=_Connection,
         h11_max_incomplete_event_size=MOST_HEAD_BYTES,
         ws="none",
@@ -74,11 +79,11 @@ def serve(link: OfficeLink, listening: socket.socket, token: str, rate: int) -> 
         timeout_graceful_shutdown=1,
     )
     with gc_reduced():
-        uvicorn.Server(config).run([listening])
+        uvicorn.Server(config).run([listener])
 
 
 class Gateway:
-    """The ASGI application. It takes `rate` requests a second with the token, and as many without."""
+    """The ASGI application. It accepts `rate` requests per second with the token, and as many again without it."""
 
     def __init__(self, link: OfficeLink, token: str, rate: int, *, reads_need_token: bool) -> None:
         self._link = link
@@ -86,109 +91,141 @@ class Gateway:
         self._reads_need_token = reads_need_token
         self._rate = rate
         self._buckets = {has_token: Bucket(Rate(rate, rate)) for has_token in (False, True)}
-        self._open: Counter[tuple[bool, str]] = Counter()
-        routes = (*ROUTES, Route(f"{API}/openapi.json", self._openapi, (), {}), Route("/", page, ("q", "lang"), {}))
-        handlers = {HTTPException: _no_route, Exception: _own_fault}
-        self._app = Starlette(routes=list(map(self._route, routes)), exception_handlers=handlers)
+        self._open_counts: Counter[tuple[bool, str]] = Counter()
+        routes = (
+            *ROUTES,
+            Route(f"{API}/openapi.json", self._serve_openapi, (), {}),
+            Route("/", page, ("q", "lang"), {}),
+        )
+        handlers = {HTTPException: _handle_unknown_route, Exception: _handle_internal_error}
+        self._app = Starlette(routes=list(map(self._build_route, routes)), exception_handlers=handlers)
         self._app.router.redirect_slashes = False
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         """Serve one request."""
         request = Request(scope)
         has_token = self._has_token(request)
-        sort = "streams" if scope["path"] == f"{API}/blocks" and prefers(request, EVENTS) else "requests"
-        if refusal := self._refusal(request, sort, has_token=has_token):
+        category = "streams" if scope["path"] == f"{API}/blocks" and prefers(request, EVENTS) else "requests"
+        if refusal := self._check_admission(request, category, has_token=has_token):
             response = refusal.response()
-            if refusal.problem.status == 401 and request.method in _READS:
+            if refusal.problem.status == 401 and request.method in _READ_METHODS:
                 response.headers.append("WWW-Authenticate", 'Basic realm="ipchain"')
             await response(scope, receive, send)
             return
-        self._open[has_token, sort] += 1
+        self._open_counts[has_token, category] += 1
         try:
             await self._app(scope, receive, send)
         except (ClientDisconnect, asyncio.CancelledError):
             pass  # the client has left, or the gateway stops
         finally:
-            self._open[has_token, sort] -= 1
+            self._open_counts[has_token, category] -= 1
 
     def _has_token(self, request: Request) -> bool:
-        """A browser gives it as a password. It repeats that for any web page, so it counts for reads only."""
-        scheme, _, shown = request.headers.get("authorization", "").partition(" ")
-        token = shown.strip().encode() if scheme.lower() == "bearer" else b""
-        if scheme.lower() == "basic" and request.method in _READS:
+        """Return whether the request carries the token, as a bearer token or as a Basic password.
+
+        A browser resends a Basic password on behalf of any web page, so that form counts only for reads.
+        """
+        scheme, _, credentials = request.headers.get("authorization", "").partition(" ")
+        token = credentials.strip().encode() if scheme.lower() == "bearer" else b""
+        if scheme.lower() == "basic" and request.method in _READ_METHODS:
             with suppress(ValueError):
-                token = b64decode(shown).partition(b":")[2]
+                token = b64decode(credentials).partition(b":")[2]
         return hmac.compare_digest(token, self._token)
 
-    def _refusal(self, request: Request, sort: str, *, has_token: bool) -> Refusal | None:
+    def _check_admission(self, request: Request, category: str, *, has_token: bool) -> Refusal | None:
+        """Apply the rate limit, the size limit, authentication and the concurrency limit. None admits the request."""
         bucket = self._buckets[has_token]
         if not bucket.holds(1, time.monotonic_ns() // 1000):
             return Refusal(429, "rate", f"it takes {self._rate:,} requests a second", "send fewer, or raise --rate")
         bucket.take(1)
+
         head = (request.scope["path"], request.scope["query_string"], *chain.from_iterable(request.headers.raw))
         if sum(map(len, head)) > MOST_HEAD_BYTES:
             return Refusal(
                 431, "too-long", f"address and headers have at most {MOST_HEAD_BYTES:,} bytes", "shorten them"
             )
-        if not has_token and (request.method not in _READS or self._reads_need_token or not _is_local(request)):
+
+        if not has_token and self._needs_token(request):
             remedy = "send 'Authorization: Bearer TOKEN', with the content of the gateway's token file"
             return Refusal(401, "token", "this request needs the token", remedy)
-        if self._open[has_token, sort] >= MOST_OPEN[sort]:
-            return Refusal(429, f"open-{sort}", f"{MOST_OPEN[sort]} {sort} are open", "close one, or repeat later")
+        if self._open_counts[has_token, category] >= MOST_OPEN[category]:
+            return Refusal(
+                429, f"open-{category}", f"{MOST_OPEN[category]} {category} are open", "close one, or repeat later"
+            )
         return None
 
-    def _route(self, route: Route) -> routing.Route:
+    def _needs_token(self, request: Request) -> bool:
+        return request.method not in _READ_METHODS or self._reads_need_token or not _is_local(request)
+
+    def _build_route(self, route: Route) -> routing.Route:
+        """Wrap a route's handler with parameter parsing, a timeout and the translation of errors."""
+
         async def answer(request: Request) -> Response:
             try:
-                given = _parameters(request, route.parameters)
+                parameters = _parse_parameters(request, route.parameters)
                 async with asyncio.timeout(OFFICE_TIMEOUT_S):
-                    return await route.handle(Call(request, given, self._link, await self._link.client()))
+                    return await route.handle(Call(request, parameters, self._link, await self._link.client()))
             except Refusal as error:
                 refusal = error
             except RequestRefused as error:
-                is_early = error.reason == "date"
-                refusal = Refusal(
-                    409 if is_early else 503, error.reason, str(error), "leave 'on' out" if is_early else _REPEAT
-                )
+                if error.reason == "date":
+                    refusal = Refusal(409, error.reason, str(error), "leave 'on' out")
+                else:
+                    refusal = Refusal(503, error.reason, str(error), _RETRY_REMEDY)
             except (OfficeGone, ComputerError) as error:
-                refusal = Refusal(503, "office-gone", str(error), _REPEAT)
+                refusal = Refusal(503, "office-gone", str(error), _RETRY_REMEDY)
             except TimeoutError:
-                refusal = Refusal(
-                    503, "office-silent", f"the office has not answered for {OFFICE_TIMEOUT_S} s", _REPEAT
-                )
-            is_page = route.handle is page and refusal.problem.status == 503
-            return page_of_problem(request, self._link.code, refusal.problem) if is_page else refusal.response()
+                detail = f"the office has not answered for {OFFICE_TIMEOUT_S} s"
+                refusal = Refusal(503, "office-silent", detail, _RETRY_REMEDY)
 
-        served = routing.Route(route.path, answer, methods=["POST" if route.takes else "GET"])
-        served.path_regex = re.compile(served.path_regex.pattern, re.DOTALL)  # a name may have a line break
-        return served
+            if route.handle is page and refusal.problem.status == 503:
+                return page_of_problem(request, self._link.code, refusal.problem)
+            return refusal.response()
 
-    async def _openapi(self, _call: Call) -> Response:
+        app_route = routing.Route(route.path, answer, methods=["POST" if route.takes else "GET"])
+        app_route.path_regex = re.compile(app_route.path_regex.pattern, re.DOTALL)  # a name may have a line break
+        return app_route
+
+    async def _serve_openapi(self, _call: Call) -> Response:
         return reply(openapi(self._link.registers, reads_need_token=self._reads_need_token))
 
 
-def _parameters(request: Request, names: tuple[str, ...]) -> dict[str, Any]:
-    """The parameters that are given, each with its type. Raises Refusal."""
-    in_query, given = [name for name in names if name.islower()], {}
-    for name in request.query_params.keys() - in_query:
-        raise Refusal(
-            400, "parameter", f"there is no parameter '{truncate(name)}'", f"use {', '.join(in_query) or 'none'}"
-        )
+def _parse_parameters(request: Request, names: tuple[str, ...]) -> dict[str, Any]:
+    """Convert the request's query and header parameters to their types, omitting absent ones. Raises Refusal."""
+    query_names = [name for name in names if name.islower()]
+    if unknown_names := request.query_params.keys() - query_names:
+        detail = f"there is no parameter '{truncate(next(iter(unknown_names)))}'"
+        raise Refusal(400, "parameter", detail, f"use {', '.join(query_names) or 'none'}")
+
+    parameters = {}
     for name in names:
-        texts = (request.query_params if name in in_query else request.headers).getlist(name)
+        source = request.query_params if name in query_names else request.headers
+        texts = source.getlist(name)
         if name == "Prefer":  # a list, which may come in several lines (RFC 7240)
             texts = [",".join(texts)]
-        try:
-            if texts or name in REQUIRED:
-                (text,) = texts
-                given[name] = msgspec.convert(text, PARAMETERS[name], strict=False)
-        except ValueError:
-            detail = f"'{name}' {'is given twice' if texts[1:] else 'cannot be read' if texts else 'is missing'}"
-            raise Refusal(400, "parameter", detail, f"send {PARAMETERS[name].__metadata__[0].description}") from None
-    return given
+        if texts or name in REQUIRED:
+            parameters[name] = _parse_parameter(name, texts)
+    return parameters
 
 
-def _no_route(request: Request, error: Exception) -> Response:
+def _parse_parameter(name: str, texts: list[str]) -> Any:
+    """Convert the single value of a parameter to its type. Raises Refusal."""
+    if not texts:
+        raise _build_parameter_refusal(name, "is missing")
+    if len(texts) > 1:
+        raise _build_parameter_refusal(name, "is given twice")
+    try:
+        return msgspec.convert(texts[0], PARAMETERS[name], strict=False)
+    except ValueError:
+        raise _build_parameter_refusal(name, "cannot be read") from None
+
+
+def _build_parameter_refusal(name: str, complaint: str) -> Refusal:
+    description = PARAMETERS[name].__metadata__[0].description
+    return Refusal(400, "parameter", f"'{name}' {complaint}", f"send {description}")
+
+
+def _handle_unknown_route(request: Request, error: Exception) -> Response:
     assert isinstance(error, HTTPException)
     detail = f"there is no route {request.method} {truncate(request.scope['path'])}"
     response = Refusal(error.status_code, "no-route", detail, f"see {API}/openapi.json").response()
@@ -196,13 +233,16 @@ def _no_route(request: Request, error: Exception) -> Response:
     return response
 
 
-def _own_fault(_request: Request, _error: Exception) -> Response:
+def _handle_internal_error(_request: Request, _error: Exception) -> Response:
     remedy = "report it with the gateway's log; a filing with the same key is entered once"
     return Refusal(500, "fault", "this is a fault of ipchain", remedy).response()
 
 
 def _is_local(request: Request) -> bool:
-    """False behind a proxy, and for a web page whose name was pointed at this computer."""
+    """Return whether the request is addressed to localhost and was not forwarded by a proxy.
+
+    Checking the Host header rejects a web page whose domain name was pointed at this computer (DNS rebinding).
+    """
     host = request.headers.get("host", "").lower()
     name = host[1:].partition("]")[0] if host.startswith("[") else host.partition(":")[0]
     is_forwarded = "forwarded" in request.headers or "x-forwarded-for" in request.headers
@@ -217,30 +257,30 @@ def _is_loopback(address: str) -> bool:
 
 
 class _Connection(H11Protocol):
-    """A connection beyond the limit closes a quiet one, if possible one that never sent a request."""
+    """An HTTP connection. One beyond the limit evicts an idle one, if possible one that never sent a request."""
 
-    _places: ClassVar = Connections(MOST_CONNECTIONS)
+    _slots: ClassVar = Connections(MOST_CONNECTIONS)
 
     def connection_made(self, transport: asyncio.Transport) -> None:  # type: ignore[override]
         super().connection_made(transport)
-        self._places.use(transport)
+        self._slots.use(transport)
 
     def data_received(self, data: bytes) -> None:
         super().data_received(data)
-        self._places.use(self.transport, rank=int(bool(self.cycle)))
+        self._slots.use(self.transport, rank=int(bool(self.cycle)))
 
     def send_400_response(self, msg: str) -> None:
-        """Answer what the parser of HTTP refuses, in the form of every other error."""
+        """Respond to a request that the HTTP parser rejects, in the same format as to every other error."""
         remedy = (
             f"percent-encode blanks and other letters in the address; keep the head within {MOST_HEAD_BYTES:,} bytes"
         )
-        answer = Refusal(400, "not-http", "the request cannot be read as HTTP/1.1", remedy).response()
-        headers = b"".join(b"%b: %b\r\n" % one for one in answer.raw_headers)
+        response = Refusal(400, "not-http", "the request cannot be read as HTTP/1.1", remedy).response()
+        headers = b"".join(b"%b: %b\r\n" % header for header in response.raw_headers)
         cycle: RequestResponseCycle | None = self.cycle
         if cycle is None or cycle.response_complete or not cycle.response_started:
-            self.transport.write(b"HTTP/1.1 400 Bad Request\r\nconnection: close\r\n%b\r\n" % headers + answer.body)
+            self.transport.write(b"HTTP/1.1 400 Bad Request\r\nconnection: close\r\n%b\r\n" % headers + response.body)
         self.transport.close()
 
     def connection_lost(self, exc: Exception | None) -> None:
-        self._places.forget(self.transport)
+        self._slots.forget(self.transport)
         super().connection_lost(exc)
