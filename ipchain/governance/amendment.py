@@ -1,10 +1,10 @@
-"""Apply an adopted motion to the constitution. The result is a valid constitution or a typed error.
+"""Applies an adopted motion to the constitution. The result is a valid constitution or a typed error.
 
-An admitted observer becomes a member, an expelled member an observer, also in consensus (`ipchain.office.epochs`). An
-office that takes no part at all is admitted on record only. Suspended and readmitted offices stay members with their
+An admitted observer becomes a member, and an expelled member an observer, in consensus too (`ipchain.office.epochs`).
+An office that takes no part at all is admitted on record only. Suspended and readmitted offices stay members with their
 votes; the ledger decides whether they may write.
 
-Not here: the adoption (`voting_record`), and the height from which the new constitution holds (`council`).
+Adoption is decided in `voting_record`, and the height from which the new constitution applies in `council`.
 """
 
 from collections.abc import Callable
@@ -42,19 +42,19 @@ from ipchain.names import OfficeId
 
 
 def amended(constitution: Constitution, content: Content) -> Constitution:
-    """The constitution with this change; the same one when the content does not concern it.
+    """Return the constitution with the motion's change applied, or unchanged if the motion does not concern it.
 
     Raises a GovernanceError for an invalid result, such as an unreachable quota or votes for a non-member.
     """
     match content:
         case ChangeWeight():
-            return _with_weight(constitution, content)
+            return _change_weight(constitution, content)
         case ChangeRules():
-            return _with_rule(constitution, content)
+            return _change_rule(constitution, content)
         case AdmitOffice(office):
-            return _admitted(constitution, office)
+            return _admit_office(constitution, office)
         case ExpelOffice(office):
-            return _expelled(constitution, office)
+            return _expel_office(constitution, office)
         case SuspendOffice() | ReadmitOffice() | Upgrade() | RevokeEntry():
             return constitution
         case _:
@@ -62,57 +62,67 @@ def amended(constitution: Constitution, content: Content) -> Constitution:
 
 
 def refounded(constitution: Constitution, members: tuple[OfficeId, ...]) -> Constitution:
-    """With exactly these members. Rules that they cannot meet, as without the lead office, give way to the default."""
-    others = tuple(one for one in (*constitution.members, *constitution.observers) if one not in members)
+    """Return the constitution with exactly these members, and all other offices as observers.
+
+    If the new members cannot meet the existing rules, for example without the lead office, the defaults replace them.
+    """
+    all_offices = (*constitution.members, *constitution.observers)
+    observers = tuple(office for office in all_offices if office not in members)
     try:
-        return reduce(_expelled, others, reduce(_admitted, members, constitution))
+        enlarged = reduce(_admit_office, members, constitution)
+        return reduce(_expel_office, observers, enlarged)
     except GovernanceError:
-        return Constitution(members, observers=others)
+        return Constitution(members, observers=observers)
 
 
-def _admitted(constitution: Constitution, office: OfficeId) -> Constitution:
-    """With this observer among the members. Where all members have the same votes, or a turn, so has the new one."""
+def _admit_office(constitution: Constitution, office: OfficeId) -> Constitution:
+    """Make an observer a member. If all members have equal votes, or a turn as chair, the new one gets the same."""
     if office not in constitution.observers:
         return constitution
-    before = constitution.members
+    old_members = constitution.members
 
-    def joined(weights: Weights) -> Weights:
-        held = dict(weights)
-        equal = set(held.values()) if set(held) == set(before) else set()
-        return votes({**held, office: equal.pop()}) if len(equal) == 1 else weights
+    def add_equal_weight(weights: Weights) -> Weights:
+        weight_by_office = dict(weights)
+        distinct_weights = set(weight_by_office.values())
+        if set(weight_by_office) != set(old_members) or len(distinct_weights) != 1:
+            return weights
+        return votes({**weight_by_office, office: distinct_weights.pop()})
 
-    model = _with_weights(constitution.model, joined)
-    if isinstance(model, RotatingChair) and set(model.order) == set(before):
+    model = _map_weights(constitution.model, add_equal_weight)
+    if isinstance(model, RotatingChair) and set(model.order) == set(old_members):
         model = replace(model, order=(*model.order, office))
-    observers = tuple(one for one in constitution.observers if one != office)
-    return replace(constitution, members=(*before, office), observers=observers, model=model)
+    observers = tuple(observer for observer in constitution.observers if observer != office)
+    return replace(constitution, members=(*old_members, office), observers=observers, model=model)
 
 
-def _expelled(constitution: Constitution, office: OfficeId) -> Constitution:
-    """Without this member, its votes, its turn and its veto. Impossible for a lead, and for the last validator."""
+def _expel_office(constitution: Constitution, office: OfficeId) -> Constitution:
+    """Make a member an observer, and remove its votes, its turn as chair and its veto.
+
+    Raises a GovernanceError for the lead office and for the last validator.
+    """
     if office not in constitution.members:
         return constitution
 
-    def without(weights: Weights) -> Weights:
-        return tuple(held for held in weights if held[0] != office)
+    def remove_weight(weights: Weights) -> Weights:
+        return tuple((voter, weight) for voter, weight in weights if voter != office)
 
-    def others(offices: tuple[OfficeId, ...]) -> tuple[OfficeId, ...]:
-        return tuple(one for one in offices if one != office)
+    def remove_office(offices: tuple[OfficeId, ...]) -> tuple[OfficeId, ...]:
+        return tuple(code for code in offices if code != office)
 
-    model = _with_weights(constitution.model, without)
+    model = _map_weights(constitution.model, remove_weight)
     if isinstance(model, RotatingChair):
-        model = replace(model, order=others(model.order))
+        model = replace(model, order=remove_office(model.order))
     return replace(
         constitution,
-        members=others(constitution.members),
+        members=remove_office(constitution.members),
         model=model,
-        default=replace(constitution.default, veto=others(constitution.default.veto)),
-        rules=tuple((kind, replace(rule, veto=others(rule.veto))) for kind, rule in constitution.rules),
+        default=replace(constitution.default, veto=remove_office(constitution.default.veto)),
+        rules=tuple((kind, replace(rule, veto=remove_office(rule.veto))) for kind, rule in constitution.rules),
         observers=(*constitution.observers, office),
     )
 
 
-def _with_weights(model: Model, change: Callable[[Weights], Weights]) -> Model:
+def _map_weights(model: Model, change: Callable[[Weights], Weights]) -> Model:
     """Apply the function to every list of weights in the model."""
     match model:
         case Weighted(weights):
@@ -127,37 +137,37 @@ def _with_weights(model: Model, change: Callable[[Weights], Weights]) -> Model:
             assert_never(model)
 
 
-def _with_weight(constitution: Constitution, change: ChangeWeight) -> Constitution:
-    def changed(weights: Weights) -> Weights:
+def _change_weight(constitution: Constitution, change: ChangeWeight) -> Constitution:
+    def set_weight(weights: Weights) -> Weights:
         return votes({**dict(weights), change.office: change.weight})
 
     model = constitution.model
     match model:
         case Weighted(weights) if change.chamber == "weights":
-            return replace(constitution, model=Weighted(changed(weights)))
+            return replace(constitution, model=Weighted(set_weight(weights)))
         case TwoChamber(first, second) if change.chamber in {first.name, second.name}:
             if change.chamber == first.name:
-                first = replace(first, weights=changed(first.weights))
+                first = replace(first, weights=set_weight(first.weights))
             else:
-                second = replace(second, weights=changed(second.weights))
+                second = replace(second, weights=set_weight(second.weights))
             return replace(constitution, model=TwoChamber(first, second))
         case PluginRule() if change.chamber == "weights" and change.office in constitution.members:
-            return replace(constitution, model=replace(model, weights=changed(model.weights)))
+            return replace(constitution, model=replace(model, weights=set_weight(model.weights)))
         case Weighted() | TwoChamber() | OneOfficeOneVote() | LeadOffice() | RotatingChair() | PluginRule():
             raise NotAmendable(f"weight in chamber '{change.chamber}'", MODEL_NAMES[type(model)])
         case _:
             assert_never(model)
 
 
-def _with_rule(constitution: Constitution, change: ChangeRules) -> Constitution:
+def _change_rule(constitution: Constitution, change: ChangeRules) -> Constitution:
     rule = change.rule()
     if not change.decision:
         return replace(constitution, default=rule)
     if change.decision not in KINDS:
         raise NoSuchKind("kind of decision", change.decision, tuple(KINDS))
     rules = {**dict(constitution.rules), cast("DecisionKind", change.decision): rule}
-    return replace(constitution, rules=tuple(sorted(rules.items(), key=_kind)))
+    return replace(constitution, rules=tuple(sorted(rules.items(), key=_get_kind)))
 
 
-def _kind(rule: tuple[DecisionKind, Rule]) -> str:
+def _get_kind(rule: tuple[DecisionKind, Rule]) -> str:
     return rule[0]

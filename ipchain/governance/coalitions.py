@@ -1,10 +1,10 @@
-"""Count the coalitions of a game: packed polynomials, enumeration, decomposition, and minimal coalitions by size.
+"""Counts the coalitions of a weighted voting game by size, using packed polynomials, enumeration and decomposition.
 
-A minimal coalition decides, or blocks, and needs every member for it. With one threshold, coalitions are built from the
-heaviest member down, and one is minimal if it was short of the threshold before its lightest member joined. With
-several thresholds over the same players, coalitions are enumerated, which limits them to 20 players.
+A coalition is minimal if it wins, or blocks, and needs every member to do so. With one threshold, coalitions are built
+from the heaviest member down, and one is minimal if it was short of the threshold before its lightest member joined.
+With several thresholds over the same players, coalitions are enumerated, which limits them to 20 players.
 
-Not here: lists of members, since there can be thousands of coalitions.
+The members of coalitions are not listed, since there can be thousands of coalitions.
 """
 
 from collections.abc import Sequence
@@ -41,45 +41,45 @@ class Packing:
         self.slot_bits = 8 * self._slot_bytes
 
     def most_cells(self, players: int) -> int:
-        """How many cells a table for this many of the players (>= 1) may have: seconds to fill, and some megabytes."""
+        """Compute how many cells a table for this many players (>= 1) may have within the time and memory limits."""
         return min(MOST_STEPS // players, MOST_BYTES // (self._slot_bytes * (players + 1)))
 
     @property
     def one_more(self) -> int:
-        """The polynomial 1 + y: a player is out or in."""
+        """The polynomial 1 + y, which stands for one player who is either out or in."""
         return 1 + (1 << self.slot_bits)
 
     def binomials(self, players: int) -> int:
-        """(1 + y)^players: all coalitions of this many players, by size."""
+        """Return (1 + y)^players, which counts all coalitions of this many players by size."""
         return int(self.one_more**players)
 
     def shifted(self, packed: int, by: int) -> int:
-        """Times y^by; a negative `by` divides, and what falls below size 0 must be nothing."""
+        """Multiply by y^by. A negative `by` divides, and the terms that would fall below size 0 must be zero."""
         return packed << (by * self.slot_bits) if by >= 0 else packed >> (-by * self.slot_bits)
 
     def at_least(self, packed: int, size: int) -> int:
-        """The terms of this size (any whole number) and above."""
-        low = max(0, size) * self.slot_bits
-        return packed >> low << low
+        """Keep only the terms of this size and above. `size` may be negative."""
+        dropped_bits = max(0, size) * self.slot_bits
+        return packed >> dropped_bits << dropped_bits
 
     def mirrored(self, packed: int, degree: int) -> int:
-        """The terms of sizes 0 to `degree` in opposite order: a coalition of s becomes one of degree - s."""
+        """Reverse the terms of sizes 0 to `degree`, so that a coalition of size s becomes one of size degree - s."""
         return self.pack(self.unpack(packed)[degree::-1])
 
     def pack(self, coefficients: tuple[int, ...]) -> int:
-        """The polynomial with these coefficients, from size 0 on."""
+        """Pack the polynomial with these coefficients, starting at size 0."""
         return int.from_bytes(b"".join(count.to_bytes(self._slot_bytes, "little") for count in coefficients), "little")
 
     def unpack(self, packed: int) -> tuple[int, ...]:
-        """The coefficients of sizes 0 to n."""
+        """Return the coefficients of sizes 0 to n."""
         width = self._slot_bytes
         raw = packed.to_bytes(width * (self.players + 1), "little")
         return tuple(int.from_bytes(raw[start : start + width], "little") for start in range(0, len(raw), width))
 
 
-# Enumeration, for few players. Coalition c, a number below 2^m, holds player j when bit j of c is set. A set of
-# coalitions is an integer whose bit c says whether c is in it. Adding player j is then a shift by 2^j, and counting
-# coalitions is counting bits.
+# Enumeration, for few players. Coalition c, a number below 2^m, contains player j if bit j of c is set. A set of
+# coalitions is a bitset: an integer whose bit c says whether c is in the set. Adding player j is then a shift by 2^j,
+# and counting coalitions is counting bits.
 
 
 MOST_MEMBERS: Final = 20
@@ -89,71 +89,78 @@ MOST_MEMBERS: Final = 20
 def enumerate_coalitions(
     players: Sequence[OfficeId], votes: Sequence[tuple[int, ...]], needed: Sequence[int], packing: Packing
 ) -> tuple[int, dict[OfficeId, int]]:
-    """Winning coalitions by size, and by player those it makes win, packed. At most MOST_MEMBERS players.
+    """Count the winning coalitions, and each player's swings, by size and packed. At most MOST_MEMBERS players.
 
-    `votes[j][t]` are player j's votes under threshold t, `needed[t]` what it takes there; all must be met.
+    A swing is a losing coalition that wins if the player joins it. `votes[j][t]` are the votes of player j under
+    threshold t, and `needed[t]` the votes that it requires. All thresholds must be met.
     """
     assert len(players) <= MOST_MEMBERS
     winning = winning_map(votes, needed)
-    by_size = size_maps(len(players))
-    everything = sum(by_size)
-    losing = everything ^ winning
-    swings = {
-        player: _by_size(winning >> (1 << place) & without_map(place, everything) & losing, by_size, packing)
-        for place, player in enumerate(players)
-    }
-    return _by_size(winning, by_size, packing), swings
+    size_bitsets = size_maps(len(players))
+    all_coalitions = sum(size_bitsets)
+    losing = all_coalitions ^ winning
+
+    swings = {}
+    for index, player in enumerate(players):
+        winning_with_player = (winning >> (1 << index)) & without_map(index, all_coalitions)
+        swings[player] = _count_by_size(winning_with_player & losing, size_bitsets, packing)
+    return _count_by_size(winning, size_bitsets, packing), swings
 
 
 def minimal_maps(votes: Sequence[tuple[int, ...]], needed: Sequence[int], packing: Packing, *, blocking: bool) -> int:
-    """Minimal winning (or blocking) coalitions by size, packed. At most MOST_MEMBERS players."""
+    """Count the minimal winning (or blocking) coalitions by size, packed. At most MOST_MEMBERS players."""
     assert len(votes) <= MOST_MEMBERS
-    by_size = size_maps(len(votes))
-    everything = sum(by_size)
-    enough = winning_map(votes, needed)
+    size_bitsets = size_maps(len(votes))
+    all_coalitions = sum(size_bitsets)
+    sufficient = winning_map(votes, needed)
     if blocking:
-        # The complement of coalition c is the last one minus c: the same map read backwards.
-        enough = everything ^ int(f"{enough:0{1 << len(votes)}b}"[::-1], 2)
-    spared = 0
-    for place in range(len(votes)):
-        spared |= (enough & without_map(place, everything)) << (1 << place)
-    return _by_size(enough & ~spared, by_size, packing)
+        # A coalition blocks if its complement loses. The complement of c is the last coalition minus c, so reversing
+        # the bitset gives the coalitions whose complement wins.
+        complement_wins = int(f"{sufficient:0{1 << len(votes)}b}"[::-1], 2)
+        sufficient = all_coalitions ^ complement_wins
+
+    non_minimal = 0
+    for index in range(len(votes)):
+        non_minimal |= (sufficient & without_map(index, all_coalitions)) << (1 << index)
+    return _count_by_size(sufficient & ~non_minimal, size_bitsets, packing)
 
 
 def winning_map(votes: Sequence[tuple[int, ...]], needed: Sequence[int]) -> int:
-    """The coalitions that meet every threshold."""
+    """Build the bitset of the coalitions that meet every threshold."""
     winning = (1 << (1 << len(votes))) - 1
-    for threshold, enough in enumerate(needed):
-        sums = [0]
-        for own in votes:
-            weight = own[threshold]
-            sums += [weight + held for held in sums]
-        sums.reverse()  # the highest bit is written first
-        winning &= int("".join("1" if held >= enough else "0" for held in sums), 2)
+    for threshold, quota in enumerate(needed):
+        totals = [0]  # the votes of each coalition
+        for player_votes in votes:
+            weight = player_votes[threshold]
+            totals += [weight + total for total in totals]
+        totals.reverse()  # the highest bit is written first
+        winning &= int("".join("1" if total >= quota else "0" for total in totals), 2)
     return winning
 
 
 def size_maps(players: int) -> list[int]:
-    """For each size from 0 to `players`, the coalitions of that size."""
-    maps = [1]
-    for place in range(players):
-        maps = [out | inside << (1 << place) for out, inside in zip([*maps, 0], [0, *maps], strict=True)]
-    return maps
+    """Build, for each size from 0 to `players`, the bitset of the coalitions of that size."""
+    bitsets = [1]
+    for index in range(players):
+        # A coalition of size s is one of size s without this player, or one of size s - 1 plus this player.
+        pairs = zip([*bitsets, 0], [0, *bitsets], strict=True)
+        bitsets = [same_size | (smaller << (1 << index)) for same_size, smaller in pairs]
+    return bitsets
 
 
-def without_map(place: int, everything: int) -> int:
-    """The coalitions without the player at this place: runs of 2^place ones and as many zeros."""
-    return everything // (1 + (1 << (1 << place)))
+def without_map(index: int, all_coalitions: int) -> int:
+    """Build the bitset of the coalitions without this player: alternating runs of 2^index ones and zeros."""
+    return all_coalitions // (1 + (1 << (1 << index)))
 
 
-def _by_size(coalitions: int, by_size: Sequence[int], packing: Packing) -> int:
-    return packing.pack(tuple((coalitions & of_size).bit_count() for of_size in by_size))
+def _count_by_size(coalitions: int, size_bitsets: Sequence[int], packing: Packing) -> int:
+    return packing.pack(tuple((coalitions & of_size).bit_count() for of_size in size_bitsets))
 
 
 class Part(Struct, frozen=True):
-    """Players, their votes under each threshold that concerns them (`votes[player][threshold]`), and what is needed.
+    """An independent subgame: its players, their `votes[player][threshold]`, and the votes `needed` per threshold.
 
-    Every threshold needs at least 1, and every player has votes under at least one. Common divisors are taken out.
+    Every threshold needs at least 1 vote, and every player has votes under at least one. Common divisors are removed.
     """
 
     players: tuple[OfficeId, ...]
@@ -162,7 +169,7 @@ class Part(Struct, frozen=True):
 
 
 class Parted(Struct, frozen=True):
-    """Players in every winning coalition, parts without a player in common, and players that no part concerns."""
+    """A decomposed game: the veto players, the subgames with no player in common, and the `idle` players in none."""
 
     vetoes: tuple[OfficeId, ...]
     parts: tuple[Part, ...]
@@ -175,14 +182,14 @@ def parted(game: Game) -> Parted:
     The thresholds shrink by the votes of the veto players, and are dropped when they reach 0. The rest splits into
     parts that share no player, so the coalitions of the game are products of those of the parts.
     """
-    vetoes, rest, needed = _without_vetoes(game)
-    parts = _parts(game, rest, needed)
-    concerned = {player for part in parts for player in part.players}
-    return Parted(vetoes, tuple(parts), tuple(player for player in rest if player not in concerned))
+    vetoes, other_players, needed = _remove_veto_players(game)
+    parts = _split_into_parts(game, other_players, needed)
+    active_players = {player for part in parts for player in part.players}
+    return Parted(vetoes, tuple(parts), tuple(player for player in other_players if player not in active_players))
 
 
-def _without_vetoes(game: Game) -> tuple[tuple[OfficeId, ...], tuple[OfficeId, ...], tuple[int, ...]]:
-    """The veto players, the other players, and the votes that each threshold still needs."""
+def _remove_veto_players(game: Game) -> tuple[tuple[OfficeId, ...], tuple[OfficeId, ...], tuple[int, ...]]:
+    """Return the veto players, the other players, and the votes that each threshold needs beyond the vetoes'."""
     vetoes = game.veto_players
     needed = tuple(
         threshold.needed - sum(weight for office, weight in threshold.weights if office in vetoes)
@@ -191,81 +198,95 @@ def _without_vetoes(game: Game) -> tuple[tuple[OfficeId, ...], tuple[OfficeId, .
     return vetoes, tuple(player for player in game.players if player not in vetoes), needed
 
 
-def _parts(game: Game, rest: tuple[OfficeId, ...], needed: tuple[int, ...]) -> list[Part]:
-    """Groups of thresholds that share players, each with the players it concerns."""
-    groups: list[tuple[set[OfficeId], list[int]]] = []
-    for place, threshold in enumerate(game.thresholds):
-        if needed[place] <= 0:
+def _split_into_parts(game: Game, players: tuple[OfficeId, ...], needed: tuple[int, ...]) -> list[Part]:
+    """Group the unmet thresholds that share any of these players, and build one part for each group."""
+    groups: list[tuple[set[OfficeId], list[int]]] = []  # the voters, and the indices of their thresholds
+    for index, threshold in enumerate(game.thresholds):
+        if needed[index] <= 0:
             continue
-        concerned = {office for office, weight in threshold.weights if weight and office in rest}
-        members = [place]
-        apart = []
-        for group in groups:
-            if group[0] & concerned:
-                concerned |= group[0]
-                members += group[1]
+
+        voters = {office for office, weight in threshold.weights if weight and office in players}
+        indices = [index]
+        disjoint_groups = []
+        for group_voters, group_indices in groups:
+            if group_voters & voters:
+                voters |= group_voters
+                indices += group_indices
             else:
-                apart.append(group)
-        groups = [*apart, (concerned, members)]
+                disjoint_groups.append((group_voters, group_indices))
+        groups = [*disjoint_groups, (voters, indices)]
+
     parts = []
-    for concerned, places in groups:
-        players = tuple(player for player in rest if player in concerned)
-        columns, least = [], []
-        for place in sorted(places):
-            weights = dict(game.thresholds[place].weights)
-            column = [weights.get(player, 0) for player in players]
-            divisor = gcd(*column)
-            columns.append([vote // divisor for vote in column])
-            least.append(-(-needed[place] // divisor))
-        parts.append(Part(players, tuple(zip(*columns, strict=True)), tuple(least)))
+    for voters, indices in groups:
+        part_players = tuple(player for player in players if player in voters)
+        parts.append(_build_part(game, part_players, sorted(indices), needed))
     return parts
 
 
-def minimal_winning(game: Game) -> tuple[int, ...]:
-    """`result[s]`: winning coalitions of s players (0 <= s <= n) that lose without any one of them.
+def _build_part(game: Game, players: tuple[OfficeId, ...], indices: list[int], needed: tuple[int, ...]) -> Part:
+    """Build the subgame of the thresholds at these indices, dividing each by the common divisor of its votes."""
+    columns = []
+    quotas = []
+    for index in indices:
+        weights = dict(game.thresholds[index].weights)
+        column = [weights.get(player, 0) for player in players]
+        divisor = gcd(*column)
+        columns.append([vote // divisor for vote in column])
+        quotas.append(-(-needed[index] // divisor))  # rounded up
+    return Part(players, tuple(zip(*columns, strict=True)), tuple(quotas))
 
-    Raises GameTooLarge, see the module's text.
+
+def minimal_winning(game: Game) -> tuple[int, ...]:
+    """Count, for each size from 0 to n, the winning coalitions that lose if any one member leaves.
+
+    Raises GameTooLarge if a part is too large both for counting by sums and for enumeration.
     """
-    whole = parted(game)
+    decomposition = parted(game)
     packing = Packing(len(game.players))
-    found = prod(_minimal(part, packing, blocking=False) for part in whole.parts)
-    return packing.unpack(packing.shifted(found, len(whole.vetoes)))
+    counts = prod(_count_minimal(part, packing, blocking=False) for part in decomposition.parts)
+    return packing.unpack(packing.shifted(counts, len(decomposition.vetoes)))
 
 
 def minimal_blocking(game: Game) -> tuple[int, ...]:
-    """`result[s]`: coalitions of s players without whom the others lose, though with any one of them they win.
+    """Count, for each size, the coalitions without which the others lose, but win if any one member joins them.
 
-    Raises GameTooLarge, see the module's text.
+    Raises GameTooLarge if a part is too large both for counting by sums and for enumeration.
     """
-    whole = parted(game)
+    decomposition = parted(game)
     packing = Packing(len(game.players))
-    alone = packing.shifted(len(whole.vetoes), 1)
-    return packing.unpack(alone + sum(_minimal(part, packing, blocking=True) for part in whole.parts))
+    single_vetoes = packing.shifted(len(decomposition.vetoes), 1)
+    counts = sum(_count_minimal(part, packing, blocking=True) for part in decomposition.parts)
+    return packing.unpack(single_vetoes + counts)
 
 
-def _minimal(part: Part, packing: Packing, *, blocking: bool) -> int:
-    """Minimal coalitions of a part by size, packed. To block one threshold is to reach its dual: all - needed + 1."""
-    votes = [own[0] for own in part.votes]
+def _count_minimal(part: Part, packing: Packing, *, blocking: bool) -> int:
+    """Count the minimal coalitions of a part by size, packed."""
+    votes = [player_votes[0] for player_votes in part.votes]
+    # To block a threshold is to reach its dual.
     needed = sum(votes) - part.needed[0] + 1 if blocking else part.needed[0]
-    # Several thresholds over the same players are not counted by sums: no cells for them.
-    single = len(part.needed) == 1
-    cells = needed if single else prod(need + 1 for need in part.needed)
-    most_cells = packing.most_cells(len(part.players)) if single else 0
-    if cells <= most_cells:
-        return _from_the_heaviest(votes, needed, packing)
+    if len(part.needed) == 1:
+        cells = needed
+        max_cells = packing.most_cells(len(part.players))
+    else:  # several thresholds over the same players cannot be counted by sums
+        cells = prod(quota + 1 for quota in part.needed)
+        max_cells = 0
+
+    if cells <= max_cells:
+        return _count_minimal_by_sums(votes, needed, packing)
     if len(part.players) <= MOST_MEMBERS:
         return minimal_maps(part.votes, part.needed, packing, blocking=blocking)
-    raise GameTooLarge(len(part.players), MOST_MEMBERS, cells, most_cells)
+    raise GameTooLarge(len(part.players), MOST_MEMBERS, cells, max_cells)
 
 
-def _from_the_heaviest(votes: list[int], needed: int, packing: Packing) -> int:
-    short = [0] * needed
-    short[0] = 1
-    slot = packing.slot_bits
-    found = 0
-    for own in sorted(votes, reverse=True):
-        found += sum(short[max(0, needed - own) :]) << slot
-        for held in range(needed - own - 1, -1, -1):
-            if short[held]:
-                short[held + own] += short[held] << slot
-    return found
+def _count_minimal_by_sums(votes: list[int], needed: int, packing: Packing) -> int:
+    """Add players from the heaviest down, and count each coalition when a player first lifts it to the threshold."""
+    losing = [0] * needed  # by total votes: the packed counts of the coalitions that are still short
+    losing[0] = 1
+    slot_bits = packing.slot_bits  # shifting by this adds one member to every coalition
+    minimal = 0
+    for weight in sorted(votes, reverse=True):
+        minimal += sum(losing[max(0, needed - weight) :]) << slot_bits
+        for total in range(needed - weight - 1, -1, -1):
+            if losing[total]:
+                losing[total + weight] += losing[total] << slot_bits
+    return minimal

@@ -1,12 +1,12 @@
-"""How unevenly something is shared: votes, blocks proposed, endorsements, keys, by office or by region.
+"""Measures how unevenly votes, proposed blocks, endorsements or keys are distributed over offices or regions.
 
-Every measure takes whole amounts (>= 0), one per holder, and is exact. The two entropies are floats: they are
-shown in reports, never written to a trace, and may differ in the last bit between platforms.
+Every measure takes one non-negative integer per holder, and is exact. The two entropy measures are floats that may
+differ in the last bit between platforms, so they are shown in reports but never written to a trace.
 
 Sources: Nakamoto coefficient and tau-decentralisation after the Edinburgh Decentralisation Index; Gini 1912;
 Herfindahl and Hirschman as used by competition authorities (shares in percent); Shannon 1948; Pielou 1966 for evenness.
 
-Not here: where the amounts come from (`ipchain.metrics`), and power, which is not proportional to votes (`power`).
+The amounts come from `ipchain.metrics`. Voting power, which is not proportional to votes, is computed in `power`.
 """
 
 from collections.abc import Sequence
@@ -20,13 +20,13 @@ THIRD = Fraction(1, 3)
 
 
 def shares(amounts: Sequence[int]) -> tuple[Fraction, ...]:
-    """Each amount as a share of all, largest first; they sum to 1.
+    """Return each amount as a share of the total, largest first. The shares sum to 1.
 
-    Raises NegativeWeight for an amount below 0, NoPositiveWeight when there is nothing to share.
+    Raises NegativeWeight for an amount below 0, and NoPositiveWeight if the total is 0.
     """
-    for place, amount in enumerate(amounts, start=1):
+    for position, amount in enumerate(amounts, start=1):
         if amount < 0:
-            raise NegativeWeight(f"holder {place}", amount)
+            raise NegativeWeight(f"holder {position}", amount)
     total = sum(amounts)
     if total == 0:
         raise NoPositiveWeight("the amounts", len(amounts))
@@ -34,29 +34,30 @@ def shares(amounts: Sequence[int]) -> tuple[Fraction, ...]:
 
 
 def nakamoto_coefficient(amounts: Sequence[int], threshold: Fraction = HALF) -> int:
-    """The fewest holders who together have strictly more than the threshold (0 <= threshold < 1) of all.
+    """Count the fewest holders whose combined share strictly exceeds the threshold (0 <= threshold < 1).
 
-    1/2 for control by majority, 1/3 for halting a protocol that bears up to a third of liars.
+    Use 1/2 for majority control, and 1/3 for halting a protocol that tolerates up to a third of Byzantine members.
     """
     if not 0 <= threshold < 1:
         raise ThresholdOutOfRange(threshold)
-    held = Fraction(0)
+    combined_share = Fraction(0)
     for count, share in enumerate(shares(amounts), start=1):
-        held += share
-        if held > threshold:
+        combined_share += share
+        if combined_share > threshold:
             return count
-    raise AssertionError(held)  # shares sum to 1, which is above every threshold
+    raise AssertionError(combined_share)  # shares sum to 1, which is above every threshold
 
 
 def max_share(amounts: Sequence[int]) -> Fraction:
-    """The largest share, above 0 and at most 1."""
+    """Return the largest share, which is above 0 and at most 1."""
     return shares(amounts)[0]
 
 
 def gini(amounts: Sequence[int]) -> Fraction:
-    """Mean absolute difference of all pairs over twice the mean: 0 when all have the same, at most (n - 1) / n.
+    """Compute the Gini coefficient: 0 if all have the same amount, and at most (n - 1) / n.
 
-    Worked out from sorted shares: sum of (n + 1 - 2 rank) share / n, rank 1 being the largest.
+    It is the mean absolute difference of all pairs over twice the mean. With sorted shares, rank 1 being the largest,
+    that is the sum of (n + 1 - 2 * rank) * share / n.
     """
     sorted_shares = shares(amounts)
     n = len(sorted_shares)
@@ -64,21 +65,21 @@ def gini(amounts: Sequence[int]) -> Fraction:
 
 
 def hhi(amounts: Sequence[int]) -> Fraction:
-    """Herfindahl-Hirschman index: sum of squared shares in percent. 10,000 / n <= result <= 10,000."""
+    """Compute the Herfindahl-Hirschman index: the sum of squared percentage shares, from 10,000 / n to 10,000."""
     return sum((share * share for share in shares(amounts)), Fraction(0)) * 10_000
 
 
 def effective_number(amounts: Sequence[int]) -> Fraction:
-    """How many equal holders would be as concentrated: 1 over the sum of squared shares. 1 <= result <= n."""
+    """Compute how many equal holders would be as concentrated: 1 over the sum of squared shares, from 1 to n."""
     return 10_000 / hhi(amounts)
 
 
 def entropy_bits(amounts: Sequence[int]) -> float:
-    """Shannon entropy in bits: 0 when one has all, log2 n when all have the same. For reading, never for a trace."""
+    """Compute the Shannon entropy in bits, from 0 for one holder of everything to log2 n. Not for a trace."""
     return fsum(-float(share) * log2(share) for share in shares(amounts) if share) + 0.0
 
 
 def evenness(amounts: Sequence[int]) -> float | None:
-    """Entropy over its largest value, log2 n: 0 to 1. None for one holder. For reading, never for a trace."""
+    """Compute the entropy relative to its maximum, from 0 to 1; None for a single holder. Not for a trace."""
     bits = entropy_bits(amounts)
     return None if len(amounts) == 1 else bits / log2(len(amounts))

@@ -1,13 +1,13 @@
-"""Constitutions as values: who decides, by which quota, for which kind of decision.
+"""Defines a consortium's constitution: who decides, by which quota, for which kind of decision.
 
-There are five models, and one rule per kind of decision with a default. Construction checks that the members can meet
-every rule, under every chair. An `Electorate` is the constitution applied to one motion.
+There are five built-in models, and one rule per kind of decision with a default. Construction checks that the members
+can meet every rule, under every chair. An `Electorate` is the constitution applied to one motion.
 
 Sources of the models: Hyperledger Fabric's MAJORITY and ALL policies, Besu's one validator one vote, weighted voting of
 the EEC treaty of 1957 (Article 148), double majority of the EU treaty (Article 16(4)), round-robin proof of authority
 for the chair.
 
-Not here: ballots (`tally`), amendments (`amendment`), power (`power`).
+Ballots are counted in `tally`, amendments applied in `amendment`, and voting power is computed in `power`.
 """
 
 from collections.abc import Mapping
@@ -103,7 +103,7 @@ class RotatingChair(Struct, frozen=True):
             raise NoTime("a turn", self.turn_us)
 
     def chair_at(self, moment: Micros) -> OfficeId:
-        """Who has the chair at this moment (>= 0) of ledger time."""
+        """Return the office that has the chair at this moment (>= 0) of ledger time."""
         return self.order[moment // self.turn_us % len(self.order)]
 
 
@@ -150,44 +150,45 @@ class Constitution(Struct, frozen=True):
         if len(set(kinds)) != len(kinds):
             raise NamedTwice("the list of rules", kinds)
         if isinstance(self.model, RotatingChair):
-            strangers = tuple(office for office in self.model.order if office not in self.members)
-            if strangers:
-                raise NotMembers("the order of turns", strangers, self.members)
-        # Building an electorate validates its rule. Chairs that are no members were refused above.
+            non_members = tuple(office for office in self.model.order if office not in self.members)
+            if non_members:
+                raise NotMembers("the order of turns", non_members, self.members)
+        # Building an electorate validates its rule. The first turn suffices, because all chairs are members.
         for rule in (self.default, *(rule for _, rule in self.rules)):
-            Electorate(self.members, _chambers(self, 0), rule)
+            Electorate(self.members, _build_chambers(self, 0), rule)
 
     @property
     def validators(self) -> tuple[OfficeId, ...]:
-        """The members that order the ledger."""
-        others = set(self.non_validators)
-        return tuple(office for office in self.members if office not in others)
+        """The members that take part in consensus."""
+        non_validators = set(self.non_validators)
+        return tuple(office for office in self.members if office not in non_validators)
 
     @property
     def other_members(self) -> tuple[OfficeId, ...]:
-        """The members that file and vote without ordering."""
-        others = set(self.non_validators)
-        return tuple(office for office in self.members if office in others)
+        """The members that file and vote on motions, but take no part in consensus."""
+        non_validators = set(self.non_validators)
+        return tuple(office for office in self.members if office in non_validators)
 
     def rule_for(self, kind: DecisionKind) -> Rule:
-        """The rule of this kind of decision, else the default."""
+        """Return the rule for this kind of decision, or the default rule if it has none."""
         return dict(self.rules).get(kind, self.default)
 
 
 def electorate_of(constitution: Constitution, kind: DecisionKind, moment: Micros = 0) -> Electorate:
-    """Who votes on a decision of this kind that is proposed at this moment (>= 0, microseconds of ledger time)."""
-    return Electorate(constitution.members, _chambers(constitution, moment), constitution.rule_for(kind))
+    """Build the electorate for a decision of this kind that is proposed at this moment (>= 0) of ledger time."""
+    return Electorate(constitution.members, _build_chambers(constitution, moment), constitution.rule_for(kind))
 
 
 def electorates_over_turns(constitution: Constitution, kind: DecisionKind) -> tuple[Electorate, ...]:
-    """One electorate for each turn; a single one under a model without turns."""
+    """Build one electorate for each turn, or a single one if the model has no turns."""
     model = constitution.model
-    length = model.turn_us if isinstance(model, RotatingChair | PluginRule) else 0
-    turns = len(model.order if isinstance(model, RotatingChair) else constitution.members) if length else 1
-    return tuple(electorate_of(constitution, kind, turn * length) for turn in range(turns))
+    if not isinstance(model, RotatingChair | PluginRule) or not model.turn_us:
+        return (electorate_of(constitution, kind),)
+    chairs = model.order if isinstance(model, RotatingChair) else constitution.members
+    return tuple(electorate_of(constitution, kind, turn * model.turn_us) for turn in range(len(chairs)))
 
 
-def _chambers(constitution: Constitution, moment: Micros) -> tuple[Chamber, ...]:
+def _build_chambers(constitution: Constitution, moment: Micros) -> tuple[Chamber, ...]:
     members = dict.fromkeys(constitution.members, 1)
     match constitution.model:
         case OneOfficeOneVote():
@@ -198,9 +199,9 @@ def _chambers(constitution: Constitution, moment: Micros) -> tuple[Chamber, ...]
             return first, second
         case LeadOffice(lead, alone):
             return voting_rules.lead_office(members, lead, alone=alone)
-        case RotatingChair() as chairs:
-            return voting_rules.rotating_chair({chairs.chair_at(moment): 1}, 0)
-        case PluginRule() as own:
-            return own.chambers(constitution.members, moment)
+        case RotatingChair() as rotation:
+            return voting_rules.rotating_chair({rotation.chair_at(moment): 1}, 0)
+        case PluginRule() as plugin_rule:
+            return plugin_rule.chambers(constitution.members, moment)
         case _:
             assert_never(constitution.model)

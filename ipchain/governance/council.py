@@ -1,18 +1,19 @@
-"""The consortium's decisions as a state over the ledger: motions, ballots, what was adopted and what is in force.
+"""The governance state machine of the ledger: motions, ballots, adopted decisions and the constitution in force.
 
-A pure function of the entries in their order, each with its height and the ledger time of its block. Entries never
-raise: what cannot be done gets a ruling with a reason. A block ends in two steps: votes whose time is over are
-closed, oldest first (so a `close` in the block itself comes before), and decisions that are due are enacted.
+The state is a pure function of the entries in order, each with its height and the ledger time of its block. Entries
+never raise: an impossible act gets a ruling with a reason. A block ends in two steps. First, polls whose time is over
+are closed, oldest first, so an explicit `close` in the same block comes earlier. Then decisions that are due are
+enacted.
 
-**In force.** A motion adopted in block h is enacted when that block ends, `ENACT_AFTER` = 1 block before the first
-one it governs: all entries of one block are judged under one law, and an idle ledger does not put a decision off.
-An amendment that other decisions have made impossible meanwhile is enacted without effect, and says so.
+A motion adopted in block h is enacted when that block ends, and governs from block h + `ENACT_AFTER` on. All entries of
+one block are therefore judged under the same rules, and an idle ledger does not delay a decision. An amendment that
+other decisions have meanwhile made impossible is enacted without effect, and the reason is recorded.
 
-The root is a running digest over the entries and all that came of them, so equal roots mean equal histories, and
-what was worked out once on an equal history may be looked up (`memory`), as for rights.
+The root is a running digest over the entries and their results, so equal roots mean equal histories. Replicas can
+therefore share results through a cache (`memory`), as they do for rights.
 
-Not here: who signed an entry and whether it was executed before (the office), entries on rights (`rights`), and
-from which block on new members take part in consensus (`ipchain.office.epochs`).
+The office checks who signed an entry and whether it was executed before. Entries on rights are executed in `rights`,
+and `ipchain.office.epochs` decides from which block new members take part in consensus.
 """
 
 from typing import Final, Literal, assert_never
@@ -41,7 +42,7 @@ from ipchain.names import Digest, Height, Micros, OfficeId
 from ipchain.structs import replaceable
 
 ENACT_AFTER: Final = 1
-"""Decided in block h, in force from block h + ENACT_AFTER on."""
+"""A decision made in block h is in force from block h + ENACT_AFTER on."""
 
 UNREADABLE: Final = Ruling("unreadable")
 
@@ -60,7 +61,7 @@ class Taken(Struct, frozen=True):
 
 
 class MotionClosed(Struct, frozen=True):
-    """A motion's status became final: by its ballots, or because its time was over."""
+    """A motion's status became final, either by its ballots or because its time was over."""
 
     poll: Poll
     ended: Literal["ballots", "time"]
@@ -69,9 +70,9 @@ class MotionClosed(Struct, frozen=True):
 
 @replaceable
 class Enacted(Struct, frozen=True):
-    """A decision is in force from this height on. `obstacle` is the reason code for which it has no effect.
+    """A decision that is in force from `from_height` on.
 
-    `is_followed`: another ledger has decided it.
+    `obstacle` is a reason code if it has no effect. `is_followed` means that it was adopted from another ledger.
     """
 
     motion: str
@@ -87,9 +88,9 @@ Happening = Opened | Taken | MotionClosed | Enacted
 
 @replaceable
 class Standing(Struct, frozen=True):
-    """Everything about governance after some entries: one immutable value.
+    """The immutable governance state after some entries.
 
-    `suspended` are the offices that may not write now, in the order of their codes. `adopted` waits to be enacted.
+    `suspended` are the offices that may not write, sorted by code. `adopted` are the decisions waiting to be enacted.
     """
 
     record: VotingRecord
@@ -99,13 +100,13 @@ class Standing(Struct, frozen=True):
 
 
 Question = tuple[Digest, Height, int, Micros, Digest]
-"""(root before, height, index, ledger time, entry): everything that an execution depends on."""
+"""The cache key of an execution, with all that it depends on: (previous root, height, index, ledger time, entry)."""
 
 Outcome = tuple[Standing, Ruling, tuple[Happening, ...]]
 """The state after an entry, its ruling, and its effects."""
 
 CouncilMemory = dict[Question, Outcome]
-"""Shared by offices of one process whose ledgers may be equal; empty at its start."""
+"""A cache of executions, shared by the offices of one process whose ledgers may be equal. It starts empty."""
 
 
 class Council:
@@ -117,15 +118,16 @@ class Council:
         self._now = Standing(
             VotingRecord(constitution), digest_of(("ipchain", "governance")), tuple(sorted(constitution.observers))
         )
+        """The current state."""
         self._memory = memory
         self._polls: dict[str, Poll] = {}
-        """All motions. `_now` keeps only those that are not closed, so that an entry costs no more with each."""
+        """All polls. `_now` keeps only those that are not closed, so that old polls do not slow down new entries."""
         self.is_idle = True
-        """True when no vote is open and no decision waits, so the end of a block has no effect. Read-only."""
+        """True if no poll is open and no decision is waiting, so that the end of a block has no effect. Read-only."""
 
     @property
     def root(self) -> Digest:
-        """Digest over all entries so far and what came of them."""
+        """The digest over all entries so far and their results."""
         return self._now.root
 
     @property
@@ -135,95 +137,109 @@ class Council:
 
     @property
     def suspended(self) -> tuple[OfficeId, ...]:
-        """The offices that may not write now, observers among them, in the order of their codes."""
+        """The offices that may not write, including observers, sorted by code."""
         return self._now.suspended
 
     @property
     def polls(self) -> tuple[Poll, ...]:
-        """All motions, in the order in which they were proposed."""
+        """The polls of all motions, in the order in which they were proposed."""
         return tuple(self._polls.values())
 
     def poll(self, name: str) -> Poll | None:
-        """The motion of this name; None when there is none."""
+        """Return the poll of the motion with this name; None if there is none."""
         return self._polls.get(name)
 
     def enter(
         self, height: Height, index: int, at: Micros, entry: Digest, office: OfficeId, act: Act | None
     ) -> tuple[Ruling, tuple[Happening, ...]]:
-        """Execute one entry of this office in a block of this height and ledger time. None: its bytes are no act."""
-        question = (self._now.root, height, index, at, entry)
-        known = None if self._memory is None else self._memory.get(question)
-        if known is None:
-            known = entered(self._with_poll_of(act), height, index, at, entry, office, act)
+        """Execute an office's entry in a block of this height and ledger time. `act` is None if it is unreadable."""
+        key = (self._now.root, height, index, at, entry)
+        outcome = None if self._memory is None else self._memory.get(key)
+        if outcome is None:
+            outcome = entered(self._restore_closed_poll(act), height, index, at, entry, office, act)
             if self._memory is not None:
-                self._memory[question] = known
-        standing, ruling, happened = known
-        self._become(standing)
-        return ruling, happened
+                self._memory[key] = outcome
+
+        state, ruling, events = outcome
+        self._become(state)
+        return ruling, events
 
     def follow(self, motion: str, content: Content, height: Height) -> None:
         """Adopt a decision of another ledger in the block at this height, without a vote."""
-        now, decision = self._now, Enacted(motion, content, height + ENACT_AFTER, is_followed=True)
-        root = digest_of((now.root, "followed", height, motion, content))
-        self._become(replace(now, root=root, adopted=(*now.adopted, decision)))
+        state = self._now
+        decision = Enacted(motion, content, height + ENACT_AFTER, is_followed=True)
+        root = digest_of((state.root, "followed", height, motion, content))
+        self._become(replace(state, root=root, adopted=(*state.adopted, decision)))
 
     def refound(self, members: tuple[OfficeId, ...]) -> None:
-        """Make these the members at once, without a vote. Suspended members stay suspended."""
-        now, after = self._now, refounded(self.constitution, members)
-        suspended = {*now.suspended}.difference(self.constitution.observers).union(after.observers)
-        root = digest_of((now.root, "refounded", members))
-        self._become(Standing(replace(now.record, constitution=after), root, tuple(sorted(suspended)), now.adopted))
+        """Make these offices the members at once, without a vote. Suspended members stay suspended."""
+        state = self._now
+        new_constitution = refounded(self.constitution, members)
+        suspended = set(state.suspended).difference(self.constitution.observers).union(new_constitution.observers)
+        root = digest_of((state.root, "refounded", members))
+        record = replace(state.record, constitution=new_constitution)
+        self._become(Standing(record, root, tuple(sorted(suspended)), state.adopted))
 
     def end_block(self, height: Height, at: Micros) -> tuple[Happening, ...]:
-        """All entries of the block are executed: close what is due, enact what is due."""
-        standing, happened = ended(self._now, height, at)
-        if standing is not self._now:
-            self._become(standing)
-        return happened
+        """Close the polls and enact the decisions that are due. Call this after the last entry of a block."""
+        state, events = ended(self._now, height, at)
+        if state is not self._now:
+            self._become(state)
+        return events
 
-    def _with_poll_of(self, act: Act | None) -> Standing:
-        """The state with the motion that this act names, also if that is closed."""
-        now, poll = self._now, None if act is None else self._polls.get(motion_of(act))
+    def _restore_closed_poll(self, act: Act | None) -> Standing:
+        """Return the current state, including the poll that this act names even if it is closed."""
+        state = self._now
+        if act is None:
+            return state
+        poll = self._polls.get(motion_of(act))
         if poll is None or not poll.closed:
-            return now
-        return replace(now, record=replace(now.record, polls=(*now.record.polls, poll)))
+            return state
+        return replace(state, record=replace(state.record, polls=(*state.record.polls, poll)))
 
-    def _become(self, standing: Standing) -> None:
-        record = standing.record
+    def _become(self, state: Standing) -> None:
+        """Make this the current state, keeping its closed polls only in `_polls`."""
+        record = state.record
         self._polls.update([(poll.motion.name, poll) for poll in record.polls])
-        running = tuple([poll for poll in record.polls if not poll.closed])
-        is_same = len(running) == len(record.polls)
-        self._now = standing if is_same else replace(standing, record=replace(record, polls=running))
-        self.is_idle = not standing.adopted and not running
+        open_polls = tuple([poll for poll in record.polls if not poll.closed])
+        has_closed_polls = len(open_polls) != len(record.polls)
+        self._now = replace(state, record=replace(record, polls=open_polls)) if has_closed_polls else state
+        self.is_idle = not state.adopted and not open_polls
 
 
 def entered(
     standing: Standing, height: Height, index: int, at: Micros, entry: Digest, office: OfficeId, act: Act | None
 ) -> Outcome:
     """Apply one entry to the state."""
-    before = standing.record
-    record, ruling = (before, UNREADABLE) if act is None else _ruled(before, office, act, at)
-    happened = _told(act, before, record, height, office) if act is not None and ruling.taken else ()
+    record = standing.record
+    ruling = UNREADABLE
+    events: tuple[Happening, ...] = ()
+    if act is not None:
+        record, ruling = _apply_act(standing.record, office, act, at)
+        if ruling.taken:
+            events = _list_events(act, standing.record, record, height, office)
+
     root = digest_of((standing.root, height, index, at, entry, ruling.reason))
-    return _after(replace(standing, record=record, root=root), happened), ruling, happened
+    return _record_events(replace(standing, record=record, root=root), events), ruling, events
 
 
 def ended(standing: Standing, height: Height, at: Micros) -> tuple[Standing, tuple[Happening, ...]]:
     """Apply the end of a block to the state."""
     before = standing.record
-    happened: tuple[Happening, ...] = ()
+    events: tuple[Happening, ...] = ()
     if any(not poll.closed and at >= poll.closes_at for poll in before.polls):
-        record, polls = close_due(before, at)
-        happened = tuple(decided for poll in polls for decided in _decided(before, poll, height, "time"))
-        standing = _after(replace(standing, record=record), happened)
+        record, closed_polls = close_due(before, at)
+        events = tuple(closure for poll in closed_polls for closure in _list_closures(before, poll, height, "time"))
+        standing = _record_events(replace(standing, record=record), events)
+
     for decision in standing.adopted:
         if decision.from_height == height + 1:
             standing, enacted = _enacted(standing, decision)
-            happened = (*happened, enacted)
-    return standing, happened
+            events = (*events, enacted)
+    return standing, events
 
 
-def _ruled(record: VotingRecord, office: OfficeId, act: Act, at: Micros) -> tuple[VotingRecord, Ruling]:
+def _apply_act(record: VotingRecord, office: OfficeId, act: Act, at: Micros) -> tuple[VotingRecord, Ruling]:
     match act:
         case Motion():
             return propose(record, office, act, at)
@@ -235,10 +251,10 @@ def _ruled(record: VotingRecord, office: OfficeId, act: Act, at: Micros) -> tupl
             assert_never(act)
 
 
-def _told(
+def _list_events(
     act: Act, before: VotingRecord, after: VotingRecord, height: Height, office: OfficeId
 ) -> tuple[Happening, ...]:
-    """The effects of an accepted act."""
+    """List the events of an accepted act."""
     poll = after.poll(motion_of(act))
     assert poll is not None, act
     match act:
@@ -246,77 +262,80 @@ def _told(
             return (Opened(poll),)
         case Ballot():
             assert poll.ballots[-1].office == office, poll
-            return Taken(act.motion, poll.ballots[-1]), *_decided(before, poll, height, "ballots")
+            return Taken(act.motion, poll.ballots[-1]), *_list_closures(before, poll, height, "ballots")
         case Close():
-            return _decided(before, poll, height, "time")
+            return _list_closures(before, poll, height, "time")
         case _:
             assert_never(act)
 
 
-def _decided(
-    before: VotingRecord, poll: Poll, height: Height, ended: Literal["ballots", "time"]
+def _list_closures(
+    before: VotingRecord, poll: Poll, height: Height, closed_by: Literal["ballots", "time"]
 ) -> tuple[MotionClosed, ...]:
-    """The decision, if this act decided an open motion."""
-    held = before.poll(poll.motion.name)
-    if poll.status == "open" or (held is not None and held.status != "open"):
+    """Return a `MotionClosed` event if the poll has just been decided, and otherwise nothing."""
+    if poll.status == "open":
         return ()
-    return (MotionClosed(poll, ended, height + ENACT_AFTER),)
+    previous_poll = before.poll(poll.motion.name)
+    if previous_poll is not None and previous_poll.status != "open":
+        return ()
+    return (MotionClosed(poll, closed_by, height + ENACT_AFTER),)
 
 
-def _after(standing: Standing, happened: tuple[Happening, ...]) -> Standing:
-    """Add the effects to the root, and queue adopted motions for their height."""
+def _record_events(standing: Standing, events: tuple[Happening, ...]) -> Standing:
+    """Add the events to the root, and queue adopted motions for enactment."""
     adopted = standing.adopted
     root = standing.root
-    for one in happened:
-        root = digest_of((root, *_plain(one)))
-        if isinstance(one, MotionClosed) and one.poll.status == "adopted":
-            motion = one.poll.motion
-            adopted = (*adopted, Enacted(motion.name, motion.content, one.in_force_from))
+    for event in events:
+        root = digest_of((root, *_list_root_values(event)))
+        if isinstance(event, MotionClosed) and event.poll.status == "adopted":
+            motion = event.poll.motion
+            adopted = (*adopted, Enacted(motion.name, motion.content, event.in_force_from))
     return replace(standing, root=root, adopted=adopted)
 
 
 def _enacted(standing: Standing, decision: Enacted) -> tuple[Standing, Enacted]:
-    """The decision takes effect, as far as it still can."""
-    record, content = standing.record, decision.content
-    before = record.constitution
+    """Put a decision into effect. Return the new state and the decision, with an obstacle if it is impossible."""
+    record = standing.record
+    old_constitution = record.constitution
     try:
-        record = replace(record, constitution=amended(record.constitution, content))
+        record = replace(record, constitution=amended(old_constitution, decision.content))
     except GovernanceError:
         # The motion was valid when proposed, but other decisions came first.
         decision = replace(decision, obstacle="amendment-impossible")
-    suspended = _suspended(standing.suspended, content, before, record.constitution)
-    rest = tuple(other for other in standing.adopted if other.motion != decision.motion)
-    root = digest_of((standing.root, *_plain(decision)))
-    return Standing(record, root, suspended, rest), decision
+
+    suspended = _suspended(standing.suspended, decision.content, old_constitution, record.constitution)
+    still_waiting = tuple(waiting for waiting in standing.adopted if waiting.motion != decision.motion)
+    root = digest_of((standing.root, *_list_root_values(decision)))
+    return Standing(record, root, suspended, still_waiting), decision
 
 
 def _suspended(
     suspended: tuple[OfficeId, ...], content: Content, before: Constitution, after: Constitution
 ) -> tuple[OfficeId, ...]:
-    """The offices that may not write once this decision is in force: suspended members and non-members."""
+    """Return the offices that may not write once this decision is in force: suspended members and non-members."""
     match content:
         case SuspendOffice(office):
             return tuple(sorted({*suspended, office}))
         case ExpelOffice(office) if office not in after.members:
             return tuple(sorted({*suspended, office}))
         case AdmitOffice(office) if office in before.observers:
-            return tuple(one for one in suspended if one != office)
+            return tuple(code for code in suspended if code != office)
         case ReadmitOffice(office) if office in after.members:
-            return tuple(one for one in suspended if one != office)
+            return tuple(code for code in suspended if code != office)
         case _:
             return suspended
 
 
-def _plain(one: Happening) -> tuple[str | int, ...]:
-    """The values that enter the root. Motions and ballots are already in it through their entries."""
-    match one:
+def _list_root_values(event: Happening) -> tuple[str | int, ...]:
+    """List the values of an event that enter the root. Motions and ballots are already in it through their entries."""
+    match event:
         case Opened(poll):
             return "opened", poll.motion.name, poll.opened_at, poll.closes_at
         case Taken(motion, ballot):
             return "taken", motion, ballot.office, ballot.choice
-        case MotionClosed(poll, ended, in_force_from):
-            return "decided", poll.motion.name, poll.status, poll.decided_at or 0, ended, in_force_from
+        case MotionClosed(poll, closed_by, in_force_from):
+            return "decided", poll.motion.name, poll.status, poll.decided_at or 0, closed_by, in_force_from
         case Enacted(motion, _content, from_height, obstacle):
             return "enacted", motion, from_height, obstacle
         case _:
-            assert_never(one)
+            assert_never(event)

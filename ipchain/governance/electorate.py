@@ -1,9 +1,9 @@
-"""Who votes on one decision, with how many votes, and how many are needed: a constitution in force for one motion.
+"""Defines the electorate of one motion: who votes, with how many votes, and how many votes are needed.
 
-Whatever its model, a constitution comes down to one or more chambers that must all agree, and offices whose
-no is enough to refuse. The models differ only in which chambers they make (`constitution.electorate_of`).
+Every model of constitution reduces to one or more chambers that must all agree, plus offices with a veto. The models
+differ only in the chambers that they produce (`constitution.electorate_of`).
 
-Not here: ballots (`tally`), and the models (`constitution`).
+Ballots are counted in `tally`, and the models are defined in `constitution`.
 """
 
 from collections.abc import Mapping
@@ -28,23 +28,23 @@ from ipchain.names import MINUTE, Micros, OfficeId
 from ipchain.structs import replaceable
 
 QuotaBase = Literal["all", "cast"]
-"""Of what the quota is a share: of all entitled votes, or of the votes cast as yes or no."""
+"""What the quota is a share of: all entitled votes, or the votes cast as yes or no."""
 
 QUOTA_BASES: Final[tuple[str, ...]] = get_args(QuotaBase)
 
 Weights = tuple[tuple[OfficeId, int], ...]
-"""Votes of each office, in the order of their codes."""
+"""The votes of each office, sorted by office code."""
 
 
 @replaceable
 class Rule(Struct, frozen=True):
-    """How many votes are enough, who can refuse alone, and how long a vote is open.
+    """A voting rule: how many votes are needed, who has a veto, and how long a vote is open.
 
-    `quota`: above 0; adopted needs at least this share, or strictly more than it under `more_than`.
-    `veto`: offices whose no refuses; their abstention or absence does not (as in the practice of the UN
+    `quota`: above 0. Adoption needs at least this share, or strictly more if `more_than` is set.
+    `veto`: offices whose no rejects the motion. Their abstention or absence does not (as in the practice of the UN
     Security Council under Article 27(3) of the Charter).
-    `period_us`: microseconds of ledger time, at least 1, when the motion does not state its own.
-    `present`: from 0 to 1, the share of the entitled offices that must vote or abstain; else the motion lapses.
+    `period_us`: the voting period in ledger time, at least 1, unless the motion states its own.
+    `present`: the quorum, from 0 to 1. Unless this share of the entitled offices votes or abstains, the motion lapses.
     """
 
     quota: Fraction = Fraction(2, 3)
@@ -61,7 +61,7 @@ class Rule(Struct, frozen=True):
             raise QuotaOutOfRange(self.present)
         if self.quota_of not in QUOTA_BASES:
             raise NoSuchKind("quota base", self.quota_of, QUOTA_BASES)
-        _once("the veto", self.veto)
+        _check_unique("the veto", self.veto)
         if self.period_us < 1:
             raise NoTime("the voting period", self.period_us)
 
@@ -70,7 +70,7 @@ class Rule(Struct, frozen=True):
 class Chamber(Struct, frozen=True):
     """Offices that vote together, each with its votes (>= 0, at least one above 0).
 
-    `quota` with `more_than` is the chamber's own threshold; None means that the rule's holds here too.
+    `quota` and `more_than` are the chamber's own threshold. If `quota` is None, the rule's threshold applies.
     """
 
     name: str
@@ -81,7 +81,7 @@ class Chamber(Struct, frozen=True):
     def __post_init__(self) -> None:
         if not self.weights:
             raise NoMembers(f"chamber '{self.name}'")
-        _once(f"chamber '{self.name}'", tuple(office for office, _ in self.weights))
+        _check_unique(f"chamber '{self.name}'", tuple(office for office, _ in self.weights))
         for office, weight in self.weights:
             if weight < 0:
                 raise NegativeWeight(office, weight)
@@ -92,7 +92,7 @@ class Chamber(Struct, frozen=True):
 
     @property
     def total(self) -> int:
-        """All votes of the chamber."""
+        """The total votes of the chamber."""
         return sum(weight for _, weight in self.weights)
 
 
@@ -107,55 +107,59 @@ class Electorate(Struct, frozen=True):
     def __post_init__(self) -> None:
         if not self.members:
             raise NoMembers("the consortium")
-        _once("the list of members", self.members)
+        _check_unique("the list of members", self.members)
         if not self.chambers:
             raise NoMembers("the list of chambers")
-        _once("the list of chambers", tuple(chamber.name for chamber in self.chambers))
-        _among("the veto", self.rule.veto, self.members)
+        _check_unique("the list of chambers", tuple(chamber.name for chamber in self.chambers))
+        _check_members("the veto", self.rule.veto, self.members)
         for chamber in self.chambers:
-            _among(f"chamber '{chamber.name}'", tuple(office for office, _ in chamber.weights), self.members)
+            _check_members(f"chamber '{chamber.name}'", tuple(office for office, _ in chamber.weights), self.members)
             needed = self.needed(chamber, chamber.total)
             if needed > chamber.total:
                 raise QuotaUnreachable(chamber.name, needed, chamber.total)
 
     def needed(self, chamber: Chamber, base: int) -> int:
-        """The fewest yes votes that are enough when the quota is a share of `base` votes (>= 0).
+        """Compute the fewest yes votes that suffice if the quota is a share of `base` votes (>= 0).
 
-        At least 1: a motion always needs a yes vote.
+        The result is at least 1, because a motion always needs a yes vote.
         """
-        quota, more = self.rule.quota, self.rule.more_than
-        if chamber.quota is not None:
-            quota, more = chamber.quota, chamber.more_than
-        return max(1, floor(quota * base) + 1 if more else ceil(quota * base))
+        if chamber.quota is None:
+            quota = self.rule.quota
+            must_exceed = self.rule.more_than
+        else:
+            quota = chamber.quota
+            must_exceed = chamber.more_than
+        needed_votes = floor(quota * base) + 1 if must_exceed else ceil(quota * base)
+        return max(1, needed_votes)
 
     @property
     def entitled(self) -> tuple[OfficeId, ...]:
-        """Offices whose ballot can count: with votes in some chamber, or with a veto. In the order of their codes."""
-        voting = {office for chamber in self.chambers for office, weight in chamber.weights if weight}
-        return tuple(sorted(voting.union(self.rule.veto)))
+        """The offices whose ballot can count, sorted by code: those with votes in some chamber, or with a veto."""
+        voters = {office for chamber in self.chambers for office, weight in chamber.weights if weight}
+        return tuple(sorted(voters.union(self.rule.veto)))
 
     @property
     def quorum(self) -> int:
-        """How many of the entitled offices must cast a ballot, whatever their votes; 0 without `present`."""
+        """How many of the entitled offices must cast a ballot, whatever their votes; 0 if the rule has no quorum."""
         return ceil(self.rule.present * len(self.entitled)) if self.rule.present else 0
 
 
 def votes(stated: Mapping[OfficeId, int]) -> Weights:
-    """The weights in the order of the codes."""
+    """Convert a mapping of votes to `Weights`, sorted by office code."""
     return tuple(sorted(stated.items()))
 
 
 def one_each(offices: tuple[OfficeId, ...]) -> Weights:
-    """One vote for every office."""
+    """Give every office one vote."""
     return tuple((office, 1) for office in sorted(offices))
 
 
-def _once(what: str, names: tuple[str, ...]) -> None:
+def _check_unique(subject: str, names: tuple[str, ...]) -> None:
     if len(set(names)) != len(names):
-        raise NamedTwice(what, names)
+        raise NamedTwice(subject, names)
 
 
-def _among(what: str, named: tuple[OfficeId, ...], members: tuple[OfficeId, ...]) -> None:
-    strangers = tuple(sorted(set(named) - set(members)))
-    if strangers:
-        raise NotMembers(what, strangers, members)
+def _check_members(subject: str, offices: tuple[OfficeId, ...], members: tuple[OfficeId, ...]) -> None:
+    non_members = tuple(sorted(set(offices) - set(members)))
+    if non_members:
+        raise NotMembers(subject, non_members, members)

@@ -1,6 +1,7 @@
-"""Errors for invalid constitutions, ballots and amounts. Each carries the values that clash.
+"""Errors for invalid constitutions, ballots and amounts. Each carries the conflicting values.
 
-In a file they are the user's mistakes; in a motion they become refusal codes.
+In a scenario file they are reported as the user's mistakes; in a motion they become refusal codes. An attribute `what`
+names the offending list or setting.
 """
 
 from fractions import Fraction
@@ -10,11 +11,11 @@ from ipchain.names import Micros, OfficeId
 
 
 class GovernanceError(IpchainError):
-    """An invalid value of governance."""
+    """The base class of errors for invalid governance values."""
 
 
 class QuotaOutOfRange(GovernanceError):
-    """A quota of 0 or less."""
+    """A quota of 0 or less, or a quorum outside the range from 0 to 1."""
 
     def __init__(self, quota: Fraction) -> None:
         super().__init__(f"the quota is {quota}, and a quota is above 0")
@@ -32,7 +33,7 @@ class QuotaUnreachable(GovernanceError):
 
 
 class NotMembers(GovernanceError):
-    """Weights, a veto, a lead or a turn for offices that are no members of the consortium."""
+    """Weights, a veto, a lead or a turn are given to offices that are not members of the consortium."""
 
     def __init__(self, what: str, strangers: tuple[OfficeId, ...], members: tuple[OfficeId, ...]) -> None:
         super().__init__(f"{what} names {', '.join(strangers)}; the members are {', '.join(members)}")
@@ -59,7 +60,7 @@ class NoMembers(GovernanceError):
 
 
 class NegativeWeight(GovernanceError):
-    """A weight, or an amount of something to be shared, below 0."""
+    """A weight or amount is below 0."""
 
     def __init__(self, holder: str, weight: int) -> None:
         super().__init__(f"{holder} has {weight}, and nobody has less than 0")
@@ -77,7 +78,7 @@ class NoPositiveWeight(GovernanceError):
 
 
 class NoTime(GovernanceError):
-    """A voting period or a turn of no length."""
+    """A voting period or a turn is shorter than 1 microsecond."""
 
     def __init__(self, what: str, length_us: Micros) -> None:
         super().__init__(f"{what} lasts {length_us} us, and it must last at least 1 us")
@@ -96,7 +97,7 @@ class NoSuchKind(GovernanceError):
 
 
 class BallotsOfOthers(GovernanceError):
-    """Ballots of offices that have no vote on this decision."""
+    """Ballots were cast by offices that have no vote on this decision."""
 
     def __init__(self, others: tuple[OfficeId, ...], entitled: tuple[OfficeId, ...]) -> None:
         super().__init__(f"{', '.join(others)} voted; entitled are {', '.join(entitled)}")
@@ -105,7 +106,7 @@ class BallotsOfOthers(GovernanceError):
 
 
 class NoValidator(GovernanceError):
-    """No member orders the ledger."""
+    """No member takes part in consensus."""
 
     def __init__(self, members: tuple[OfficeId, ...]) -> None:
         super().__init__(f"none of {', '.join(members)} orders the ledger")
@@ -113,7 +114,7 @@ class NoValidator(GovernanceError):
 
 
 class GameTooLarge(GovernanceError):
-    """The exact count would not end in reasonable time; enumeration ends at `most_members`."""
+    """A voting game is too large to count exactly, either by sums (`most_cells`) or by enumeration (`most_members`)."""
 
     def __init__(self, members: int, most_members: int, cells: int, most_cells: int) -> None:
         super().__init__(
@@ -127,7 +128,7 @@ class GameTooLarge(GovernanceError):
 
 
 class ThresholdOutOfRange(GovernanceError):
-    """A threshold that no holders, or always one, would pass."""
+    """A concentration threshold is outside the range from 0 to below 1."""
 
     def __init__(self, threshold: Fraction) -> None:
         super().__init__(f"the threshold is {threshold}, and it lies from 0 to below 1")

@@ -1,10 +1,11 @@
-"""How well two constitutions fit: the share of the sender's winning coalitions that the receiver would follow.
+"""Measures the fit of two constitutions: the share of the sender's winning coalitions that the receiver would follow.
 
-The receiver counts the sender's offices, one vote each, so only the size of a coalition matters, and the fit is a sum
-over the table of `power.wins_of`. As there, every office with a vote says yes or no. An office without a vote is a
-member, but can never be among those that said yes. Under a rotating chair each turn counts once.
+The sender is a consortium that adopts a decision, and the receiver another one that may follow it. The receiver counts
+the sender's offices, one vote each, so only the size of a coalition matters, and the fit is a sum over the table of
+`power.wins_of`. As there, every office with a vote votes yes or no. An office without a vote is a member, but can never
+be among those that voted yes. Under a rotating chair each turn counts once.
 
-Not here: entering a decision of another ledger (`ipchain.interop.following`).
+The decisions of another ledger are entered in `ipchain.interop.following`.
 """
 
 from bisect import bisect_left
@@ -31,30 +32,39 @@ TESTS: Final[Mapping[Test, str]] = MappingProxyType(
         "unanimous": "every member said yes",
     }
 )
-"""When a consortium follows a decision of another."""
+"""The conditions under which a consortium follows a decision of another, with their descriptions."""
 
 
 def quorum_asked(rule: Rule, members: int) -> int:
-    """How many of the sender's `members` must say yes or no under the receiver's `rule`, for the test `own-quota`."""
+    """Count how many of the sender's `members` must vote yes or no under the receiver's `rule`, for `own-quota`."""
     return ceil(rule.present * members)
 
 
 def offices_needed(test: Test, rule: Rule, members: int, cast: int | None = None) -> int:
-    """How many of the sender's `members` must say yes under the receiver's `rule`; at least 1.
+    """Count how many of the sender's `members` must vote yes under the receiver's `rule`; at least 1.
 
-    `cast` of them said yes or no; by default all. No number is enough if those miss the receiver's quorum. Its vetoes
-    and chambers have no part in it.
+    `cast` is how many of them voted yes or no; by default all. If they miss the receiver's quorum, the result exceeds
+    `members`. The receiver's vetoes and chambers play no part.
     """
+    if test == "unanimous":
+        return members
     if test != "own-quota":
-        return members if test == "unanimous" else 1
+        return 1
     if cast is not None and cast < quorum_asked(rule, members):
         return members + 1
-    share = rule.quota * (cast if cast is not None and rule.quota_of == "cast" else members)
-    return max(1, floor(share) + 1 if rule.more_than else ceil(share))
+
+    base = cast if cast is not None and rule.quota_of == "cast" else members
+    share = rule.quota * base
+    needed = floor(share) + 1 if rule.more_than else ceil(share)
+    return max(1, needed)
 
 
 class Fit(Struct, frozen=True):
-    """Of the sender's `winning` coalitions, `followed` have `needed` of its `members`; the smallest has `fewest`."""
+    """The fit for one kind of decision.
+
+    The sender has `members` offices and `winning` winning coalitions, the smallest of which has `fewest` offices.
+    `followed` of those coalitions have the `needed` number of offices that the receiver requires.
+    """
 
     members: int
     needed: int
@@ -69,18 +79,21 @@ class Fit(Struct, frozen=True):
 
 
 def fit_of(sender: Constitution, receiver: Constitution, kind: DecisionKind, test: Test = "own-quota") -> Fit:
-    """The fit for one kind of decision. Raises GameTooLarge, see `power.wins_of`."""
+    """Compute the fit for one kind of decision. Raises GameTooLarge, see `power.wins_of`."""
     members = len(sender.members)
     needed = offices_needed(test, receiver.rule_for(kind), members)
-    tables = [wins_of(game) for game in _games(sender, kind)]
+
+    tables = [wins_of(game) for game in _build_games(sender, kind)]  # for each turn: winning coalitions by size
     fewest = min(size for wins in tables for size, count in enumerate(wins) if count)
-    return Fit(members, needed, fewest, sum(map(sum, tables)), sum(sum(wins[needed:]) for wins in tables))
+    winning = sum(sum(wins) for wins in tables)
+    followed = sum(sum(wins[needed:]) for wins in tables)
+    return Fit(members, needed, fewest, winning, followed)
 
 
 class Remedies(Struct, frozen=True):
-    """Two quotas for one kind of decision. Either makes the fit whole; None where no quota does.
+    """Two alternative quotas, either of which makes the fit complete; None where no quota does.
 
-    `raised` is the lowest that the sender could ask of its votes, `lowered` the highest that the receiver could keep.
+    `raised` is the lowest quota that the sender could adopt, and `lowered` the highest that the receiver could keep.
     """
 
     raised: Fraction | None
@@ -90,39 +103,51 @@ class Remedies(Struct, frozen=True):
 def smallest_change(
     sender: Constitution, receiver: Constitution, kind: DecisionKind, test: Test = "own-quota"
 ) -> Remedies | None:
-    """None if the fit is whole already. Raises GameTooLarge only for two chambers of unequal votes."""
+    """Find the smallest changes of quota that make the fit complete; None if it already is.
+
+    Raises GameTooLarge only for two chambers with unequal votes.
+    """
     members = len(sender.members)
     needed = offices_needed(test, receiver.rule_for(kind), members)
-    fewest = min(map(smallest_winning, _games(sender, kind)))
+    fewest = min(map(smallest_winning, _build_games(sender, kind)))
     if fewest >= needed:
         return None
     lowered = Fraction(fewest, members) if test == "own-quota" else None
-    return Remedies(_raised(electorates_over_turns(sender, kind), needed), lowered)
+    return Remedies(_find_lowest_sender_quota(electorates_over_turns(sender, kind), needed), lowered)
 
 
-def _raised(turns: tuple[Electorate, ...], needed: int) -> Fraction | None:
-    """A quota matters only where it asks one more vote of a chamber. More votes never need fewer offices."""
+def _find_lowest_sender_quota(electorates: tuple[Electorate, ...], needed: int) -> Fraction | None:
+    """Find the lowest quota under which every winning coalition has `needed` offices; None if there is none.
+
+    Only quotas that equal a whole number of a chamber's votes need to be tried. A higher quota never needs fewer
+    offices, so a binary search finds the lowest.
+    """
 
     def is_enough(quota: Fraction) -> bool:
-        raised = (replace(one, rule=replace(one.rule, quota=quota, more_than=False)) for one in turns)
-        return all(smallest_winning(_game(one)) >= needed for one in raised)
+        for electorate in electorates:
+            rule = replace(electorate.rule, quota=quota, more_than=False)
+            if smallest_winning(_build_game(replace(electorate, rule=rule))) < needed:
+                return False
+        return True
 
-    def lowest(total: int) -> Fraction:
-        return Fraction(
-            1 + bisect_left(range(1, total), True, key=lambda votes: is_enough(Fraction(votes, total))), total
-        )
+    def find_lowest(total: int) -> Fraction:
+        index = bisect_left(range(1, total), True, key=lambda votes: is_enough(Fraction(votes, total)))
+        return Fraction(index + 1, total)
 
-    totals = {chamber.total for one in turns for chamber in one.chambers if chamber.quota is None}
-    return min(map(lowest, totals)) if totals and is_enough(Fraction(1)) else None
-
-
-def _games(sender: Constitution, kind: DecisionKind) -> tuple[Game, ...]:
-    return tuple(map(_game, electorates_over_turns(sender, kind)))
+    totals = {chamber.total for electorate in electorates for chamber in electorate.chambers if chamber.quota is None}
+    if not totals or not is_enough(Fraction(1)):
+        return None
+    return min(map(find_lowest, totals))
 
 
-def _game(electorate: Electorate) -> Game:
-    """The game of the offices that may vote."""
-    thresholds = (
-        Threshold(tuple(held for held in one.weights if held[1]), one.needed) for one in game_of(electorate).thresholds
-    )
+def _build_games(sender: Constitution, kind: DecisionKind) -> tuple[Game, ...]:
+    return tuple(map(_build_game, electorates_over_turns(sender, kind)))
+
+
+def _build_game(electorate: Electorate) -> Game:
+    """Build the voting game of the entitled offices, leaving out weights of 0."""
+    thresholds = []
+    for threshold in game_of(electorate).thresholds:
+        weights = tuple((office, weight) for office, weight in threshold.weights if weight)
+        thresholds.append(Threshold(weights, threshold.needed))
     return Game(electorate.entitled, tuple(thresholds))
