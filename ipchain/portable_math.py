@@ -1,8 +1,8 @@
-"""Logarithm, exponential and the normal distribution from + - * / and square root alone.
+"""Logarithm, exponential and the normal distribution, computed with only + - * / and the square root.
 
-IEEE 754 fixes those five operations to the last bit, so what is computed here is the same on every platform
-and Python version; `math.log`, `math.exp` and `math.erf` are whatever the platform's library makes of them.
-Every such value in a trace, a distribution table or an interval comes from here.
+IEEE 754 specifies those five operations to the last bit, so the results are the same on every platform and Python
+version. `math.log`, `math.exp` and `math.erf` depend on the platform's C library. Every such value in a trace, a
+distribution table or a confidence interval comes from here.
 
 Sources: the normal quantile by Wichura's algorithm AS 241 (Applied Statistics 37, 1988); the normal
 probability by the series of Marsaglia (Journal of Statistical Software 11, 2004) and, in the tails, by
@@ -20,9 +20,11 @@ LN2: Final = 0.6931471805599453
 _LN2_HIGH = 0.693147180369123816490
 _LN2_LOW = 1.90821492927058770002e-10
 _SQRT_TWO_PI = 2.5066282746310002
-_TAIL = 3.0
+_TAIL_START = 3.0
 _TAIL_TERMS = 120
-_CENTRE = (
+
+# The three rational approximations of AS 241, each as (numerator, denominator).
+_CENTRE_COEFFICIENTS = (
     (
         3.3871328727963666080, 133.14166789178437745, 1971.5909503065514427, 13731.693765509461125,
         45921.953931549871457, 67265.770927008700853, 33430.575583588128105, 2509.0809287301226727,
@@ -32,7 +34,7 @@ _CENTRE = (
         21213.794301586595867, 39307.895800092710610, 28729.085735721942674, 5226.4952788528545610,
     ),
 )  # fmt: skip
-_SHOULDER = (
+_NEAR_TAIL_COEFFICIENTS = (
     (
         1.42343711074968357734, 4.63033784615654529590, 5.76949722146069140550, 3.64784832476320460504,
         1.27045825245236838258, 0.241780725177450611770, 0.0227238449892691845833, 7.74545014278341407640e-4,
@@ -42,7 +44,7 @@ _SHOULDER = (
         0.148103976427480074590, 0.0151986665636164571966, 5.47593808499534494600e-4, 1.05075007164441684324e-9,
     ),
 )  # fmt: skip
-_FAR = (
+_FAR_TAIL_COEFFICIENTS = (
     (
         6.65790464350110377720, 5.46378491116411436990, 1.78482653991729133580, 0.296560571828504891230,
         0.0265321895265761230930, 1.24266094738807843860e-3, 2.71155556874348757815e-5, 2.01033439929228813265e-7,
@@ -55,43 +57,48 @@ _FAR = (
 
 
 def normal_quantile(p: float) -> float:
-    """The number that a standard normal variable stays below with probability `p`; 0 < p < 1.
+    """Return the quantile (inverse CDF) of the standard normal distribution, for 0 < p < 1.
 
     AS 241, routine PPND16: accurate to about 1 part in 10**16.
     """
     assert 0.0 < p < 1.0, p
     q = p - 0.5
     if abs(q) <= 0.425:
-        return q * _ratio(_CENTRE, 0.180625 - q * q)
+        return q * _evaluate_rational(_CENTRE_COEFFICIENTS, 0.180625 - q * q)
+
     r = sqrt(-ln(p if q < 0.0 else 1.0 - p))
-    z = _ratio(_SHOULDER, r - 1.6) if r <= 5.0 else _ratio(_FAR, r - 5.0)
+    if r <= 5.0:
+        z = _evaluate_rational(_NEAR_TAIL_COEFFICIENTS, r - 1.6)
+    else:
+        z = _evaluate_rational(_FAR_TAIL_COEFFICIENTS, r - 5.0)
     return -z if q < 0.0 else z
 
 
 normal_quantile_short: Final = normal_quantile
-"""The released name of a less accurate routine."""
+"""An alias that keeps the released name of a former, less accurate routine."""
 
 
 def normal_probability(z: float) -> float:
-    """The probability that a standard normal variable stays below `z`; accurate to about 1 part in 10**12."""
+    """Return the CDF of the standard normal distribution at `z`, accurate to about 1 part in 10**12."""
     density = exp(-0.5 * z * z) / _SQRT_TWO_PI
-    if abs(z) < _TAIL:
+    if abs(z) < _TAIL_START:
         term = total = z
-        odd = 1
+        divisor = 1
         while abs(term) > 1e-18:
-            odd += 2
-            term *= z * z / odd
+            divisor += 2
+            term *= z * z / divisor
             total += term
         return 0.5 + density * total
-    fraction = abs(z)
+
+    continued_fraction = abs(z)
     for k in range(_TAIL_TERMS, 0, -1):
-        fraction = abs(z) + k / fraction
-    beyond = density / fraction
-    return beyond if z < 0.0 else 1.0 - beyond
+        continued_fraction = abs(z) + k / continued_fraction
+    tail_probability = density / continued_fraction
+    return tail_probability if z < 0.0 else 1.0 - tail_probability
 
 
 def ln(x: float) -> float:
-    """Natural logarithm for 0 < x <= 1, by doubling into [2/3, 4/3) and the series of artanh."""
+    """Return the natural logarithm for 0 < x <= 1, by doubling x into [2/3, 4/3) and using the series of artanh."""
     doublings = 0
     while x < 2 / 3:
         x *= 2.0
@@ -100,40 +107,41 @@ def ln(x: float) -> float:
 
 
 def artanh(z: float) -> float:
-    """Inverse hyperbolic tangent for |z| <= 1/2, by its power series."""
+    """Return the inverse hyperbolic tangent for |z| <= 1/2, by its power series."""
     square = z * z
-    term, total, odd = z, z, 1.0
+    term = total = z
+    divisor = 1.0
     while term > 1e-18 or term < -1e-18:
         term *= square
-        odd += 2.0
-        total += term / odd
+        divisor += 2.0
+        total += term / divisor
     return total
 
 
 def exp(x: float) -> float:
-    """The exponential of `x`, for x <= 0: whole halvings taken out, then the power series.
+    """Return the exponential for x <= 0, by removing whole multiples of ln 2 and using the power series.
 
-    ln 2 is taken out in two parts, of which the first times a count is exact (Cody and Waite 1980).
+    ln 2 is split into two parts, so that the multiple of the first is exact (Cody and Waite 1980).
     """
     assert x <= 0.0, x
     halvings = int(-x / LN2)
-    rest = (x + halvings * _LN2_HIGH) + halvings * _LN2_LOW
+    remainder = (x + halvings * _LN2_HIGH) + halvings * _LN2_LOW
     term = total = 1.0
-    count = 0
+    degree = 0
     while abs(term) > 1e-18:
-        count += 1
-        term *= rest / count
+        degree += 1
+        term *= remainder / degree
         total += term
     return total * 0.5**halvings
 
 
-def _ratio(polynomials: tuple[Sequence[float], Sequence[float]], r: float) -> float:
-    """One polynomial of `r` over another; coefficients from the constant upwards."""
-    top, bottom = polynomials
-    return _polynomial(top, r) / _polynomial(bottom, r)
+def _evaluate_rational(polynomials: tuple[Sequence[float], Sequence[float]], r: float) -> float:
+    """Evaluate the quotient of two polynomials at `r`. Their coefficients start with the constant term."""
+    numerator, denominator = polynomials
+    return _evaluate_polynomial(numerator, r) / _evaluate_polynomial(denominator, r)
 
 
-def _polynomial(coefficients: Sequence[float], r: float) -> float:
+def _evaluate_polynomial(coefficients: Sequence[float], r: float) -> float:
     """Evaluate a polynomial of degree 7 by Horner's rule, unrolled because a table needs 65,536 evaluations."""
     c0, c1, c2, c3, c4, c5, c6, c7 = coefficients
     return ((((((c7 * r + c6) * r + c5) * r + c4) * r + c3) * r + c2) * r + c1) * r + c0

@@ -16,17 +16,17 @@ from ipchain.structs import replaceable
 from ipchain.suggestions import format_short_list
 
 MOST_PROBLEMS: Final = 20
-"""The most problems shown at once. More would hide the first."""
+"""The maximum number of problems shown at once. More would push the first off the screen."""
 
 _LINES_BEFORE: Final = 2
 _LINES_AFTER: Final = 1
-_WIDEST: Final = 160
-_SHOWN_BEFORE_MARK: Final = 60
-_MOST_IN_PARAGRAPH: Final = 8
-_LONGEST_CORRECTION: Final = 1_000
+_MAX_LINE_WIDTH: Final = 160
+_COLUMNS_BEFORE_MARKER: Final = 60
+_MAX_ERRORS_IN_PARAGRAPH: Final = 8
+_MAX_CORRECTED_LINE_LENGTH: Final = 1_000
 
 OPTION: Final = "--set"
-"""The name of the source of an override."""
+"""The `Source.name` of a value that was overridden on the command line."""
 
 IGNORED: Final = "W621"
 """The code of the advice that an option or change has no effect. Whoever loads a scenario for a user shows it."""
@@ -34,28 +34,30 @@ IGNORED: Final = "W621"
 SPELLING: Final = "W607"
 """The code of the advice on another accepted spelling. The file is valid, so `--strict` lets it pass."""
 
-_ERRORS_OF_NAMES: Final = frozenset({"E308", "E401", "E402", "E403", "E404"})
+_NAME_ERROR_CODES: Final = frozenset({"E308", "E401", "E402", "E403", "E404"})
 
 Severity = Literal["error", "advice"]
 
 
 @dataclass(frozen=True, slots=True)
 class Source:
-    """A text that is read: its name for messages, and its lines without their ends."""
+    """An input text: its name for messages, and its lines without line endings."""
 
     name: str
     lines: tuple[str, ...] = field(repr=False, hash=False)
 
     @staticmethod
     def of(name: str, text: str) -> "Source":
-        """The source for a text. Lines end with a line feed, with or without a carriage return before it."""
+        """Build a source from a text whose lines end with LF or CRLF."""
         lines = text.split("\n")
-        return Source(name, tuple(line.removesuffix("\r") for line in (lines if lines[-1] else lines[:-1])))
+        if not lines[-1]:
+            lines.pop()
+        return Source(name, tuple(line.removesuffix("\r") for line in lines))
 
 
 @dataclass(frozen=True, slots=True)
 class Position:
-    """A place in a source: line and column count from 1, in characters."""
+    """A span of characters in a source. Line and column count from 1."""
 
     source: Source = field(repr=False)
     line: int
@@ -64,12 +66,12 @@ class Position:
 
     @property
     def marked(self) -> str:
-        """The characters at this place, as far as they are on its line."""
+        """The characters of the span, as far as they are on its first line."""
         return self._line[self.column - 1 : self.column - 1 + self.length]
 
     @property
     def before(self) -> str:
-        """The characters of the line before this place."""
+        """The characters of the line before the span."""
         return self._line[: self.column - 1]
 
     @property
@@ -90,16 +92,17 @@ class Edit:
     @property
     def last_line(self) -> int:
         """The number of the line on which the replaced characters end."""
-        lines, number = self.spot.source.lines, self.spot.line
+        lines = self.spot.source.lines
+        line_number = self.spot.line
         remaining = self.spot.column - 1 + self.spot.length
-        while number < len(lines) and remaining > len(lines[number - 1]):
-            remaining -= len(lines[number - 1]) + 1
-            number += 1
-        return number
+        while line_number < len(lines) and remaining > len(lines[line_number - 1]):
+            remaining -= len(lines[line_number - 1]) + 1
+            line_number += 1
+        return line_number
 
 
 class ProblemJson(TypedDict):
-    """A problem for machines; the keys of `--json` output."""
+    """A problem as it appears in `--json` output."""
 
     file: str
     line: int
@@ -114,9 +117,9 @@ class ProblemJson(TypedDict):
 
 @dataclass(frozen=True, slots=True)
 class Problem:
-    """An error or a piece of advice, with its position.
+    """An error or a piece of advice, at the position `spot`.
 
-    `note` is the suggestion beside the marker, and `advice` the sentences below. `wide` also shows the surrounding
+    `note` is the suggestion beside the marker, and `advice` the sentences below it. `wide` also shows the surrounding
     lines.
     """
 
@@ -144,41 +147,41 @@ class Problem:
 
     @property
     def line(self) -> int:
-        """Counts from 1."""
+        """The line number, from 1."""
         return self.spot.line
 
     @property
     def column(self) -> int:
-        """Counts from 1, in characters."""
+        """The column, from 1, in characters."""
         return self.spot.column
 
     @property
     def length(self) -> int:
-        """Characters that are marked; at least 1."""
+        """The number of marked characters; at least 1."""
         return self.spot.length
 
     @property
     def place(self) -> str:
-        """`file:line:column`."""
+        """The position as `file:line:column`."""
         return f"{self.file}:{self.line}:{self.column}"
 
     @property
     def heading(self) -> str:
-        """Place, severity, code and message."""
+        """The first line of the text: position, severity, code and message."""
         return f"{self.place}  {self.severity} {self.code}  {self.message}"
 
     def text(self) -> str:
-        """For people: place, sentence, source lines with the marker, suggestion, advice, where to learn more."""
-        told = [self.heading]
+        """Format the problem for people: the heading, the marked source lines of an error, and the advice."""
+        lines = [self.heading]
         if self.severity == "error":
-            told += _excerpt(self)
-        told += [f"  {sentence}" for sentence in self.advice]
+            lines += _format_excerpt(self)
+        lines += [f"  {sentence}" for sentence in self.advice]
         if self.severity == "error" and (self.advice or not self.note):
-            told.append(f"  More: ipchain explain {self.code}")
-        return "\n".join(told)
+            lines.append(f"  More: ipchain explain {self.code}")
+        return "\n".join(lines)
 
     def json(self) -> ProblemJson:
-        """For machines: plain values only."""
+        """Return the problem as plain values, for `--json` output."""
         return {
             "file": self.file,
             "line": self.line,
@@ -192,20 +195,20 @@ class Problem:
         }
 
     def github(self) -> str:
-        """One workflow command of GitHub Actions, which shows the problem beside the line in a pull request."""
+        """Format the problem as a GitHub Actions workflow command, which annotates the line in a pull request."""
         command = "error" if self.severity == "error" else "warning"
-        said = ". ".join(part for part in (self.message, self.note, *self.advice) if part)
+        message = ". ".join(part for part in (self.message, self.note, *self.advice) if part)
         return (
-            f"::{command} file={_property(self.file)},line={self.line},col={self.column},"
-            f"endColumn={self.column + self.length},title={self.code}::{_escaped(said)}"
+            f"::{command} file={_escape_github_property(self.file)},line={self.line},col={self.column},"
+            f"endColumn={self.column + self.length},title={self.code}::{_escape_github_message(message)}"
         )
 
 
 @replaceable
 class InvalidValue(Struct, frozen=True):
-    """What is wrong with a value: a code, a sentence, what to write beside the marker, and further sentences.
+    """A problem with a value, before its position is known. The first four fields are those of `Problem`.
 
-    `start` and `length` narrow the marker to a part of the value; length 0 marks the whole of it.
+    `start` and `length` narrow the marker to a part of the value; length 0 marks all of it.
     `meant` is the valid spelling of a text that has exactly one meaning; it is empty for a guess.
     """
 
@@ -227,28 +230,31 @@ class ScenarioError(IpchainError):
 
 
 def printable(text: str) -> str:
-    """The text with spaces in place of control characters."""
+    """Replace the control characters of a text with spaces."""
     return "".join(character if character.isprintable() else " " for character in text)
 
 
 def truncate(text: str, most: int = 60) -> str:
-    """What the user wrote, fit for a message: printable, and not longer than `most` characters."""
-    plain = printable(text)
-    return plain if len(plain) <= most else plain[: most - 3] + "..."
+    """Make the user's text fit for a message: printable, and not longer than `most` characters."""
+    printable_text = printable(text)
+    return printable_text if len(printable_text) <= most else printable_text[: most - 3] + "..."
 
 
 shortened: Final = truncate
-"""Its released name."""
+"""The released name of `truncate`."""
 
 
 def in_order(problems: Iterable[Problem]) -> tuple[Problem, ...]:
-    """By line and column, without repeats; advice after errors of the same place."""
-    unique = dict.fromkeys(problems)
-    return tuple(sorted(unique, key=lambda one: (one.file, one.line, one.column, one.severity == "advice", one.code)))
+    """Sort problems by position and drop duplicates. At the same position, errors come before advice."""
+
+    def sort_key(problem: Problem) -> tuple[str, int, int, bool, str]:
+        return problem.file, problem.line, problem.column, problem.severity == "advice", problem.code
+
+    return tuple(sorted(dict.fromkeys(problems), key=sort_key))
 
 
 def has_errors(problems: Iterable[Problem]) -> bool:
-    """True when at least one of them is more than advice."""
+    """Return whether at least one of the problems is an error."""
     return any(problem.severity == "error" for problem in problems)
 
 
@@ -257,23 +263,25 @@ def render(problems: Sequence[Problem]) -> str:
     problems = _merge_repeated_names(problems)
     groups = _group_for_display(problems)
     # Advice must not crowd out errors.
-    first = sorted(range(len(groups)), key=lambda index: groups[index][0].severity == "advice")[:MOST_PROBLEMS]
-    visible = [groups[index] for index in sorted(first)]
+    errors_first = sorted(range(len(groups)), key=lambda index: groups[index][0].severity == "advice")
+    visible_groups = [groups[index] for index in sorted(errors_first[:MOST_PROBLEMS])]
 
     # Each correction has all edits of its lines, and is shown once: after the last error that it concerns.
-    corrections: list[list[list[Edit]]] = [[] for _ in visible]
-    edits_by_paragraph = [{edit for problem in group for edit in problem.edits} for group in visible]
-    for edits in _group_by_lines(edit for error in problems if error.severity == "error" for edit in error.edits):
-        concerned = [index for index, own in enumerate(edits_by_paragraph) if not own.isdisjoint(edits)]
-        if concerned:
-            _append_or_join(corrections[concerned[-1]], edits)
+    corrections_by_group: list[list[list[Edit]]] = [[] for _ in visible_groups]
+    edits_by_group = [{edit for problem in group for edit in problem.edits} for group in visible_groups]
+    error_edits = (edit for problem in problems if problem.severity == "error" for edit in problem.edits)
+    for edits in _group_by_lines(error_edits):
+        affected = [index for index, group_edits in enumerate(edits_by_group) if not group_edits.isdisjoint(edits)]
+        if affected:
+            _append_or_join(corrections_by_group[affected[-1]], edits)
+
     paragraphs = [
-        _format_group(group) + "".join(map(_format_correction, own))
-        for group, own in zip(visible, corrections, strict=True)
+        _format_group(group) + "".join(map(_format_correction, corrections))
+        for group, corrections in zip(visible_groups, corrections_by_group, strict=True)
     ]
 
-    if hidden := len(problems) - sum(map(len, visible)):
-        paragraphs.append(f"... and {hidden} more. Fix these first.")
+    if hidden_count := len(problems) - sum(map(len, visible_groups)):
+        paragraphs.append(f"... and {hidden_count} more. Fix these first.")
     return "\n\n".join([*paragraphs, count_line(problems)])
 
 
@@ -284,15 +292,18 @@ def _merge_repeated_names(problems: Iterable[Problem]) -> list[Problem]:
     """
     groups: dict[object, list[Problem]] = {}
     for index, problem in enumerate(problems):
-        key = (problem.spot.source, problem.message) if problem.code in _ERRORS_OF_NAMES else index
+        key = (problem.spot.source, problem.message) if problem.code in _NAME_ERROR_CODES else index
         groups.setdefault(key, []).append(problem)
 
     merged = []
     for first, *repeats in groups.values():
         edits = dict.fromkeys(edit for problem in (first, *repeats) for edit in problem.edits)
-        lines = dict.fromkeys(str(problem.line) for problem in repeats if problem.line != first.line)
-        also = (f"Also in line{'s' if len(lines) > 1 else ''} {format_short_list(lines)}.",) if lines else ()
-        merged.append(replace(first, advice=(*first.advice, *also), edits=tuple(edits)))
+        other_lines = dict.fromkeys(str(problem.line) for problem in repeats if problem.line != first.line)
+        advice = list(first.advice)
+        if other_lines:
+            noun = "lines" if len(other_lines) > 1 else "line"
+            advice.append(f"Also in {noun} {format_short_list(other_lines)}.")
+        merged.append(replace(first, advice=tuple(advice), edits=tuple(edits)))
     return merged
 
 
@@ -303,19 +314,20 @@ def _group_for_display(problems: Iterable[Problem]) -> list[list[Problem]]:
     for problem in problems:
         if problem.code == SPELLING and not problem.advice:
             spellings.setdefault(problem.file, []).append(problem)
-        elif groups and _continues(groups[-1], problem):
+        elif groups and _belongs_to_group(groups[-1], problem):
             groups[-1].append(problem)
         else:
             groups.append([problem])
     return [*spellings.values(), *groups]
 
 
-def _continues(group: Sequence[Problem], problem: Problem) -> bool:
+def _belongs_to_group(group: Sequence[Problem], problem: Problem) -> bool:
+    """Return whether the problem is a correctable error on, or directly below, the line of the group's last one."""
     last = group[-1]
     if not all(error.severity == "error" and error.edits and _fits_on_screen(error.spot) for error in (last, problem)):
         return False
-    most_lines_between = 1 if len(group) < _MOST_IN_PARAGRAPH else 0
-    return problem.spot.source == last.spot.source and 0 <= problem.line - last.line <= most_lines_between
+    max_line_distance = 1 if len(group) < _MAX_ERRORS_IN_PARAGRAPH else 0
+    return problem.spot.source == last.spot.source and 0 <= problem.line - last.line <= max_line_distance
 
 
 def _append_or_join(corrections: list[list[Edit]], edits: list[Edit]) -> None:
@@ -329,7 +341,7 @@ def _append_or_join(corrections: list[list[Edit]], edits: list[Edit]) -> None:
 
 
 def _fits_on_screen(spot: Position) -> bool:
-    return spot.line <= len(spot.source.lines) and len(spot.source.lines[spot.line - 1]) <= _WIDEST
+    return spot.line <= len(spot.source.lines) and len(spot.source.lines[spot.line - 1]) <= _MAX_LINE_WIDTH
 
 
 def _format_group(group: Sequence[Problem]) -> str:
@@ -341,19 +353,20 @@ def _format_group(group: Sequence[Problem]) -> str:
 
     lines = [f"{error.heading}; {error.note}" if error.note else error.heading for error in group]
     margin = max(2, len(str(group[-1].line)))
-    for number in dict.fromkeys(error.line for error in group):
-        marked: set[int] = set()
-        for spot in (error.spot for error in group if error.line == number):
-            marked.update(range(_cells(spot.before), _cells(spot.before) + _cells(spot.marked or "?")))
-        markers = "".join("^" if cell in marked else " " for cell in range(max(marked) + 1))
-        lines.append(f"  {number:>{margin}} | {printable(first.spot.source.lines[number - 1])}")
+    for line_number in dict.fromkeys(error.line for error in group):
+        marked_columns: set[int] = set()
+        for spot in (error.spot for error in group if error.line == line_number):
+            start = _display_width(spot.before)
+            marked_columns.update(range(start, start + _display_width(spot.marked or "?")))
+        markers = "".join("^" if column in marked_columns else " " for column in range(max(marked_columns) + 1))
+        lines.append(f"  {line_number:>{margin}} | {printable(first.spot.source.lines[line_number - 1])}")
         lines.append(f"  {'':>{margin}} | {markers}")
     lines += dict.fromkeys(f"  {sentence}" for error in group for sentence in error.advice)
     return "\n".join(lines)
 
 
 def _format_spellings(advice: Sequence[Problem]) -> Iterator[str]:
-    """Yield one line for each spelling, at its first place."""
+    """Yield one line for each spelling, at its first occurrence."""
     by_message: dict[str, list[Problem]] = {}
     for problem in advice:
         by_message.setdefault(problem.message, []).append(problem)
@@ -385,72 +398,95 @@ def _group_by_lines(edits: Iterable[Edit]) -> list[list[Edit]]:
 
 def _format_correction(edits: Sequence[Edit]) -> str:
     """Format the lines with these edits applied. They have no margin, so that they can be pasted."""
-    source, first = edits[0].spot.source, edits[0].spot.line
-    last = max(edit.last_line for edit in edits)
-    original = "\n".join(source.lines[first - 1 : last])
-    if any(len(line) > _LONGEST_CORRECTION for line in original.split("\n")):
+    source = edits[0].spot.source
+    first_line = edits[0].spot.line
+    last_line = max(edit.last_line for edit in edits)
+    original = "\n".join(source.lines[first_line - 1 : last_line])
+    if any(len(line) > _MAX_CORRECTED_LINE_LENGTH for line in original.split("\n")):
         return ""
 
-    text, end = "", 0
+    corrected = ""
+    copied_until = 0
     for edit in edits:
-        start = sum(len(line) + 1 for line in source.lines[first - 1 : edit.spot.line - 1]) + edit.spot.column - 1
-        if start >= end:
-            text += original[end:start] + edit.text
-            end = start + edit.spot.length
+        line_offset = sum(len(line) + 1 for line in source.lines[first_line - 1 : edit.spot.line - 1])
+        start = line_offset + edit.spot.column - 1
+        if start >= copied_until:
+            corrected += original[copied_until:start] + edit.text
+            copied_until = start + edit.spot.length
         elif edit.spot.length and edit.spot.marked:
-            # The passage was rewritten in braces, so the value is at another place now.
+            # An earlier edit rewrote the passage in braces, so the value has moved.
             old_value = rf"(?<=[ \[]){re.escape(edit.spot.marked)}(?=[,}}\]])"
-            text = edit.text.join(re.split(old_value, text))
-    lines = [printable(line) for line in (text + original[end:]).split("\n") if line.strip()]
+            corrected = edit.text.join(re.split(old_value, corrected))
+    corrected += original[copied_until:]
+    lines = [printable(line) for line in corrected.split("\n") if line.strip()]
 
-    place = f"line {first}" if first == last else f"lines {first} to {last}"
     if source.name == OPTION:
-        place = "the value of the option"
-    return "\n".join([f"\n  Replace {place} with:", *lines]) if lines else f"\n  Delete {place}."
+        target = "the value of the option"
+    elif first_line == last_line:
+        target = f"line {first_line}"
+    else:
+        target = f"lines {first_line} to {last_line}"
+    if not lines:
+        return f"\n  Delete {target}."
+    return "\n".join([f"\n  Replace {target} with:", *lines])
 
 
 def count_line(problems: Sequence[Problem]) -> str:
-    """`3 errors, 1 advice. Nothing was run. (exit 2)`; without errors, only the count of advice."""
-    errors = sum(problem.severity == "error" for problem in problems)
-    advice = len(problems) - errors
-    counts = [f"{errors} error{'s' if errors != 1 else ''}"] if errors else []
-    counts += [f"{advice} advice"] if advice else []
-    said = f"{', '.join(counts) or 'No problems'}."
-    return f"{said} Nothing was run. (exit 2)" if errors else said
+    """Format a summary like `3 errors, 1 advice. Nothing was run. (exit 2)`; without errors, only the count."""
+    error_count = sum(problem.severity == "error" for problem in problems)
+    advice_count = len(problems) - error_count
+
+    counts = []
+    if error_count:
+        counts.append("1 error" if error_count == 1 else f"{error_count} errors")
+    if advice_count:
+        counts.append(f"{advice_count} advice")
+    summary = ", ".join(counts) or "No problems"
+    return f"{summary}. Nothing was run. (exit 2)" if error_count else f"{summary}."
 
 
-def _excerpt(problem: Problem) -> list[str]:
-    lines = problem.spot.source.lines
-    if not 1 <= problem.line <= len(lines):
+def _format_excerpt(problem: Problem) -> list[str]:
+    """Format the numbered source lines of a problem, with a marker and the suggestion under its position."""
+    source_lines = problem.spot.source.lines
+    if not 1 <= problem.line <= len(source_lines):
         return []
-    first = max(1, problem.line - _LINES_BEFORE) if problem.wide else problem.line
-    last = min(len(lines), problem.line + _LINES_AFTER) if problem.wide else problem.line
-    margin = max(2, len(str(last)))
-    cut = max(0, problem.column - 1 - _SHOWN_BEFORE_MARK) if len(lines[problem.line - 1]) > _WIDEST else 0
-    shown = []
-    for number in range(first, last + 1):
-        shown.append(f"  {number:>{margin}} | {_shortened(lines[number - 1], cut)}".rstrip())
-        if number == problem.line:
-            start = problem.column - 1 - cut
-            before = _shortened(lines[number - 1], cut)[:start].ljust(start)
-            marked = lines[number - 1][problem.column - 1 :][: min(problem.length, _WIDEST)] or "?"
-            mark = " " * _cells(before) + "^" * _cells(marked)
-            shown.append(f"  {'':>{margin}} | {mark} {problem.note}".rstrip())
-    return shown
+
+    first_line = last_line = problem.line
+    if problem.wide:
+        first_line = max(1, problem.line - _LINES_BEFORE)
+        last_line = min(len(source_lines), problem.line + _LINES_AFTER)
+    margin = max(2, len(str(last_line)))
+
+    # A long line is clipped on the left too, so that the marker stays visible.
+    is_long = len(source_lines[problem.line - 1]) > _MAX_LINE_WIDTH
+    skipped_columns = max(0, problem.column - 1 - _COLUMNS_BEFORE_MARKER) if is_long else 0
+
+    excerpt = []
+    for line_number in range(first_line, last_line + 1):
+        line = source_lines[line_number - 1]
+        clipped_line = _clip_line(line, skipped_columns)
+        excerpt.append(f"  {line_number:>{margin}} | {clipped_line}".rstrip())
+        if line_number == problem.line:
+            start = problem.column - 1 - skipped_columns
+            text_before = clipped_line[:start].ljust(start)
+            marked_text = line[problem.column - 1 :][: min(problem.length, _MAX_LINE_WIDTH)] or "?"
+            marker = " " * _display_width(text_before) + "^" * _display_width(marked_text)
+            excerpt.append(f"  {'':>{margin}} | {marker} {problem.note}".rstrip())
+    return excerpt
 
 
-def _shortened(line: str, cut: int) -> str:
-    return printable(line[cut : cut + _WIDEST])
+def _clip_line(line: str, start: int) -> str:
+    return printable(line[start : start + _MAX_LINE_WIDTH])
 
 
-def _cells(text: str) -> int:
-    """How many columns of a terminal the text takes: Chinese and Japanese characters take two."""
+def _display_width(text: str) -> int:
+    """Count the terminal columns that the text takes: Chinese and Japanese characters take two."""
     return sum(2 if east_asian_width(character) in "WF" else 1 for character in text)
 
 
-def _escaped(text: str) -> str:
+def _escape_github_message(text: str) -> str:
     return text.replace("%", "%25").replace("\r", "%0D").replace("\n", "%0A")
 
 
-def _property(text: str) -> str:
-    return _escaped(text).replace(":", "%3A").replace(",", "%2C")
+def _escape_github_property(text: str) -> str:
+    return _escape_github_message(text).replace(":", "%3A").replace(",", "%2C")

@@ -16,16 +16,16 @@ from typing import TypeVar
 
 Item = TypeVar("Item")
 
-_BLOCK_NUMBERS = 4096
+_BLOCK_SIZE = 4096
 
-_FEW_NUMBERS = 64
-"""The size of a stream's first draw; most streams never need more."""
+_FIRST_BLOCK_SIZE = 64
+"""How many numbers a stream generates at first; most streams never need more."""
 
 
 class RandomStream:
-    """An endless row of numbers drawn from one seed under one name.
+    """An endless sequence of random numbers, determined by a seed and a name.
 
-    `seed` is any whole number; `name` says what the stream is for, such as `network` or `election:EM`.
+    `seed` is any integer; `name` says what the stream is for, such as `network` or `election:EM`.
     """
 
     __slots__ = ("_block", "_counter", "_label", "_next")
@@ -37,26 +37,29 @@ class RandomStream:
         self._next = 0
 
     def take16(self, count: int) -> Sequence[int]:
-        """`count` numbers, each 0 <= number < 65536. Cheap in bulk: one slice of a drawn block."""
+        """Draw `count` numbers, each 0 <= number < 65536. This is cheap in bulk: usually one slice of a block."""
         start = self._next
         end = start + count
         if end <= len(self._block):
             self._next = end
             return self._block[start:end]
-        if len(self._block) < _BLOCK_NUMBERS:
-            is_enough = not self._block and count <= _FEW_NUMBERS
-            self._block = self._drawn(_FEW_NUMBERS if is_enough else _BLOCK_NUMBERS)
+
+        if len(self._block) < _BLOCK_SIZE:
+            # A full block begins with the same numbers as a short one, so the position stays valid.
+            is_small_first_draw = not self._block and count <= _FIRST_BLOCK_SIZE
+            self._block = self._drawn(_FIRST_BLOCK_SIZE if is_small_first_draw else _BLOCK_SIZE)
             return self.take16(count)
-        taken = self._block[start:]
-        while len(taken) < count:
+
+        numbers = self._block[start:]
+        while len(numbers) < count:
             self._counter += 1
-            self._block = self._drawn(_BLOCK_NUMBERS)
-            self._next = min(count - len(taken), _BLOCK_NUMBERS)
-            taken.extend(self._block[: self._next])
-        return taken
+            self._block = self._drawn(_BLOCK_SIZE)
+            self._next = min(count - len(numbers), _BLOCK_SIZE)
+            numbers.extend(self._block[: self._next])
+        return numbers
 
     def one16(self) -> int:
-        """One number, 0 <= number < 65536."""
+        """Draw one number, 0 <= number < 65536."""
         try:
             number = self._block[self._next]
         except IndexError:
@@ -65,7 +68,7 @@ class RandomStream:
         return number
 
     def one32(self) -> int:
-        """One number, 0 <= number < 2**32; the same as `below(2**32)` gives."""
+        """Draw one number, 0 <= number < 2**32, exactly as `below(2**32)` would."""
         start = self._next
         try:
             number = self._block[start] << 16 | self._block[start + 1]
@@ -76,11 +79,11 @@ class RandomStream:
         return number
 
     def numbers(self) -> Iterator[int]:
-        """An endless iterator that draws like `one16`."""
+        """Return an endless iterator that draws like `one16`."""
         return iter(self.one16, -1)
 
     def below(self, limit: int) -> int:
-        """One whole number, 0 <= number < limit, all equally likely; 1 <= limit <= 2**48."""
+        """Draw a uniform integer, 0 <= number < limit, by rejection sampling. Requires 1 <= limit <= 2**48."""
         assert 1 <= limit <= 1 << 48, limit
         if limit == 1:
             return 0
@@ -95,55 +98,55 @@ class RandomStream:
                 return number % limit
 
     def between(self, lowest: int, highest: int) -> int:
-        """One whole number, lowest <= number <= highest, all equally likely."""
+        """Draw a uniform integer, lowest <= number <= highest."""
         return lowest + self.below(highest - lowest + 1)
 
     def happens(self, numerator: int, denominator: int) -> bool:
-        """True in `numerator` of `denominator` draws."""
+        """Return True with the probability `numerator` / `denominator`."""
         return self.below(denominator) < numerator
 
     def choose(self, items: Sequence[Item]) -> Item:
-        """One of the items, all equally likely; `items` is not empty."""
+        """Choose one of the items uniformly. `items` must not be empty."""
         return items[self.below(len(items))]
 
     def sample(self, items: Sequence[Item], count: int) -> tuple[Item, ...]:
-        """`count` different items in drawn order; 0 <= count <= len(items)."""
+        """Choose `count` items without replacement, in the order drawn. Requires 0 <= count <= len(items)."""
         pool = list(items)
         return tuple(pool.pop(self.below(len(pool))) for _ in range(count))
 
     def _drawn(self, count: int) -> "array[int]":
-        """The first numbers of the current block. The counter is part of the label, so blocks do not repeat."""
-        raw = hashlib.shake_128(f"{self._label}{self._counter}".encode()).digest(2 * count)
+        """Generate the first `count` numbers of the current block. The counter is hashed too, so blocks differ."""
+        random_bytes = hashlib.shake_128(f"{self._label}{self._counter}".encode()).digest(2 * count)
         block = array("H")
-        block.frombytes(raw)
+        block.frombytes(random_bytes)
         if byteorder == "big":
             block.byteswap()
         return block
 
 
 class ReadAhead(RandomStream):
-    """The remaining numbers of a stream, which nobody else may use afterwards.
+    """A faster stream that takes over the remaining numbers of another, which must not be used afterwards.
 
-    Its `numbers` cost no Python call. A shallow copy draws from the same numbers, so plugins never get one of these.
+    Iterating over `numbers` costs no Python call. A shallow copy shares the iterator, so plugins never get this class.
     """
 
     __slots__ = ("_numbers",)
 
     def __init__(self, stream: RandomStream) -> None:
-        self._numbers: Iterator[int] = chain.from_iterable(map(stream.take16, repeat(_BLOCK_NUMBERS)))
+        self._numbers: Iterator[int] = chain.from_iterable(map(stream.take16, repeat(_BLOCK_SIZE)))
 
     def numbers(self) -> Iterator[int]:
-        """As `RandomStream.numbers`."""
+        """Return an endless iterator that draws like `one16`."""
         return self._numbers
 
     def take16(self, count: int) -> Sequence[int]:
-        """As `RandomStream.take16`."""
+        """Draw `count` numbers, each 0 <= number < 65536."""
         return array("H", islice(self._numbers, count))
 
     def one16(self) -> int:
-        """As `RandomStream.one16`."""
+        """Draw one number, 0 <= number < 65536."""
         return next(self._numbers)
 
     def one32(self) -> int:
-        """As `RandomStream.one32`."""
+        """Draw one number, 0 <= number < 2**32."""
         return next(self._numbers) << 16 | next(self._numbers)

@@ -15,8 +15,8 @@ from ipchain.plugins import Files
 from ipchain.plugins.mistakes import PluginError
 from ipchain.version import PACKAGE
 
-_SHARED: Final = ("messages", "records", "settings")
-"""A copy takes these modules from its protocol: wire, disk and scenario know their classes."""
+_SHARED_MODULES: Final = ("messages", "records", "settings")
+"""A copy takes these modules from its protocol, because messages, stores and scenarios depend on their classes."""
 
 _EARLIER: Final = {
     "ipchain.consensus.authority.messages": ("db5603b7df937e60",),
@@ -24,108 +24,148 @@ _EARLIER: Final = {
     "ipchain.consensus.hotstuff.records": ("e6638173f5cb2ade",),
     "ipchain.consensus.tendermint.records": ("1c229ff63bb1e0d8",),
 }
-"""How the SHA-256 of each earlier text of these modules begins. Users' copies hold those texts, so add to them."""
+"""SHA-256 prefixes of earlier versions of the shared modules. Users' copies contain those; add one at each change."""
 
 
 class Imports:
-    """The imports of the plugin whose first file this is."""
+    """Resolves the imports of one plugin, given the name and source of its main file."""
 
-    def __init__(self, first: str, raw: bytes) -> None:
-        self._folder = first.split("/")[:-1]
-        named = (word.decode().lower() for word in re.findall(rb"\b([A-Za-z]+)Settings\b", raw))
-        copied = (name for name in named if (PACKAGE / "consensus" / name / "core.py").is_file())
-        self._protocol = next(copied, "") if first.rpartition("/")[2] == "core.py" else ""
+    def __init__(self, main_file: str, source: bytes) -> None:
+        self._folder = main_file.split("/")[:-1]
+        is_core = main_file.rpartition("/")[2] == "core.py"
+        self._protocol = _find_copied_protocol(source) if is_core else ""
 
     def paths(self, file: str, module: str, level: int) -> list[str]:
-        """Where this module may lie, without `.py`: beside the file, or in the scenario's folder."""
-        parts, folder = module.split(".") if module else [], file.split("/")[:-1]
+        """List the paths, without `.py`, that an import in `file` may mean: beside it, or in the scenario's folder.
+
+        `level` is the number of leading dots of a relative import.
+        """
+        parts = module.split(".") if module else []
+        folder = file.split("/")[:-1]
+
+        candidates = []
         if level:
-            places = [[*folder[: len(folder) + 1 - level], *parts]] if level <= len(folder) + 1 else []
+            base_depth = len(folder) + 1 - level
+            if base_depth >= 0:
+                candidates.append([*folder[:base_depth], *parts])
         elif parts[:3] == ["ipchain", "consensus", self._protocol]:
-            places = [[*self._folder, *parts[3:]]]
-        elif parts[0] == "ipchain":
-            places = []
-        else:
-            places = [[*folder, *parts], *([parts] if parts[:1] == folder[:1] else [])]
-        return [path for path in map("/".join, places) if f"{path}.py" != file]
+            candidates.append([*self._folder, *parts[3:]])
+        elif parts[0] != "ipchain":
+            candidates.append([*folder, *parts])
+            if parts[:1] == folder[:1]:
+                candidates.append(parts)
+        return [path for path in map("/".join, candidates) if f"{path}.py" != file]
 
     def shared(self, path: str) -> str | None:
-        """The built-in module that stands for this path of a copy."""
+        """Return the name of the built-in module that a copy must use for this path; None if there is none."""
         *folder, name = path.split("/")
-        is_shared = self._protocol and folder == self._folder and name in _SHARED
+        is_shared = self._protocol and folder == self._folder and name in _SHARED_MODULES
         return f"ipchain.consensus.{self._protocol}.{name}" if is_shared else None
 
     def original(self, file: str) -> bytes | None:
-        """The built-in file that this file of a copy stands for."""
+        """Read the built-in file that corresponds to this file of a copy; None if there is none."""
         *folder, name = file.split("/")
+        if not self._protocol or folder != self._folder:
+            return None
         path = PACKAGE / "consensus" / self._protocol / name
-        return path.read_bytes() if self._protocol and folder == self._folder and path.is_file() else None
+        return path.read_bytes() if path.is_file() else None
 
 
-def files_of(first: str, raw: bytes, read: Callable[[str], bytes | None]) -> Files:
-    """The file and all that it imports, directly or not. What a copy lacks comes from its protocol.
+def _find_copied_protocol(source: bytes) -> str:
+    """Find the first built-in protocol whose settings class the source mentions; empty if there is none."""
+    for class_prefix in re.findall(rb"\b([A-Za-z]+)Settings\b", source):
+        protocol: str = class_prefix.decode().lower()
+        if (PACKAGE / "consensus" / protocol / "core.py").is_file():
+            return protocol
+    return ""
+
+
+def files_of(main_file: str, main_source: bytes, read: Callable[[str], bytes | None]) -> Files:
+    """Collect the main file and all that it imports, directly or not. What a copy lacks comes from its protocol.
 
     Raises PluginError for a copy that changes a shared module.
     """
-    imports, files, waiting = Imports(first, raw), {first: raw}, [first]
-    asked = {first}
-    while waiting:
-        file = waiting.pop()
-        for name in _candidates(imports, file, files[file]):
-            if name in asked:
+    imports = Imports(main_file, main_source)
+    files = {main_file: main_source}
+    unscanned_files = [main_file]
+    tried_names = {main_file}
+    while unscanned_files:
+        file = unscanned_files.pop()
+        for name in _list_candidate_files(imports, file, files[file]):
+            if name in tried_names:
                 continue
-            asked.add(name)
+            tried_names.add(name)
+
             original = imports.original(name)
-            found = read(name)
-            if (found := original if found is None else found) is None:
+            source = read(name)
+            if source is None:
+                source = original
+            if source is None:
                 continue
-            shared = imports.shared(name.removesuffix(".py"))
-            if shared and _statements(found) != _statements(original or b"") and not _is_earlier(shared, found):
-                keeps = "a copy keeps the messages, records and settings of its protocol"
-                advice = "list further ones in its class, or delete the file to use ipchain's"
-                raise PluginError(f"{name} differs from ipchain's: {keeps}; {advice}")
-            files[name] = found
-            waiting.append(name)
+
+            if shared_module := imports.shared(name.removesuffix(".py")):
+                _check_unchanged(name, shared_module, source, original or b"")
+            files[name] = source
+            unscanned_files.append(name)
     return tuple(files.items())
 
 
+def _check_unchanged(file: str, module: str, source: bytes, original: bytes) -> None:
+    """Raise PluginError if the user has changed the definitions in this copy of a shared module."""
+    if _dump_definitions(source) == _dump_definitions(original) or _is_earlier_version(module, source):
+        return
+    rule = "a copy keeps the messages, records and settings of its protocol"
+    advice = "list further ones in its class, or delete the file to use ipchain's"
+    raise PluginError(f"{file} differs from ipchain's: {rule}; {advice}")
+
+
 def below(path: str, name: str) -> str:
-    """The path of a module in a package."""
+    """Return the path of `name` inside the package at `path`, which is empty for the top folder."""
     return f"{path}/{name}" if path else name
 
 
-def _is_earlier(module: str, raw: bytes) -> bool:
-    """True if this is the module as an earlier ipchain had it, so that the user changed nothing."""
-    return hashlib.sha256(raw.replace(b"\r\n", b"\n")).hexdigest().startswith(_EARLIER.get(module, ()))
+def _is_earlier_version(module: str, source: bytes) -> bool:
+    """Return whether the source is the module as an earlier ipchain had it, so that the user changed nothing."""
+    checksum = hashlib.sha256(source.replace(b"\r\n", b"\n")).hexdigest()
+    return checksum.startswith(_EARLIER.get(module, ()))
 
 
-def _candidates(imports: Imports, file: str, raw: bytes) -> Iterator[str]:
-    for module, names, level in _imported(raw):
+def _list_candidate_files(imports: Imports, file: str, source: bytes) -> Iterator[str]:
+    """Yield the name of every file that an import in this source may load."""
+    for module, names, level in _list_imports(source):
         for path in imports.paths(file, module, level):
-            yield from (f"{path}.py", below(path, "__init__.py"), *(below(path, f"{name}.py") for name in names))
+            yield f"{path}.py"
+            yield below(path, "__init__.py")
+            for name in names:
+                yield below(path, f"{name}.py")
 
 
 @lru_cache(maxsize=512)
-def _imported(raw: bytes) -> tuple[tuple[str, tuple[str, ...], int], ...]:
-    """Module, names and level of every import. `import a.b` imports `a` too."""
-    found: set[tuple[str, tuple[str, ...], int]] = set()
-    for node in ast.walk(_parsed(raw)):
+def _list_imports(source: bytes) -> tuple[tuple[str, tuple[str, ...], int], ...]:
+    """List the (module, names, level) of every import. `import a.b` imports `a` too."""
+    imports: set[tuple[str, tuple[str, ...], int]] = set()
+    for node in ast.walk(_parse(source)):
         if isinstance(node, ast.ImportFrom):
-            found.add((node.module or "", tuple(alias.name for alias in node.names), node.level))
+            imports.add((node.module or "", tuple(alias.name for alias in node.names), node.level))
         elif isinstance(node, ast.Import):
-            dotted = (alias.name.split(".") for alias in node.names)
-            found.update((".".join(parts[: end + 1]), (), 0) for parts in dotted for end in range(len(parts)))
-    return tuple(sorted(found))
+            for alias in node.names:
+                parts = alias.name.split(".")
+                imports.update((".".join(parts[: end + 1]), (), 0) for end in range(len(parts)))
+    return tuple(sorted(imports))
 
 
 @lru_cache(maxsize=16)
-def _statements(raw: bytes) -> list[str]:
-    """What a file defines, without its imports, comments and layout."""
-    return [ast.dump(one) for one in _parsed(raw).body if not isinstance(one, ast.Import | ast.ImportFrom | ast.Expr)]
+def _dump_definitions(source: bytes) -> list[str]:
+    """Dump what a file defines, without its imports, comments and layout."""
+    return [
+        ast.dump(statement)
+        for statement in _parse(source).body
+        if not isinstance(statement, ast.Import | ast.ImportFrom | ast.Expr)
+    ]
 
 
-def _parsed(raw: bytes) -> ast.Module:
+def _parse(source: bytes) -> ast.Module:
     try:
-        return ast.parse(raw)
+        return ast.parse(source)
     except (SyntaxError, ValueError, RecursionError):
         return ast.Module([], [])  # reported when the file runs

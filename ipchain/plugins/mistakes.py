@@ -1,4 +1,4 @@
-"""Report a mistake in a plugin as the user's, with their file and line."""
+"""Reports a plugin's failure as an error in the user's code, with its file and line, and not as a bug in ipchain."""
 
 import inspect
 import linecache
@@ -14,10 +14,10 @@ from typing import Any, Final
 from ipchain.errors import UsageError
 from ipchain.version import PACKAGE
 
-_NOT_THE_USERS: Final = (f"{PACKAGE}/", f"{PACKAGE}\\", "ipchain/", "<frozen", "<string>")
-"""Beginnings of file names in a traceback. In the workbench, our modules have relative ones."""
+_INTERNAL_PREFIXES: Final = (f"{PACKAGE}/", f"{PACKAGE}\\", "ipchain/", "<frozen", "<string>")
+"""Prefixes of the file names in a traceback that are not the user's. In the workbench, our own paths are relative."""
 _LIBRARIES: Final = ("stdlib", "purelib", "platlib")
-_LONGEST: Final = 400
+_MAX_QUOTED_CHARACTERS: Final = 400
 
 FOLDER: Final = "<plugin "
 """The beginning of the name under which a plugin's file is compiled: `<plugin 1a2b3c4d>/my_protocol.py`."""
@@ -32,7 +32,7 @@ class PluginError(UsageError):
 
 
 class BrokenProgram(PluginError):
-    """A plugin's program hangs, or writes what is no answer. That ends a search too: each seed could wait as long."""
+    """A plugin's program hangs or writes an invalid response. This ends a search too: each seed could wait as long."""
 
 
 class CodeNotAllowed(UsageError):
@@ -40,38 +40,40 @@ class CodeNotAllowed(UsageError):
 
 
 def raised(name: str, error: BaseException) -> PluginError:
-    """The report of an exception that left the plugin of this name."""
-    what = f"{type(error).__name__}: {error}".removesuffix(": ")
+    """Build the error for an exception that the plugin of this name raised."""
+    description = f"{type(error).__name__}: {error}".removesuffix(": ")
     if isinstance(error, SyntaxError) and error.filename:
-        return _mistake(name, f"SyntaxError: {error.msg}", error.filename, error.lineno or 1)
-    return _mistake(name, what, *line_of(error))
+        return _build_error(name, f"SyntaxError: {error.msg}", error.filename, error.lineno or 1)
+    return _build_error(name, description, *line_of(error))
 
 
-def make_plugin_error(name: str, what: str, function: object) -> PluginError:
-    """The report of a wrong result, at the line where the generator stands or the function begins."""
+def make_plugin_error(name: str, description: str, function: object) -> PluginError:
+    """Build the error for a wrong result, at the line where the generator is paused or the function begins."""
     if (frame := getattr(function, "gi_frame", None)) is not None:
-        return _mistake(name, what, frame.f_code.co_filename, frame.f_lineno)
+        return _build_error(name, description, frame.f_code.co_filename, frame.f_lineno)
     code = getattr(getattr(function, "func", function), "__code__", None)
     if isinstance(code, CodeType):
-        return _mistake(name, what, code.co_filename, code.co_firstlineno)
-    return _mistake(name, what, "", 0)
+        return _build_error(name, description, code.co_filename, code.co_firstlineno)
+    return _build_error(name, description, "", 0)
 
 
 def not_repeatable(seed: int) -> PluginError:
-    """The report of two different traces from one scenario with plugins."""
+    """Build the error for a scenario with plugins that gave two different traces for one seed."""
     causes = "random numbers that are not the given stream's, a clock, the order of a set, or state kept between runs"
     return PluginError(f"seed {seed} gave two different traces with the same plugins; look in them for {causes}")
 
 
 @contextmanager
 def watching_random(*, is_wanted: bool) -> Iterator[None]:
-    """Warn if Python's shared random generator is used meanwhile. It is no error: another thread may use it."""
-    shared = sys.modules.get("random") if is_wanted else None
-    before = shared and shared.getstate()
+    """Warn if the `with` block uses Python's global random generator. It is no error: another thread may use it."""
+    random_module = sys.modules.get("random") if is_wanted else None
+    state_before = random_module and random_module.getstate()
     yield
-    if shared and shared.getstate() != before:
-        said = "the module 'random' was used during this run, so its seed may not repeat it; draw from the given stream"
-        warnings.warn_explicit(said, RuntimeWarning, "ipchain", 0)
+    if random_module and random_module.getstate() != state_before:
+        message = (
+            "the module 'random' was used during this run, so its seed may not repeat it; draw from the given stream"
+        )
+        warnings.warn_explicit(message, RuntimeWarning, "ipchain", 0)
 
 
 def call_plugin(name: str, function: Callable[..., Any], *arguments: object) -> Any:
@@ -85,34 +87,51 @@ def call_plugin(name: str, function: Callable[..., Any], *arguments: object) -> 
 
 
 def check_call(name: str, function: Callable[..., Any], *parameters: str) -> None:
-    """Raises PluginError unless the function can be called with these positional arguments."""
+    """Raise PluginError unless the function can be called with these positional arguments."""
     try:
         inspect.signature(function).bind(*parameters)
     except TypeError as error:
-        inner = getattr(function, "func", function)
-        what = f"{getattr(inner, '__name__', name)} is called with ({', '.join(parameters)}): {error}"
-        raise make_plugin_error(
-            name, what, inspect.getattr_static(inner, "__init__") if inspect.isclass(inner) else inner
-        ) from None
+        target = getattr(function, "func", function)  # unwraps a `partial`
+        description = f"{getattr(target, '__name__', name)} is called with ({', '.join(parameters)}): {error}"
+        if inspect.isclass(target):
+            target = inspect.getattr_static(target, "__init__")
+        raise make_plugin_error(name, description, target) from None
     except ValueError:
         return  # written in C, without a signature
 
 
 def line_of(error: BaseException) -> tuple[str, int]:
-    """The user's innermost line in the traceback; of a plugin among the installed libraries, its outermost."""
-    lines = [(frame.f_code.co_filename, line) for frame, line in walk_tb(error.__traceback__)]
-    foreign = [one for one in lines if not one[0].startswith(_NOT_THE_USERS)]
-    libraries = tuple(sysconfig.get_path(name) for name in _LIBRARIES)
-    own = [one for one in foreign if not one[0].startswith(libraries)]
-    return own[-1] if own else foreign[0] if foreign else ("", 0)
+    """Find the file and line to blame in the traceback; ("", 0) if every frame is ipchain's.
+
+    That is the innermost line of the user's own files or, for a plugin among the installed libraries, its outermost.
+    """
+    locations = [(frame.f_code.co_filename, line) for frame, line in walk_tb(error.__traceback__)]
+    external_locations = [(file, line) for file, line in locations if not file.startswith(_INTERNAL_PREFIXES)]
+    library_folders = tuple(sysconfig.get_path(name) for name in _LIBRARIES)
+    user_locations = [(file, line) for file, line in external_locations if not file.startswith(library_folders)]
+
+    if user_locations:
+        return user_locations[-1]
+    if external_locations:
+        return external_locations[0]
+    return "", 0
 
 
 def place_of(file: str, line: int) -> str:
-    """`my_protocol.py:42`; empty without a file."""
-    return f"{file.partition('>/')[2] if file.startswith(FOLDER) else file}:{line}" if file else ""
+    """Format a location like `my_protocol.py:42`; empty without a file."""
+    if not file:
+        return ""
+    if file.startswith(FOLDER):
+        file = file.partition(">/")[2]
+    return f"{file}:{line}"
 
 
-def _mistake(name: str, what: str, file: str, line: int) -> PluginError:
-    place, text = place_of(file, line), linecache.getline(file, line).strip()
-    said = f"a mistake in the plugin '{name}'{f' at {place}' if place else ''}: {what[:_LONGEST]}"
-    return PluginError(f"{said}; the line is: {text[:_LONGEST]}" if text else said, place)
+def _build_error(name: str, description: str, file: str, line: int) -> PluginError:
+    location = place_of(file, line)
+    source_line = linecache.getline(file, line).strip()
+
+    at_location = f" at {location}" if location else ""
+    message = f"a mistake in the plugin '{name}'{at_location}: {description[:_MAX_QUOTED_CHARACTERS]}"
+    if source_line:
+        message += f"; the line is: {source_line[:_MAX_QUOTED_CHARACTERS]}"
+    return PluginError(message, location)

@@ -21,73 +21,90 @@ from ipchain.plugins.mistakes import FOLDER
 
 
 def module_of(files: Files, digest: str, beside: tuple[Files, str] | None = None) -> ModuleType:
-    """The first file as a module. Each file runs once in a process. Raises whatever it raises.
+    """Load a plugin's main file, the first of `files`, as a module. Exceptions of the plugin's code propagate.
 
-    `beside` are the files and digest of another plugin. A file that both have is that plugin's module, so that both
-    mean the same classes.
+    Each file runs once in a process. `beside` holds the files and digest of another plugin. A file that both plugins
+    have is loaded as that plugin's module, so that both use the same classes.
     """
-    other = None if beside is None else _Loader(beside[0], beside[1][:12])
-    return _Loader(files, digest[:12] + (beside[1][:12] if beside else ""), other).module(
-        files[0][0].removesuffix(".py")
-    )
+    short_digest = digest[:12]
+    other_loader = None
+    if beside is not None:
+        other_files, other_digest = beside
+        other_loader = _Loader(other_files, other_digest[:12])
+        short_digest += other_digest[:12]
+
+    main_file, _ = files[0]
+    return _Loader(files, short_digest, other_loader).load(main_file.removesuffix(".py"))
 
 
 class _Loader:
-    """The modules and packages among the files of one plugin, by their paths without `.py`."""
+    """Loads the modules and packages among the files of one plugin, by their paths without `.py`."""
 
-    def __init__(self, files: Files, digest: str, beside: "_Loader | None" = None) -> None:
-        self._beside = beside
-        self._first, self.files, self._digest = files[0], dict(files), digest
+    def __init__(self, files: Files, digest: str, other_loader: "_Loader | None" = None) -> None:
+        self._other_loader = other_loader
+        self._main_file = files[0]
+        self.files = dict(files)
+        self._digest = digest
         self._imports: Imports | None = None
 
-    def module(self, path: str) -> ModuleType:
+    def load(self, path: str) -> ModuleType:
         name = f"ipchain_plugin_{self._digest}_{path.replace('.', '_')}"
         if name in sys.modules:
             return sys.modules[name]
-        self._imports = imports = self._imports or Imports(*self._first)
-        if shared := imports.shared(path):
-            return import_module(shared)
+        self._imports = imports = self._imports or Imports(*self._main_file)
+        if shared_module := imports.shared(path):
+            return import_module(shared_module)
+
         module = sys.modules[name] = ModuleType(name)
-        file = next((one for one in (f"{path}.py", below(path, "__init__.py")) if one in self.files), None)
-        if file is None:
+        candidates = (f"{path}.py", below(path, "__init__.py"))
+        file = next((candidate for candidate in candidates if candidate in self.files), None)
+        if file is None:  # a folder without `__init__.py`
             return module
-        if self._beside is not None and self._beside.files.get(file) == self.files[file]:
+        if self._other_loader is not None and self._other_loader.files.get(file) == self.files[file]:
             del sys.modules[name]
-            return self._beside.module(path)
+            return self._other_loader.load(path)
+
         try:
-            shown, text = f"{FOLDER}{self._digest}>/{file}", decode_source(self.files[file])
-            linecache.cache[shown] = (len(text), None, text.splitlines(keepends=True), shown)
+            filename = f"{FOLDER}{self._digest}>/{file}"
+            source = decode_source(self.files[file])
+            linecache.cache[filename] = (len(source), None, source.splitlines(keepends=True), filename)
             vars(module)["__builtins__"] = {**vars(builtins), "__import__": partial(self._import, imports, file)}
             # Checks are written with `assert`, so `python -O` must not remove it.
-            exec(compile(text, shown, "exec", dont_inherit=True, optimize=0), vars(module))  # noqa: S102 - its purpose
+            code = compile(source, filename, "exec", dont_inherit=True, optimize=0)
+            exec(code, vars(module))  # noqa: S102 - the purpose of this module
         except BaseException:
             del sys.modules[name]
             raise
         return module
 
-    def _has(self, path: str) -> bool:
+    def _has_module(self, path: str) -> bool:
         return f"{path}.py" in self.files or any(file.startswith(below(path, "")) for file in self.files)
 
     def _import(
         self,
         imports: Imports,
         file: str,
-        wanted: str,
+        module_name: str,
         globals: Mapping[str, object] | None = None,  # noqa: A002 - the keywords of `__import__`
         locals: Mapping[str, object] | None = None,  # noqa: A002
         fromlist: Sequence[str] | None = (),
         level: int = 0,
     ) -> ModuleType:
-        first, *rest = [wanted] if fromlist else wanted.split(".")
-        path = next(filter(self._has, imports.paths(file, first, level)), None)
+        """Replace `__import__` inside `file`: load from the plugin's files if possible, otherwise import as usual."""
+        top_name, *submodule_names = [module_name] if fromlist else module_name.split(".")
+        path = next(filter(self._has_module, imports.paths(file, top_name, level)), None)
         if path is None:
-            return builtins.__import__(wanted, globals, locals, fromlist or (), level)
-        top = module = self.module(path)
+            return builtins.__import__(module_name, globals, locals, fromlist or (), level)
+
+        top_module = self.load(path)
         for name in fromlist or ():
-            if name not in vars(top) and self._has(below(path, name)):
-                setattr(top, name, self.module(below(path, name)))
-        for name in rest:
-            if not self._has(path := below(path, name)):
-                raise ModuleNotFoundError(f"No module named '{wanted}'", name=wanted)
-            module = vars(module).setdefault(name, self.module(path))
-        return top
+            if name not in vars(top_module) and self._has_module(below(path, name)):
+                setattr(top_module, name, self.load(below(path, name)))
+
+        parent_module = top_module
+        for name in submodule_names:
+            path = below(path, name)
+            if not self._has_module(path):
+                raise ModuleNotFoundError(f"No module named '{module_name}'", name=module_name)
+            parent_module = vars(parent_module).setdefault(name, self.load(path))
+        return top_module

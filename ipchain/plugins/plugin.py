@@ -1,6 +1,8 @@
 """A plugin as a value: its name, where its code is, and what is known of it without running that code.
 
-Not here: how a scenario names one (`ipchain.scenario.plugins`), and what each kind is asked (`ipchain.extend`).
+The module also keeps the registry of the plugins that scenarios have used in this process.
+
+Not here: how a scenario names a plugin (`ipchain.scenario.plugins`), and the interface of each kind (`ipchain.extend`).
 """
 
 import hashlib
@@ -49,17 +51,20 @@ BUILT_IN: Final[Mapping[str, Kind]] = {
 Entry = TypeVar("Entry")
 
 StoredChamber = tuple[str, tuple[tuple[str, int], ...], tuple[int, Annotated[int, Meta(ge=1)]] | None, bool]
-"""Name, votes by office, quota as numerator and denominator, and whether more than that is needed."""
+"""A voting chamber: its name, the votes by office, the quota as a fraction, and whether it must be exceeded."""
 
 
 class Description(Struct, frozen=True, omit_defaults=True):
     """What reports need to know of a plugin. It is stored with a run, which can then be opened without its code.
 
-    `meaning` is the first line of its docstring. `is_whole_run` marks a check or metric that sees the run only when it
-    is over. `quorums` and `tolerated` are those of a protocol among 1, 2, 3, ... members. `version` identifies the code
-    of an installed plugin. `variant_of` is the built-in protocol that a protocol derives from. `chambers` are
-    the answers of a governance rule so far in each turn, by the weights that it was given. `programs` are the SHA-256
-    and name of each file in the command of a protocol in another process.
+    - `meaning`: the first line of its docstring. `version`: identifies the code of an installed plugin.
+    - `is_whole_run`: a check or metric that sees the run only when it is over.
+    - `trust`: whether a protocol tolerates only crashes, or Byzantine faults too. `smallest`: its fewest members.
+    - `quorums`, `tolerated`: the quorum size and the number of tolerated faults among 1, 2, 3, ... members.
+    - `variant_of`: the built-in protocol that a protocol derives from. `confirms`: it has a `confirm` method.
+    - `takes_turns`: a governance rule has a `turn` parameter.
+    - `chambers`: what a governance rule has returned so far in each turn, by the weights that it was given.
+    - `programs`: the SHA-256 and name of each file in the command of a protocol that runs in another process.
     """
 
     meaning: str = ""
@@ -84,7 +89,7 @@ class Description(Struct, frozen=True, omit_defaults=True):
 class Plugin:
     """One plugin of a scenario. `reference` is `file.py:Name`, `installed:name` or one of `BUILT_IN`.
 
-    `written` are the parameters as the scenario has them, and `arguments` their values by the name in the code.
+    `written` holds the parameters as text from the scenario, and `arguments` their values by the name in the code.
     """
 
     kind: Kind
@@ -99,83 +104,94 @@ class Plugin:
     @property
     def to_allow(self) -> Files:
         """What needs `--allow-code`: its files, or its reference if parameters could change an installed command."""
-        return self.files or (((self.reference, b""),) if self.written and self.description.programs else ())
+        if self.files:
+            return self.files
+        if self.written and self.description.programs:
+            return ((self.reference, b""),)
+        return ()
 
     def definition(self, beside: "Plugin | None" = None) -> Any:
-        """The class or function. This is the only way to a plugin's code. Raises CodeNotAllowed and PluginError.
+        """Load the plugin's class or function. This is the only way to reach a plugin's code.
 
-        It shares the modules of the files that `beside` has too.
+        Files that the plugin `beside` has too are loaded only once for both. Raises CodeNotAllowed and PluginError.
         """
         file, _, attribute = self.reference.rpartition(":")
         if not self.is_allowed:
-            said = f"'{self.name}' is code ({self.reference}), which runs only if you allow it"
-            raise CodeNotAllowed(f"{said}; read it, then run the folder or scenario with --allow-code")
+            reason = f"'{self.name}' is code ({self.reference}), which runs only if you allow it"
+            raise CodeNotAllowed(f"{reason}; read it, then run the folder or scenario with --allow-code")
         if self.reference.startswith(INSTALLED):
             return call_plugin(self.name, installed(self.kind)[attribute].load)
         if self.reference in BUILT_IN:
             return getattr(import_module(file), attribute)
+
         digest = digest_of(self.files)
-        handed = _HANDED.get(digest)
-        if handed is not None and handed[0] == attribute:
-            return handed[1]
+        if digest in _HANDED:
+            provided_attribute, provided_definition = _HANDED[digest]
+            if provided_attribute == attribute:
+                return provided_definition
+
         from ipchain.plugins.modules import module_of  # noqa: PLC0415 - few runs need it
 
-        other = (beside.files, digest_of(beside.files)) if beside and beside.files and beside.is_allowed else None
-        names = vars(call_plugin(self.name, module_of, self.files, digest, other))
-        if attribute not in names:
-            own = [key for key, one in names.items() if getattr(one, "__module__", "") == names["__name__"]]
-            raise PluginError(f"{file} has no '{attribute}'; it defines {', '.join(own) or 'nothing'}")
-        return names[attribute]
+        other_plugin = None
+        if beside and beside.files and beside.is_allowed:
+            other_plugin = (beside.files, digest_of(beside.files))
+        namespace = vars(call_plugin(self.name, module_of, self.files, digest, other_plugin))
+        if attribute not in namespace:
+            defined_names = [
+                name for name, value in namespace.items() if getattr(value, "__module__", "") == namespace["__name__"]
+            ]
+            raise PluginError(f"{file} has no '{attribute}'; it defines {', '.join(defined_names) or 'nothing'}")
+        return namespace[attribute]
 
     def code(self, beside: "Plugin | None" = None) -> Any:
-        """The definition with the scenario's parameters bound."""
+        """Load the definition and bind the scenario's parameters to it."""
         definition = self.definition(beside)
         return partial(definition, **dict(self.arguments)) if self.arguments else definition
 
 
 _HANDED: Final[dict[str, tuple[str, object]]] = {}
-_NAMED: Final[dict[tuple[Kind, str], Plugin]] = {}
-_OF_CURRENT_SCENARIO: Final[set[tuple[Kind, str]]] = set()
+_REGISTERED_PLUGINS: Final[dict[tuple[Kind, str], Plugin]] = {}
+_CURRENT_PLUGIN_KEYS: Final[set[tuple[Kind, str]]] = set()
 """The plugins of the scenario that was last loaded or run. Only they hide a built-in entry of the same name."""
 
 
 def digest_of(files: Files) -> str:
-    """SHA-256 over names and contents, in hexadecimal."""
-    lines = (f"{name}\0{hashlib.sha256(raw).hexdigest()}\n" for name, raw in files)
+    """Return the SHA-256 of the files' names and contents, in hexadecimal."""
+    lines = (f"{name}\0{hashlib.sha256(contents).hexdigest()}\n" for name, contents in files)
     return hashlib.sha256("".join(lines).encode()).hexdigest()
 
 
 def hand_over(files: Files, attribute: str, definition: object) -> None:
-    """In this process, use the caller's own object for these files. Other processes run the files."""
+    """Make this process use the caller's object in place of loading these files. Other processes load the files."""
     _HANDED[digest_of(files)] = (attribute, definition)
 
 
 @cache
 def installed(kind: Kind) -> "Mapping[str, EntryPoint]":
-    """The entry points of the group `ipchain.KIND`, by name. Looking them up runs no code."""
+    """Return the entry points of the group `ipchain.KIND`, by name. Looking them up runs no plugin code."""
     from importlib.metadata import entry_points  # noqa: PLC0415 - slow, and needed only for an unknown name
 
-    return {one.name: one for one in entry_points(group=f"ipchain.{kind}")}
+    return {entry_point.name: entry_point for entry_point in entry_points(group=f"ipchain.{kind}")}
 
 
 def register(plugins: tuple[Plugin, ...]) -> None:
     """Let every `catalogue` describe these plugins, in place of earlier ones of the same name."""
     by_name = {(plugin.kind, plugin.name): plugin for plugin in plugins}
-    _NAMED.update(by_name)
-    _OF_CURRENT_SCENARIO.clear()
-    _OF_CURRENT_SCENARIO.update(by_name)
+    _REGISTERED_PLUGINS.update(by_name)
+    _CURRENT_PLUGIN_KEYS.clear()
+    _CURRENT_PLUGIN_KEYS.update(by_name)
 
 
 def prepare(plugins: tuple[Plugin, ...]) -> None:
-    """Before a run: register and load its plugins. Raises CodeNotAllowed and PluginError."""
+    """Register and load the plugins of a run before it starts. Raises CodeNotAllowed and PluginError."""
     register(plugins)
-    for one in plugins:
-        one.definition()
+    for plugin in plugins:
+        plugin.definition()
 
 
 def ending_children(plugins: tuple[Plugin, ...]) -> AbstractContextManager[None]:
-    """Around a run: the programs that its plugins start end with it."""
-    if not any(one.description.programs for one in plugins):
+    """Return a context manager for a run, which ends the programs that its plugins start."""
+    if not any(plugin.description.programs for plugin in plugins):
         return nullcontext()
     from ipchain.plugins.child import own_children  # noqa: PLC0415 - few runs need it
 
@@ -183,20 +199,20 @@ def ending_children(plugins: tuple[Plugin, ...]) -> AbstractContextManager[None]
 
 
 def is_registered(kind: Kind, name: str) -> bool:
-    """True if a scenario of this process has had such a plugin."""
-    return (kind, name) in _NAMED
+    """Return whether any scenario in this process has registered such a plugin."""
+    return (kind, name) in _REGISTERED_PLUGINS
 
 
 def catalogue(kind: Kind, built_in: Mapping[str, Entry], entry_of: Callable[[Plugin], Entry]) -> Mapping[str, Entry]:
-    """A table that lists the built-in entries. Indexing also finds the registered plugins of this kind.
+    """Build a mapping that lists only the built-in entries, but whose lookup also finds registered plugins.
 
     Use it for descriptions only. Code is always taken from the scenario, because two scenarios may use one name.
     """
 
     class Catalogue(dict[str, Any]):
         def __getitem__(self, name: str) -> Entry:
-            if name in built_in and (kind, name) not in _OF_CURRENT_SCENARIO:
+            if name in built_in and (kind, name) not in _CURRENT_PLUGIN_KEYS:
                 return built_in[name]
-            return entry_of(_NAMED[kind, name])
+            return entry_of(_REGISTERED_PLUGINS[kind, name])
 
     return MappingProxyType(Catalogue(built_in))
