@@ -1,7 +1,10 @@
-"""The recovery table: the states a store can be found in, and the action for each.
+"""The recovery table: the states in which an office can find its store at a start, and the action for each.
 
 The first matching row applies. Records that may have been acknowledged are never truncated, and a damaged record counts
 as unknown, not as absent (Alagappan et al., "Protocol-Aware Recovery for Consensus-Based Storage", FAST 2018).
+
+The *witness* is a separate file with the position and chain value of the last record that sent messages may depend on.
+A *promise* is a safety record, such as a vote: one that peers rely on and cannot restore.
 
 Not here: reading records and carrying out the action (`node.storage.opening`, `simulation.faulty_disk`).
 """
@@ -18,7 +21,7 @@ from ipchain.structs import replaceable
 
 
 class StoreState(StrEnum):
-    """The rows, by name."""
+    """The states of a store. Each has one row in `RECOVERY`."""
 
     NORMAL = "normal"
     TORN_TAIL = "torn-tail"
@@ -63,10 +66,14 @@ WitnessState = Literal["valid", "damaged", "missing"]
 
 @replaceable
 class StoreFacts(Struct, frozen=True):
-    """The input of the recovery table.
+    """What was found on opening a store: the input of the recovery table. Record positions are 0 in an empty store.
 
-    `obstacle` is a state that prevented opening. Record positions are 0 in an empty store. `bad_tail` is the first
-    position of a damaged suffix. `root` describes how the replayed state differs from the certified one.
+    - `obstacle`: a state that prevented opening.
+    - `marks`: the quarantine marks of earlier starts. `is_copy`: the store was restored from a backup.
+    - `witnessed`: the position that the witness names. `witness_agrees`: the records do not contradict its chain value.
+    - `last`: the position of the last record. `bad_tail`: the first position of a damaged suffix.
+    - `damaged_copies`: some stored hashes are wrong, although their records are intact or absent.
+    - `root`: how the replayed state differs from the certified one; None if it does not.
     """
 
     obstacle: StoreState | None = None
@@ -83,23 +90,23 @@ class StoreFacts(Struct, frozen=True):
 
     @property
     def only_the_tail_is_bad(self) -> bool:
-        """True when every faulty place is at the end, with nothing valid after it."""
+        """Whether all faulty records are at the end, with no valid record after them."""
         return self.bad_tail is not None and self.faults[0].place == self.bad_tail
 
     def __str__(self) -> str:
-        told = [f"{self.last} records, the witness at {self.witnessed}"]
+        parts = [f"{self.last} records, the witness at {self.witnessed}"]
         if self.marks:
-            told.append("marked " + ", ".join(self.marks))
+            parts.append("marked " + ", ".join(self.marks))
         if self.faults:
-            told.append("faulty: " + ", ".join(str(fault.place) for fault in self.faults[:10]))
+            parts.append("faulty: " + ", ".join(str(fault.place) for fault in self.faults[:10]))
         if self.root is not None:
-            told.append(self.root)
-        return "; ".join(told)
+            parts.append(self.root)
+        return "; ".join(parts)
 
 
 def facts_of(
-    walked: ChainCheck,
-    newest: tuple[int, bytes] | None,
+    chain_check: ChainCheck,
+    witness_slot: tuple[int, bytes] | None,
     *,
     witness: WitnessState = "valid",
     marks: tuple[str, ...] = (),
@@ -107,26 +114,26 @@ def facts_of(
     has_strays: bool = False,
     root: str | None = None,
 ) -> StoreFacts:
-    """Combine a chain check with the newest valid witness slot, a position and its chain value.
+    """Combine a chain check with the newest valid witness slot: a position and its chain value.
 
-    `walked` must have been given that slot (`check_chain`). `has_strays`: the store has hashes of absent records.
+    `check_chain` must have been given that slot. `has_strays` says that the store has hashes of absent records.
     """
     return StoreFacts(
         marks=marks,
         is_copy=is_copy,
         witness=witness,
-        witnessed=newest[0] if newest else 0,
-        witness_agrees=newest is None or walked.at_witness in {None, newest[1]},
-        last=walked.last,
-        faults=tuple(walked.faults),
-        bad_tail=walked.bad_tail,
-        damaged_copies=bool(walked.mends) or has_strays,
+        witnessed=witness_slot[0] if witness_slot else 0,
+        witness_agrees=witness_slot is None or chain_check.at_witness in {None, witness_slot[1]},
+        last=chain_check.last,
+        faults=tuple(chain_check.faults),
+        bad_tail=chain_check.bad_tail,
+        damaged_copies=bool(chain_check.mends) or has_strays,
         root=root,
     )
 
 
 class RecoveryRule(NamedTuple):
-    """One row."""
+    """One row of the recovery table. `found` describes the symptom for the operator, and `meaning` its likely cause."""
 
     case: StoreState
     applies: Callable[[StoreFacts], bool]
@@ -140,14 +147,14 @@ _READMIT: Final = "have the office readmitted with a new consensus key and a new
 _REPAIR: Final = "ask peers for the records listed as missing, then open again; else readmit with a new key"
 
 
-def _obstacle(case: StoreState) -> Callable[[StoreFacts], bool]:
-    return lambda facts: facts.obstacle is case
+def _match_obstacle(state: StoreState) -> Callable[[StoreFacts], bool]:
+    return lambda facts: facts.obstacle is state
 
 
 RECOVERY: Final = (
     RecoveryRule(
         StoreState.EXPOSED,
-        _obstacle(StoreState.EXPOSED),
+        _match_obstacle(StoreState.EXPOSED),
         "wrong owner or mode of the folder or a file in it",
         "others may read or change what this node has promised",
         Action.REFUSE,
@@ -155,7 +162,7 @@ RECOVERY: Final = (
     ),
     RecoveryRule(
         StoreState.ABSENT,
-        _obstacle(StoreState.ABSENT),
+        _match_obstacle(StoreState.ABSENT),
         "no store in the folder",
         "a new office, or one that lost its disk",
         Action.REFUSE,
@@ -163,7 +170,7 @@ RECOVERY: Final = (
     ),
     RecoveryRule(
         StoreState.LOCKED,
-        _obstacle(StoreState.LOCKED),
+        _match_obstacle(StoreState.LOCKED),
         "data directory locked",
         "second instance",
         Action.REFUSE,
@@ -171,7 +178,7 @@ RECOVERY: Final = (
     ),
     RecoveryRule(
         StoreState.NO_ROOM,
-        _obstacle(StoreState.NO_ROOM),
+        _match_obstacle(StoreState.NO_ROOM),
         "no room for the reserve",
         "the next write could fail",
         Action.REFUSE,
@@ -179,7 +186,7 @@ RECOVERY: Final = (
     ),
     RecoveryRule(
         StoreState.FOREIGN,
-        _obstacle(StoreState.FOREIGN),
+        _match_obstacle(StoreState.FOREIGN),
         "not a store of ours, or of another office, network or key",
         "a wrong folder, or a changed file",
         Action.REFUSE,
@@ -187,7 +194,7 @@ RECOVERY: Final = (
     ),
     RecoveryRule(
         StoreState.NEWER,
-        _obstacle(StoreState.NEWER),
+        _match_obstacle(StoreState.NEWER),
         "written by a newer version",
         "this version cannot know what it means",
         Action.REFUSE,
@@ -195,7 +202,7 @@ RECOVERY: Final = (
     ),
     RecoveryRule(
         StoreState.UNSAFE,
-        _obstacle(StoreState.UNSAFE),
+        _match_obstacle(StoreState.UNSAFE),
         "a setting does not read back as set",
         "a commit would not be durable",
         Action.REFUSE,
@@ -203,7 +210,7 @@ RECOVERY: Final = (
     ),
     RecoveryRule(
         StoreState.MALFORMED,
-        _obstacle(StoreState.MALFORMED),
+        _match_obstacle(StoreState.MALFORMED),
         "database refuses to open, or is malformed",
         "storage failure",
         Action.HALT,
@@ -320,7 +327,7 @@ RECOVERY: Final = (
 
 @replaceable
 class Diagnosis(Struct, frozen=True):
-    """The matching row and the facts that selected it."""
+    """The matching row and the facts that selected it. `words` adds details to the message."""
 
     row: RecoveryRule
     facts: StoreFacts
@@ -333,23 +340,23 @@ class Diagnosis(Struct, frozen=True):
 
     @property
     def may_promise(self) -> bool:
-        """True when this node may vote, propose, acknowledge and count."""
+        """Whether the office may vote, propose, acknowledge and count towards a quorum."""
         return self.row.action in STARTS
 
     def __str__(self) -> str:
-        told = f" ({self.words})" if self.words else ""
+        details = f" ({self.words})" if self.words else ""
         remedy = f" Remedy: {self.row.remedy}." if self.row.remedy else ""
-        return f"{self.case}: {self.row.found}{told}: {self.row.meaning}; {self.row.action.value}.{remedy}"
+        return f"{self.case}: {self.row.found}{details}: {self.row.meaning}; {self.row.action.value}.{remedy}"
 
 
 class StoreRefused(ComputerError):
-    """The store was not opened. Exit code 4; `found` says which row, why, and what to do."""
+    """The store was not opened. Exit code 4. `found` is the diagnosis, with the cause and the remedy."""
 
     def __init__(self, found: Diagnosis) -> None:
         super().__init__(str(found))
         self.found = found
 
 
-def diagnose(facts: StoreFacts, words: str = "") -> Diagnosis:
-    """The first row that applies; the last one always does."""
-    return next(Diagnosis(row, facts, words) for row in RECOVERY if row.applies(facts))
+def diagnose(facts: StoreFacts, details: str = "") -> Diagnosis:
+    """Diagnose a store by the first row that applies. The last row always does."""
+    return next(Diagnosis(row, facts, details) for row in RECOVERY if row.applies(facts))

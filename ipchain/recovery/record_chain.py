@@ -1,9 +1,9 @@
-"""The hash chain over the records of a store.
+"""The hash chain over the records of a store, which detects and locates damage on the disk.
 
-Every record has a place (1, 2, 3, ...), a kind, a digest of its bytes and a chain value: the hash of the previous chain
-value, place, kind and digest. The first chain value is derived from the identity of the store, so a file of another
-office, network or key never verifies. Digest and chain value are stored twice, so `check_chain` usually finds the exact
-hash of a damaged record.
+Every record has a *place* (its position: 1, 2, 3, ...), a kind, a digest of its bytes and a *chain value*: the hash of
+the previous chain value, place, kind and digest. The first chain value is derived from the identity of the store, so a
+file of another office, network or key never verifies. Digest and chain value are stored twice, so `check_chain` usually
+finds the exact hash of a damaged record.
 
 The hash is BLAKE2b-128. It detects disk errors, not an attacker who rewrites every copy; data for peers is signed.
 
@@ -20,7 +20,7 @@ from ipchain.encoding import encode
 from ipchain.names import OfficeId
 
 Kind = Literal["safety", "log"]
-"""`safety`: a promise that only this node holds. `log`: data that peers hold too."""
+"""`safety`: a record, such as a vote, that only this node holds. `log`: data that peers hold too."""
 
 KIND_CODES: Final[dict[Kind, int]] = {"log": 0, "safety": 1}
 
@@ -28,7 +28,7 @@ DIGEST_BYTES: Final = 16
 
 
 class StoreIdentity(Struct, frozen=True):
-    """Whose store this is. A node that is readmitted gets a new consensus key, and with it a new store."""
+    """Identifies the owner of a store. A node that is readmitted gets a new consensus key, and with it a new store."""
 
     network: str
     office: OfficeId
@@ -42,7 +42,7 @@ class StoreIdentity(Struct, frozen=True):
 
 
 class RecordLink(NamedTuple):
-    """The position, kind and hashes of a record."""
+    """The position, kind and digest of a record, with the chain values `before` it and after it (`chain`)."""
 
     place: int
     kind: int
@@ -52,7 +52,7 @@ class RecordLink(NamedTuple):
 
 
 class Written(NamedTuple):
-    """A row of the record table as read; a value of the wrong type is empty or -1."""
+    """A row of the record table as read. A value of the wrong type is empty or -1. `before` is a chain value."""
 
     place: int
     kind: int
@@ -62,7 +62,7 @@ class Written(NamedTuple):
 
 
 class SecondCopy(NamedTuple):
-    """A row of the second copy as it was read."""
+    """A row of the table that holds the second copy of a record's hashes, as read."""
 
     place: int
     kind: int
@@ -71,7 +71,7 @@ class SecondCopy(NamedTuple):
 
 
 class Entry(NamedTuple):
-    """What the two tables have for one place."""
+    """The rows of both tables at one place: the record (`written`) and its hashes (`kept`). None if one is missing."""
 
     place: int
     written: Written | None
@@ -79,9 +79,9 @@ class Entry(NamedTuple):
 
 
 class Fault(NamedTuple):
-    """A place whose bytes are not, or not provably, what was written.
+    """A record whose bytes are not, or not provably, what was written.
 
-    `digest` is the exact hash of what was written, None when no copy of it is proven: then nothing can repair it.
+    `digest` is the exact hash of what was written. It is None if no copy of it is proven; then nothing can repair it.
     """
 
     place: int
@@ -92,12 +92,12 @@ class Fault(NamedTuple):
 
     @property
     def may_be_promise(self) -> bool:
-        """True when the record was a promise of this node, or may have been one."""
+        """Whether the record was, or may have been, a safety record."""
         return self.kind != 0
 
 
 class HashRepair(NamedTuple):
-    """A place whose bytes are proven, while a copy of its hashes is damaged."""
+    """A record whose bytes are intact, while a copy of its hashes is damaged. `seal` has the correct hashes."""
 
     seal: RecordLink
     body: bytes
@@ -111,27 +111,27 @@ class ChainCheck(Struct):
     """The result of `check_chain`."""
 
     head: bytes
-    """Chain value of the last place, for the next record to build on."""
+    """The chain value of the last record, for the next record to build on."""
     last: int
     bodies: list[bytes | None] | None = []
-    """The proven record of each place in order, None where it is faulty; None at all when they are not wanted."""
+    """The verified bytes of each record in order, with None for a faulty one. None if the bodies were not requested."""
     faults: list[Fault] = []
     mends: list[HashRepair] = []
     stations: dict[int, bytes] = {}
-    """Chain values by place, from the start of the walk on."""
+    """Checkpoints: the chain value at the start of the check and at every `STATION`-th place."""
     at_witness: bytes | None = None
-    """Chain value at the place the witness names; None when the walk did not come there."""
+    """The chain value at the place that the witness names; None if the check did not reach it."""
 
     @property
     def sound_prefix(self) -> tuple[bytes, ...]:
         """The records before the first fault. Requires `with_bodies`."""
         assert self.bodies is not None
-        sound: list[bytes] = []
+        valid_bodies: list[bytes] = []
         for body in self.bodies:
             if body is None:
                 break
-            sound.append(body)
-        return tuple(sound)
+            valid_bodies.append(body)
+        return tuple(valid_bodies)
 
     @property
     def sound(self) -> int:
@@ -139,50 +139,52 @@ class ChainCheck(Struct):
         return self.faults[0].place - 1 if self.faults else self.last
 
     def enter(self, body: bytes | None) -> None:
-        """The record of the next place; None when it is faulty."""
+        """Append the bytes of the next record, or None for a faulty one."""
         if self.bodies is not None:
             self.bodies.append(body)
 
-    def cut(self, first: int) -> None:
-        """Forget everything from this faulty place on, as it is cut off on the disk."""
-        before = next(fault.before for fault in self.faults if fault.place == first)
+    def cut(self, first_place: int) -> None:
+        """Forget everything from this faulty place on, because the store is truncated there."""
+        new_head = next(fault.before for fault in self.faults if fault.place == first_place)
         if self.bodies is not None:
-            del self.bodies[first - 1 :]
-        self.faults = [fault for fault in self.faults if fault.place < first]
-        self.mends = [mend for mend in self.mends if mend.seal.place < first]
-        self.stations = {at: chain for at, chain in self.stations.items() if at < first}
-        self.last, self.head = first - 1, before
+            del self.bodies[first_place - 1 :]
+        self.faults = [fault for fault in self.faults if fault.place < first_place]
+        self.mends = [repair for repair in self.mends if repair.seal.place < first_place]
+        self.stations = {place: chain for place, chain in self.stations.items() if place < first_place}
+        self.last = first_place - 1
+        self.head = new_head
 
     @property
     def bad_tail(self) -> int | None:
-        """The first of the places at the end that are all bad; None when the last one is sound."""
-        first = None
-        expected = self.last
+        """The place at which the final run of faulty records begins; None if the last record is valid."""
+        tail_start = None
+        expected_place = self.last
         for fault in reversed(self.faults):
-            if fault.place != expected:
+            if fault.place != expected_place:
                 break
-            first, expected = fault.place, fault.place - 1
-        return first
+            tail_start = fault.place
+            expected_place = fault.place - 1
+        return tail_start
 
 
 def digest_of_body(body: bytes) -> bytes:
-    """BLAKE2b-128 of the bytes of a record."""
+    """Return the BLAKE2b-128 hash of a record's bytes."""
     return blake2b(body, digest_size=DIGEST_BYTES, person=b"ipchain/record/1").digest()
 
 
-def link(before: bytes, place: int, kind: int, digest: bytes) -> bytes:
-    """The chain value of a place. place >= 1; kind is 0 or 1."""
+def link(previous_chain: bytes, place: int, kind: int, digest: bytes) -> bytes:
+    """Compute the chain value of a record from the previous one. Requires place >= 1 and a kind of 0 or 1."""
     return blake2b(
-        b"%b%b%c%b" % (before, place.to_bytes(8, "big"), kind, digest),
+        b"%b%b%c%b" % (previous_chain, place.to_bytes(8, "big"), kind, digest),
         digest_size=DIGEST_BYTES,
         person=b"ipchain/chain/1",
     ).digest()
 
 
-def seal(before: bytes, place: int, kind: int, body: bytes) -> RecordLink:
-    """Hash a record and chain it to what lies before."""
+def seal(previous_chain: bytes, place: int, kind: int, body: bytes) -> RecordLink:
+    """Hash a record and link it to the previous chain value."""
     digest = digest_of_body(body)
-    return RecordLink(place, kind, digest, before, link(before, place, kind, digest))
+    return RecordLink(place, kind, digest, previous_chain, link(previous_chain, place, kind, digest))
 
 
 def check_chain(
@@ -197,85 +199,97 @@ def check_chain(
 
     `witness` is a place and its expected chain value. Without `with_bodies` the records are not kept in memory.
     """
-    walked = ChainCheck(head=start, last=after, bodies=[] if with_bodies else None, stations={after: start})
-    witnessed, witnessed_chain = witness or (-1, b"")
-    if witnessed == after:
-        walked.at_witness = start
-    for here, following in _with_next(entries):
-        chain = _sound(here, walked.head)
+    result = ChainCheck(head=start, last=after, bodies=[] if with_bodies else None, stations={after: start})
+    witness_place, witness_chain = witness or (-1, b"")
+    if witness_place == after:
+        result.at_witness = start
+
+    for entry, next_entry in _pair_with_next(entries):
+        chain = _sound(entry, result.head)
         if chain is None:
-            anchors = _anchors(here, following, witnessed_chain if here.place == witnessed else None)
-            chain = _examine(here, anchors, walked)
+            witnessed_chain = witness_chain if entry.place == witness_place else None
+            stored_chains = _list_stored_chain_values(entry, next_entry, witnessed_chain)
+            chain = _classify_damage(entry, stored_chains, result)
         else:
-            assert here.written is not None
-            walked.enter(here.written.body)
-        walked.head, walked.last = chain, here.place
-        if here.place % STATION == 0:
-            walked.stations[here.place] = chain
-        if here.place == witnessed:
-            walked.at_witness = chain
-    return walked
+            assert entry.written is not None
+            result.enter(entry.written.body)
+
+        result.head = chain
+        result.last = entry.place
+        if entry.place % STATION == 0:
+            result.stations[entry.place] = chain
+        if entry.place == witness_place:
+            result.at_witness = chain
+    return result
 
 
-def _with_next(entries: Iterable[Entry]) -> Iterator[tuple[Entry, Entry | None]]:
-    earlier: Entry | None = None
-    for one in entries:
-        if earlier is not None:
-            yield earlier, one
-        earlier = one
-    if earlier is not None:
-        yield earlier, None
+def _pair_with_next(entries: Iterable[Entry]) -> Iterator[tuple[Entry, Entry | None]]:
+    previous: Entry | None = None
+    for entry in entries:
+        if previous is not None:
+            yield previous, entry
+        previous = entry
+    if previous is not None:
+        yield previous, None
 
 
-def _sound(here: Entry, before: bytes) -> bytes | None:
-    """The chain value when both copies agree with the bytes and with the chain so far."""
-    written, kept = here.written, here.kept
-    if written is None or kept is None or written.before != before or written.kind != kept.kind:
+def _sound(entry: Entry, previous_chain: bytes) -> bytes | None:
+    """Return the record's chain value if both copies agree with its bytes and with the chain so far; else None."""
+    row = entry.written
+    second_copy = entry.kept
+    if row is None or second_copy is None:
         return None
-    if written.kind not in {0, 1} or not digest_of_body(written.body) == written.digest == kept.digest:
+    if row.before != previous_chain or row.kind != second_copy.kind or row.kind not in {0, 1}:
         return None
-    chain = link(before, here.place, written.kind, written.digest)
-    return chain if chain == kept.chain else None
+    if not digest_of_body(row.body) == row.digest == second_copy.digest:
+        return None
+    chain = link(previous_chain, entry.place, row.kind, row.digest)
+    return chain if chain == second_copy.chain else None
 
 
-def _anchors(here: Entry, following: Entry | None, witnessed: bytes | None) -> list[bytes]:
-    """The other copies of this place's chain value; the one that later records depend on comes first."""
-    said = [] if following is None or following.written is None else [following.written.before]
-    if here.kept is not None:
-        said.append(here.kept.chain)
-    if witnessed is not None:
-        said.append(witnessed)
-    return [value for value in said if len(value) == DIGEST_BYTES]
+def _list_stored_chain_values(entry: Entry, next_entry: Entry | None, witnessed_chain: bytes | None) -> list[bytes]:
+    """List the stored copies of the record's chain value. The one that later records depend on comes first."""
+    chains = []
+    if next_entry is not None and next_entry.written is not None:
+        chains.append(next_entry.written.before)
+    if entry.kept is not None:
+        chains.append(entry.kept.chain)
+    if witnessed_chain is not None:
+        chains.append(witnessed_chain)
+    return [chain for chain in chains if len(chain) == DIGEST_BYTES]
 
 
-def _examine(here: Entry, anchors: list[bytes], walked: ChainCheck) -> bytes:
-    """Record an inconsistent place as a hash repair or a fault. Returns the chain value to continue with."""
-    before = walked.head
-    proven = _proven(here, before, anchors)
-    if proven is None:
-        chain = anchors[0] if anchors else before
-        walked.faults.append(Fault(here.place, None, None, before, chain))
-        walked.enter(None)
+def _classify_damage(entry: Entry, stored_chains: list[bytes], result: ChainCheck) -> bytes:
+    """Add an inconsistent record to `result`, as a hash repair or a fault. Return the chain value to continue with."""
+    previous_chain = result.head
+    proven_link = _find_proven_link(entry, previous_chain, stored_chains)
+    if proven_link is None:
+        chain = stored_chains[0] if stored_chains else previous_chain
+        result.faults.append(Fault(entry.place, None, None, previous_chain, chain))
+        result.enter(None)
         return chain
-    if here.written is not None and digest_of_body(here.written.body) == proven.digest:
-        walked.mends.append(HashRepair(proven, here.written.body))
-        walked.enter(here.written.body)
+
+    if entry.written is not None and digest_of_body(entry.written.body) == proven_link.digest:
+        result.mends.append(HashRepair(proven_link, entry.written.body))
+        result.enter(entry.written.body)
     else:
-        walked.faults.append(Fault(here.place, proven.kind, proven.digest, before, proven.chain))
-        walked.enter(None)
-    return proven.chain
+        fault = Fault(entry.place, proven_link.kind, proven_link.digest, previous_chain, proven_link.chain)
+        result.faults.append(fault)
+        result.enter(None)
+    return proven_link.chain
 
 
-def _proven(here: Entry, before: bytes, anchors: list[bytes]) -> RecordLink | None:
-    """The kind and digest that lead from the chain before to the chain after, if any copy still has them."""
+def _find_proven_link(entry: Entry, previous_chain: bytes, stored_chains: list[bytes]) -> RecordLink | None:
+    """Find the kind and digest that lead from the previous chain value to a stored one; None if no copy has them."""
     digests: list[bytes] = []
-    if here.written is not None:
-        digests += [here.written.digest, digest_of_body(here.written.body)]
-    if here.kept is not None:
-        digests.append(here.kept.digest)
+    if entry.written is not None:
+        digests += [entry.written.digest, digest_of_body(entry.written.body)]
+    if entry.kept is not None:
+        digests.append(entry.kept.digest)
+
     for digest in digests:
         for kind in (1, 0):
-            chain = link(before, here.place, kind, digest)
-            if chain in anchors:
-                return RecordLink(here.place, kind, digest, before, chain)
+            chain = link(previous_chain, entry.place, kind, digest)
+            if chain in stored_chains:
+                return RecordLink(entry.place, kind, digest, previous_chain, chain)
     return None

@@ -28,16 +28,16 @@ KINDS: Final[Mapping[type[Record], Kind]] = MappingProxyType(
         BlockRecord: "log",  # every peer has it too
     }
 )
-"""Every kind of record that an office persists."""
+"""The kind of every type of record that an office persists."""
 
 
 class StoredRecord(Struct, frozen=True):
-    """The canonical bytes of one record; `safety` when it is a promise."""
+    """The canonical bytes of one record, and whether it is a `safety` record or a `log` record."""
 
     kind: Kind
     body: bytes
 
 
 def stored(record: Record) -> StoredRecord:
-    """The canonical bytes and the kind of a record. Raises KeyError for a type missing from `KINDS`."""
+    """Encode a record and look up its kind. Raises KeyError for a type missing from `KINDS`."""
     return StoredRecord(KINDS[type(record)], encode(record))

@@ -20,26 +20,30 @@ Decision = tuple[Batch, Proof | None]
 
 
 def replayed_events(config: OfficeConfig, blocks: Sequence[BlockRecord], height: Height) -> tuple[Event, ...]:
-    """The events of the blocks from `height` on."""
-    known, decided = blocks[: max(0, height - 1)], blocks[max(0, height - 1) :]
-    office = without_consensus(config, known, [(block.batch, block.proof) for block in decided])
+    """Execute the blocks again, and return the trace events of those from `height` on."""
+    reported_count = max(0, height - 1)
+    unreported_decisions = [(block.batch, block.proof) for block in blocks[reported_count:]]
+    office = without_consensus(config, blocks[:reported_count], unreported_decisions)
     return tuple(effect.event for effect in office.start(0) if isinstance(effect, Observe))
 
 
 def without_consensus(config: OfficeConfig, records: Sequence[Record], decided: Sequence[Decision] = ()) -> Office:
-    """An office with these records that takes no part in consensus, and commits `decided` at its start."""
-    return Office(replace(config, records=records, make_core=lambda seat: _Decided(seat.history.height, decided)))
+    """Build an office from these records that takes no part in consensus, and commits `decided` at its start."""
+    return Office(
+        replace(config, records=records, make_core=lambda context: _ReplayCore(context.history.height, decided))
+    )
 
 
-class _Decided:
+class _ReplayCore:
     """A core that commits the given blocks at its start."""
 
-    def __init__(self, held: Height, decided: Sequence[Decision]) -> None:
-        self._held = held
-        self._decided = decided
+    def __init__(self, last_height: Height, decisions: Sequence[Decision]) -> None:
+        self._last_height = last_height
+        self._decisions = decisions
 
     def start(self, _now: Micros) -> Sequence[Effect]:
-        return [Commit(height, batch, proof) for height, (batch, proof) in enumerate(self._decided, self._held + 1)]
+        numbered_decisions = enumerate(self._decisions, self._last_height + 1)
+        return [Commit(height, batch, proof) for height, (batch, proof) in numbered_decisions]
 
     def request(self, _now: Micros) -> Sequence[Effect]:
         return NOTHING

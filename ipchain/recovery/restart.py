@@ -1,4 +1,4 @@
-"""What an office asks its peers after a start, and when it may vote.
+"""The restart protocol: an office asks its peers whether its store is up to date, and only then votes.
 
 A store that was rolled back or copied as a whole looks valid; only peers know that the office went on from there.
 `Restart` is written like a protocol core: each input returns an ordered list of outputs, and the host supplies
@@ -8,15 +8,17 @@ clock, disk and network. The simulator and the node both drive it.
 | asking | the store is valid | all peers have answered, or enough have by the next timeout |
 | voting | no peer knows more than the store | peers know a higher instance |
 | repairing | records are damaged | peers have supplied them all |
-| confirming | the witness is damaged | peers that remember earlier messages confirm the store |
+| confirming | the witness file is damaged | peers that remember earlier messages confirm the store |
 | learner | the store lost something | never: the office needs a new key |
 | stopped | the store must be reopened, or the process must end | never |
 
-A deployed office can also be started twice. Peers accept only its highest instance number, which works like a Paxos
-ballot: once enough of them have answered an instance, lower ones are shut out and their messages are reported. So a
-deployed office keeps asking. If a second process has taken over and votes, the first one ends. If it does not vote
-yet, the first raises its number and asks again, and the second ends. A process in a copied folder waits long enough
-for that to happen.
+The witness file names the last record that sent messages may depend on (`diagnosis`).
+
+A deployed office can also be started twice, so its messages carry an *instance* number. Peers accept only the highest,
+which works like a Paxos ballot: once enough of them have answered an instance, lower ones are shut out and their
+messages are reported. So a deployed office keeps asking. If a second process has taken over and votes, the first one
+ends. If it does not vote yet, the first objects: it raises its number and asks again, and the second ends. A process in
+a copied folder waits long enough for that to happen.
 """
 
 from collections.abc import Sequence
@@ -42,14 +44,14 @@ COPY_TICKS: Final = 2 * POLL_TICKS
 """How long a process in a copied folder waits for the original to object."""
 
 UNHEARD_TICKS: Final = 3 * POLL_TICKS
-"""How long an answer proves that a peer hears this office."""
+"""How long a response counts as proof that the peer receives this office's messages."""
 
 OBJECTION_STEP: Final = 1 << 12
 """A voter raises its instance by at most this above a rival's. Other steps are a million times as large."""
 
 
 class State(StrEnum):
-    """See the table above."""
+    """The states of the protocol; the module's docstring has their transitions."""
 
     ASKING = "asking"
     VOTING = "voting"
@@ -101,7 +103,11 @@ class Start(Struct, frozen=True):
 
 
 class Quarantine(Struct, frozen=True):
-    """Mark the store as rolled back and reopen it. `peer` has the proof."""
+    """Mark the store as rolled back and reopen it.
+
+    `peer` has the proof. `heard` is the number of records that the office had when it sent the message that the peer
+    remembers, or 0.
+    """
 
     peer: OfficeId
     why: str
@@ -137,9 +143,9 @@ Output = AskLastHeard | AskRecord | SetTimer | Start | Quarantine | RaiseInstanc
 
 
 class Restart:
-    """The recovery of one office, from one opening of its store with `held` records.
+    """The restart protocol of one office, for one opening of its store, which has `record_count` records.
 
-    Without `asks` a valid store votes at once. `records_at_once` limits the open requests for damaged records.
+    With `asks=False` a valid store votes at once. `records_at_once` limits the open requests for damaged records.
     `deployment` is None in a live run, where no store can be rolled back or copied.
     """
 
@@ -147,41 +153,46 @@ class Restart:
         self,
         peers: Sequence[OfficeId],
         model: Model,
-        found: Diagnosis,
-        held: int,
+        diagnosis: Diagnosis,
+        record_count: int,
         *,
         asks: bool = True,
         records_at_once: int | None = None,
         deployment: Deployment | None = None,
     ) -> None:
         self._peers = peers
-        self._held = held
+        self._record_count = record_count
         self._records_at_once = records_at_once
         self._deployment = deployment
         self._quorum = model.restart_quorum(len(peers) + 1)
-        self._liars = model.tolerated(len(peers) + 1) if model.trust == "may lie" else 0
-        self._missing = {fault.place: fault.digest for fault in found.facts.faults if fault.digest is not None}
+        self._max_byzantine = model.tolerated(len(peers) + 1) if model.trust == "may lie" else 0
+
+        faults = diagnosis.facts.faults
+        self._missing_records = {fault.place: fault.digest for fault in faults if fault.digest is not None}
         self._instances = deployment.instances if deployment else ()
         self._first_instance = self._instances[-1] if deployment else None
         self._may_be_copy = deployment is not None and deployment.may_be_copy
         self._has_voted = False
         self._ticks = 0
-        self._ticks_with_enough = 0
+        self._ticks_with_quorum = 0
         self._awaited = set(peers)
         """The peers that have not confirmed the store."""
-        self._forgetful: set[OfficeId] = set()
+        self._peers_without_memory: set[OfficeId] = set()
         self._asked_early: set[OfficeId] = set()
         self._answered_at: dict[OfficeId, int] = {}
         """The tick at which each peer last accepted this process."""
-        self._heights: dict[OfficeId, Height] = {}
-        self._voters: dict[OfficeId, int] = {}
+        self._peer_heights: dict[OfficeId, Height] = {}
+        self._voting_instance_by_peer: dict[OfficeId, int] = {}
+        """The instance of this office that each peer last saw voting."""
         self.needed_height: Height = deployment.height if deployment else 0
         """Requests wait until the office has this block: the blocks up to it may contain their references."""
-        if found.may_promise:
+
+        are_faults_repairable = len(self._missing_records) == len(faults)
+        if diagnosis.may_promise:
             self.state = State.ASKING if asks and peers else State.VOTING
-        elif found.row.action is Action.REPAIR and peers and len(self._missing) == len(found.facts.faults):
+        elif diagnosis.row.action is Action.REPAIR and peers and are_faults_repairable:
             self.state = State.REPAIRING
-        elif found.case is StoreState.WITNESS_DAMAGED and not found.facts.faults:
+        elif diagnosis.case is StoreState.WITNESS_DAMAGED and not faults:
             self.state = State.CONFIRMING
         else:
             self.state = State.LEARNER
@@ -197,59 +208,65 @@ class Restart:
 
     @property
     def is_heard(self) -> bool:
-        """True while as many peers hear the office as it needs for a start."""
+        """Whether as many peers accept the office's messages as it needs for a start."""
         return len(self._peers) - len(self.unheard_by) >= self._quorum
 
     @property
     def awaited(self) -> tuple[tuple[OfficeId, ...], int] | None:
         """The silent peers, and how many of them must answer; None unless that keeps the office from starting."""
-        needed = self._quorum - len(self._peers) + len(self._awaited)
-        return (tuple(sorted(self._awaited)), needed) if self.state is State.ASKING and needed > 0 else None
+        needed_answers = self._quorum - len(self._peers) + len(self._awaited)
+        if self.state is not State.ASKING or needed_answers <= 0:
+            return None
+        return tuple(sorted(self._awaited)), needed_answers
 
     # ---- inputs ----------------------------------------------------------------------------------
 
     def start(self) -> list[Output]:
-        """The store is open."""
+        """Begin the protocol, once the store is open."""
         if self.state is State.CONFIRMING and not self._peers:
-            return self._confirmed()
-        return self._round() if self.state is State.ASKING else [*self._round(), Start()]
+            return self._accept_store()
+        if self.state is State.ASKING:
+            return self._ask_and_set_timer()
+        return [*self._ask_and_set_timer(), Start()]
 
     def timeout(self) -> list[Output]:
-        """The timer fired."""
+        """Advance by one tick: accept the store if enough peers have answered for long enough, and ask again."""
         self._ticks += 1
         self._asked_early.clear()
+
         outputs: list[Output] = []
         if self._has_enough_answers():
-            self._ticks_with_enough += 1
+            self._ticks_with_quorum += 1
             if self._waits_for_original():
-                if self._ticks_with_enough >= COPY_TICKS:
+                if self._ticks_with_quorum >= COPY_TICKS:
                     self._may_be_copy = False
                     self._await_all()  # only a fresh answer shows that the original has not objected
-            elif self._ticks_with_enough >= GRACE_TICKS:
-                outputs = self._confirmed()
-        return outputs + self._round()
+            elif self._ticks_with_quorum >= GRACE_TICKS:
+                outputs = self._accept_store()
+        return outputs + self._ask_and_set_timer()
 
     def connected(self) -> list[Output]:
-        """The connection is back. A second process with the same certificate may have broken it."""
+        """Ask again after a reconnection. A second process with the same certificate may have broken the connection."""
         if self.state is State.ASKING:
             self._await_all()
         return self._ask_all()
 
     def peer_asked(self, peer: OfficeId) -> list[Output]:
-        """A peer asks the same question. It may have just started and missed ours."""
-        if peer not in self._awaited - self._forgetful - self._asked_early:
+        """Ask a peer again that has just asked this office: it may have restarted and missed the request."""
+        if peer not in self._awaited - self._peers_without_memory - self._asked_early:
             return []
         self._asked_early.add(peer)
         return [AskLastHeard(peer)]
 
-    def hints(self, peer: OfficeId, height: Height, voter: int) -> None:
-        """A peer claims to have `height` blocks, and to have last seen the instance `voter` of this office voting."""
-        if peer not in self._heights and not self._has_voted and self._is_from_another_folder(voter):
+    def hints(self, peer: OfficeId, height: Height, voting_instance: int) -> None:
+        """Note that a peer claims to have `height` blocks, and last saw `voting_instance` of this office vote."""
+        if peer not in self._peer_heights and not self._has_voted and self._is_from_another_folder(voting_instance):
             self._may_be_copy = True  # that process may still run
-        self._heights[peer], self._voters[peer] = height, voter
+        self._peer_heights[peer] = height
+        self._voting_instance_by_peer[peer] = voting_instance
 
     def last_heard(self, peer: OfficeId, records: int | None, instance: int = 0) -> list[Output]:
-        """A peer has a message that `instance` of this office sent when it held `records`.
+        """Handle a peer's response: it has a message that `instance` of this office sent when it had `records` records.
 
         `records` is None if the peer has no message, or only one from a process that was not voting.
         """
@@ -257,47 +274,53 @@ class Restart:
             return []
         if self._instances and instance > self._instances[-1]:
             return self._superseded(peer, instance, rival_votes=records is not None)
+
         self._answered_at[peer] = self._ticks
         if self.state in {State.REPAIRING, State.LEARNER}:
             return []
+
         if self._is_this_process(instance):
             records = None
-        if why := self._loss(records, instance, self._heights.get(peer, 0)):
-            return self._stop(Quarantine(peer, f"{peer} {why}", records or 0))
+        if loss := self._loss(records, instance, self._peer_heights.get(peer, 0)):
+            return self._stop(Quarantine(peer, f"{peer} {loss}", records or 0))
         if peer not in self._awaited:
             return []
+
         # What a peer has from before its own restart can prove a loss, but may be too old to confirm anything.
-        if self.state is State.CONFIRMING and (records is None or self._voters.get(peer) == 0):
-            is_new = peer not in self._forgetful
-            self._forgetful.add(peer)
+        if self.state is State.CONFIRMING and (records is None or self._voting_instance_by_peer.get(peer) == 0):
+            is_new = peer not in self._peers_without_memory
+            self._peers_without_memory.add(peer)
             return [Unconfirmed(peer)] if is_new else []
+
         self._awaited.remove(peer)
         if self._awaited or self.state is State.VOTING or self._waits_for_original():
             return []
-        return self._confirmed()
+        return self._accept_store()
 
     def instance_raised(self, instances: tuple[int, ...]) -> list[Output]:
-        """`Deployment.instances` has changed: messages carry the last of these numbers from now on."""
+        """Continue under a higher instance number: the last of `instances`, the new `Deployment.instances`."""
         self._instances = instances
         return self._ask_all()
 
     def record_written(self, place: int) -> list[Output]:
-        """A damaged record is restored."""
-        del self._missing[place]
-        if not self._missing:
+        """Note that a damaged record is restored, and reopen the store if it was the last."""
+        del self._missing_records[place]
+        if not self._missing_records:
             return self._stop(Reopen())
         return [] if self._records_at_once is None else self._ask_records()
 
     # ---- decisions -------------------------------------------------------------------------------
 
     def _loss(self, records: int | None, instance: int, height: Height) -> str:
-        """How an answer proves that the store lacks a promise of this office; empty if it does not."""
+        """Describe how a response proves that the store lacks a record that peers rely on; empty if it does not."""
         if records is not None and self._is_from_another_folder(instance):
             return "has a message that this office sent from another copy of its data folder"
-        if records is not None and records > self._held:
-            return f"has a message that this office sent with {records:,} records, and {self._held:,} are left"
+        if records is not None and records > self._record_count:
+            return f"has a message that this office sent with {records:,} records, and {self._record_count:,} are left"
         deployment = self._deployment
-        if deployment and deployment.decides_alone and not self._has_voted and height > deployment.height:
+        if deployment is None or not deployment.decides_alone or self._has_voted:
+            return ""
+        if height > deployment.height:
             return f"has {height:,} blocks of this hub, which knows of {deployment.height:,}"
         return ""
 
@@ -309,10 +332,14 @@ class Restart:
         return bool(self._instances) and instance > self._instances[0] and instance not in self._instances
 
     def _superseded(self, peer: OfficeId, instance: int, *, rival_votes: bool) -> list[Output]:
+        """Exit if another process runs as this office; otherwise raise the instance number above the peer's."""
         is_objection = instance - self._instances[-1] <= OBJECTION_STEP
         # If the peer accepted this process before, the higher number is not left over from an earlier one.
-        if is_objection or (peer in self._answered_at and (rival_votes or not self._has_voted)):
+        is_rival_running = peer in self._answered_at
+        must_yield = rival_votes or not self._has_voted
+        if is_objection or (is_rival_running and must_yield):
             return self._stop(Exit())
+
         if self.state in {State.ASKING, State.VOTING}:
             self.state = State.ASKING
             self._await_all()
@@ -320,44 +347,52 @@ class Restart:
 
     def _has_enough_answers(self) -> bool:
         if self.state is State.CONFIRMING:
-            return len(self._awaited) <= self._liars
+            return len(self._awaited) <= self._max_byzantine
         return self.state is State.ASKING and len(self._peers) - len(self._awaited) >= self._quorum
 
     def _waits_for_original(self) -> bool:
         return self._may_be_copy and self.state is State.ASKING
 
-    def _confirmed(self) -> list[Output]:
+    def _accept_store(self) -> list[Output]:
         if self.state is State.CONFIRMING:
             return self._stop(Reopen(rewrite_witness=True))
-        self.state, self._has_voted = State.VOTING, True
-        # The highest claims may be lies, which would block requests for ever.
-        credible = sorted(self._heights.values(), reverse=True)[self._liars :]
-        self.needed_height = max([self.needed_height, *credible])
-        # These questions are its first messages as a voter: peers can show them to another process.
+
+        self.state = State.VOTING
+        self._has_voted = True
+        # Byzantine peers could claim heights that do not exist, which would block requests for ever.
+        credible_heights = sorted(self._peer_heights.values(), reverse=True)[self._max_byzantine :]
+        self.needed_height = max([self.needed_height, *credible_heights])
+        # These requests are its first messages as a voter: peers can show them to another process.
         return [Start(), *self._ask_all()]
 
     def _stop(self, output: Output) -> list[Output]:
         self.state = State.STOPPED
         return [output]
 
-    # ---- questions -------------------------------------------------------------------------------
+    # ---- requests to peers -----------------------------------------------------------------------
 
     def _await_all(self) -> None:
-        self._awaited, self._ticks_with_enough = set(self._peers), 0
+        self._awaited = set(self._peers)
+        self._ticks_with_quorum = 0
 
-    def _round(self) -> list[Output]:
-        """The questions of one tick, then the timer. The order decides the random draws of a simulation."""
+    def _ask_and_set_timer(self) -> list[Output]:
+        """Return the requests of one tick, then the timer. Their order decides the random draws of a simulation."""
         if self.state is State.STOPPED:
             return []
-        polls = self._deployment is not None and self._ticks % POLL_TICKS == 0
-        outputs: list[Output] = [AskLastHeard(peer) for peer in sorted(self._peers if polls else self._awaited)]
+
+        is_poll_due = self._deployment is not None and self._ticks % POLL_TICKS == 0
+        peers = self._peers if is_poll_due else self._awaited
+        outputs: list[Output] = [AskLastHeard(peer) for peer in sorted(peers)]
         if self.state is State.REPAIRING:
             outputs += self._ask_records()
-        return [*outputs, SetTimer(TICK_US)] if outputs or self._deployment is not None else []
+        if not outputs and self._deployment is None:
+            return []
+        return [*outputs, SetTimer(TICK_US)]
 
     def _ask_all(self) -> list[Output]:
         return [AskLastHeard(peer) for peer in self._peers] if self._deployment else []
 
     def _ask_records(self) -> list[Output]:
         peer = self._peers[self._ticks % len(self._peers)]
-        return [AskRecord(peer, *missing) for missing in islice(self._missing.items(), self._records_at_once)]
+        records = islice(self._missing_records.items(), self._records_at_once)
+        return [AskRecord(peer, place, digest) for place, digest in records]
