@@ -1,10 +1,10 @@
-"""What a column of a register means, by its name.
+"""Recognises which field a column of a register holds, by the column's name in any of several languages.
 
-Names are compared without case, accents, punctuation, small words and word order, so `Date of filing` is `filing_date`.
-In each field, earlier groups of names win over later ones: a holder over an applicant.
+Names are compared without case, accents, punctuation, stop words and word order, so `Date of filing` is `filing_date`.
+Each field has groups of comma-separated names. Earlier groups win over later ones: a holder over an applicant.
 
-Sources: the data releases of the UK, Australian, French and US offices, WIPO ST.96, and the INID codes of ST.60. Names
-in other languages are their usual translations.
+Sources: the data releases of the UK, Australian, French and US offices, WIPO ST.96, and the INID codes of ST.60 (the
+standard numbers of bibliographic data). Names in other languages are their usual translations.
 """
 
 # ruff: noqa: ISC004, RUF001 - lists of names, some in Russian
@@ -20,7 +20,7 @@ from ipchain.register_files.delimited import header_words
 DATES: Final = ("filed", "published", "registered", "expires", "ended", "licence_start", "licence_end")
 MAY_BE_DATES: Final = (*DATES, "extension")
 LISTS: Final = frozenset({"owner", "classes", "territory", "licence_territory"})
-"""Fields whose columns add up, as `Owner 1` and `Owner 2` do."""
+"""Fields that collect the values of several columns, such as `Owner 1` and `Owner 2`."""
 
 _NAMES: Final[Mapping[str, tuple[str, ...]]] = {
     "number": (
@@ -195,7 +195,7 @@ BY_CONTEXT: Final[Mapping[str, tuple[str, ...]]] = {
 }
 """Names whose meaning depends on the other columns or on the values, and names that only show the kind of table."""
 
-_SAME: Final = {
+_SYNONYMS: Final = {
     **dict.fromkeys(("no", "nr", "num", "n", "nro", "numero", "nummer", "номер"), "number"),
     **dict.fromkeys(("app", "appl", "appln"), "application"),
     "dt": "date", "reg": "registration", "tm": "trademark", "license": "licence", "classes": "class", "classe": "class",
@@ -205,21 +205,21 @@ _SAME: Final = {
     "patentees": "patentee", "registrants": "registrant", "regn": "registration", "ser": "serial", "pat": "patent",
     "pub": "publication", "appn": "application", "numbers": "number",
 }  # fmt: skip
-_SMALL: Final = frozenset({"of", "the", "de", "d", "du", "la", "del", "der", "di", "do", "s"})
-_REMARK: Final = re.compile(
+_STOP_WORDS: Final = frozenset({"of", "the", "de", "d", "du", "la", "del", "der", "di", "do", "s"})
+_FORMAT_REMARK: Final = re.compile(
     r"[(\[]\s*(?:[dmyjatДМГ./ -]{6,10}|n|es|nizza|nice|niza|text|iso|utc)\s*[)\]]", re.IGNORECASE
 )
-_EDITED: Final = re.compile(
+_EDITED_MARKER: Final = re.compile(
     r"(?<![a-z])(?:(?:standardi|normali|harmoni|optimi)[sz]ed|disambig(?:uated)?|cleaned|raw|dwpi)(?![a-z])",
     re.IGNORECASE,
 )
 """What search tools add to the name of a column that they have edited."""
-_BETWEEN_LANGUAGES: Final = re.compile(r" - |[/|\n(]|(?<=[\u4e00-\u9fff]) *(?=[A-Za-z])")
+_LANGUAGE_SEPARATOR: Final = re.compile(r" - |[/|\n(]|(?<=[\u4e00-\u9fff]) *(?=[A-Za-z])")
 _INID: Final = re.compile(r"\s*[(\[]\s*(\d{2,3})\s*[)\]]")
 
 
 class Meaning(NamedTuple):
-    """A field, or a key of `BY_CONTEXT`. Of two columns, the one with the lower rank counts."""
+    """A field, or a key of `BY_CONTEXT`. Of two columns for one field, the one with the lower rank is used."""
 
     field: str
     rank: int
@@ -227,45 +227,59 @@ class Meaning(NamedTuple):
 
 @lru_cache(maxsize=4096)
 def meaning_of(name: str) -> Meaning | None:
-    """What a column or element of this name usually holds."""
+    """Return what a column or XML element of this name usually holds; None if the name is unknown."""
     if len(name) > 200:
         return None
-    inid = _INID.match(name)
-    for written in (_REMARK.sub(" ", _INID.sub(" ", name)), *((inid[1], f"INID {inid[1]}") if inid else ())):
-        for key in _keys(written):
-            if key in _meanings():
-                return _meanings()[key]
-    if (plain := _EDITED.sub("", name)) != name:
-        meaning = meaning_of(plain)
+
+    spellings = [_FORMAT_REMARK.sub(" ", _INID.sub(" ", name))]
+    if inid := _INID.match(name):
+        spellings += [inid[1], f"INID {inid[1]}"]
+    for spelling in spellings:
+        for key in _build_lookup_keys(spelling):
+            if key in _index_meanings():
+                return _index_meanings()[key]
+
+    # A column that a search tool has edited ranks below the original.
+    unedited_name = _EDITED_MARKER.sub("", name)
+    if unedited_name != name:
+        meaning = meaning_of(unedited_name)
         return meaning and meaning._replace(rank=meaning.rank + 10)
-    # A heading in two languages says the same twice.
-    halves = [meaning_of(half) for half in _BETWEEN_LANGUAGES.split(name, 1) if half != name]
-    first, second = halves or (None, None)
-    return first if first and second and first.field == second.field else None
+
+    # A heading in two languages is recognised if both halves mean the same field.
+    half_meanings = [meaning_of(half) for half in _LANGUAGE_SEPARATOR.split(name, 1) if half != name]
+    first, second = half_meanings or (None, None)
+    if first and second and first.field == second.field:
+        return first
+    return None
 
 
 def normalise_words(text: str) -> str:
-    """The words of a text in lower case, without accents and punctuation."""
-    return " ".join(re.findall(r"[^\W_]+", _without_accents(text).casefold()))
+    """Return the words of a text in lower case, without accents and punctuation."""
+    return " ".join(re.findall(r"[^\W_]+", _strip_accents(text).casefold()))
 
 
-def _without_accents(text: str) -> str:
-    return text if text.isascii() else "".join(sign for sign in normalize("NFKD", text) if not combining(sign))
+def _strip_accents(text: str) -> str:
+    if text.isascii():
+        return text
+    return "".join(character for character in normalize("NFKD", text) if not combining(character))
 
 
-def _keys(name: str) -> tuple[str, ...]:
-    """The letters as they stand, and the sorted words."""
-    words = header_words(_without_accents(name.replace("#", " no ").replace("№", " no ")))
-    text = " ".join(_SAME.get(word, word) for word in words if word not in _SMALL).replace("trade mark", "trademark")
-    return ("".join(words), " ".join(sorted(text.split()))) if words else ()
+def _build_lookup_keys(name: str) -> tuple[str, ...]:
+    """Build two keys for a name: its words run together, and its canonical words in sorted order."""
+    words = header_words(_strip_accents(name.replace("#", " no ").replace("№", " no ")))
+    if not words:
+        return ()
+    canonical_text = " ".join(_SYNONYMS.get(word, word) for word in words if word not in _STOP_WORDS)
+    canonical_words = canonical_text.replace("trade mark", "trademark").split()
+    return "".join(words), " ".join(sorted(canonical_words))
 
 
 @cache
-def _meanings() -> dict[str, Meaning]:
+def _index_meanings() -> dict[str, Meaning]:
     return {
         key: Meaning(field, rank)
         for field, groups in (*_NAMES.items(), *BY_CONTEXT.items())
         for rank, names in enumerate(groups)
         for name in names.split(", ")
-        for key in _keys(name)
+        for key in _build_lookup_keys(name)
     }

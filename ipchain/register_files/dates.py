@@ -1,13 +1,14 @@
-"""The dates of a register. The order of day and month is settled for a whole file, never for one date.
+"""Parses the dates of a register. The order of day and month is decided for a whole file, never for one date.
 
-One `13/02` makes a file day-first and one `02/13` month-first. Where the file has both or neither, a date with two
-meanings is refused. Dates with points are day-first unless the file shows otherwise.
+One `13/02` makes a file day-first and one `02/13` month-first. Where the file has both or neither, an ambiguous date is
+refused. Dates with dots are day-first unless the file shows otherwise.
 """
 
 # ruff: noqa: RUF001 - Russian words
 
 import re
 from collections.abc import Iterable
+from contextlib import suppress
 from datetime import date, timedelta
 from typing import Final
 
@@ -23,22 +24,22 @@ _TIME: Final = r"(?:(?:T|,? )\d\d?:\d\d(?::\d\d(?:[.,]\d+)?)?(?: ?[AaPp][Mm])?)?
 _YEAR_FIRST: Final = re.compile(rf"(\d{{4}}) ?[-/.年년] ?(\d\d?) ?[-/.月월] ?(\d\d?)[日일.]?{_TIME}")
 _ERAS: Final = {"令和": 2018, "平成": 1988, "昭和": 1925, "民國": 1911, None: 1911}
 """The year before the first of an era. Taiwan writes its years with three digits, and without a name."""
-_OF_AN_ERA: Final = re.compile(
+_ERA_DATE: Final = re.compile(
     r"(?:(令和|平成|昭和|民國) ?|(?=[01]\d\d/))(\d{1,3}|元)[/.年](\d\d?)[/.月](\d\d?)日?(?:\([\d-]+\))?"
 )
 _COMPACT: Final = re.compile(r"(\d{4})(\d\d)(\d\d)(?:[.,]0+)?")
 _YEAR_LAST: Final = re.compile(rf"(\d\d?)([-/. ]) ?(\d\d?)\2 ?(\d{{4}}|\d\d){_TIME}")
-_SERIAL: Final = re.compile(r"([1-7]\d{4})(?:[.,]\d+)?")
+_EXCEL_SERIAL: Final = re.compile(r"([1-7]\d{4})(?:[.,]\d+)?")
 _UNIX_TIME: Final = re.compile(r"(?:/Date\()?(-?\d{9,13})(?:\)/)?")
-_NAMED: Final = re.compile(
+_WITH_MONTH_NAME: Final = re.compile(
     r"(?:[a-z]+day )?(?:(\d\d?)(?:st|nd|rd|th|er)? ?(?:de |of )?([^\W\d]+) ?(?:de )?"
     r"|([^\W\d]+) (\d\d?)(?:st|nd|rd|th)? )"
     r"(\d{4}|\d\d)(?: г)?"
 )
-_SPAN: Final = re.compile(r".{8,14}?(?:至|~| - | to )\s*(.{8,14})")
+_DATE_RANGE: Final = re.compile(r".{8,14}?(?:至|~| - | to )\s*(.{8,14})")
 _REMARK: Final = re.compile(r"(?<=\d) ?\(([A-Za-z ]{3,20})\.?\)$")
 _EXCEL_EPOCH: Final = date(1899, 12, 30)
-_NO_DATE: Final = frozenset(
+_PLACEHOLDER_DATES: Final = frozenset(
     {(1970, 1, 1), (1800, 1, 1), (1900, 1, 0), (1899, 12, 30), (1, 1, 1), (9999, 12, 31), (0, 0, 0)}
 )
 """What databases and spreadsheets write for a missing date."""
@@ -57,128 +58,176 @@ _NOT_YET: Final = re.compile(
     r"|n [acd]|k a|s [do]|ausstehend|offen|entfallt|unbekannt|en (?:attente|cours|tramite)|a venir|neant|pendiente"
     r"|pendente|in (?:attesa|corso)|нет|нет данных|н д|无|暂无|待定|未定|未注册|未公告|未登録|なし|없음|미정|"
 )
-"""Folded words for a date that does not exist yet. Signs alone, such as `?`, fold to nothing."""
+"""Words for a date that does not exist yet, after `normalise_words`. The empty alternative matches signs like `?`."""
 _NO_DATA: Final = frozenset({"not found", "not given", "not provided", "not specified", "no data", "undefined"})
 _NO_END: Final = frozenset({"perpetual", "indefinite", "unlimited", "unbefristet", "бессрочно", "长期"})
-_ISO: Final = "write dates like 2026-01-31"
-_ORDER: Final = "say 'dates: day-first' or 'dates: month-first'"
+_ISO_REMEDY: Final = "write dates like 2026-01-31"
+_ORDER_REMEDY: Final = "say 'dates: day-first' or 'dates: month-first'"
 
 
 def from_1904(text: str) -> str:
-    """A count of days from 1904 as a count from 1900; any other text as it is."""
-    return str(int(found[1]) + 1462) if (found := _SERIAL.fullmatch(text)) else text
+    """Convert an Excel serial date from the 1904 date system to the 1900 system. Return any other text unchanged."""
+    match = _EXCEL_SERIAL.fullmatch(text)
+    return str(int(match[1]) + 1462) if match else text
 
 
 def order_shown(texts: Iterable[str]) -> str:
-    """The order of day and month that these dates prove: one of the two, `mixed`, or empty."""
-    shown = set()
+    """Return the order that these dates prove: DAY_FIRST, MONTH_FIRST, `mixed` for both, or empty for neither."""
+    orders = set()
     for text in texts:
-        if found := _YEAR_LAST.fullmatch(text):
-            first, second = int(found[1]), int(found[3])
+        if match := _YEAR_LAST.fullmatch(text):
+            first, second = int(match[1]), int(match[3])
             if min(first, second) <= 12 < max(first, second) <= 31:
-                shown.add(DAY_FIRST if first > second else MONTH_FIRST)
-    return _MIXED if len(shown) > 1 else "".join(shown)
+                orders.add(DAY_FIRST if first > second else MONTH_FIRST)
+    return _MIXED if len(orders) > 1 else "".join(orders)
 
 
 class DateReader:
-    """Reads the dates of one file. `is_stated`: the user gave the order, and so vouches for years of two digits."""
+    """Reads the dates of one file, and collects `notes` for the user on the assumptions that it makes.
+
+    `is_stated` says that the user gave the order, and so also accepts two-digit years. `old_reading` reads as
+    version 0.2 did.
+    """
 
     def __init__(self, order: str, today: date, *, is_stated: bool, old_reading: bool = False) -> None:
-        self._is_old = old_reading
-        self._order, self._today, self._is_stated = order, today, is_stated
-        self._known: dict[tuple[str, str], date | None] = {}
+        self._uses_old_reading = old_reading
+        self._order = order
+        self._today = today
+        self._is_stated = is_stated
+        self._cache: dict[tuple[str, str], date | None] = {}
         self.notes: dict[str, None] = {}
 
-    def read(self, name: str, text: str) -> date | None:
-        """The date in a field; None for a missing one. Raises InvalidField."""
-        key = (text, name)
-        if key not in self._known:
-            self._known[key] = self._read(name, text, is_end=name in {"expires", "extension", "licence_end"})
-        return self._known[key]
+    def read(self, field: str, text: str) -> date | None:
+        """Parse the date in a field; return None for a missing one. Raises InvalidField."""
+        key = (text, field)
+        if key not in self._cache:
+            is_end = field in {"expires", "extension", "licence_end"}
+            self._cache[key] = self._parse(field, text, is_end=is_end)
+        return self._cache[key]
 
-    def _read(self, name: str, text: str, *, is_end: bool) -> date | None:
-        if is_blank(text) or text in {"0", "0,0", "0.0"} or (text == "-1" and not self._is_old):
+    def _parse(self, field: str, text: str, *, is_end: bool) -> date | None:
+        """Parse a date. `is_end` says that the field holds the end of a term."""
+        if is_blank(text) or text in {"0", "0,0", "0.0"}:
             return None
-        plain = " ".join(text.split()).removeprefix("'")
-        remark = None if self._is_old or name in {"registered", "ended"} else _REMARK.search(plain[:80])
-        if remark and not (is_dead(remark[1]) or is_ended(state_of(remark[1]))):
-            self.notes[f"'({remark[1]})' after a date is left out"] = None
-            plain = plain[: remark.start()]
-        if is_end and (span := _SPAN.fullmatch(plain)):
-            plain = span[1]
-        word = normalise_words(plain[:60]) if not plain.startswith("#") else plain
-        is_missing = _NOT_YET.fullmatch(word) or (is_end and word in _NO_END)
-        is_missing = is_missing or (word in _NO_DATA and not self._is_old)
-        parts = (0, 0, 0) if is_missing else self._parts(name, plain, is_end=is_end)
-        if parts in _NO_DATE:
+        if text == "-1" and not self._uses_old_reading:
+            return None
+
+        date_text = self._strip_remark(field, " ".join(text.split()).removeprefix("'"))
+        date_range = _DATE_RANGE.fullmatch(date_text) if is_end else None
+        if date_range:
+            date_text = date_range[1]
+
+        is_missing = self._means_no_date(date_text, is_end=is_end)
+        parts = (0, 0, 0) if is_missing else self._parse_parts(field, date_text, is_end=is_end)
+        if parts in _PLACEHOLDER_DATES:
             self.notes[f"{truncate(text)} is read as no date"] = None
             return None
-        try:
-            if 1800 < parts[0] < 2200:
-                return date(*parts)
-        except ValueError:
-            pass
-        read_as = f" in a file that is {self._order}" if self._order and _YEAR_LAST.fullmatch(plain) else ""
-        raise InvalidField(name, text, f"no day of a register has this date{read_as}", _ISO)
 
-    def _parts(self, name: str, text: str, *, is_end: bool) -> tuple[int, int, int]:
-        """Year, month and day."""
-        if found := _YEAR_FIRST.fullmatch(text) or _COMPACT.fullmatch(text):
-            return int(found[1]), int(found[2]), int(found[3])
-        if found := _OF_AN_ERA.fullmatch(text):
-            if not found[1]:
+        year, month, day = parts
+        if 1800 < year < 2200:
+            with suppress(ValueError):
+                return date(year, month, day)
+        order_hint = f" in a file that is {self._order}" if self._order and _YEAR_LAST.fullmatch(date_text) else ""
+        raise InvalidField(field, text, f"no day of a register has this date{order_hint}", _ISO_REMEDY)
+
+    def _strip_remark(self, field: str, text: str) -> str:
+        """Remove a remark in brackets after a date, unless it says that the right has ended."""
+        if self._uses_old_reading or field in {"registered", "ended"}:
+            return text
+        remark = _REMARK.search(text[:80])
+        if not remark or is_dead(remark[1]) or is_ended(state_of(remark[1])):
+            return text
+        self.notes[f"'({remark[1]})' after a date is left out"] = None
+        return text[: remark.start()]
+
+    def _means_no_date(self, text: str, *, is_end: bool) -> bool:
+        """Return whether the text says in words that there is no date, as `pending` does."""
+        # A spreadsheet error such as `#N/A` must not pass for the words `n a`.
+        words = text if text.startswith("#") else normalise_words(text[:60])
+        if _NOT_YET.fullmatch(words):
+            return True
+        if is_end and words in _NO_END:
+            return True
+        return words in _NO_DATA and not self._uses_old_reading
+
+    def _parse_parts(self, field: str, text: str, *, is_end: bool) -> tuple[int, int, int]:
+        """Parse the year, month and day, without checking that such a date exists."""
+        if match := _YEAR_FIRST.fullmatch(text) or _COMPACT.fullmatch(text):
+            return int(match[1]), int(match[2]), int(match[3])
+
+        if match := _ERA_DATE.fullmatch(text):
+            era = match[1]
+            if not era:
                 self.notes["a year of three digits is read as Taiwan counts, from 1912"] = None
-            return _ERAS[found[1]] + int(found[2].replace("元", "1")), int(found[3]), int(found[4])
-        if found := _YEAR_LAST.fullmatch(text):
-            if len(found[4]) == 2 and not self._is_stated:
-                raise InvalidField(name, text, "the year has two digits", f"{_ISO}, or {_ORDER}")
-            day, month = int(found[1]), int(found[3])
-            if self._is_month_first(name, text, day, month, found[2]):
+            year_of_era = int(match[2].replace("元", "1"))
+            return _ERAS[era] + year_of_era, int(match[3]), int(match[4])
+
+        if match := _YEAR_LAST.fullmatch(text):
+            first, separator, second, year_digits = match.groups()
+            if len(year_digits) == 2 and not self._is_stated:
+                raise InvalidField(field, text, "the year has two digits", f"{_ISO_REMEDY}, or {_ORDER_REMEDY}")
+            day, month = int(first), int(second)
+            if self._is_month_first(field, text, day, month, separator):
                 day, month = month, day
-            return self._year(found[4], is_end=is_end), month, day
-        if found := _SERIAL.fullmatch(text):
+            return self._expand_year(year_digits, is_end=is_end), month, day
+
+        if match := _EXCEL_SERIAL.fullmatch(text):
             self.notes["dates that are numbers of five digits are read as Excel counts days, from 1900"] = None
-            counted = _EXCEL_EPOCH + timedelta(int(found[1]))
-            return counted.year, counted.month, counted.day
-        if (
-            len(text) < 50
-            and (found := _NAMED.fullmatch(normalise_words(text)))
-            and (month := _month(found[2] or found[3]))
-        ):
-            return self._year(found[5], is_end=is_end), month, int(found[1] or found[4])
-        if not self._is_old and (found := _UNIX_TIME.fullmatch(text)) and (unix_day := _unix_day(found[1])):
+            excel_day = _EXCEL_EPOCH + timedelta(int(match[1]))
+            return excel_day.year, excel_day.month, excel_day.day
+
+        match = _WITH_MONTH_NAME.fullmatch(normalise_words(text)) if len(text) < 50 else None
+        if match:
+            month = _parse_month_name(match[2] or match[3])
+            if month:
+                return self._expand_year(match[5], is_end=is_end), month, int(match[1] or match[4])
+
+        match = None if self._uses_old_reading else _UNIX_TIME.fullmatch(text)
+        unix_day = _parse_unix_day(match[1]) if match else None
+        if unix_day:
             self.notes["dates that are long numbers are read as Unix time, each as the midnight nearest to it"] = None
             return unix_day.year, unix_day.month, unix_day.day
-        raise InvalidField(name, text, "this is not a date", _ISO)
+        raise InvalidField(field, text, "this is not a date", _ISO_REMEDY)
 
-    def _is_month_first(self, name: str, text: str, first: int, second: int, mark: str) -> bool:
+    def _is_month_first(self, field: str, text: str, first: int, second: int, separator: str) -> bool:
+        """Return whether the first of the two numbers is the month. Raises InvalidField if that is ambiguous."""
         if self._order in {DAY_FIRST, MONTH_FIRST}:
             return self._order == MONTH_FIRST
-        if max(first, second) > 12 or first == second or not min(first, second):
+        if max(first, second) > 12 or first == second or min(first, second) == 0:
             return second > 12
-        if mark == "." and not self._order:
+        if separator == "." and not self._order:
             return False
-        shows = "has dates in both orders" if self._order else "does not show which"
-        raise InvalidField(name, text, f"day or month may come first, and the file {shows}", _ORDER)
+        evidence = "has dates in both orders" if self._order else "does not show which"
+        raise InvalidField(field, text, f"day or month may come first, and the file {evidence}", _ORDER_REMEDY)
 
-    def _year(self, digits: str, *, is_end: bool) -> int:
+    def _expand_year(self, digits: str, *, is_end: bool) -> int:
+        """Read a two-digit year as the latest possible one: up to this year, or 25 years ahead for a term's end."""
         if len(digits) == 4:
             return int(digits)
         self.notes["a year of two digits is read as the latest one that is possible"] = None
-        latest = self._today.year + (25 if is_end else 0)
-        return latest - (latest - int(digits)) % 100
+        latest_year = self._today.year + (25 if is_end else 0)
+        return latest_year - (latest_year - int(digits)) % 100
 
 
-def _unix_day(digits: str) -> date | None:
-    """From seconds or milliseconds. None unless it is midnight in some zone, as offices write a day."""
-    is_short = len(digits.lstrip("-")) <= 10
-    half_hours, rest = divmod(int(digits), 1800 if is_short else 1_800_000)
-    if rest or half_hours % 48 in range(22, 26):  # near noon in UTC, it is midnight on both sides of the date line
+def _parse_unix_day(digits: str) -> date | None:
+    """Parse a Unix time in seconds or milliseconds.
+
+    Offices write a day as its midnight, so return None unless the time is midnight in some time zone.
+    """
+    is_in_seconds = len(digits.lstrip("-")) <= 10
+    half_hours, remainder = divmod(int(digits), 1800 if is_in_seconds else 1_800_000)
+    # Near noon in UTC, it is midnight on both sides of the date line.
+    if remainder or half_hours % 48 in range(22, 26):
         return None
     return date(1970, 1, 1) + timedelta((half_hours + 22) // 48)
 
 
-def _month(word: str) -> int:
-    """The month that this name, or its beginning, stands for in every language; 0 if there is not exactly one."""
-    fits = [at for at, names in enumerate(_MONTHS, 1) if any(name.startswith(word) for name in names.split())]
-    return fits[0] if len(fits) == 1 and len(word) >= 3 else 0
+def _parse_month_name(word: str) -> int:
+    """Return the month that has this name, or abbreviation, in any language; 0 unless there is exactly one."""
+    if len(word) < 3:
+        return 0
+    months = []
+    for month, names in enumerate(_MONTHS, 1):
+        if any(name.startswith(word) for name in names.split()):
+            months.append(month)
+    return months[0] if len(months) == 1 else 0

@@ -1,7 +1,10 @@
-"""The checks before a register is read.
+"""Checks, before a register is imported, whether its columns were understood, and yields issues for the user.
 
-A field that every right needs is missing, a name fits no place or several, or an unused place may change the reading.
-`evidence` decides which doubts about unused places stop the import.
+A *place* is a column of a table, or a path in an XML or JSON file. A *field* is what a place can hold, such as `owner`.
+*Hints* are the user's settings for the import, such as `columns`. There is an issue if no place holds a field that
+every right needs, if a hint fits no place or several, or if an unused place may change how the rights are read.
+
+An issue either stops the import or is only a note. For unused places, `evidence` decides which.
 """
 
 import re
@@ -32,11 +35,11 @@ _KIND_CODES: Final = re.compile(r"(?=.*\d)A\d?(?: [ABCTUY]\d?)+")
 _OTHER_COUNTRY: Final = "addr|lang|desig|publi|origin|receiv|search|prio|first|validat|conflict|client"
 _CONDITION: Final = re.compile(r"(?i)\d+|last(?:\(\))?|[^!<>]+=.*")
 _DEADLINE: Final = re.compile(r"\b(?:due|deadline|sec(?:tion)?|use)\b|declar|affid|grace")
-_BY_VALUES: Final = frozenset({"status", "kind", "owner"})
+_FIELDS_JUDGED_BY_VALUES: Final = frozenset({"status", "kind", "owner"})
 """The fields for which a place is not guessed by its name alone."""
-_MOST_CODES: Final = 12
+_MAX_STATUS_CODES: Final = 12
 SAY_KIND: Final = f"say 'kind: KIND' with {format_short_list(kind.value for kind in Kind)}"
-_NEEDED: Final = {
+_REQUIRED_FIELDS: Final = {
     "number": ({"number", "registration_number"}, ""),
     "owner": ({"owner"}, ", add the table that has it, or say 'owner: NAME'"),
     "status": (
@@ -44,308 +47,488 @@ _NEEDED: Final = {
         ", add the table that has it, or say 'status: registered' if all are (for applications, filed)",
     ),
 }
+"""For each required field: the fields of which any one suffices, and a further remedy if none is there."""
 
 
 def missing(places: SourceFields) -> Iterator[ImportIssue]:
-    """The fields that every right needs and no place holds."""
-    rest = f"; not used: {places.samples(places.unused, 30)}" if places.unused else ""
-    are_granted = any(one.rows and all("registered" in row.fields for row in one.rows) for one in places.sheets)
-    have_statuses = all(one.rows and all("status" in row.fields for row in one.rows) for one in places.sheets)
-    shows_grants = "registered" in dict(places.hints.columns) or (
-        Kind.TRADE_MARK not in map(places.kind, places.kinds)
-        and any(
-            "registered" in row.fields
-            or "publication" in row.fields
-            or (code_of(row.fields) and not places.hints.old_reading)
-            for one in places.sheets
-            for row in one.rows
-        )
-    )
-    for field, (enough, otherwise) in _NEEDED.items():
-        if field == "status" and (are_granted or shows_grants or have_statuses):
+    """Yield an issue for each field that every right needs and no place holds."""
+    unused_details = f"; not used: {places.samples(places.unused, 30)}" if places.unused else ""
+    is_status_known = _is_status_known(places)
+    for field, (sufficient_fields, further_remedy) in _REQUIRED_FIELDS.items():
+        if field == "status" and is_status_known:
             continue
-        if enough.isdisjoint((*places.fields, *dict(places.hints.columns))) and not getattr(places.hints, field, ""):
-            likely = places.likely(field)
-            where, rest = (f"; likely: {places.samples(likely)}", rest) if likely else (rest, "")
-            places.fields.add(field)
-            yield places.ask_for(f"no column holds the {field}{where}", field, likely, "" if likely else otherwise)
+        available_fields = (*places.fields, *dict(places.hints.columns))
+        if not sufficient_fields.isdisjoint(available_fields) or getattr(places.hints, field, ""):
+            continue
+
+        candidates = places.likely(field)
+        if candidates:
+            details = f"; likely: {places.samples(candidates)}"
+        else:
+            details = unused_details
+            unused_details = ""  # list the unused places only once
+        places.fields.add(field)
+        remedy = "" if candidates else further_remedy
+        yield places.ask_for(f"no column holds the {field}{details}", field, candidates, remedy)
+
+
+def _is_status_known(places: SourceFields) -> bool:
+    """Return whether the rows have a status, or show by their grant dates or kind codes which rights are granted."""
+    if any(sheet.rows and all("registered" in row.fields for row in sheet.rows) for sheet in places.sheets):
+        return True
+    if all(sheet.rows and all("status" in row.fields for row in sheet.rows) for sheet in places.sheets):
+        return True
+    if "registered" in dict(places.hints.columns):
+        return True
+    if _has_kind(places, Kind.TRADE_MARK):
+        return False
+
+    for sheet in places.sheets:
+        for row in sheet.rows:
+            if "registered" in row.fields or "publication" in row.fields:
+                return True
+            if code_of(row.fields) and not places.hints.old_reading:
+                return True
+    return False
+
+
+def _has_kind(places: SourceFields, kind: Kind) -> bool:
+    """Return whether the register has any right of this kind."""
+    return kind in map(places.kind, places.kinds)
 
 
 def doubts(places: SourceFields) -> Iterator[ImportIssue]:
-    """What may change the reading. Version 0.2 asked none of it."""
-    filled = {
-        field for sheet in places.sheets for row in sheet.rows for part in (row.fields, *row.more) for field in part
-    }
-    empty = set(places.used.values()) - filled - ({"status"} if "state" in filled else set())
-    rows = (row.fields for sheet in places.sheets if "status" in sheet.columns.values() for row in sheet.rows)
-    has_gaps = places.hints.status and any("status" not in row and "state" not in row for row in rows)
-    empty -= {"number"} if "registration_number" in filled else set()
-    fields = (places.fields - empty - ({"status"} if has_gaps else set())) | dict(places.hints.columns).keys()
-    yield from _expiry_by_values(places)
-    fields |= places.choices.keys() & {"expires"}
-    for field in (field for field in NAMES if field not in fields and (field != "number" or field in empty)):
-        if likely := [name for name in places.likely(field) if not _agrees(places, field, places.unused[name])]:
-            likely.sort(key=lambda name: not is_evident(places, field, name))  # a long list is cut off
-            said = f"not read, but perhaps the {NOUNS.get(field, field)}: {places.samples(likely)}"
-            point = places.ask_for(said, field, likely, or_ignore(likely))
-            if field != "number":  # no record has one, so nothing could be read
-                point = weigh(point, places, field, likely)
-            texts = [text for name in likely for text in places.unused[name]]
-            is_length = field == "extension" and not any(map(DATE.match, texts))
-            settled_by = "expires" if is_length else "status" if field in NOUNS else ""
-            is_vague = field in _BY_VALUES and not any(values_say(places, field, name) for name in likely)
-            decides = field == "registered" and NO_STATE in dict(places.hints.statuses).values()
-            if (settled_by in fields and not decides) or field == "licensee" or is_vague:
-                del places.choices[field]
-                if field not in NOUNS or field == "expires" or "registered" in map(field_at, likely):
-                    yield point._replace(guess=(), stops=False)
-            else:
-                yield point._replace(guess=()) if field in filled else point  # a guess would replace what is read
-    yield from _misplaced_conditions(places)
-    yield from _missing_alternatives(places)
-    yield from _further_numbers(places)
-    yield from _further_grants(places)
+    """Yield an issue for everything that may change how the rights are read. Version 0.2 checked none of it."""
+    yield from _check_unread_fields(places)
+    yield from _check_conditions(places)
+    yield from _check_alternatives(places)
+    yield from _check_missing_numbers(places)
+    yield from _check_further_grant_dates(places)
     yield from doubts_about_owners(places)
-    yield from _other_statuses(places)
-    yield from _other_offices(places)
-    yield from _misspelt_words(places)
-    yield from _unnamed_kind_codes(places)
-    yield from _unnamed_codes(places)
-    yield from _codes_of_families(places)
-    yield from _restorations(places)
-    yield from _unnamed_dates(places)
-    yield from _repeated_designs(places)
-    cells = (owners_of(row) for sheet in places.sheets if not sheet.is_standard for row in sheet.rows)
-    has_items = any(sum("owner" in part for part in row.more) > 1 for sheet in places.sheets for row in sheet.rows)
-    yield from owner_points(dict.fromkeys(filter(None, cells)), places.hints, has_items=has_items)
-    if places.kinds == {"mark"} and "kind" not in places.choices and (sign := sign_of_patents(places.sheets)):
-        said = f"the rights may be no trade marks, since the file has {places.samples([sign])}"
-        yield ImportIssue(said, SAY_KIND, stops=sign not in places.unused or is_evident(places, "patent", sign))
+    yield from _check_other_statuses(places)
+    yield from _check_other_offices(places)
+    yield from _check_misspelt_hints(places)
+    yield from _check_unread_kind_codes(places)
+    yield from _check_unread_status_codes(places)
+    yield from _check_family_kind_codes(places)
+    yield from _check_restorations(places)
+    yield from _check_unread_dates(places)
+    yield from _check_shared_design_numbers(places)
+    yield from _check_owner_texts(places)
+    yield from _check_assumed_kind(places)
 
 
-def _agrees(places: SourceFields, field: str, values: Sequence[str]) -> bool:
-    """True if the place says what is read anyway."""
+def _check_unread_fields(places: SourceFields) -> Iterator[ImportIssue]:
+    """Report each field that is not read, although an unused place seems to hold it."""
+    filled_fields: set[str] = set()
+    for sheet in places.sheets:
+        for row in sheet.rows:
+            filled_fields.update(row.fields, *row.more)
+
+    empty_fields = set(places.used.values()) - filled_fields
+    if "state" in filled_fields:
+        empty_fields.discard("status")
+    if "registration_number" in filled_fields:
+        empty_fields.discard("number")
+
+    covered_fields = places.fields - empty_fields
+    if _needs_default_status(places):
+        covered_fields.discard("status")
+    covered_fields.update(dict(places.hints.columns))
+
+    yield from _check_unread_expiry_dates(places)
+    if "expires" in places.choices:
+        covered_fields.add("expires")
+
+    for field in NAMES:
+        if field in covered_fields:
+            continue
+        if field == "number" and field not in empty_fields:
+            continue
+        if issue := _build_unread_field_issue(places, field, covered_fields, filled_fields):
+            yield issue
+
+
+def _needs_default_status(places: SourceFields) -> bool:
+    """Return whether the hinted default status applies to a row of a table that has a status column."""
+    if not places.hints.status:
+        return False
+    rows = (row.fields for sheet in places.sheets if "status" in sheet.columns.values() for row in sheet.rows)
+    return any("status" not in row and "state" not in row for row in rows)
+
+
+def _build_unread_field_issue(
+    places: SourceFields, field: str, covered_fields: set[str], filled_fields: set[str]
+) -> ImportIssue | None:
+    """Build the issue about the unused places that may hold this field; None if none is worth reporting."""
+    candidates = [name for name in places.likely(field) if not _is_redundant(places, field, places.unused[name])]
+    if not candidates:
+        return None
+
+    candidates.sort(key=lambda name: not is_evident(places, field, name))  # a long list is cut off
+    message = f"not read, but perhaps the {NOUNS.get(field, field)}: {places.samples(candidates)}"
+    issue = places.ask_for(message, field, candidates, or_ignore(candidates))
+    if field != "number":  # a missing number always stops the import, because no record could be read
+        issue = weigh(issue, places, field, candidates)
+
+    if _needs_user_decision(places, field, candidates, covered_fields):
+        # For a field that has values, a guess would replace what is read.
+        return issue._replace(guess=()) if field in filled_fields else issue
+
+    del places.choices[field]
+    is_date = field in NOUNS
+    if not is_date or field == "expires" or "registered" in map(field_at, candidates):
+        return issue._replace(guess=(), stops=False)
+    return None
+
+
+def _needs_user_decision(places: SourceFields, field: str, candidates: Sequence[str], covered_fields: set[str]) -> bool:
+    """Return whether the user should be asked to choose among the candidates, rather than get at most a note."""
+    if field == "licensee":
+        return False
+    if field in _FIELDS_JUDGED_BY_VALUES and not any(values_say(places, field, name) for name in candidates):
+        return False
+    if field == "registered" and _is_state_decided_by_dates(places):
+        return True
+
+    # An expiry date makes the length of an extension unnecessary, and a status the dates of grant, end and expiry.
+    values = [text for name in candidates for text in places.unused[name]]
+    if field == "extension" and not any(map(DATE.match, values)):
+        return "expires" not in covered_fields
+    if field in NOUNS:
+        return "status" not in covered_fields
+    return True
+
+
+def _is_state_decided_by_dates(places: SourceFields) -> bool:
+    """Return whether the user has declared that some status says nothing about a right's state."""
+    return NO_STATE in dict(places.hints.statuses).values()
+
+
+def _is_redundant(places: SourceFields, field: str, values: Sequence[str]) -> bool:
+    """Return whether the values of an unused place only confirm what is read anyway."""
     if field == "status":
-        said = state_for(Kind.TRADE_MARK, places.hints.status or "registered")
-        return all(places.state(text) == said or (is_live(text) and said == "registered") for text in values)
+        default_state = state_for(Kind.TRADE_MARK, places.hints.status or "registered")
+        is_registered = default_state == "registered"
+        return all(places.state(text) == default_state or (is_live(text) and is_registered) for text in values)
     if field == "kind":
         return len(set(map(places.kind, (*values, *places.kinds)))) == 1
     return set(map(normalise_words, values)) <= {normalise_words(places.hints.owner), "0", "no", "false"}
 
 
-def _further_numbers(places: SourceFields) -> Iterator[ImportIssue]:
-    rows = (row.fields for sheet in places.sheets for row in sheet.rows)
-    has_gaps = any(not row.get("number", row.get("registration_number", "")).strip("0") for row in rows)
-    if has_gaps and "number" not in places.choices and (likely := places.likely("number")):
-        said = f"some records have no number; not read: {places.samples(likely, 4)}"
-        whole = [name for name in likely if "application" in words_of(name) and name not in places.gaps]
-        guess = (("number", places.exact(whole[0])),) if len(whole) == 1 else ()
-        yield ImportIssue(said, "name a better place for 'number' in 'columns'", guess, stops=False)
+def _check_owner_texts(places: SourceFields) -> Iterator[ImportIssue]:
+    """Report what is unclear in the owners' names, in the files that follow no standard."""
+    owner_cells = (owners_of(row) for sheet in places.sheets if not sheet.is_standard for row in sheet.rows)
+    rows = (row for sheet in places.sheets for row in sheet.rows)
+    has_owner_lists = any(sum("owner" in part for part in row.more) > 1 for row in rows)
+    yield from owner_points(dict.fromkeys(filter(None, owner_cells)), places.hints, has_items=has_owner_lists)
 
 
-def _unnamed_codes(places: SourceFields) -> Iterator[ImportIssue]:
-    """In any language, a status has few values, which repeat."""
-    most = min(_MOST_CODES, sum(len(sheet.rows) for sheet in places.sheets) // 2)
-    coded = [
-        name
-        for name, values in places.unused.items()
-        if 1 < len(values) <= most and not (DATE.match(values[0]) or field_at(name))
-        if not (OF_ANOTHER.search(words_of(name)) or re.search(OWNER, words_of(name)))
-    ]
-    if coded and {"status", "publication"}.isdisjoint(places.choices) and "status" not in places.fields:
-        said = f"not read, but with few values, as a status has: {places.samples(coded, 6)}"
-        yield ImportIssue(said, "name the status in 'columns' if it is there", stops=False)
-
-
-def _unnamed_kind_codes(places: SourceFields) -> Iterator[ImportIssue]:
-    """Under any heading, `A1` beside `B4` tells applications from grants."""
-    kind_codes = [name for name, values in places.unused.items() if _KIND_CODES.fullmatch(" ".join(sorted(values)))]
-    is_open = places.fields.isdisjoint(("status", "publication", "registered")) and "status" not in places.choices
-    if kind_codes and is_open and Kind.TRADE_MARK not in map(places.kind, places.kinds):
-        said = f"not read, but perhaps the kind code: {places.samples(kind_codes)}"
-        point = places.ask_for(said, "publication", kind_codes, or_ignore(kind_codes))
-        yield weigh(point, places, "publication", kind_codes)
-
-
-def _codes_of_families(places: SourceFields) -> Iterator[ImportIssue]:
-    """No WO application is granted, so a grant among its kind codes is that of another right."""
-    rows = (row.fields for sheet in places.sheets for row in sheet.rows if "status" not in row.fields)
-    several = (row for row in rows if row.get("number", "").startswith("WO") and len(row.get("publication", "")) > 3)
-    if number := next((row["number"] for row in several if code_of(row) in {"B", "B2", "C"}), ""):
-        names = places.of("publication")
-        said = f"{truncate(number)} has the kind codes of its whole family in {places.samples(names)}"
-        yield ImportIssue(said, f"name the right's own code as 'publication' in 'columns', or {say_ignore(names)}")
-
-
-def _other_statuses(places: SourceFields) -> Iterator[ImportIssue]:
-    """Another place is only named, unless it ends rights and the one that counts is a guess."""
-    read = [name for name, field in places.used.items() if field == "status"]
-    words = {word for name in read for word in places.values.get(name, ())}
-    same = {places.state(word) or word for word in words}
-    others = [
-        name
-        for name in (places.likely("status") if words else ())
-        if any(map(places.state, values := places.unused[name]))
-        if not all(word.isdecimal() or (places.state(word) or word) in same for word in values)
-    ]
-    if others:
-        said = f"not read, but with other statuses than {truncate(read[0], 200)}: {places.samples(others, 4)}"
-        is_guess = any("status" in dict(sheet.guessed) for sheet in places.sheets)
-        own = (name for name in others if not re.search("(?i)/|prior|simple|group", name))
-        ending = [name for name in own if any(is_ended(state_of(word, places.office)) for word in places.unused[name])]
-        point = ImportIssue(said, "name the one that counts as 'status' in 'columns'", stops=is_guess)
-        yield weigh(point, places, "status", ending)
-
-
-def _other_offices(places: SourceFields) -> Iterator[ImportIssue]:
-    """A firm's list has the rights of many registers. A code that is no country cannot be that of an owner."""
-    for name, values in places.unused.items() if places.office and "office" not in places.fields else ():
-        codes, words = {text for text in values if re.fullmatch("[A-Z]{2}", text)}, words_of(name)
-        is_of_another = OF_ANOTHER.search(words) or re.search(f"{OWNER}|{_OTHER_COUNTRY}", words)
-        is_list = any(name in sheet.repeating for sheet in places.sheets if sheet.is_xml)
-        if places.office in codes and len(codes) > max(1, len(values) // 2) and not (is_of_another or is_list):
-            said = f"not read, but perhaps the office of each right: {places.samples([name])}"
-            point = places.ask_for(said, "office", [name], or_ignore([name]))
-            yield point._replace(guess=(), stops=False)
-
-
-def _restorations(places: SourceFields) -> Iterator[ImportIssue]:
-    """Without a status, the date of an end would end a right that was restored."""
-    dated = places.unused_dates()
-    restored = [name for name in dated if re.search("(?:restor|reinstat|reviv)(?!.*(?:deadline|due))", words_of(name))]
-    if restored and "ended" in places.fields and "status" not in places.fields:
-        said = f"not read, but a right may live again after its end: {places.samples(restored)}"
-        point = ImportIssue(said, f"add a column with the status, or {say_ignore(restored)}")
-        yield weigh(point, places, "restored", restored)
-
-
-def _unnamed_dates(places: SourceFields) -> Iterator[ImportIssue]:
-    """A mark can expire after its status was written. Without a status, only the dates can end any right."""
-    wanted = "expires" if Kind.TRADE_MARK in map(places.kind, places.kinds) else "filed"
-    dated = places.unused_dates()
-    enough = {"expires"} if wanted == "expires" else {"status", "expires", "filed"}
-    named_already = places.likely("expires")
-    dated = [name for name in dated if field_at(name) in {"", wanted} and name not in named_already]
-    if dated and enough.isdisjoint((*places.used.values(), *places.choices.keys() - {"status"})):
-        said = f"not read, but with dates that may show the term: {places.samples(dated, 6)}"
-        yield ImportIssue(said, f"name '{wanted}' in 'columns' if it is there", stops=False)
-
-
-def _expiry_by_values(places: SourceFields) -> Iterator[ImportIssue]:
-    """In any language, expiry dates lie years ahead."""
-    has_expiry = "expires" in places.fields or "expires" in dict(places.hints.columns)
-    if has_expiry or Kind.TRADE_MARK not in map(places.kind, places.kinds):
+def _check_assumed_kind(places: SourceFields) -> Iterator[ImportIssue]:
+    """Report a register that is read as trade marks, but has a sign of patents."""
+    if places.kinds != {"mark"} or "kind" in places.choices:
         return
-    names = places.likely("expires") or [one for one in places.unused_dates() if not _DEADLINE.search(words_of(one))]
-    days = {name: [day for text in places.unused[name] if (day := _day(text, places.today))] for name in names}
-    ahead = [name for name in names if any(day.year > places.today.year + 3 for day in days[name])]
-    if len(ahead) == 1:
-        said = f"not read, but perhaps the expiry date: {places.samples(ahead)}"
-        point = places.ask_for(said, "expires", ahead, or_ignore(ahead))
-        yield point._replace(stops=False)
+    if sign := sign_of_patents(places.sheets):
+        message = f"the rights may be no trade marks, since the file has {places.samples([sign])}"
+        stops = sign not in places.unused or is_evident(places, "patent", sign)
+        yield ImportIssue(message, SAY_KIND, stops=stops)
 
 
-def _day(text: str, today: date) -> date | None:
+def _check_missing_numbers(places: SourceFields) -> Iterator[ImportIssue]:
+    """Report unused places with numbers, if some records have no number."""
+    rows = (row.fields for sheet in places.sheets for row in sheet.rows)
+    numbers = (row.get("number", row.get("registration_number", "")) for row in rows)
+    if all(number.strip("0") for number in numbers) or "number" in places.choices:
+        return
+    candidates = places.likely("number")
+    if not candidates:
+        return
+
+    message = f"some records have no number; not read: {places.samples(candidates, 4)}"
+    complete_places = [name for name in candidates if "application" in words_of(name) and name not in places.gaps]
+    guess = (("number", places.exact(complete_places[0])),) if len(complete_places) == 1 else ()
+    yield ImportIssue(message, "name a better place for 'number' in 'columns'", guess, stops=False)
+
+
+def _check_unread_status_codes(places: SourceFields) -> Iterator[ImportIssue]:
+    """Report unused places with a few repeating values, as a status has in any language."""
+    if "status" in places.fields or "status" in places.choices or "publication" in places.choices:
+        return
+
+    row_count = sum(len(sheet.rows) for sheet in places.sheets)
+    max_values = min(_MAX_STATUS_CODES, row_count // 2)
+    candidates = []
+    for name, values in places.unused.items():
+        if not 1 < len(values) <= max_values or DATE.match(values[0]) or field_at(name):
+            continue
+        words = words_of(name)
+        if not OF_ANOTHER.search(words) and not re.search(OWNER, words):
+            candidates.append(name)
+
+    if candidates:
+        message = f"not read, but with few values, as a status has: {places.samples(candidates, 6)}"
+        yield ImportIssue(message, "name the status in 'columns' if it is there", stops=False)
+
+
+def _check_unread_kind_codes(places: SourceFields) -> Iterator[ImportIssue]:
+    """Report unused places with patent kind codes. Under any heading, `A1` and `B4` tell applications from grants."""
+    candidates = [name for name, values in places.unused.items() if _KIND_CODES.fullmatch(" ".join(sorted(values)))]
+    lacks_state = places.fields.isdisjoint(("status", "publication", "registered")) and "status" not in places.choices
+    if candidates and lacks_state and not _has_kind(places, Kind.TRADE_MARK):
+        message = f"not read, but perhaps the kind code: {places.samples(candidates)}"
+        issue = places.ask_for(message, "publication", candidates, or_ignore(candidates))
+        yield weigh(issue, places, "publication", candidates)
+
+
+def _check_family_kind_codes(places: SourceFields) -> Iterator[ImportIssue]:
+    """Report a place that lists the kind codes of a whole patent family.
+
+    A WO application is never granted, so a grant among its kind codes is that of another right.
+    """
+    rows = (row.fields for sheet in places.sheets for row in sheet.rows if "status" not in row.fields)
+    for row in rows:
+        number = row.get("number", "")
+        has_several_codes = len(row.get("publication", "")) > 3
+        if number.startswith("WO") and has_several_codes and code_of(row) in {"B", "B2", "C"}:
+            names = places.of("publication")
+            message = f"{truncate(number)} has the kind codes of its whole family in {places.samples(names)}"
+            remedy = f"name the right's own code as 'publication' in 'columns', or {say_ignore(names)}"
+            yield ImportIssue(message, remedy)
+            return
+
+
+def _check_other_statuses(places: SourceFields) -> Iterator[ImportIssue]:
+    """Report unused places with other statuses than those that are read.
+
+    This stops the import only if such a place ends rights, and the place that is read was guessed.
+    """
+    status_places = [name for name, field in places.used.items() if field == "status"]
+    statuses = {status for name in status_places for status in places.values.get(name, ())}
+    if not statuses:
+        return
+    known_states = {places.state(status) or status for status in statuses}
+
+    other_places = []
+    for name in places.likely("status"):
+        values = places.unused[name]
+        if not any(map(places.state, values)):
+            continue
+        if not all(value.isdecimal() or (places.state(value) or value) in known_states for value in values):
+            other_places.append(name)
+    if not other_places:
+        return
+
+    ending_places = []
+    for name in other_places:
+        if re.search("(?i)/|prior|simple|group", name):  # not the right's own current status
+            continue
+        if any(is_ended(state_of(value, places.office)) for value in places.unused[name]):
+            ending_places.append(name)
+
+    samples = places.samples(other_places, 4)
+    message = f"not read, but with other statuses than {truncate(status_places[0], 200)}: {samples}"
+    is_guessed = any("status" in dict(sheet.guessed) for sheet in places.sheets)
+    issue = ImportIssue(message, "name the one that counts as 'status' in 'columns'", stops=is_guessed)
+    yield weigh(issue, places, "status", ending_places)
+
+
+def _check_other_offices(places: SourceFields) -> Iterator[ImportIssue]:
+    """Report unused places that may hold each right's office, since a firm's list has the rights of many registers."""
+    if not places.office or "office" in places.fields:
+        return
+
+    for name, values in places.unused.items():
+        codes = {text for text in values if re.fullmatch("[A-Z]{2}", text)}
+        has_office_codes = places.office in codes and len(codes) > max(1, len(values) // 2)
+        words = words_of(name)
+        means_another_country = OF_ANOTHER.search(words) or re.search(f"{OWNER}|{_OTHER_COUNTRY}", words)
+        is_list = any(name in sheet.repeating for sheet in places.sheets if sheet.is_xml)
+        if has_office_codes and not means_another_country and not is_list:
+            message = f"not read, but perhaps the office of each right: {places.samples([name])}"
+            issue = places.ask_for(message, "office", [name], or_ignore([name]))
+            yield issue._replace(guess=(), stops=False)
+
+
+def _check_restorations(places: SourceFields) -> Iterator[ImportIssue]:
+    """Report unused dates of restoration. Without a status, the date of its lapse would end a restored right."""
+    restoration = "(?:restor|reinstat|reviv)(?!.*(?:deadline|due))"
+    candidates = [name for name in places.unused_dates() if re.search(restoration, words_of(name))]
+    if candidates and "ended" in places.fields and "status" not in places.fields:
+        message = f"not read, but a right may live again after its end: {places.samples(candidates)}"
+        issue = ImportIssue(message, f"add a column with the status, or {say_ignore(candidates)}")
+        yield weigh(issue, places, "restored", candidates)
+
+
+def _check_unread_dates(places: SourceFields) -> Iterator[ImportIssue]:
+    """Report unused dates that may show the term.
+
+    A trade mark can expire after its status was written. Without a status, only the dates can end any right.
+    """
+    if _has_kind(places, Kind.TRADE_MARK):
+        wanted_field = "expires"
+        sufficient_fields = {"expires"}
+    else:
+        wanted_field = "filed"
+        sufficient_fields = {"status", "expires", "filed"}
+
+    already_reported = places.likely("expires")
+    candidates = [
+        name for name in places.unused_dates() if field_at(name) in {"", wanted_field} and name not in already_reported
+    ]
+    available_fields = set(places.used.values()) | (places.choices.keys() - {"status"})
+    if candidates and sufficient_fields.isdisjoint(available_fields):
+        message = f"not read, but with dates that may show the term: {places.samples(candidates, 6)}"
+        yield ImportIssue(message, f"name '{wanted_field}' in 'columns' if it is there", stops=False)
+
+
+def _check_unread_expiry_dates(places: SourceFields) -> Iterator[ImportIssue]:
+    """Report the only unused place with dates that lie years ahead, as expiry dates do under any heading."""
+    has_expiry = "expires" in places.fields or "expires" in dict(places.hints.columns)
+    if has_expiry or not _has_kind(places, Kind.TRADE_MARK):
+        return
+
+    names = places.likely("expires")
+    if not names:
+        names = [name for name in places.unused_dates() if not _DEADLINE.search(words_of(name))]
+    candidates = []
+    for name in names:
+        days = [_try_parse_date(text, places.today) for text in places.unused[name]]
+        if any(day is not None and day.year > places.today.year + 3 for day in days):
+            candidates.append(name)
+
+    if len(candidates) == 1:
+        message = f"not read, but perhaps the expiry date: {places.samples(candidates)}"
+        issue = places.ask_for(message, "expires", candidates, or_ignore(candidates))
+        yield issue._replace(stops=False)
+
+
+def _try_parse_date(text: str, today: date) -> date | None:
     for order in (DAY_FIRST, MONTH_FIRST):
         with suppress(InvalidField):
             return DateReader(order, today, is_stated=True).read("expires", text)
     return None
 
 
-def _further_grants(places: SourceFields) -> Iterator[ImportIssue]:
-    """Where the dates decide the state, some notices may have that of the grant in another place."""
-    read = [name for name, field in places.used.items() if field == "registered"]
-    decides = NO_STATE in dict(places.hints.statuses).values()
-    if decides and read and places.gaps.issuperset(read) and (likely := places.likely("registered")):
-        path = " | ".join(map(places.exact, (*read, *likely[:1])))
-        said = f"not read, but perhaps a further date of grant: {places.samples(likely)}"
-        remedy = f"say 'columns: {{registered: {quote_for_scenario(path)}}}'{or_ignore(likely)}"
-        point = ImportIssue(said, remedy, () if likely[1:] else (("registered", path),), "further grant")
-        yield weigh(point, places, "registered", likely)
+def _check_further_grant_dates(places: SourceFields) -> Iterator[ImportIssue]:
+    """Report unused dates of grant, if the dates decide the state and some records lack the one that is read."""
+    grant_places = [name for name, field in places.used.items() if field == "registered"]
+    if not (_is_state_decided_by_dates(places) and grant_places and places.gaps.issuperset(grant_places)):
+        return
+    candidates = places.likely("registered")
+    if not candidates:
+        return
+
+    path = " | ".join(map(places.exact, (*grant_places, candidates[0])))
+    message = f"not read, but perhaps a further date of grant: {places.samples(candidates)}"
+    remedy = f"say 'columns: {{registered: {quote_for_scenario(path)}}}'{or_ignore(candidates)}"
+    guess = (("registered", path),) if len(candidates) == 1 else ()
+    issue = ImportIssue(message, remedy, guess, topic="further grant")
+    yield weigh(issue, places, "registered", candidates)
 
 
-def _repeated_designs(places: SourceFields) -> Iterator[ImportIssue]:
-    """Several designs can share the number of their application."""
+def _check_shared_design_numbers(places: SourceFields) -> Iterator[ImportIssue]:
+    """Report unused places that may number each design, since several designs can share one application number."""
     rows = (row.fields for sheet in places.sheets if sheet.is_xml and not sheet.is_standard for row in sheet.rows)
-    numbers = Counter((row.get("number"), row.get("registration_number")) for row in rows)
-    shared = tuple(number for both, count in numbers.most_common(100) if count > 1 for number in both if number)
-    longer = [
-        name
-        for name, values in places.unused.items()
-        if sum(text.startswith(shared) and text not in shared for text in values) > 1
-    ]
-    if longer and Kind.DESIGN in map(places.kind, places.kinds):
-        said = f"not read, but perhaps the number of each design: {places.samples(longer)}"
-        yield places.ask_for(said, "number", longer, or_ignore(longer))._replace(stops=False)
+    pair_counts = Counter((row.get("number"), row.get("registration_number")) for row in rows)
+    shared_pairs = [pair for pair, count in pair_counts.most_common(100) if count > 1]
+    shared_numbers = tuple(number for pair in shared_pairs for number in pair if number)
+
+    candidates = []
+    for name, values in places.unused.items():
+        longer_numbers = [text for text in values if text.startswith(shared_numbers) and text not in shared_numbers]
+        if len(longer_numbers) > 1:
+            candidates.append(name)
+
+    if candidates and _has_kind(places, Kind.DESIGN):
+        message = f"not read, but perhaps the number of each design: {places.samples(candidates)}"
+        issue = places.ask_for(message, "number", candidates, or_ignore(candidates))
+        yield issue._replace(stops=False)
 
 
 def misnamed(places: SourceFields) -> Iterator[ImportIssue]:
-    """The names in `columns` that fit no place, or several."""
-    met = {path: list(dict.fromkeys(names)) for sheet in places.sheets for path, names in sheet.met.items()}
-    names = [name for sheet in places.sheets for name in (*sheet.columns, *sheet.unused)]
-    known = {
-        normalise_words(name).replace(" ", "") for name in (*(names if places.hints.old_reading else places.used), *met)
-    }
+    """Yield an issue for each name in the `columns` hint that fits no place, or several."""
+    matches_by_path = {path: list(dict.fromkeys(names)) for sheet in places.sheets for path, names in sheet.met.items()}
+    all_names = [name for sheet in places.sheets for name in (*sheet.columns, *sheet.unused)]
+    accepted_names = all_names if places.hints.old_reading else places.used
+    known_keys = set(map(_build_name_key, (*accepted_names, *matches_by_path)))
+
     for field, column in places.hints.columns:
         paths = alternatives(column)
-        if not column.endswith("?") and known.isdisjoint(
-            normalise_words(one).replace(" ", "") for one in (column, *paths)
-        ):
-            remedy = did_you_mean(column, names) or f"the columns are {places.samples(names, 30)}"
+        is_optional = column.endswith("?")
+        if not is_optional and known_keys.isdisjoint(map(_build_name_key, (column, *paths))):
+            remedy = did_you_mean(column, all_names) or f"the columns are {places.samples(all_names, 30)}"
             yield ImportIssue(f"it has no column '{truncate(column, 200)}'", remedy)
-        for path in (path for path in paths if met.get(path, [])[1:] and "*" not in path):
-            said = f"'{truncate(path)}' fits several places: {places.samples(met[path])}"
-            likely = [name for name in met[path] if name == path or field_at(name) == field]
-            yield places.ask_for(said, field, likely, "; './' stands for the record")
+
+        for path in paths:
+            matches = matches_by_path.get(path, [])
+            if len(matches) > 1 and "*" not in path:
+                message = f"'{truncate(path)}' fits several places: {places.samples(matches)}"
+                candidates = [name for name in matches if name == path or field_at(name) == field]
+                yield places.ask_for(message, field, candidates, "; './' stands for the record")
 
 
-def _misplaced_conditions(places: SourceFields) -> Iterator[ImportIssue]:
-    """A condition without effect, or one that nothing meets, would change the reading in silence."""
-    for path in (places.hints.records, *places.hints.ignore) if all(one.is_xml for one in places.sheets) else ():
-        if any(map(_CONDITION.fullmatch, conditions_in(path))):
-            yield ImportIssue(f"'{truncate(path, 200)}' has a condition", "only 'columns' can have one; take it away")
+def _build_name_key(name: str) -> str:
+    return normalise_words(name).replace(" ", "")
+
+
+def _check_conditions(places: SourceFields) -> Iterator[ImportIssue]:
+    """Report conditions in hints, such as `[role=holder]`, that have no effect or that nothing meets.
+
+    They would otherwise change the reading silently.
+    """
+    if all(sheet.is_xml for sheet in places.sheets):
+        for path in (places.hints.records, *places.hints.ignore):
+            if any(map(_CONDITION.fullmatch, conditions_in(path))):
+                message = f"'{truncate(path, 200)}' has a condition"
+                yield ImportIssue(message, "only 'columns' can have one; take it away")
+
     for sheet, (field, column) in product(places.sheets, places.hints.columns):
-        paths, conditions, name = alternatives(column), conditions_in(column), truncate(column, 200)
-        met = [place for path in paths for place in sheet.met.get(path, ())]
-        if not (conditions and met):
+        paths = alternatives(column)
+        conditions = conditions_in(column)
+        matches = [place for path in paths for place in sheet.met.get(path, ())]
+        if not conditions or not matches:
             continue
+
+        name = truncate(column, 200)
         if "0" in conditions or not all(map(_CONDITION.fullmatch, conditions)):
-            yield ImportIssue(
-                f"'{name}' has an unknown condition", "write [key=value], [1] for the first item, or [last]"
-            )
+            remedy = "write [key=value], [1] for the first item, or [last]"
+            yield ImportIssue(f"'{name}' has an unknown condition", remedy)
         elif sheet.found.isdisjoint(paths) and not column.endswith("?"):
-            said = f"nothing meets the condition of '{name}': {places.samples(met)}"
-            yield ImportIssue(said, "correct it, or write '?' after the path if the files may lack it")
-        elif field == "owner" and (paths[1:] or any("=" not in one for one in conditions)):
-            said = f"'{name}' may leave out other items of its list"
-            yield ImportIssue(said, "take the condition away if they are co-owners", stops=False)
+            message = f"nothing meets the condition of '{name}': {places.samples(matches)}"
+            yield ImportIssue(message, "correct it, or write '?' after the path if the files may lack it")
+        elif field == "owner" and (len(paths) > 1 or any("=" not in condition for condition in conditions)):
+            message = f"'{name}' may leave out other items of its list"
+            yield ImportIssue(message, "take the condition away if they are co-owners", stops=False)
 
 
-def _missing_alternatives(places: SourceFields) -> Iterator[ImportIssue]:
-    """After a slip in `Buyr | Seller`, the seller would count."""
-    found = {
-        *map(normalise_words, places.used),
-        *(normalise_words(path) for sheet in places.sheets for path in sheet.found),
-    }
+def _check_alternatives(places: SourceFields) -> Iterator[ImportIssue]:
+    """Report a hint whose first alternative finds nothing: with the typo in `Buyr | Seller`, the seller is read."""
+    found_names = set(map(normalise_words, places.used))
+    found_names.update(normalise_words(path) for sheet in places.sheets for path in sheet.found)
     headings = [name for sheet in places.sheets if not sheet.is_xml for name in sheet.unused if name in places.unused]
+
     for _, column in places.hints.columns:
-        first, *others = alternatives(column)
-        if (
-            normalise_words(first) not in found
-            and not found.isdisjoint(map(normalise_words, others))
-            and not column.endswith("?")
-        ):
-            similar = did_you_mean(first, headings)
-            said = f"nothing stands at '{truncate(first, 200)}', so its alternative counts"
-            yield ImportIssue(said, similar or "check its spelling, or write '?' at the end", stops=bool(similar))
+        first_choice, *fallbacks = alternatives(column)
+        if column.endswith("?") or normalise_words(first_choice) in found_names:
+            continue
+        if found_names.isdisjoint(map(normalise_words, fallbacks)):
+            continue
+        suggestion = did_you_mean(first_choice, headings)
+        message = f"nothing stands at '{truncate(first_choice, 200)}', so its alternative counts"
+        yield ImportIssue(message, suggestion or "check its spelling, or write '?' at the end", stops=bool(suggestion))
 
 
-def _misspelt_words(places: SourceFields) -> Iterator[ImportIssue]:
-    """After a slip in a key of `statuses` or `kinds`, the usual meaning of the word would count."""
-    for field, key in (("status", "statuses"), ("kind", "kinds")):
-        words = [word for name in places.of(field) for word in places.values.get(name, ())]
-        said = {normalise_words(word): word for word, _ in getattr(places.hints, key)}
-        others = [word for word in words if normalise_words(word) not in said and not re.search(r"\d", word)]
-        for word in (word for one, word in said.items() if one not in map(normalise_words, words)):
-            if similar := did_you_mean(word, others):
-                yield ImportIssue(f"no record has '{truncate(word)}' of '{key}'", similar, stops=False)
+def _check_misspelt_hints(places: SourceFields) -> Iterator[ImportIssue]:
+    """Report likely typos in the keys of `statuses` and `kinds`. The intended word would keep its usual meaning."""
+    for field, hint_name in (("status", "statuses"), ("kind", "kinds")):
+        values = [value for name in places.of(field) for value in places.values.get(name, ())]
+        hinted_words = {normalise_words(word): word for word, _ in getattr(places.hints, hint_name)}
+        unhinted_values = [
+            value for value in values if normalise_words(value) not in hinted_words and not re.search(r"\d", value)
+        ]
+
+        for normalised_word, word in hinted_words.items():
+            if normalised_word in map(normalise_words, values):
+                continue
+            if suggestion := did_you_mean(word, unhinted_values):
+                yield ImportIssue(f"no record has '{truncate(word)}' of '{hint_name}'", suggestion, stops=False)
