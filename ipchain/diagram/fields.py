@@ -1,7 +1,7 @@
-"""Writes a message by its declared fields, briefly: `Proposal height=3 round=1 batch=9f2c changes=[QM QN QO]`.
+"""Formats any protocol's message from its declared fields: `Proposal height=3 round=1 batch=9f2c changes=[QM QN QO]`.
 
-A digest or batch is its first four hexadecimal digits. Signatures are left out. A part of a message leaves out what the
-whole has said, and equal parts of several offices are written once, after their codes.
+A digest or batch is shortened to four hexadecimal digits, and signatures are omitted. A nested struct omits the fields
+that repeat those of the structs around it. Equal structs signed by several offices are written once, after their codes.
 """
 
 from collections.abc import Collection, Iterator, Mapping
@@ -17,62 +17,68 @@ SIGNATURE_BYTES: Final = 64
 NIL: Final = bytes(DIGEST_BYTES)
 """The digest that stands for no value."""
 
-_DIGITS: Final = 4
-_MOST_ITEMS: Final = 8
-_DEEPEST: Final = 6
-_LONGEST_WORDS: Final = 160
+_DIGEST_DIGITS: Final = 4
+_MAX_ITEMS: Final = 8
+_MAX_DEPTH: Final = 6
+_MAX_DESCRIPTION_LENGTH: Final = 160
+_SIGNER_FIELDS: Final = frozenset({"signer", "sender", "office", "voter", "author"})
+"""If several fields name an office, the one with such a name is the signer."""
 
-Said = Mapping[str, object]
-"""The plain fields of the structs around a part, by name."""
+OuterFields = Mapping[str, object]
+"""The integer and bytes fields of the enclosing structs, by name."""
 
 
-def fields_of(value: Struct) -> Iterator[tuple[str, Any]]:
-    """The name and value of each field."""
-    return ((name, getattr(value, name)) for name in value.__struct_fields__)
+def fields_of(struct: Struct) -> Iterator[tuple[str, Any]]:
+    """Yield the name and value of each field."""
+    return ((name, getattr(struct, name)) for name in struct.__struct_fields__)
 
 
 def is_signature(value: object) -> bool:
-    """True for a signature, or a list of them."""
+    """Return True for a signature, or a list of signatures."""
     if isinstance(value, tuple | list):
         return bool(value) and all(map(is_signature, value))
     return isinstance(value, bytes) and len(value) == SIGNATURE_BYTES
 
 
 def own_words(message: Struct) -> str:
-    """What a message of opaque bytes `says` of itself; empty for any other."""
+    """Return the description (`says`) of a message whose `data` is opaque bytes; empty for any other message."""
     is_opaque = isinstance(getattr(message, "data", None), bytes)
-    return truncate(str(getattr(message, "says", "")).strip(), _LONGEST_WORDS) if is_opaque else ""
+    if not is_opaque:
+        return ""
+    return truncate(str(getattr(message, "says", "")).strip(), _MAX_DESCRIPTION_LENGTH)
 
 
 class Writer:
-    """Writes the values of one diagram. Digests that begin alike get different names."""
+    """Formats the values of one diagram. Different digests with the same first digits get different names."""
 
     def __init__(self, offices: Collection[str]) -> None:
         self._offices = offices
-        self._digests: dict[str, list[bytes]] = {}
+        self._digests_by_prefix: dict[str, list[bytes]] = {}
 
     def message(self, message: Struct, sender: str = "") -> str:
-        """Its kind and fields. A field that names the sender as the signer is left out."""
-        hidden = self._signer_field(message) if self.signer(message) == sender else ""
-        return own_words(message) or f"{type(message).__name__} {self._fields(message, {}, 0, hidden)}".rstrip()
+        """Format a message's kind and fields, omitting a field that names the sender as the signer."""
+        if description := own_words(message):
+            return description
+        hidden_field = self._find_signer_field(message) if self.signer(message) == sender else ""
+        return f"{type(message).__name__} {self._format_fields(message, {}, 0, hidden_field)}".rstrip()
 
     def signer(self, value: object) -> str:
-        """The office that a signed struct names; empty for any other value."""
-        return getattr(value, self._signer_field(value), "")
+        """Return the office that signed a struct; empty for any other value."""
+        return getattr(value, self._find_signer_field(value), "")
 
     def digest(self, digest: bytes) -> str:
-        """The short name of a digest."""
+        """Return the short name of a digest, such as `9f2c`, or `9f2c/2` for the second with these digits."""
         if digest == NIL:
             return "nil"
-        start = digest.hex()[:_DIGITS]
-        alike = self._digests.setdefault(start, [])
-        if digest not in alike:
-            alike.append(digest)
-        return start if digest == alike[0] else f"{start}/{alike.index(digest) + 1}"
+        prefix = digest.hex()[:_DIGEST_DIGITS]
+        with_same_prefix = self._digests_by_prefix.setdefault(prefix, [])
+        if digest not in with_same_prefix:
+            with_same_prefix.append(digest)
+        return prefix if digest == with_same_prefix[0] else f"{prefix}/{with_same_prefix.index(digest) + 1}"
 
-    def value(self, value: object, said: Said | None = None, depth: int = 0) -> str:
-        """Any value of a field."""
-        said = said or {}
+    def value(self, value: object, outer: OuterFields | None = None, depth: int = 0) -> str:
+        """Format the value of a field."""
+        outer = outer or {}
         match value:
             case None:
                 return "none"
@@ -84,56 +90,69 @@ class Writer:
                 return self.digest(value.digest)
             case str() if len(value) == 2 * DIGEST_BYTES and not value.strip("0123456789abcdef"):
                 return self.digest(bytes.fromhex(value))
-            case Struct() | tuple() | list() | set() | frozenset() | dict() if depth >= _DEEPEST:
+            case Struct() | tuple() | list() | set() | frozenset() | dict() if depth >= _MAX_DEPTH:
                 return "..."
             case Struct():
-                return f"({self._fields(value, said, depth + 1)})"
+                return f"({self._format_fields(value, outer, depth + 1)})"
             case dict():
-                return self._list(
-                    [f"{self.value(key)}: {self.value(one, said, depth + 1)}" for key, one in value.items()]
-                )
+                pairs = [f"{self.value(key)}: {self.value(item, outer, depth + 1)}" for key, item in value.items()]
+                return _join_items(pairs)
             case set() | frozenset():
-                return self._list(sorted(self.value(one, said, depth + 1) for one in value))
+                return _join_items(sorted(self.value(member, outer, depth + 1) for member in value))
             case tuple() | list():
-                return self._list(self._items(value, said, depth + 1))
+                return _join_items(self._format_items(value, outer, depth + 1))
             case _:
                 return truncate(repr(value)[1:-1] if type(value) is str else str(value))
 
-    def _signer_field(self, value: object) -> str:
-        if not isinstance(value, Struct) or not any(is_signature(one) for _, one in fields_of(value)):
+    def _is_office(self, value: object) -> bool:
+        return isinstance(value, str) and value in self._offices
+
+    def _find_signer_field(self, struct: object) -> str:
+        """Return the name of the field that holds the signer; empty if the value is not a signed struct."""
+        if not isinstance(struct, Struct):
             return ""
-        named = [name for name, one in fields_of(value) if isinstance(one, str) and one in self._offices]
-        return named[0] if len(named) == 1 else next((name for name in named if name in _SIGNER_NAMES), "")
+        if not any(is_signature(value) for _, value in fields_of(struct)):
+            return ""
+        office_fields = [name for name, value in fields_of(struct) if self._is_office(value)]
+        if len(office_fields) == 1:
+            return office_fields[0]
+        return next((name for name in office_fields if name in _SIGNER_FIELDS), "")
 
-    def _fields(self, value: Struct, said: Said, depth: int, hidden: str = "") -> str:
-        own = {
-            name: one for name, one in fields_of(value) if name not in {hidden, "signatures"} and not is_signature(one)
+    def _format_fields(self, struct: Struct, outer: OuterFields, depth: int, hidden_field: str = "") -> str:
+        fields = {
+            name: value
+            for name, value in fields_of(struct)
+            if name not in {hidden_field, "signatures"} and not is_signature(value)
         }
-        plain = {name: one for name, one in own.items() if isinstance(one, int | bytes)}
-        if batches := [one for one in own.values() if isinstance(one, Batch)]:
-            plain.setdefault("digest", batches[0].digest)
-        return " ".join(
-            f"{name}={self.value(one, {**said, **plain}, depth)}"
-            for name, one in own.items()
-            if not (name in said and said[name] == one)
-            and not (isinstance(one, Batch) and one.digest == own.get("digest"))
-        )
+        scalars = {name: value for name, value in fields.items() if isinstance(value, int | bytes)}
+        batches = [value for value in fields.values() if isinstance(value, Batch)]
+        if batches:
+            scalars.setdefault("digest", batches[0].digest)
 
-    def _items(self, items: Collection[object], said: Said, depth: int) -> list[str]:
-        if items and all(isinstance(one, str) and one in self._offices for one in items):
+        texts = []
+        for name, value in fields.items():
+            repeats_outer_field = name in outer and outer[name] == value
+            repeats_digest = isinstance(value, Batch) and value.digest == fields.get("digest")
+            if not repeats_outer_field and not repeats_digest:
+                texts.append(f"{name}={self.value(value, {**outer, **scalars}, depth)}")
+        return " ".join(texts)
+
+    def _format_items(self, items: Collection[object], outer: OuterFields, depth: int) -> list[str]:
+        """Format a list. Signed structs that differ only in their signer are grouped: `QM QN: height=3`."""
+        if items and all(map(self._is_office, items)):
             return [" ".join(map(str, items))]
         if not all(map(self.signer, items)):
-            return [self.value(one, said, depth) for one in items]
-        signers: dict[str, list[str]] = {}
-        for one in items:
-            assert isinstance(one, Struct)
-            signers.setdefault(self._fields(one, said, depth, self._signer_field(one)), []).append(self.signer(one))
-        return [" ".join(offices) + (f": {text}" if text else "") for text, offices in signers.items()]
+            return [self.value(item, outer, depth) for item in items]
 
-    def _list(self, items: list[str]) -> str:
-        more = [f"+{len(items) - _MOST_ITEMS}"] if len(items) > _MOST_ITEMS else []
-        return f"[{'; '.join(items[:_MOST_ITEMS] + more)}]"
+        signers_by_text: dict[str, list[str]] = {}
+        for struct in items:
+            assert isinstance(struct, Struct)
+            text = self._format_fields(struct, outer, depth, self._find_signer_field(struct))
+            signers_by_text.setdefault(text, []).append(self.signer(struct))
+        return [" ".join(offices) + (f": {text}" if text else "") for text, offices in signers_by_text.items()]
 
 
-_SIGNER_NAMES: Final = frozenset({"signer", "sender", "office", "voter", "author"})
-"""Of several fields that name an office, these name the signer."""
+def _join_items(items: list[str]) -> str:
+    if len(items) > _MAX_ITEMS:
+        items = [*items[:_MAX_ITEMS], f"+{len(items) - _MAX_ITEMS}"]
+    return f"[{'; '.join(items)}]"

@@ -35,11 +35,11 @@ MEANINGS: Final = {SENDS: "sends", READS: "reads", REFUSES: "refuses", LOST: "lo
 Tone = Literal["", "fault", "lie", "violation"]
 
 _COLUMNS: Final = 120
-_LEAST_TEXT: Final = 60
+_MIN_TEXT_WIDTH: Final = 60
 
 
 class Row(Struct, frozen=True):
-    """A message with what became of it at each office, or an event. `at_us` is None in a story without a clock."""
+    """A message with its fate at each office, or an event. `at_us` is None in a counterexample without a clock."""
 
     at_us: Micros | None
     marks: str
@@ -54,14 +54,19 @@ class Row(Struct, frozen=True):
 
     @property
     def arrows(self) -> list[tuple[int, int]]:
-        """The lanes at both ends of each arrow. One leads to each receiver, from the mark before it on the way."""
+        """The lanes at both ends of each arrow. An arrow leads to each receiver from the neighbouring mark."""
         marked = [lane for lane, mark in enumerate(self.marks) if mark == SENDS or mark in RECEIVES]
         senders = [lane for lane in marked if self.marks[lane] == SENDS]
+        if not senders:
+            return []
+
         arrows = []
-        for at, lane in enumerate(marked if senders else ()):
-            if lane not in senders:
-                nearest = min((abs(sender - lane), sender) for sender in senders)[1]
-                arrows.append((marked[at - 1 if nearest < lane else at + 1], lane))
+        for index, lane in enumerate(marked):
+            if lane in senders:
+                continue
+            _, nearest_sender = min((abs(sender - lane), sender) for sender in senders)
+            neighbour = marked[index - 1] if nearest_sender < lane else marked[index + 1]
+            arrows.append((neighbour, lane))
         return arrows
 
 
@@ -86,7 +91,7 @@ class Diagram(Struct, frozen=True, kw_only=True):
         return [(mark, diagram_sentence(f"mark-{key}").stored()) for mark, key in MEANINGS.items() if mark in used]
 
     def lines(self, language: Language = ENGLISH) -> Iterator[tuple[str, Tone]]:
-        """The whole diagram as lines of text."""
+        """Yield the whole diagram as lines of text, each with its tone."""
         yield self.title.in_language(language), ""
         yield from self.table(language)
         if self.rows:
@@ -95,24 +100,25 @@ class Diagram(Struct, frozen=True, kw_only=True):
             yield from ((line, "") for line in wrap(note.in_language(language), _COLUMNS))
 
     def table(self, language: Language = ENGLISH) -> Iterator[tuple[str, Tone]]:
-        """The names of the lanes, and the rows. A long text continues below itself."""
+        """Yield the names of the lanes, then the rows. A long text wraps in its own column."""
         if not self.rows:
             return
-        left = max(len(row.time) + 2 if row.time else 0 for row in self.rows)
-        gap = max(5 if left else 8, 1 + max(map(len, self.lanes)))
-        room = max(_LEAST_TEXT, _COLUMNS - left - gap * len(self.lanes))
-        yield " " * left + "".join(lane.ljust(gap) for lane in self.lanes).rstrip(), ""
+        time_width = max(len(row.time) + 2 if row.time else 0 for row in self.rows)
+        lane_width = max(5 if time_width else 8, 1 + max(map(len, self.lanes)))
+        text_width = max(_MIN_TEXT_WIDTH, _COLUMNS - time_width - lane_width * len(self.lanes))
+        yield " " * time_width + "".join(lane.ljust(lane_width) for lane in self.lanes).rstrip(), ""
+
         for row in self.rows:
-            first, *more = wrap(row.text.in_language(language), room, subsequent_indent="   ", break_on_hyphens=False)
-            for remark in row.remarks:
-                said = remark.in_language(language)
-                more += wrap(said, room, initial_indent="   ^ ", subsequent_indent="     ", break_on_hyphens=False)
-            yield f"{row.time + '  ' if left else '':>{left}}{_drawn(row, gap)}{first}", row.tone
-            below = "".join((DOWN if mark == DOWN else UP).ljust(gap) for mark in row.marks)
-            yield from ((f"{'':{left}}{below}{line}", row.tone) for line in more)
+            first_line, *more_lines = _wrap_row(row, language, text_width)
+            time = f"{row.time}  ".rjust(time_width) if time_width else ""
+            yield f"{time}{_draw_lanes(row, lane_width)}{first_line}", row.tone
+
+            idle_lanes = "".join((DOWN if mark == DOWN else UP).ljust(lane_width) for mark in row.marks)
+            for line in more_lines:
+                yield f"{' ' * time_width}{idle_lanes}{line}", row.tone
 
     def text(self, language: Language = ENGLISH) -> str:
-        """The whole diagram as text, in `en` or `zh`."""
+        """Return the whole diagram as text, in `en` or `zh`."""
         return "\n".join(line for line, _ in self.lines(language))
 
     def __str__(self) -> str:
@@ -122,11 +128,22 @@ class Diagram(Struct, frozen=True, kw_only=True):
         return self.text()
 
 
-def _drawn(row: Row, gap: int) -> str:
-    signs = list("".join(mark.ljust(gap) for mark in row.marks))
+def _wrap_row(row: Row, language: Language, width: int) -> list[str]:
+    lines = wrap(row.text.in_language(language), width, subsequent_indent="   ", break_on_hyphens=False)
+    for remark in row.remarks:
+        text = remark.in_language(language)
+        lines += wrap(text, width, initial_indent="   ^ ", subsequent_indent="     ", break_on_hyphens=False)
+    return lines
+
+
+def _draw_lanes(row: Row, lane_width: int) -> str:
+    characters = list("".join(mark.ljust(lane_width) for mark in row.marks))
     for sender, receiver in row.arrows:
-        for place in range(min(sender, receiver) * gap, max(sender, receiver) * gap):
-            if signs[place] in {UP, DOWN}:
-                signs[place] = "-"
-        signs[receiver * gap + (1 if sender > receiver else -1)] = "<" if sender > receiver else ">"
-    return "".join(signs)
+        for column in range(min(sender, receiver) * lane_width, max(sender, receiver) * lane_width):
+            if characters[column] in {UP, DOWN}:
+                characters[column] = "-"
+        if sender > receiver:
+            characters[receiver * lane_width + 1] = "<"
+        else:
+            characters[receiver * lane_width - 1] = ">"
+    return "".join(characters)

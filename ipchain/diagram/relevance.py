@@ -1,0 +1,204 @@
+"""Ranks a message or event by how much it has to do with the block height at which a violation happened.
+
+No protocol is known here. A message's height is taken from the batch that it carries, from a field such as `height`,
+or from the batch in the message that it answers.
+"""
+
+from collections.abc import Iterable, Sequence
+from enum import IntEnum
+from itertools import chain
+from typing import Final
+
+from msgspec import Struct
+
+from ipchain.adversary.message_parts import walk
+from ipchain.diagram.fields import DIGEST_BYTES, fields_of
+from ipchain.diagram.recording import DiagramEvent, Send, Step, body_of
+from ipchain.ledger.block import Batch
+from ipchain.names import Height
+from ipchain.office.messages import Relay
+from ipchain.trace import (
+    BlockCommitted,
+    FaultBegan,
+    FaultEnded,
+    LeaderChosen,
+    OfficeHalted,
+    OfficePaused,
+    OfficeResumed,
+    OfficeStarted,
+    OfficeStopped,
+    QuorumReached,
+    StoreOpened,
+    VotersChanged,
+)
+from ipchain.trace.events import PeersAwaited
+
+_ROUND_FIELDS: Final = frozenset({"round", "view", "term", "ballot"})
+_HEIGHT_FIELDS: Final = frozenset({"height", "sequence", "seq", "slot", "index", "instance"})
+_DISRUPTIONS: Final = (OfficeStopped, OfficeHalted, StoreOpened, VotersChanged, PeersAwaited)
+_FAULTS_WITH_ROWS: Final = frozenset({"partition", "byzantine"})
+"""Other faults show only in their effects."""
+
+
+class Rank(IntEnum):
+    """How important a row is. When there are too many, those with the highest number are dropped first."""
+
+    VIOLATION = 0
+    CAUSE = 1
+    AT_STAKE = 2
+    CONTEXT = 3
+    ASIDE = 4
+
+
+def find_round(send: Send) -> int | None:
+    """Return the round, view, term or ballot that a message names, if any."""
+    fields = fields_of(body_of(send.message))
+    return next((value for name, value in fields if name in _ROUND_FIELDS and type(value) is int), None)
+
+
+def find_named_heights(send: Send) -> set[int]:
+    """Return the heights in a message's fields; failing that, those in its header, if it carries a batch."""
+    body = body_of(send.message)
+    if heights := _collect_height_fields([body]):
+        return heights
+    parts = [value for _, value in fields_of(body) if isinstance(value, Struct)]
+    carries_batch = any(isinstance(part, Batch) for part in parts)
+    return _collect_height_fields(parts) if carries_batch else set()
+
+
+def _collect_height_fields(structs: Sequence[Struct]) -> set[int]:
+    fields = chain.from_iterable(map(fields_of, structs))
+    return {value for name, value in fields if name in _HEIGHT_FIELDS and type(value) is int}
+
+
+class HeightAtStake:
+    """The height that a diagram is about; unless `is_exact`, all heights above it too.
+
+    `batches` are the digests that were committed there. `since` is the position in the recording from which entries
+    that name no height count: the commit of the block before, or the first proposal of such a batch if that is earlier.
+    """
+
+    def __init__(self, entries: Sequence[Send | DiagramEvent], height: Height, *, is_exact: bool) -> None:
+        self._height = height
+        self._is_exact = is_exact
+        self._digests_by_message: dict[int, tuple[set[bytes], set[bytes]]] = {}
+        events = [entry for entry in entries if isinstance(entry, DiagramEvent)]
+
+        commits = [(event.place, event.what) for event in events if isinstance(event.what, BlockCommitted)]
+        self._heights_by_batch: dict[bytes, set[Height]] = {}
+        for _, block in commits:
+            self._heights_by_batch.setdefault(bytes.fromhex(block.batch), set()).add(block.height)
+        self.batches = {batch for batch, heights in self._heights_by_batch.items() if self._includes_any(heights)}
+
+        honest_sends = [entry for entry in entries if isinstance(entry, Send) and not entry.lie]
+        carriers = [send for send in honest_sends if self.find_digests(send)[0] & self.batches]
+        self.since = next((place for place, block in commits if block.height == height - 1), 0)
+        if carriers:
+            self.since = min(self.since, carriers[0].step.place)
+
+        # A protocol may count its heights from 0, or anew after a refounding.
+        named_heights = next(filter(None, map(find_named_heights, carriers)), {height})
+        self._offset = 0 if self._includes_any(named_heights) else max(named_heights) - height
+
+        self._faults = _find_faults_with_rows(events, self.since)
+
+    def may_cause(self, send: Send) -> bool:
+        """Return False for a message of earlier heights, and for an entry on its way to the mempool."""
+        if isinstance(send.message, Relay):
+            return False
+        heights = self._find_heights(send)
+        return not heights or max(heights) >= self._height
+
+    def may_concern(self, send: Send) -> bool:
+        """Return False for a message that is about other heights."""
+        heights = self._find_heights(send)
+        return not heights or self._includes_any(heights)
+
+    def rank_message(self, send: Send, reading_steps: Sequence[Step]) -> Rank | None:
+        """Rank a message, given the steps that read it in time. None means that it is omitted."""
+        heights = self._find_heights(send)
+        is_in_scope = self._includes_any(heights) if heights else send.place >= self.since
+        if isinstance(send.message, Relay) or not is_in_scope:
+            return None
+
+        batches, other_digests = self.find_digests(send)
+        digests = batches | other_digests
+        has_effect = any(map(self._has_effect, reading_steps))
+        is_at_stake = not self.batches.isdisjoint(digests)
+        if send.lie is not None:
+            if has_effect:
+                return Rank.CAUSE
+            is_accepted = any(step.cause and not step.cause.refusal for step in reading_steps)
+            is_withheld = send.lie.told is None
+            if is_at_stake and (is_accepted or is_withheld):
+                return Rank.AT_STAKE
+            return Rank.ASIDE if digests else None
+
+        if has_effect or is_at_stake:
+            return Rank.AT_STAKE
+        follows_state_change = self._has_effect(send.step) and not send.step.committed
+        return Rank.CONTEXT if digests or follows_state_change else None
+
+    def rank_event(self, event: DiagramEvent) -> Rank | None:
+        """Rank an event. None means that it is omitted."""
+        match event.what:
+            case BlockCommitted() | QuorumReached() if self._includes(event.what.height):
+                return Rank.AT_STAKE if isinstance(event.what, BlockCommitted) else Rank.CONTEXT
+            case FaultBegan() | FaultEnded() if event.what.fault in self._faults:
+                return Rank.CONTEXT
+            case _ if event.place < self.since:
+                return None
+            case OfficeStarted() if event.what.again:
+                return Rank.AT_STAKE
+            case LeaderChosen() | OfficePaused() | OfficeResumed():
+                return Rank.CONTEXT
+            case _:
+                return Rank.AT_STAKE if isinstance(event.what, _DISRUPTIONS) else None
+
+    def find_digests(self, send: Send) -> tuple[set[bytes], set[bytes]]:
+        """Return the digests of the batches that a message carries, and the other digests in it."""
+        key = id(send.message)
+        if key not in self._digests_by_message:
+            parts = () if isinstance(send.message, Relay) else [part for _, part in walk(send.message)]
+            batches = {part.digest for part in parts if isinstance(part, Batch)}
+            other_digests = {part for part in parts if isinstance(part, bytes) and len(part) == DIGEST_BYTES}
+            self._digests_by_message[key] = batches, other_digests
+        return self._digests_by_message[key]
+
+    def _includes(self, height: Height) -> bool:
+        return height == self._height or (height > self._height and not self._is_exact)
+
+    def _includes_any(self, heights: Iterable[Height]) -> bool:
+        return any(map(self._includes, heights))
+
+    def _has_effect(self, step: Step) -> bool:
+        return self._includes_any(step.committed) if step.committed else step.has_changed
+
+    def _find_heights(self, send: Send) -> set[Height]:
+        """Return the heights that a message is about. A bare response has those of the proposal that it answers."""
+        heights = self._find_own_heights(send)
+        cause = send.step.cause
+        if heights or cause is None:
+            return heights
+        answers_proposal = not self.find_digests(send)[0] and self.find_digests(cause.send)[0]
+        return self._find_own_heights(cause.send) if answers_proposal else heights
+
+    def _find_own_heights(self, send: Send) -> set[Height]:
+        if named_heights := find_named_heights(send):
+            return {height - self._offset for height in named_heights}
+        batches = self.find_digests(send)[0]
+        are_all_committed = batches <= self._heights_by_batch.keys()
+        if are_all_committed:
+            return {height for batch in batches for height in self._heights_by_batch[batch]}
+        return {self._height} if batches & self.batches else set()
+
+
+def _find_faults_with_rows(events: Sequence[DiagramEvent], since: int) -> set[str]:
+    """Return the partitions and Byzantine faults that had not ended before the position `since`."""
+    begun, ended = set(), set()
+    for event in events:
+        if isinstance(event.what, FaultBegan) and event.what.kind in _FAULTS_WITH_ROWS:
+            begun.add(event.what.fault)
+        elif isinstance(event.what, FaultEnded) and event.place < since:
+            ended.add(event.what.fault)
+    return begun - ended

@@ -1,0 +1,285 @@
+"""Writes the text of a diagram's rows: each message with its fields, each event, and what a Byzantine office forged."""
+
+from bisect import bisect
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field
+from typing import Final
+
+from msgspec import Struct
+
+from ipchain.adversary.lies import Lie, changes
+from ipchain.adversary.message_parts import walk
+from ipchain.diagram.fields import DIGEST_BYTES, Writer, fields_of, is_signature, own_words
+from ipchain.diagram.model import (
+    ACTS,
+    DOWN,
+    LATE,
+    LOST,
+    READS,
+    REFUSES,
+    SENDS,
+    UP,
+    Tone,
+    diagram_sentence,
+)
+from ipchain.diagram.recording import Copy, DiagramEvent, Recording, Send, Step, body_of
+from ipchain.diagram.relevance import Rank
+from ipchain.diagram.selection import Chosen, Selection
+from ipchain.encoding import encode
+from ipchain.names import Micros, OfficeId
+from ipchain.problems import truncate
+from ipchain.trace import (
+    BlockCommitted,
+    Event,
+    FaultBegan,
+    FaultEnded,
+    LeaderChosen,
+    LedgerShown,
+    OfficeHalted,
+    OfficePaused,
+    OfficeResumed,
+    OfficeStarted,
+    OfficeStopped,
+    QuorumReached,
+    StoreOpened,
+    VoteCast,
+)
+from ipchain.trace.events import CopyAsked, CopyConfirmed, PeersAwaited, RuleBroken
+
+_LINE_WIDTH: Final = 80
+_MAX_TEXT_LENGTH: Final = 4 * _LINE_WIDTH
+_MAX_CHANGES: Final = 3
+_LATE_AFTER_MEDIAN_DELAYS: Final = 3
+_MARKS_BY_STRENGTH: Final = (DOWN, UP, LATE, LOST, REFUSES, READS, ACTS, SENDS)
+_FAULT_EVENTS: Final = (FaultBegan, FaultEnded, OfficeStopped, OfficePaused, StoreOpened, PeersAwaited)
+_EVENT_KEYS: Final[dict[type[Event], str]] = {
+    QuorumReached: "counts-quorum",
+    VoteCast: "votes",
+    LeaderChosen: "leads",
+    OfficeStarted: "starts-at",
+    PeersAwaited: "awaits-peers",
+    CopyAsked: "asked-latest",
+    CopyConfirmed: "confirms-copy",
+    OfficePaused: "pauses",
+    OfficeResumed: "resumes",
+    OfficeHalted: "halts",
+    RuleBroken: "breaks-rule",
+    FaultEnded: "fault-ends",
+}
+
+
+@dataclass(slots=True, eq=False)
+class DraftRow:
+    """A row before the lanes are chosen.
+
+    `place` is its position in the recording, `marks` has the mark of each office that takes part, and `copies` are the
+    deliveries of its message.
+    """
+
+    place: int
+    at_us: Micros
+    rank: Rank
+    marks: dict[OfficeId, str]
+    text: str
+    remarks: list[str] = field(default_factory=list)
+    tone: Tone = ""
+    senders: list[OfficeId] = field(default_factory=list)
+    copies: list[Copy] = field(default_factory=list)
+
+    @property
+    def height(self) -> int:
+        """The estimated number of lines of its text and remarks."""
+        texts = (f"{' '.join(self.senders)} {self.text}", *self.remarks)
+        return sum(1 + len(text) // _LINE_WIDTH for text in texts)
+
+
+def choose_stronger_mark(first: str, second: str) -> str:
+    """Return the mark that is drawn where two share a lane."""
+    return max(first, second, key=_MARKS_BY_STRENGTH.index)
+
+
+class RowWriter:
+    """Writes a draft row for each entry of one selection."""
+
+    def __init__(
+        self, recording: Recording, selection: Selection, offices: Sequence[OfficeId], *, has_clock: bool
+    ) -> None:
+        self._selection = selection
+        self._formatter = Writer(frozenset(offices))
+        sends = [entry for entry in recording.entries if isinstance(entry, Send)]
+
+        delays = sorted(copy.read.at_us - send.at_us for send in sends for copy in send.copies if copy.read)
+        self._late_after_us = 0
+        if delays and has_clock:
+            self._late_after_us = _LATE_AFTER_MEDIAN_DELAYS * delays[len(delays) // 2]
+
+        self._byzantine = {send.office for send in sends if send.lie}
+        # A forgery can be proved only if no message was dropped from the recording.
+        self._genuine_parts = self._index_genuine_parts(sends) if self._byzantine and recording.is_whole else None
+
+        self._row_places: dict[OfficeId | None, list[int]] = {}
+        for chosen in selection.chosen:
+            self._row_places.setdefault(chosen.entry.office, []).append(chosen.entry.place)
+
+    def write_rows(self) -> Iterator[DraftRow]:
+        """Yield the rows of all selected entries."""
+        # Of two events that contradict each other, either may be the right one.
+        violating_events = sum(chosen.rank is Rank.VIOLATION for chosen in self._selection.chosen)
+        violation_key = "conflict" if violating_events > 1 else "violation"
+        for chosen in self._selection.chosen:
+            if isinstance(chosen.entry, Send):
+                yield from self._write_message_rows(chosen, chosen.entry)
+            else:
+                yield self._write_event_row(chosen.entry, chosen.rank, violation_key)
+
+    def _write_event_row(self, event: DiagramEvent, rank: Rank, violation_key: str) -> DraftRow:
+        text = event.what if isinstance(event.what, str) else self._describe_event(event.what)
+        marks = {event.office: ACTS} if event.office else {}
+        row = DraftRow(event.place, event.at_us, rank, marks, text)
+        if rank is Rank.VIOLATION:
+            row.tone = "violation"
+            row.remarks.append(_describe_violation(event, violation_key))
+        elif isinstance(event.what, _FAULT_EVENTS):
+            row.tone = "fault"
+        return row
+
+    def _write_message_rows(self, chosen: Chosen, send: Send) -> Iterator[DraftRow]:
+        """Yield the row of a message, and one more for each copy that is read late."""
+        text = truncate(self._formatter.message(body_of(send.message), send.office), _MAX_TEXT_LENGTH)
+        row = DraftRow(send.place, send.at_us, chosen.rank, {}, text, senders=[send.office], copies=list(chosen.copies))
+
+        refusers_by_reason: dict[str, list[OfficeId]] = {}
+        for copy in chosen.copies:
+            mark = _choose_receiver_mark(copy)
+            if copy.read is not None and self._is_late(copy, copy.read):
+                if copy.read.place <= self._selection.last.get(copy.receiver, 0):
+                    yield self._write_late_read_row(copy, copy.read, chosen.rank, text)
+                mark = LATE
+            if copy.refusal:
+                refusers_by_reason.setdefault(copy.refusal, []).append(copy.receiver)
+            row.marks[copy.receiver] = choose_stronger_mark(mark, row.marks.get(copy.receiver, UP))
+
+        row.marks[send.office] = SENDS
+        if send.lie is not None:
+            row.tone = "lie"
+            row.remarks.append(self._describe_lie(send, send.lie))
+            row.remarks += self._describe_forgery(send)
+        for reason, refusers in refusers_by_reason.items():
+            row.remarks.append(diagram_sentence("refused", offices=tuple(refusers), reason=reason))
+        yield row
+
+    def _write_late_read_row(self, copy: Copy, read: Step, rank: Rank, message_text: str) -> DraftRow:
+        text = diagram_sentence(
+            "reads-late", office=copy.receiver, sender=copy.send.office, message=truncate(message_text)
+        )
+        waiting = self._selection.waiting
+        if waiting and copy.receiver not in waiting:
+            rank = Rank.ASIDE
+        return DraftRow(read.place, read.at_us, rank, {copy.receiver: _choose_receiver_mark(copy)}, text)
+
+    def _is_late(self, copy: Copy, read: Step) -> bool:
+        """Return True if the delivery took unusually long, and the receiver has a row in between."""
+        places = self._row_places.get(copy.receiver, [])
+        is_slow = read.at_us - copy.send.at_us >= self._late_after_us
+        return is_slow and bisect(places, copy.send.place) < bisect(places, read.place)
+
+    def _walk_signed_parts(self, message: Struct) -> Iterator[Struct]:
+        return (part for _, part in walk(body_of(message)) if self._formatter.signer(part))
+
+    def _index_genuine_parts(self, sends: Sequence[Send]) -> dict[bytes, set[type]]:
+        """Map the bytes of each signed part that its signer sent to the types as which it was sent.
+
+        Parts sent by others do not count, because an honest office may forward a forged one.
+        """
+        types_by_bytes: dict[bytes, set[type]] = {}
+        for send in sends:
+            for part in self._walk_signed_parts(send.message):
+                if self._formatter.signer(part) == send.office:
+                    types_by_bytes.setdefault(encode(part), set()).add(type(part))
+        return types_by_bytes
+
+    def _describe_lie(self, send: Send, lie: Lie) -> str:
+        if lie.told is None:
+            return diagram_sentence("lie-kept-back", office=send.office, how=lie.how)
+        if lie.truth is None:
+            return diagram_sentence("lie-added", office=send.office, how=lie.how)
+
+        all_changes = list(changes(body_of(lie.truth), body_of(lie.told)))
+        # A Byzantine office signs again what it has changed, which is not worth a remark.
+        content_changes = [(path, old, new) for path, old, new in all_changes if not is_signature(new)]
+        descriptions = [self._describe_change(*change) for change in content_changes or all_changes]
+        if len(descriptions) > _MAX_CHANGES:
+            descriptions[_MAX_CHANGES:] = ["..."]
+        key = "lie-changed" if descriptions else "lie-added"
+        return diagram_sentence(key, office=send.office, how=lie.how, changes=tuple(descriptions))
+
+    def _describe_forgery(self, send: Send) -> list[str]:
+        """Return a remark if the message has a part in an honest office's name which that office never sent as such."""
+        if self._genuine_parts is None:
+            return []
+        forged = [
+            part
+            for part in self._walk_signed_parts(send.message)
+            if self._formatter.signer(part) not in self._byzantine
+            and type(part) not in self._genuine_parts.get(encode(part), ())
+        ]
+        if not forged:
+            return []
+
+        victims = tuple(dict.fromkeys(map(self._formatter.signer, forged)))
+        genuine_types = self._genuine_parts.get(encode(forged[0]))
+        if not genuine_types:
+            return [diagram_sentence("forged", offices=victims)]
+        genuine_kind = min(genuine_type.__name__ for genuine_type in genuine_types)
+        return [diagram_sentence("relabelled", offices=victims, kind=genuine_kind)]
+
+    def _describe_change(self, path: str, old: object, new: object) -> str:
+        """Describe one changed field. An empty `path` means that the message is of another type."""
+        if is_signature(old) or is_signature(new):
+            return diagram_sentence("other-signature", field=path)
+        before = self._formatter.value(old) if path else type(old).__name__
+        after = self._formatter.value(new) if path else type(new).__name__
+        if before == after:
+            return diagram_sentence("other-contents", field=path)
+        return diagram_sentence(
+            "changed", field=path or "kind", old=truncate(before, _LINE_WIDTH), new=truncate(after, _LINE_WIDTH)
+        )
+
+    def _describe_event(self, event: Event) -> str:
+        facts = {name: self._format_event_field(value) for name, value in fields_of(event)}
+        match event:
+            case BlockCommitted():
+                return diagram_sentence("commits-certified" if event.certified_by else "commits", **facts)
+            case OfficeStopped():
+                return diagram_sentence("crashes-unsynced" if event.unsynced > 0 else "crashes", **facts)
+            case StoreOpened():
+                return diagram_sentence("store-damaged" if event.may_vote else "store-damaged-no-vote", **facts)
+            case FaultBegan():
+                return diagram_sentence("fault-begins-at" if event.targets else "fault-begins", **facts)
+            case _ if type(event) in _EVENT_KEYS:
+                return diagram_sentence(_EVENT_KEYS[type(event)], **facts)
+            case _:
+                return self._formatter.message(event)
+
+    def _format_event_field(self, value: object) -> str:
+        if isinstance(value, tuple):
+            return " ".join(map(self._format_event_field, value))
+        is_text = isinstance(value, str) and len(value) != 2 * DIGEST_BYTES
+        return truncate(str(value), _MAX_TEXT_LENGTH) if is_text else self._formatter.value(value)
+
+
+def _choose_receiver_mark(copy: Copy) -> str:
+    if copy.is_lost:
+        return LOST
+    if copy.read is None:
+        return LATE
+    return REFUSES if copy.refusal else READS
+
+
+def _describe_violation(event: DiagramEvent, key: str) -> str:
+    """Mark an event as part of the violation, naming the message that its office had just read."""
+    if event.step.cause is None or isinstance(event.what, OfficeStarted | LedgerShown):
+        return diagram_sentence(key)
+    send = event.step.cause.send
+    kind = own_words(body_of(send.message)).partition(" ")[0] or type(send.message).__name__
+    return diagram_sentence(f"{key}-after", kind=kind, sender=send.office)
