@@ -1,11 +1,15 @@
-"""Why a link stood still: it slept or was stopped, signers were gone or down, no relayer worked, or a clock was wrong.
+"""Explains why a link between two ledgers stalled.
 
-It reads the traces alone, so it also explains runs under earlier editions of the law.
+The causes: an end of the link slept (it heard nothing for too long) or stopped (it saw conflicting proofs), signers
+were removed or down, no relayer worked, or a clock was skewed. Only the traces are read, so this also explains runs
+under earlier editions of the law.
+
+Times come from two clocks: `at` is the time of the run, and `ledger_time` the timestamp of a block.
 """
 
 from collections.abc import Iterator, Sequence
 from functools import cached_property
-from typing import Final
+from typing import Final, NamedTuple
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -14,7 +18,7 @@ from ipchain.experiment.facts.run_facts import RunFacts
 from ipchain.governance.link_changes import change_in
 from ipchain.names import SECOND, Height, Micros, OfficeId
 from ipchain.scenario.sections.faults import RelayFault
-from ipchain.scenario.sections.ledgers import LedgerLink
+from ipchain.scenario.sections.ledgers import Ledger, LedgerLink
 from ipchain.sentences.clauses import answer_clause, round_duration
 from ipchain.sentences.sentence import Sentence
 from ipchain.trace import (
@@ -33,243 +37,363 @@ from ipchain.trace import (
 )
 
 LONG_US: Final[Micros] = 10 * SECOND
-"""An item that waits so long is worth a remark."""
+"""A shorter wait on a link gets no remark."""
 
 _STOPPED: Final = "closed-two-stories"
-_SEATS: Final = frozenset({"expel-office", "admit-office"})
+_MEMBERSHIP_DECISIONS: Final = frozenset({"expel-office", "admit-office"})
 
 Item = tuple[str, str | int]
-"""A packet or its answer by the packet's digest, or a handover by its epoch."""
+"""What crosses a link: a packet or its answer, with the packet's digest, or a handover of signers, with its epoch."""
 
 
 def remarks_on_standstills(run: RunFacts) -> Iterator[Sentence]:
-    """For each direction of each link: when it was closed, its longest wait, and packets that a clock made late."""
+    """Describe each direction of each link: its closures, its longest wait, and packets that clock skew made late."""
     for link in run.scenario.links:
-        ways = [_Direction(run, link, receiver) for receiver in link.between]
-        for way, back in (ways, ways[::-1]):
-            yield from way.told(back.closings)
-    for name, part in run.parts.items():
-        for at, entry in part.entries.values():
-            if entry.reason == "not-expired":
-                titles = (one for one in run.journeys if (one.sender, one.sent.kind) == (name, "title"))
-                *_, sent = (one.sent for one in titles if one.sent.right == entry.right and one.sent_at <= at)
-                facts = {
-                    "ledger": name,
-                    "right": run.names.right(sent.right),
-                    "expiry": round_duration(sent.expires_at),
-                }
-                yield answer_clause("still-not-released", at=round_duration(at), **facts)
+        forward, backward = (_Direction(run, link, receiver) for receiver in link.between)
+        yield from forward.describe(backward.closures)
+        yield from backward.describe(forward.closures)
+    yield from _describe_refused_releases(run)
 
 
-class _Closing(Struct):
-    """An end of a link sleeps or is stopped, from `since` until a motion opens it again. `key` is its sentence."""
+def _describe_refused_releases(run: RunFacts) -> Iterator[Sentence]:
+    """Describe each refusal to release a title whose packet had not expired, and could still arrive."""
+    for ledger, ledger_facts in run.parts.items():
+        for at, entry in ledger_facts.entries.values():
+            if entry.reason != "not-expired":
+                continue
+            titles = (trip for trip in run.journeys if trip.sender == ledger and trip.sent.kind == "title")
+            *_, packet = (trip.sent for trip in titles if trip.sent.right == entry.right and trip.sent_at <= at)
+            yield answer_clause(
+                "still-not-released",
+                at=round_duration(at),
+                ledger=ledger,
+                right=run.names.right(packet.right),
+                expiry=round_duration(packet.expires_at),
+            )
+
+
+class _Closure(Struct):
+    """A period in which one end of a link slept or was stopped, until a motion reopened it.
+
+    `key` is the key of its sentence. `clock` is the clause on clock skew, if that was the cause.
+    """
 
     key: str
     since: Micros
     clock: Sentence | None = None
     until: Micros | None = None
 
-    def is_on(self, moment: Micros) -> bool:
-        return self.since < moment and (self.until is None or moment < self.until)
+    def covers(self, at: Micros) -> bool:
+        return self.since < at and (self.until is None or at < self.until)
 
 
-def _leaving(seen: BorderEvent) -> Item | None:
-    """The item that this event puts on the list."""
-    if isinstance(seen, PacketSent | PacketTaken):
-        return "packet" if type(seen) is PacketSent else "answer", seen.packet
-    return ("handover", seen.epoch) if type(seen) is MembersListed else None
+class _Wait(NamedTuple):
+    """How long an item waited to cross. The order of the fields ranks the items that never arrived highest."""
+
+    is_open: bool
+    duration_us: Micros
+    since: Micros
+    height: Height
 
 
-def _arriving(seen: BorderEvent | None) -> Item | None:
-    """The item whose proof this event enters. Locks, releases, reviews and reopenings have no signers."""
-    if isinstance(seen, PacketHeld | PacketTaken | PacketSettled) and seen.signers:
-        return "answer" if type(seen) is PacketSettled else "packet", seen.packet
-    return ("handover", seen.epoch) if type(seen) is MembersBelieved and seen.signers else None
+def _find_outgoing_item(event: BorderEvent) -> Item | None:
+    """Find the item that this event adds to its ledger's outgoing list."""
+    if isinstance(event, PacketSent):
+        return "packet", event.packet
+    if isinstance(event, PacketTaken):
+        return "answer", event.packet
+    if type(event) is MembersListed:
+        return "handover", event.epoch
+    return None
+
+
+def _find_incoming_item(event: BorderEvent | None) -> Item | None:
+    """Find the item whose proof this event records. Locks, releases, reviews and reopenings have no signers."""
+    if isinstance(event, PacketHeld | PacketTaken) and event.signers:
+        return "packet", event.packet
+    if isinstance(event, PacketSettled) and event.signers:
+        return "answer", event.packet
+    if type(event) is MembersBelieved and event.signers:
+        return "handover", event.epoch
+    return None
 
 
 class _Direction:
-    """What the sender of one link has listed, and what its receiver has entered."""
+    """One direction of a link: the items that the sender listed as outgoing, and the receiver's events."""
 
     def __init__(self, run: RunFacts, link: LedgerLink, receiver: str) -> None:
-        self._run, self._link, self._receiver, self._sender = run, link, receiver, link.peer_of(receiver)
-        self._listed: dict[Item, tuple[Micros, BorderEvent]] = {}
-        self._own: list[tuple[Micros, BorderEvent]] = []
-        for at, event in run.events(OnLedger):
-            seen = event.seen
-            if not isinstance(seen, BorderEvent) or seen.link != link.id:
+        self._run = run
+        self._link = link
+        self._receiver = receiver
+        self._sender = link.peer_of(receiver)
+        self._sent_items: dict[Item, tuple[Micros, BorderEvent]] = {}
+        self._receiver_events: list[tuple[Micros, BorderEvent]] = []
+
+        for at, on_ledger in run.events(OnLedger):
+            event = on_ledger.seen
+            if not isinstance(event, BorderEvent) or event.link != link.id:
                 continue
-            if event.ledger == receiver:
-                self._own.append((at, seen))
-            elif item := _leaving(seen):
-                self._listed.setdefault(item, (at, seen))
+            if on_ledger.ledger == receiver:
+                self._receiver_events.append((at, event))
+            elif item := _find_outgoing_item(event):
+                self._sent_items.setdefault(item, (at, event))
 
-    # ---- what happened ---------------------------------------------------------------------------
+    # ---- symptoms --------------------------------------------------------------------------------
 
-    def told(self, of_sender: Sequence[_Closing]) -> Iterator[Sentence]:
-        """The remarks. `of_sender` are the closings of the other end."""
-        facts = {"ledger": self._receiver, "link": self._link.id, "within": self._link.heard_within_us}
-        for one in self.closings:
-            closed = answer_clause(one.key, at=round_duration(one.since), **facts)
-            if one.key != _STOPPED:
-                is_alone = any(other.is_on(one.since) for other in of_sender)
-                alone = answer_clause("still-other-end", sender=self._sender, **facts) if is_alone else None
-                closed = _because(closed, one.clock or self._cause(one.since) or alone)
-            if one.until is None:
-                yield answer_clause("closed-still", clause=closed)
-            else:
-                yield answer_clause("closed-reopened", clause=closed, at=round_duration(one.until))
-        yield from filter(None, (self._longest_wait(), self._late_by_a_clock()))
+    def describe(self, sender_closures: Sequence[_Closure]) -> Iterator[Sentence]:
+        """Describe the receiver's closures, the longest wait, and the packets that clock skew made late."""
+        for closure in self.closures:
+            yield self._describe_closure(closure, sender_closures)
+        yield from filter(None, (self._describe_longest_wait(), self._describe_packets_late_by_skew()))
+
+    def _describe_closure(self, closure: _Closure, sender_closures: Sequence[_Closure]) -> Sentence:
+        placeholders = {"ledger": self._receiver, "link": self._link.id, "within": self._link.heard_within_us}
+        clause = answer_clause(closure.key, at=round_duration(closure.since), **placeholders)
+
+        if closure.key != _STOPPED:
+            cause = closure.clock or self._find_cause(closure.since)
+            if not cause and any(sender_closure.covers(closure.since) for sender_closure in sender_closures):
+                cause = answer_clause("still-other-end", sender=self._sender, **placeholders)
+            clause = _add_cause(clause, cause)
+
+        if closure.until is None:
+            return answer_clause("closed-still", clause=clause)
+        return answer_clause("closed-reopened", clause=clause, at=round_duration(closure.until))
 
     @cached_property
-    def closings(self) -> Sequence[_Closing]:
-        """Each time that the receiver slept or stopped the link."""
-        found: list[_Closing] = []
-        closed: _Closing | None = None
-        within, heard_time, heard_at = self._link.heard_within_us, 0, 0
-        for at, time, seen in self._moments():
-            if seen and (item := _arriving(seen)):
-                listed_at, listed = self._listed.get(item, (at, seen))
-                heard_time, heard_at = max(heard_time, min(listed.ledger_time, time)), max(heard_at, listed_at)
-                closed = None
-            elif type(seen) is ProofRefused and seen.reason == "two-stories":
-                closed = closed or _Closing(_STOPPED, at)
-            elif closed is None and 0 < within < time - heard_time:
-                clock = self._clock(at, ahead=time - heard_time - (at - heard_at)) if at - heard_at <= within else None
-                key = "closed-asleep-again" if found and found[-1].key != _STOPPED else "closed-link-asleep"
-                closed = _Closing(key, min(at, heard_at + within), clock)
-            if type(seen) is MembersBelieved and not seen.signers:
-                found += [replace(closed, until=at)] if closed else []
-                closed, heard_time, heard_at = None, time, at
-        return (*found, closed) if closed else found
+    def closures(self) -> Sequence[_Closure]:
+        """The periods in which the receiver slept or had stopped the link."""
+        closures: list[_Closure] = []
+        current: _Closure | None = None
+        timeout_us = self._link.heard_within_us
+        # When the newest item that arrived was sent, on both clocks.
+        last_heard_ledger_time = last_heard_at = 0
 
-    def _moments(self) -> list[tuple[Micros, Micros, BorderEvent | None]]:
-        """The receiver's events and blocks, then the end of the run: each with its moment and ledger time."""
-        moments: list[tuple[Micros, Micros, BorderEvent | None]] = [(at, one.ledger_time, one) for at, one in self._own]
-        if self._link.heard_within_us:
-            blocks = {
-                one.height: (at, one.ledger_time)
-                for at, one in self._run.parts[self._receiver].events(BlockCommitted)[::-1]
-            }
-            moments += ((at, time, None) for at, time in blocks.values())
-            at, time = blocks[max(blocks)] if blocks else (0, 0)
-            moments.append((self._run.end_us, time + self._run.end_us - at, None))
-        return sorted(moments, key=lambda one: (one[1], one[2] is None))
+        for at, ledger_time, event in self._build_timeline():
+            item = _find_incoming_item(event)
+            if event and item:
+                sent_at, sent_event = self._sent_items.get(item, (at, event))
+                last_heard_ledger_time = max(last_heard_ledger_time, min(sent_event.ledger_time, ledger_time))
+                last_heard_at = max(last_heard_at, sent_at)
+                current = None
+            elif type(event) is ProofRefused and event.reason == "two-stories":
+                current = current or _Closure(_STOPPED, at)
+            elif current is None and 0 < timeout_us < ledger_time - last_heard_ledger_time:
+                apparent_silence_us = ledger_time - last_heard_ledger_time
+                real_silence_us = at - last_heard_at
+                skew = None
+                if real_silence_us <= timeout_us:
+                    skew = self._describe_skew(at, apparent_silence_us - real_silence_us)
+                has_slept_before = closures and closures[-1].key != _STOPPED
+                key = "closed-asleep-again" if has_slept_before else "closed-link-asleep"
+                current = _Closure(key, min(at, last_heard_at + timeout_us), skew)
 
-    def _longest_wait(self) -> Sentence | None:
-        """Of the items that waited long for a known cause: the first that never arrived, else the slowest."""
-        arrived = {_arriving(seen): at for at, seen in reversed(self._own)}
-        waits = [
-            (item not in arrived, arrived.get(item, self._run.end_us) - at, at, seen.height)
-            for item, (at, seen) in self._listed.items()
-            if self._is_carried(seen)
+            if type(event) is MembersBelieved and not event.signers:  # a motion reopened the link
+                if current:
+                    closures.append(replace(current, until=at))
+                current = None
+                last_heard_ledger_time, last_heard_at = ledger_time, at
+
+        if current:
+            closures.append(current)
+        return closures
+
+    def _build_timeline(self) -> list[tuple[Micros, Micros, BorderEvent | None]]:
+        """List the receiver's events as `(at, ledger_time, event)`, sorted by ledger time.
+
+        If the link has a timeout, each block and the end of the run are listed too, with None as their event.
+        """
+        timeline: list[tuple[Micros, Micros, BorderEvent | None]] = [
+            (at, event.ledger_time, event) for at, event in self._receiver_events
         ]
+        if self._link.heard_within_us:
+            commits = self._run.parts[self._receiver].events(BlockCommitted)
+            # Reversed, so that the first commit of each height wins.
+            times_by_height = {commit.height: (at, commit.ledger_time) for at, commit in commits[::-1]}
+            timeline += ((at, ledger_time, None) for at, ledger_time in times_by_height.values())
+
+            last_at, last_ledger_time = times_by_height[max(times_by_height)] if times_by_height else (0, 0)
+            timeline.append((self._run.end_us, last_ledger_time + self._run.end_us - last_at, None))
+        return sorted(timeline, key=lambda point: (point[1], point[2] is None))
+
+    def _describe_longest_wait(self) -> Sentence | None:
+        """Describe a long wait that has a known cause: of the first item that never arrived, else of the slowest."""
+        arrival_times = {_find_incoming_item(event): at for at, event in reversed(self._receiver_events)}
+        waits = []
+        for item, (sent_at, event) in self._sent_items.items():
+            if self._is_awaited(event):
+                duration_us = arrival_times.get(item, self._run.end_us) - sent_at
+                waits.append(_Wait(item not in arrival_times, duration_us, sent_at, event.height))
         if not waits:
             return None
-        for is_open, waited, since, height in (max(waits), max(waits, key=lambda one: one[1])):
-            if waited >= LONG_US and (cause := self._cause(since + (waited - 1 if is_open else waited // 2), height)):
-                facts = {"link": self._link.id, "sender": self._sender, "since": round_duration(since)}
-                return _because(
-                    answer_clause("still-waits" if is_open else "still-waited", waited=round_duration(waited), **facts),
-                    cause,
+
+        longest_wait = max(waits, key=lambda wait: wait.duration_us)
+        for wait in (max(waits), longest_wait):
+            if wait.duration_us < LONG_US:
+                continue
+            # Look for the cause at the end of the run if the item never arrived, else halfway through its wait.
+            offset_us = wait.duration_us - 1 if wait.is_open else wait.duration_us // 2
+            if cause := self._find_cause(wait.since + offset_us, wait.height):
+                clause = answer_clause(
+                    "still-waits" if wait.is_open else "still-waited",
+                    waited=round_duration(wait.duration_us),
+                    link=self._link.id,
+                    sender=self._sender,
+                    since=round_duration(wait.since),
                 )
+                return _add_cause(clause, cause)
         return None
 
-    def _is_carried(self, seen: BorderEvent) -> bool:
-        """False for a heartbeat, which nobody misses, and for a title under a hash lock, which has no proof."""
-        kind = getattr(seen, "kind", "")
-        return kind != "heartbeat" and (kind, self._link.proof) != ("title", "hash-lock")
+    def _is_awaited(self, event: BorderEvent) -> bool:
+        """Return False for a heartbeat, which nobody waits for, and a title under a hash lock, which has no proof."""
+        kind = getattr(event, "kind", "")
+        is_hash_locked_title = kind == "title" and self._link.proof == "hash-lock"
+        return kind != "heartbeat" and not is_hash_locked_title
 
-    def _late_by_a_clock(self) -> Sentence | None:
-        """Packets that the receiver called too late, although they took less than they may."""
-        clocks = []
-        for at, seen in self._own:
-            if type(seen) is PacketTaken and seen.reason == "too-late" and seen.kind != "heartbeat":
-                sent_at, sent = self._listed.get(("packet", seen.packet), (0, seen))
-                ahead = seen.ledger_time - sent.ledger_time - (at - sent_at)
-                if at - sent_at < self._link.expires_us and (clock := self._clock(at, ahead)):
-                    clocks.append(clock)
-        late = answer_clause("still-too-late", count=len(clocks), link=self._link.id, expires=self._link.expires_us)
-        return _because(late, clocks[0]) if clocks else None
+    def _describe_packets_late_by_skew(self) -> Sentence | None:
+        """Count the packets that the receiver rejected as too late, although they arrived before their expiry."""
+        skews = []
+        for at, event in self._receiver_events:
+            if type(event) is not PacketTaken or event.reason != "too-late" or event.kind == "heartbeat":
+                continue
+            sent_at, sent_event = self._sent_items.get(("packet", event.packet), (0, event))
+            latency_us = at - sent_at
+            if latency_us >= self._link.expires_us:
+                continue
+            apparent_latency_us = event.ledger_time - sent_event.ledger_time
+            if skew := self._describe_skew(at, apparent_latency_us - latency_us):
+                skews.append(skew)
+        if not skews:
+            return None
 
-    # ---- why -------------------------------------------------------------------------------------
+        clause = answer_clause("still-too-late", count=len(skews), link=self._link.id, expires=self._link.expires_us)
+        return _add_cause(clause, skews[0])
 
-    def _clock(self, at: Micros, ahead: Micros) -> Sentence | None:
-        """Ledger times also differ when a block is decided late, so it takes a fault of a clock."""
+    # ---- causes ----------------------------------------------------------------------------------
+
+    def _describe_skew(self, at: Micros, ahead_us: Micros) -> Sentence | None:
+        """Say how far the receiver's clock was ahead, if a skew fault had begun on either ledger.
+
+        Without such a fault the difference proves nothing: ledger times also differ when a block is decided late.
+        """
         is_skewed = any(
             span.fault.kind == "skew" and span.fault.ledger in self._link.between and span.from_us <= at
             for span in self._run.faults
         )
-        facts = {"ledger": self._receiver, "sender": self._sender}
-        return answer_clause("still-clock", ahead=round_duration(ahead), **facts) if is_skewed and ahead > 0 else None
+        if not is_skewed or ahead_us <= 0:
+            return None
+        return answer_clause("still-clock", ahead=round_duration(ahead_us), ledger=self._receiver, sender=self._sender)
 
-    def _cause(self, at: Micros, height: Height = 0) -> Sentence | None:
-        """Why an item of the sender's block at this height cannot cross at this moment; None if nothing shows it."""
-        run, link = self._run, self._link
-        ledgers = {one.name: one for one in run.scenario.ledgers}
-        epoch, signers = 0, link.signers_of(ledgers[self._sender])
-        for then, seen in self._own:
-            if type(seen) is MembersBelieved and then <= at:
-                epoch, signers = seen.epoch, seen.members
-        listed_at, handover = self._listed.get(("handover", epoch + 1), (at + 1, None))
-        height = min(height or handover.height, handover.height) if handover and listed_at <= at else height
-        needed = self._asked(at) or link.needed(ledgers[self._sender].consensus.model, max(1, len(signers)))
-        expelled, keyless = self._gone(at)
-        able = self._at_work(self._sender, at, height) & set(signers) - (keyless if listed_at > at else set())
-        facts = {"needed": needed, "sender": self._sender}
-        if (left := len(able | set(signers) - expelled - keyless)) < needed:
-            return answer_clause("still-signers-gone", count=left, **facts)
-        if len(able) < needed:
-            return answer_clause(
-                "still-signers-down", offices=run.names.offices(one for one in signers if one not in able), **facts
-            )
-        if any(
-            isinstance(what := span.fault.what, RelayFault)
-            and (what.link, what.relayers or link.relayers) == (link.id, link.relayers)
-            and what.how != "repeating"
-            and span.is_on(at)
-            for span in run.faults
-        ):
+    def _find_cause(self, at: Micros, height: Height = 0) -> Sentence | None:
+        """Say why an item of the sender's block at `height` cannot cross at this time. Return None if unknown."""
+        if missing_signers := self._describe_missing_signers(at, height):
+            return missing_signers
+        if self._are_relayers_down(at):
             return answer_clause("still-relayers")
-        receiver = ledgers[self._receiver]
-        is_halted = len(self._at_work(receiver.name, at, 0) & set(receiver.consensus.members)) < receiver.quorum
-        return answer_clause("still-no-blocks", ledger=receiver.name) if is_halted else None
 
-    def _decisions(self, ledger: str, until: Micros) -> Iterator[DecisionEnacted]:
-        for at, event in self._run.events(OnLedger):
-            if (
-                type(event.seen) is DecisionEnacted
-                and event.ledger == ledger
-                and at <= until
-                and not event.seen.obstacle
-            ):
-                yield event.seen
+        receiver = self._find_ledger(self._receiver)
+        working_members = self._find_working_offices(receiver.name, at, 0) & set(receiver.consensus.members)
+        if len(working_members) < receiver.quorum:
+            return answer_clause("still-no-blocks", ledger=receiver.name)
+        return None
 
-    def _asked(self, at: Micros) -> int:
-        """The number of signatures that the receiver's last motion has set; 0 without one."""
-        changes = filter(None, (change_in(one.concerns) for one in self._decisions(self._receiver, at)))
-        return [0, *(one.signatures for one in changes if one.link == self._link.id and one.signatures)][-1]
+    def _describe_missing_signers(self, at: Micros, height: Height) -> Sentence | None:
+        """Say that too few of the signers whom the receiver trusts are left, or are up. Return None if enough are."""
+        sender = self._find_ledger(self._sender)
+        epoch = 0
+        signers = self._link.signers_of(sender)
+        for event_at, event in self._receiver_events:
+            if type(event) is MembersBelieved and event_at <= at:
+                epoch, signers = event.epoch, event.members
 
-    def _gone(self, at: Micros) -> tuple[set[OfficeId], set[OfficeId]]:
-        """The sender's offices that are expelled, and those whose event key is revoked without a new one."""
-        seats = {one.concerns: one.kind for one in self._decisions(self._sender, at) if one.kind in _SEATS}
-        changed = self._run.parts[self._sender].events(KeyChanged)
-        keys = {one.owner: one.new for then, one in changed if then <= at and one.role == "event"}
-        expelled = {OfficeId(office) for office, kind in seats.items() if kind == "expel-office"}
-        return expelled, {office for office, key in keys.items() if not key}
+        handover_at, handover = self._sent_items.get(("handover", epoch + 1), (at + 1, None))
+        is_handover_pending = handover_at <= at
+        if handover and is_handover_pending:
+            height = min(height or handover.height, handover.height)
 
-    def _at_work(self, ledger: str, at: Micros, height: Height) -> set[OfficeId]:
-        """The offices of a ledger that run at this moment, and have the block at this height."""
-        part = self._run.parts[ledger]
-        blocks = part.trace.only(BlockCommitted)
-        have = {
-            one.office for then, one in blocks if type(one) is BlockCommitted and then <= at and one.height >= height
+        threshold = self._find_voted_threshold(at) or self._link.needed(sender.consensus.model, max(1, len(signers)))
+        expelled, keyless = self._find_removed_signers(at)
+        able_signers = self._find_working_offices(self._sender, at, height) & set(signers)
+        if not is_handover_pending:
+            able_signers -= keyless
+        remaining_signers = able_signers | (set(signers) - expelled - keyless)
+
+        if len(remaining_signers) < threshold:
+            return answer_clause(
+                "still-signers-gone", count=len(remaining_signers), needed=threshold, sender=self._sender
+            )
+        if len(able_signers) < threshold:
+            offices = self._run.names.offices(signer for signer in signers if signer not in able_signers)
+            return answer_clause("still-signers-down", offices=offices, needed=threshold, sender=self._sender)
+        return None
+
+    def _are_relayers_down(self, at: Micros) -> bool:
+        """Return whether one fault keeps all relayers of the link from delivering at this time."""
+        for span in self._run.faults:
+            fault = span.fault.what
+            if not isinstance(fault, RelayFault) or fault.link != self._link.id:
+                continue
+            hits_all_relayers = not fault.relayers or fault.relayers == self._link.relayers
+            if hits_all_relayers and fault.how != "repeating" and span.is_on(at):
+                return True
+        return False
+
+    def _find_ledger(self, name: str) -> Ledger:
+        return next(ledger for ledger in self._run.scenario.ledgers if ledger.name == name)
+
+    def _find_enacted_decisions(self, ledger: str, until: Micros) -> Iterator[DecisionEnacted]:
+        for at, on_ledger in self._run.events(OnLedger):
+            if on_ledger.ledger != ledger or at > until:
+                continue
+            if type(on_ledger.seen) is DecisionEnacted and not on_ledger.seen.obstacle:
+                yield on_ledger.seen
+
+    def _find_voted_threshold(self, at: Micros) -> int:
+        """Find the number of signatures that the receiver last set by a motion. Return 0 if it never did."""
+        threshold = 0
+        for decision in self._find_enacted_decisions(self._receiver, at):
+            change = change_in(decision.concerns)
+            if change and change.link == self._link.id and change.signatures:
+                threshold = change.signatures
+        return threshold
+
+    def _find_removed_signers(self, at: Micros) -> tuple[set[OfficeId], set[OfficeId]]:
+        """Find the sender's expelled offices, and those whose event key was revoked and not replaced."""
+        decisions = self._find_enacted_decisions(self._sender, at)
+        last_decisions = {
+            decision.concerns: decision.kind for decision in decisions if decision.kind in _MEMBERSHIP_DECISIONS
         }
-        down = {office for office, spans in part.down.items() if any(since <= at < until for since, until in spans)}
-        paused = {
-            office for span in part.faults if span.fault.kind == "pause" and span.is_on(at) for office in span.targets
+        expelled = {OfficeId(office) for office, kind in last_decisions.items() if kind == "expel-office"}
+
+        key_changes = self._run.parts[self._sender].events(KeyChanged)
+        event_keys = {
+            change.owner: change.new
+            for changed_at, change in key_changes
+            if changed_at <= at and change.role == "event"
         }
-        return (have if height else set(part.profiles)) - down - paused
+        keyless = {office for office, key in event_keys.items() if not key}
+        return expelled, keyless
+
+    def _find_working_offices(self, ledger: str, at: Micros, height: Height) -> set[OfficeId]:
+        """Find the ledger's offices that are running at this time and, unless `height` is 0, have that block."""
+        ledger_facts = self._run.parts[ledger]
+        if height:
+            offices = {
+                commit.office
+                for committed_at, commit in ledger_facts.trace.only(BlockCommitted)
+                if type(commit) is BlockCommitted and committed_at <= at and commit.height >= height
+            }
+        else:
+            offices = set(ledger_facts.profiles)
+
+        for office, outages in ledger_facts.down.items():
+            if any(since <= at < until for since, until in outages):
+                offices.discard(office)
+        for span in ledger_facts.faults:
+            if span.fault.kind == "pause" and span.is_on(at):
+                offices.difference_update(span.targets)
+        return offices
 
 
-def _because(clause: Sentence, cause: Sentence | None) -> Sentence:
+def _add_cause(clause: Sentence, cause: Sentence | None) -> Sentence:
     return clause if cause is None else answer_clause("still-because", clause=clause, cause=cause)

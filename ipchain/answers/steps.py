@@ -1,11 +1,15 @@
-"""One line for what became of each step."""
+"""One line of text for the outcome of each step of a scenario, and a summary of refused background requests.
+
+Each line comes with a `Tone`, which classifies the outcome: done, doubt, refused or open.
+"""
 
 from collections import Counter
 from collections.abc import Iterator
 
-from ipchain.answers import effects, queries, rewrites, rights, states
+from ipchain.answers import effects, queries, rewrites, rights
 from ipchain.answers.grounds import grounds_at, rule_of
 from ipchain.answers.model import Tone
+from ipchain.answers.side_effects import describe_side_effects
 from ipchain.answers.unverified import refusal_is_unverified
 from ipchain.answers.window import on_one_ledger
 from ipchain.experiment.facts.run_facts import RunFacts
@@ -28,92 +32,131 @@ from ipchain.trace import Requested
 
 
 def line_of(run: RunFacts, step: Step) -> tuple[Sentence, Tone]:
-    """What became of a step, and what the law makes of it. After a split, which ledgers have it instead."""
-    split, request = run.ledger_of(step).split, run.requests.get(step.id)
-    if step.id in run.lost and split is None:
-        return join_clauses((_became(run, step)[0], answer_clause("line-lost", step=run.lost[step.id]))), "doubt"
-    if (gone := rewrites.taken_back_at(run, step)) is not None and step.id not in run.lost:
-        return join_clauses((_became(run, step)[0], answer_clause("line-taken-back", at=round_duration(gone)))), "doubt"
+    """Describe a step's outcome and its legal consequences. After a fork, say which ledgers have its entry instead."""
+    fork = run.ledger_of(step).split
+    if step.id in run.lost and fork is None:
+        outcome, _ = _describe_outcome(run, step)
+        return join_clauses((outcome, answer_clause("line-lost", step=run.lost[step.id]))), "doubt"
+
+    rolled_back_us = rewrites.taken_back_at(run, step)
+    if rolled_back_us is not None and step.id not in run.lost:
+        outcome, _ = _describe_outcome(run, step)
+        return join_clauses((outcome, answer_clause("line-taken-back", at=round_duration(rolled_back_us)))), "doubt"
+
     if rewrites.certified_against(run, step):
         return answer_clause("line-evidence", office=run.names.office(step.office)), "doubt"
-    if split is None or len(split.sides) < 2:
-        line = queries.line_of(run, step)
-        if line and step.verb == "query":
-            return answer_clause("line-answered", reply=line[0]), line[1]
-        return line or _with_law(run, step, *_became(run, step))
-    became, tone = _became(run, step)
+    if fork is not None and len(fork.sides) >= 2:
+        return _describe_after_fork(run, step)
+
+    query_line = queries.line_of(run, step)
+    if query_line is None:
+        return _describe_with_legal_effects(run, step)
+    if step.verb == "query":
+        reply, tone = query_line
+        return answer_clause("line-answered", reply=reply), tone
+    return query_line
+
+
+def _describe_after_fork(run: RunFacts, step: Step) -> tuple[Sentence, Tone]:
+    """Describe the outcome of a step on a forked ledger, and say which offices lack its entry."""
+    outcome, tone = _describe_outcome(run, step)
+    request = run.requests.get(step.id)
     if request is None or request.entry is None:
-        return became, tone
-    if apart := _judged_apart(run.ledger_of(step), request.entry.entry):
-        became, tone = apart, "doubt" if tone == "done" else tone
-    without = [one for side in split.sides if request.entry.entry not in side.entries for one in side.offices]
-    if without:
-        lacking = answer_clause("line-some-ledgers", offices=run.names.offices(without))
-        return join_clauses((became, lacking)), "doubt" if tone == "done" else tone
-    is_alike = not apart and request.entry.height >= split.height
-    return join_clauses((became, answer_clause("line-every-ledger") if is_alike else None)), tone
+        return outcome, tone
+    entry_digest = request.entry.entry
+    ledger = run.ledger_of(step)
+    fork = ledger.split
+    assert fork is not None
 
+    disagreement = _describe_conflicting_rulings(ledger, entry_digest)
+    if disagreement:
+        outcome = disagreement
+        tone = _cast_doubt(tone)
 
-def _judged_apart(run: RunFacts, entry: str) -> Sentence | None:
-    """Who entered an entry and who refused it, if honest offices did both."""
-    own = {one.office: one for one in run.executions_by_entry.get(entry, ())}
-    entered = [office for office, one in own.items() if one.outcome in TAKES_EFFECT]
-    refused = {office: one.reason for office, one in own.items() if one.outcome == "refused"}
-    if not entered or not refused:
-        return None
-    offices = {"entered": run.names.offices(entered), "refused": run.names.offices(refused)}
-    return answer_clause("line-judged-apart", code=", ".join(dict.fromkeys(refused.values())), **offices)
-
-
-def _with_law(run: RunFacts, step: Step, became: Sentence, tone: Tone) -> tuple[Sentence, Tone]:
-    """The line with the legal consequences that its outcome does not show."""
-    doubts = [
-        *([on_one_ledger(run, run.crossed[step.id])] if step.id in run.crossed else []),
-        *effects.on_step_line(run, step),
+    offices_without_entry = [
+        office for side in fork.sides if entry_digest not in side.entries for office in side.offices
     ]
-    if (
-        step.id not in run.effects
-        and step.id in run.flaws.keys() - run.crossed
-        and run.outcome(step.id) in TAKES_EFFECT
-    ):
-        doubts.append(legal_clause("line-contested", why=legal_clause(run.flaws[step.id])))
-    doubts += states.on_step_line(run, step)
-    return join_clauses((became, *doubts)), "doubt" if doubts and tone == "done" else tone
+    if offices_without_entry:
+        missing_from = answer_clause("line-some-ledgers", offices=run.names.offices(offices_without_entry))
+        return join_clauses((outcome, missing_from)), _cast_doubt(tone)
+    if not disagreement and request.entry.height >= fork.height:
+        return join_clauses((outcome, answer_clause("line-every-ledger"))), tone
+    return join_clauses((outcome,)), tone
 
 
-def when_decided(run: RunFacts, step: str) -> LocalizedText:
-    """When a step was decided: the legal date if the calendar jumps, else the time of the run."""
-    result = run.results[step]
+def _cast_doubt(tone: Tone) -> Tone:
+    """Downgrade a success to a doubt, and leave any other tone as it is."""
+    return "doubt" if tone == "done" else tone
+
+
+def _describe_conflicting_rulings(run: RunFacts, entry_digest: str) -> Sentence | None:
+    """Say who accepted an entry and who refused it. Return None unless honest offices did both."""
+    executions = {execution.office: execution for execution in run.executions_by_entry.get(entry_digest, ())}
+    accepting_offices = [office for office, execution in executions.items() if execution.outcome in TAKES_EFFECT]
+    refusals = {office: execution.reason for office, execution in executions.items() if execution.outcome == "refused"}
+    if not accepting_offices or not refusals:
+        return None
+
+    distinct_reasons = dict.fromkeys(refusals.values())
+    return answer_clause(
+        "line-judged-apart",
+        code=", ".join(distinct_reasons),
+        entered=run.names.offices(accepting_offices),
+        refused=run.names.offices(refusals),
+    )
+
+
+def _describe_with_legal_effects(run: RunFacts, step: Step) -> tuple[Sentence, Tone]:
+    """Describe the outcome, followed by the legal consequences that the outcome alone does not show."""
+    outcome, tone = _describe_outcome(run, step)
+
+    caveats = []
+    if step.id in run.crossed:
+        caveats.append(on_one_ledger(run, run.crossed[step.id]))
+    caveats.extend(effects.on_step_line(run, step))
+    if _is_contested(run, step):
+        caveats.append(legal_clause("line-contested", why=legal_clause(run.flaws[step.id])))
+    caveats.extend(describe_side_effects(run, step))
+
+    if caveats:
+        tone = _cast_doubt(tone)
+    return join_clauses((outcome, *caveats)), tone
+
+
+def _is_contested(run: RunFacts, step: Step) -> bool:
+    """Return whether the step took effect despite a flaw that no other clause of its line reports."""
+    if step.id in run.effects or step.id in run.crossed:
+        return False
+    return step.id in run.flaws and run.outcome(step.id) in TAKES_EFFECT
+
+
+def when_decided(run: RunFacts, step_id: str) -> LocalizedText:
+    """Format when a step was decided: its legal date if the calendar jumps, else the run time. Empty if undecided."""
+    result = run.results[step_id]
     if result.decided_us is None:
-        return make_literal_clause("").stored()
-    return make_literal_clause(
-        str(result.decided_on) if run.calendar.marks[1:] else format_run_time(result.decided_us)
-    ).stored()
+        text = ""
+    elif len(run.calendar.marks) > 1:
+        text = str(result.decided_on)
+    else:
+        text = format_run_time(result.decided_us)
+    return make_literal_clause(text).stored()
 
 
-def _became(run: RunFacts, step: Step) -> tuple[Sentence, Tone]:
+def _describe_outcome(run: RunFacts, step: Step) -> tuple[Sentence, Tone]:
     result = run.results[step.id]
     if not result.outcome:
         return answer_clause("line-never-due" if result.due_us is None else "line-open"), "open"
     if step.verb == "extend" and result.by_office:
-        return _extension(run, step)
+        return _describe_extension(run, step)
     if result.outcome in ("refused", "invalid", "outdated"):
-        said = answer_clause("line-refused", outcome=result.outcome, code=result.reason or result.outcome)
-        if any(refusal_is_unverified(run, step, *refuser) for refuser in rights.refusers(run, step).items()):
-            said = answer_clause("unverified", what=said)
-        shown = run.items.get(step.right)
-        is_claim = shown is not None and any(row[1] == step.id for row in shown.rival_deals)
-        rules = rules_of(run, step)
-        return join_clauses(
-            (said, legal_clause("line-claim") if is_claim else None, *rules)
-        ) if is_claim or rules else said, "refused"
+        return _describe_refusal(run, step), "refused"
+    if result.outcome in ("rejected", "lapsed"):
+        return answer_clause("line-ended", outcome=result.outcome), "doubt"
     if result.outcome not in ("final", "pending"):
-        return answer_clause("line-ended", outcome=result.outcome), "doubt" if result.outcome in (
-            "rejected",
-            "lapsed",
-        ) else "done"
+        return answer_clause("line-ended", outcome=result.outcome), "done"
     if result.outcome == "pending" and step.verb in ("merge", "split"):
         return answer_clause("line-second-office"), "done"
+
     request = run.requests.get(step.id)
     entry = request.entry if request else None
     if entry and kind_of(step.verb).changes_status and entry.status_after != entry.status_before:
@@ -122,36 +165,60 @@ def _became(run: RunFacts, step: Step) -> tuple[Sentence, Tone]:
     return answer_clause("line-entered"), "done"
 
 
-def _extension(run: RunFacts, step: Step) -> tuple[Sentence, Tone]:
-    answers = run.results[step.id].by_office
-    accepted = sum(word == "accepted" for _, word in answers)
-    refused = [
-        answer_clause(
-            "line-refused-by",
-            office=run.names.marked(one, unverified=refusal_is_unverified(run, step, one, code)),
-            code=code,
-        )
-        for one, code in rights.refusers(run, step).items()
-    ]
-    said = answer_clause("line-accepted", count=accepted, total=len(answers))
-    return join_clauses((said, *refused, *rules_of(run, step))), "refused" if refused else "done"
+def _describe_refusal(run: RunFacts, step: Step) -> Sentence:
+    """Give the reason for a refusal and the rules behind it, and say if the deal is kept as a rival claim."""
+    result = run.results[step.id]
+    refusal = answer_clause("line-refused", outcome=result.outcome, code=result.reason or result.outcome)
+    refusals = rights.refusers(run, step)
+    if any(refusal_is_unverified(run, step, office, code) for office, code in refusals.items()):
+        refusal = answer_clause("unverified", what=refusal)
+
+    details = []
+    right_items = run.items.get(step.right)
+    if right_items is not None and any(deal[1] == step.id for deal in right_items.rival_deals):
+        details.append(legal_clause("line-claim"))
+    details.extend(rules_of(run, step))
+    return join_clauses((refusal, *details)) if details else refusal
+
+
+def _describe_extension(run: RunFacts, step: Step) -> tuple[Sentence, Tone]:
+    """Say how many designated offices accepted an extension, and why the others refused."""
+    refusals = []
+    for office, code in rights.refusers(run, step).items():
+        office_name = run.names.marked(office, unverified=refusal_is_unverified(run, step, office, code))
+        refusals.append(answer_clause("line-refused-by", office=office_name, code=code))
+
+    responses = run.results[step.id].by_office
+    accepted_count = sum(response == "accepted" for _, response in responses)
+    acceptances = answer_clause("line-accepted", count=accepted_count, total=len(responses))
+    return join_clauses((acceptances, *refusals, *rules_of(run, step))), "refused" if refusals else "done"
 
 
 def rules_of(run: RunFacts, step: Step) -> list[Sentence]:
-    """The rule of each office that refused the step. Offices that have the same words for it share them."""
-    refusers = rights.refusers(run, step) if run.results[step.id].outcome in {"refused", "partly"} else {}
-    found = ((grounds_at(run, step, office, code), code) for office, code in refusers.items())
-    told = (rule_of(grounds, code) for grounds, code in found if grounds is not None)
-    return list({one.stored(): one for one in told}.values())
+    """List the rule under which each office refused the step. Rules with the same wording appear once."""
+    if run.results[step.id].outcome not in {"refused", "partly"}:
+        return []
+
+    rules_by_text = {}
+    for office, code in rights.refusers(run, step).items():
+        grounds = grounds_at(run, step, office, code)
+        if grounds is not None:
+            rule = rule_of(grounds, code)
+            rules_by_text[rule.stored()] = rule
+    return list(rules_by_text.values())
 
 
 def refused_load(run: RunFacts) -> Iterator[Sentence]:
-    """The background requests that were refused: a clause for each reason."""
-    loads = {load.id for load in run.scenario.load}
-    verbs = {one.request: one.verb for _, one in run.events(Requested) if load_of(one.request) in loads}
-    load = [one for one in run.requests.values() if one.id in verbs]
-    key = "load-refused" if set(verbs.values()) == {"register"} else "load-acts-refused"
-    refused = [one.entry for one in load if one.entry and one.entry.outcome == "refused"]
-    for code, count in Counter(entry.reason for entry in refused).most_common():
-        offices = run.names.offices(entry.signer for entry in refused if entry.reason == code)
-        yield answer_clause(key, count=count, total=len(load), offices=offices, reason=reason(code))
+    """Describe the refused requests of the background load: one clause per reason, the most frequent first."""
+    load_ids = {load.id for load in run.scenario.load}
+    verbs_by_request = {
+        event.request: event.verb for _, event in run.events(Requested) if load_of(event.request) in load_ids
+    }
+    has_only_filings = set(verbs_by_request.values()) == {"register"}
+    key = "load-refused" if has_only_filings else "load-acts-refused"
+
+    requests = [request for request in run.requests.values() if request.id in verbs_by_request]
+    refused_entries = [request.entry for request in requests if request.entry and request.entry.outcome == "refused"]
+    for code, count in Counter(entry.reason for entry in refused_entries).most_common():
+        offices = run.names.offices(entry.signer for entry in refused_entries if entry.reason == code)
+        yield answer_clause(key, count=count, total=len(requests), offices=offices, reason=reason(code))

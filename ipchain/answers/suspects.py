@@ -1,6 +1,7 @@
-"""The changes that may decide the answer to a question, as `but_for` writes them.
+"""Candidates for the search for causes: changes to a scenario that may alter the answer to a question.
 
-Only what the story has is taken away or altered. So no search finds an omission, such as a renewal that nobody filed.
+Each change is written in the syntax of `but_for`. Only what the scenario contains is removed or altered, so no search
+finds an omission, such as a renewal that nobody filed.
 """
 
 from collections.abc import Iterator
@@ -16,72 +17,97 @@ from ipchain.scenario.parts import ledgers_of
 from ipchain.scenario.sections.questions import Question
 from ipchain.scenario.sections.steps import ENTERS_NOTHING, Query, Step, Vote
 
-_ON_THE_LEDGER: Final = frozenset({"vote", "refound", "upgrade"})
+_LEDGER_WIDE_VERBS: Final = frozenset({"vote", "refound", "upgrade"})
 """These steps can decide the answer on any right."""
 _EQUAL_VOTES: Final = "one-office-one-vote"
 
 
-def suspects(facts: RunFacts, question: Question, story: Scenario) -> Iterator[str]:
-    """Some cannot be played; `changes` tells. `story` is the run's scenario with its random faults drawn."""
-    yield from (fault.id for fault in story.faults)
-    near, until_us = {step.id for step in steps_on_subject(facts, question)}, _settled_us(facts, question)
-    for step in story.steps:
+def suspects(facts: RunFacts, question: Question, scenario: Scenario) -> Iterator[str]:
+    """Yield the changes to try: faults, then steps, then settings. Some of them may give no valid scenario.
+
+    `scenario` is the run's scenario after its random faults were drawn.
+    """
+    yield from (fault.id for fault in scenario.faults)
+
+    related_ids = {step.id for step in steps_on_subject(facts, question)}
+    cutoff_us = _find_cutoff_us(facts, question)
+    for step in scenario.steps:
         due_us = facts.results[step.id].due_us
-        if due_us is None or due_us > until_us or not (step.id in near or step.verb in _ON_THE_LEDGER):
+        if due_us is None or due_us > cutoff_us:
             continue
-        is_its_vote = isinstance(step.act, Vote) and step.act.proposal == question.proposal
-        if step.verb not in ENTERS_NOTHING | {"extend"} and not is_its_vote:
+        if step.id not in related_ids and step.verb not in _LEDGER_WIDE_VERBS:
+            continue
+        is_vote_on_proposal = isinstance(step.act, Vote) and step.act.proposal == question.proposal
+        if step.verb not in ENTERS_NOTHING | {"extend"} and not is_vote_on_proposal:
             yield step.id
         if step.received_on is not None:
             yield f"{step.id}.received_on"
-    if asked := facts.steps.get(question.step or question.of):
-        if isinstance(asked.act, Query) and not asked.act.latest:
-            yield f"{asked.id}.latest=yes"
-        if question.at_office not in {"", asked.office} and not story.ledgers:
-            yield f"{asked.id}.at_office={question.at_office}"
-    yield from _settings(question, story)
+
+    if subject := facts.steps.get(question.step or question.of):
+        if isinstance(subject.act, Query) and not subject.act.latest:
+            yield f"{subject.id}.latest=yes"
+        if question.at_office not in {"", subject.office} and not scenario.ledgers:
+            yield f"{subject.id}.at_office={question.at_office}"
+
+    yield from _list_setting_changes(question, scenario)
 
 
 def steps_on_subject(facts: RunFacts, question: Question) -> list[Step]:
-    """The steps on the right in question, on those it comes from and on a rival's identical mark; or on its text."""
-    named = {question.step, question.of, question.proposal}
-    named |= {step.id for step in facts.steps.values() if step.deal and step.deal == question.deal}
-    named |= {name for one in named if one in facts.steps for name in steps_named_by(facts.steps[one])}
-    rights = {question.right, *(facts.steps[name].right for name in named if name in facts.steps)}
-    rights = {right.partition("/")[0] for right in rights} - {""}
-    if question.kind == "owed" and not rights:
-        rights = set(facts.names.filings)
-    filings = [filing for name, filing in facts.names.filings.items() if name in rights]
-    words = {(normalise_mark(one.words), one.kind) for one in filings if one.words}
-    rights |= {name for name, one in facts.names.filings.items() if (normalise_mark(one.words), one.kind) in words}
-    rights |= {basis for one in filings for basis in (one.priority_of, one.transforms) if basis}
-    named |= {step.id for step in facts.steps.values() if step.right.partition("/")[0] in rights}
-    return [step for step in facts.steps.values() if not named.isdisjoint((step.id, *steps_named_by(step)))]
+    """Find the steps that bear on a question: those that it names, those on related rights, and those citing either."""
+    step_ids = {question.step, question.of, question.proposal}
+    step_ids |= {step.id for step in facts.steps.values() if step.deal and step.deal == question.deal}
+    for step_id in step_ids & facts.steps.keys():
+        step_ids.update(steps_named_by(facts.steps[step_id]))
+
+    right_ids = _find_related_rights(facts, question, step_ids)
+    step_ids |= {step.id for step in facts.steps.values() if step.right.partition("/")[0] in right_ids}
+    return [step for step in facts.steps.values() if not step_ids.isdisjoint((step.id, *steps_named_by(step)))]
 
 
-def _settled_us(facts: RunFacts, question: Question) -> Micros:
-    """What comes after this moment cannot change the answer."""
-    moment = None
+def _find_related_rights(facts: RunFacts, question: Question, step_ids: set[str]) -> set[str]:
+    """Find the rights of the question and these steps, the rights they derive from, and rivals with the same words."""
+    all_filings = facts.names.filings
+    right_ids = {question.right, *(facts.steps[step_id].right for step_id in step_ids if step_id in facts.steps)}
+    right_ids = {right_id.partition("/")[0] for right_id in right_ids} - {""}
+    if question.kind == "owed" and not right_ids:
+        right_ids = set(all_filings)
+
+    filings = [filing for right_id, filing in all_filings.items() if right_id in right_ids]
+    marks = {(normalise_mark(filing.words), filing.kind) for filing in filings if filing.words}
+    for right_id, filing in all_filings.items():
+        if (normalise_mark(filing.words), filing.kind) in marks:
+            right_ids.add(right_id)
+    for filing in filings:
+        right_ids.update(basis for basis in (filing.priority_of, filing.transforms) if basis)
+    return right_ids
+
+
+def _find_cutoff_us(facts: RunFacts, question: Question) -> Micros:
+    """Find the time after which nothing can change the answer."""
+    cutoff_us = None
     if question.step:
-        moment = facts.results[question.step].decided_us
+        cutoff_us = facts.results[question.step].decided_us
     elif question.proposal and question.kind == "power":
-        moment = facts.results[question.proposal].due_us
-    elif question.proposal and (
-        motion := facts.ledger_of(facts.steps[question.proposal]).motions.get(question.proposal)
-    ):
-        moment = motion.decided_us
-    return facts.end_us if moment is None else moment
+        cutoff_us = facts.results[question.proposal].due_us
+    elif question.proposal:
+        ledger = facts.ledger_of(facts.steps[question.proposal])
+        if motion := ledger.motions.get(question.proposal):
+            cutoff_us = motion.decided_us
+    return facts.end_us if cutoff_us is None else cutoff_us
 
 
-def _settings(question: Question, story: Scenario) -> Iterator[str]:
-    has_days = any(step.verb == "jump" for step in story.steps) or any(load.renewals for load in story.load)
-    if has_days and (story.faults or any(step.received_on for step in story.steps)):
-        yield f"dated_by={'order' if story.offices[0].legal.dated_by.model == 'receipt' else 'receipt'}"
-    if any(map(byzantine_offices, ledgers_of(story))):
+def _list_setting_changes(question: Question, scenario: Scenario) -> Iterator[str]:
+    """Yield other settings to try: for the dating of requests, the consensus protocol and the voting rule."""
+    dates_matter = any(step.verb == "jump" for step in scenario.steps) or any(load.renewals for load in scenario.load)
+    if dates_matter and (scenario.faults or any(step.received_on for step in scenario.steps)):
+        is_dated_by_receipt = scenario.offices[0].legal.dated_by.model == "receipt"
+        yield "dated_by=order" if is_dated_by_receipt else "dated_by=receipt"
+    if any(map(byzantine_offices, ledgers_of(scenario))):
         yield "consensus.model=pbft"
-    if question.proposal and story.governance.constitution.default.present:
+
+    if question.proposal and scenario.governance.constitution.default.present:
         yield "governance.present=0"
-    if question.proposal and story.governance.model != _EQUAL_VOTES:
+    if question.proposal and scenario.governance.model != _EQUAL_VOTES:
         yield f"governance.model={_EQUAL_VOTES}"
     elif question.proposal:
         yield from ("governance.quota=2/3", "governance.quota_of=all", "governance.quota_of=cast")

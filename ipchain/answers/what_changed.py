@@ -1,4 +1,4 @@
-"""What changed between two runs: the standard questions are put to both. Nothing is played again."""
+"""Compares two finished runs by asking both the same questions, and lists the answers that differ. Nothing is rerun."""
 
 from collections.abc import Iterator, Mapping
 from typing import Annotated, Final
@@ -17,7 +17,7 @@ from ipchain.sentences.sentence import Section
 from ipchain.sentences.visible_text import escape_controls
 
 _say: Final = Section("what-changed")
-_ORDER: Final[tuple[QuestionKind, ...]] = (
+_KINDS_BY_IMPORTANCE: Final[tuple[QuestionKind, ...]] = (
     *("always", *ON_RIGHTS, "settles", "owed", "legal_effect"),
     *("confidential", "decision", "power", "outcome", "noticed"),
 )
@@ -43,92 +43,127 @@ class WhatChanged(Struct, frozen=True, kw_only=True):
         return self.text()
 
     def text(self, language: Language = ENGLISH) -> str:
-        """All lines as one text. Raises UsageError for an unknown language."""
+        """Join all lines into one text. Raises UsageError for an unknown language."""
         return "\n".join(map(escape_controls, self.lines(language_of(language))))
 
     def lines(self, language: Language = ENGLISH, most: int | None = None) -> Iterator[str]:
-        """The changed answers, the new steps and those that are gone, at `most` so many of each; then the count."""
+        """Yield the changed answers, the new steps and the removed steps, at `most` so many of each; then a count."""
         for rerun in self.reruns:
             yield from rerun.lines(language)
-        for one in self.changed[:most]:
-            is_alike = one.before.question == one.now.question  # it names a day, and what a step does
-            yield one.now.question.in_language(language)
-            yield "  " + _say("now", answer=one.now.answer).text(language)
-            before = one.before.answer if is_alike else one.before.text(language)
-            yield "  " + _say("before", answer=before).text(language)
-        for key, some in (("new", self.new), ("gone", self.gone)):
-            yield from (_say(key, answer=one.text(language)).text(language) for one in some[:most])
-        if hidden := sum(len(some) - len(some[:most]) for some in (self.changed, self.new, self.gone)):
-            yield _say("more", count=hidden).text(language)
-        yield _say("others-same" if self.changed or self.new or self.gone else "all-same", count=self.same).text(
-            language
-        )
+
+        for change in self.changed[:most]:
+            # The wording of a question can differ between the runs: it names a date, and what a step does.
+            is_same_question = change.before.question == change.now.question
+            yield change.now.question.in_language(language)
+            yield "  " + _say("now", answer=change.now.answer).text(language)
+            earlier_answer = change.before.answer if is_same_question else change.before.text(language)
+            yield "  " + _say("before", answer=earlier_answer).text(language)
+        for key, outcomes in (("new", self.new), ("gone", self.gone)):
+            for outcome in outcomes[:most]:
+                yield _say(key, answer=outcome.text(language)).text(language)
+
+        groups = (self.changed, self.new, self.gone)
+        if hidden_count := sum(len(group) - len(group[:most]) for group in groups):
+            yield _say("more", count=hidden_count).text(language)
+        yield _say("others-same" if any(groups) else "all-same", count=self.same).text(language)
 
 
 def what_changed(before: RunFacts, after: RunFacts) -> WhatChanged:
-    """Compare the values of all answers that both runs can give. Figures are left out: they always differ."""
-    forth = same_steps(before.scenario.steps, after.scenario.steps)
-    back = {new: old for old, new in forth.items()}
-    kept = (_renamed(one, forth) for one in _questions(before))
-    pairs = {now: old for now in (*_questions(after), *kept) if now and (old := _renamed(now, back))}
-    untold = _untold(before, after)
-    deals = {step.deal for step in before.steps.values()} & {step.deal for step in after.steps.values()} | {""}
-    changed, same = [], 0
-    for question in sorted(pairs, key=lambda one: _ORDER.index(one.kind)):
-        if question.right in untold or question.deal not in deals:
+    """Compare the values of all answers that both runs can give. Metrics are left out, because they always differ."""
+    new_ids = same_steps(before.scenario.steps, after.scenario.steps)
+    old_ids = {new_id: old_id for old_id, new_id in new_ids.items()}
+
+    old_questions: dict[Question, Question] = {}  # by the same question about the second run
+    carried_over = (_map_step_ids(question, new_ids) for question in _list_questions(before))
+    for question in filter(None, (*_list_questions(after), *carried_over)):
+        if old_question := _map_step_ids(question, old_ids):
+            old_questions[question] = old_question
+
+    skipped_rights = _find_rights_to_skip(before, after)
+    shared_deals = {step.deal for step in before.steps.values()} & {step.deal for step in after.steps.values()}
+    changes = []
+    same_count = 0
+    for question in sorted(old_questions, key=lambda question: _KINDS_BY_IMPORTANCE.index(question.kind)):
+        if question.right in skipped_rights or (question.deal and question.deal not in shared_deals):
             continue
-        was, now = reply_to(before, pairs[question]), reply_to(after, question)
-        if not _is_telling(question, was, now):
+        old_reply = reply_to(before, old_questions[question])
+        new_reply = reply_to(after, question)
+        if not _is_worth_comparing(question, old_reply, new_reply):
             continue
-        # A right that reaches another office has another value of `owner`, and may have the same owner.
-        if was.value == now.value or (question.kind == "owner" and was.answer == now.answer):
-            same += 1
-        else:
-            # A run that lacks a right does not know what it is called.
-            now = replace(now, question=was.question) if question.right and now.value is None else now
-            changed.append(Changed(asked(pairs[question], was), asked(question, now)))
-    return WhatChanged(changed=tuple(changed), new=_others(after, back), gone=_others(before, forth), same=same)
+        if _is_same_answer(question, old_reply, new_reply):
+            same_count += 1
+            continue
+
+        if question.right and new_reply.value is None:  # a run that lacks a right does not know its name
+            new_reply = replace(new_reply, question=old_reply.question)
+        changes.append(Changed(asked(old_questions[question], old_reply), asked(question, new_reply)))
+
+    return WhatChanged(
+        changed=tuple(changes),
+        new=_describe_unmatched_steps(after, old_ids),
+        gone=_describe_unmatched_steps(before, new_ids),
+        same=same_count,
+    )
 
 
-def _questions(run: RunFacts) -> Iterator[Question]:
-    """The standard questions, and those of the file that ask something else."""
+def _is_same_answer(question: Question, old_reply: Reply, new_reply: Reply) -> bool:
+    if old_reply.value == new_reply.value:
+        return True
+    # A right that reaches another office has another value of `owner`, but may have the same owner.
+    return question.kind == "owner" and old_reply.answer == new_reply.answer
+
+
+def _list_questions(run: RunFacts) -> Iterator[Question]:
+    """Yield the standard questions, then those of the scenario file that ask something else."""
     yield from standard_questions(run)
-    for one in questions_of(run.scenario):
-        if one.kind in {"settles", "confidential", "power", "noticed"} or one.deal or one.as_of or _is_at_office(one):
-            yield replace(one, but_for=())
+    for question in questions_of(run.scenario):
+        is_special_kind = question.kind in {"settles", "confidential", "power", "noticed"}
+        if is_special_kind or question.deal or question.as_of or _names_an_office(question):
+            yield replace(question, but_for=())
 
 
-def _is_at_office(question: Question) -> bool:
+def _names_an_office(question: Question) -> bool:
     return question.kind != "metric" and bool(question.at_office)
 
 
-def _renamed(question: Question, ids: Mapping[str, str]) -> Question | None:
-    """The question for the other run; None if that lacks its step."""
-    slots = {slot: step for slot in ("of", "step", "proposal") if (step := getattr(question, slot))}
-    if not all(step in ids for step in slots.values()):
-        return None
-    return replace(question, **{slot: ids[step] for slot, step in slots.items()})
+def _map_step_ids(question: Question, other_ids: Mapping[str, str]) -> Question | None:
+    """Rewrite the question with the other run's step ids. Return None if that run lacks one of its steps."""
+    mapped_slots = {}
+    for slot in ("of", "step", "proposal"):
+        if step_id := getattr(question, slot):
+            if step_id not in other_ids:
+                return None
+            mapped_slots[slot] = other_ids[step_id]
+    return replace(question, **mapped_slots)
 
 
-def _untold(before: RunFacts, after: RunFacts) -> set[str]:
-    """New rights, of which their filings tell; and existing rights that the second run has and does not follow."""
-    old, new = set(rights_of(before)), set(rights_of(after))
-    return (new - old) | ({right.right for one in after.scenario.holdings for right in one.rights} - new)
+def _find_rights_to_skip(before: RunFacts, after: RunFacts) -> set[str]:
+    """Find the new rights, which their filing steps report, and the second run's holdings that it does not follow."""
+    old_rights = set(rights_of(before))
+    new_rights = set(rights_of(after))
+    holdings = {right.right for holding in after.scenario.holdings for right in holding.rights}
+    return (new_rights - old_rights) | (holdings - new_rights)
 
 
-def _is_telling(question: Question, was: Reply, now: Reply) -> bool:
-    """False for a guarantee that broke in neither run and was not tested in one; and once `status` says it all."""
-    values = (was.value, now.value)
+def _is_worth_comparing(question: Question, old_reply: Reply, new_reply: Reply) -> bool:
+    """Return whether a difference between these replies would mean anything.
+
+    It would not for a guarantee that neither run violated and one did not test. If one run lacks a right, the
+    question on its `status` reports that, and the other questions on it add nothing.
+    """
+    values = (old_reply.value, new_reply.value)
     if question.kind == "always":
         return "no" in values or "unknown" not in values
     return question.kind == "status" or not question.right or None not in values
 
 
-def _others(run: RunFacts, shared: Mapping[str, str]) -> tuple[Asked, ...]:
-    """How the steps ended that only this run has."""
-    steps = (step for step in run.steps.values() if step.id not in shared and step.verb != "jump")
-    questions = (
-        Question("decision", proposal=step.id) if step.verb == "propose" else Question("outcome", step=step.id)
-        for step in steps
-    )
-    return tuple(asked(one, reply_to(run, one)) for one in questions)
+def _describe_unmatched_steps(run: RunFacts, shared_ids: Mapping[str, str]) -> tuple[Asked, ...]:
+    """Ask for the outcome of each step that only this run has."""
+    outcomes = []
+    for step in run.steps.values():
+        if step.id in shared_ids or step.verb == "jump":
+            continue
+        is_proposal = step.verb == "propose"
+        question = Question("decision", proposal=step.id) if is_proposal else Question("outcome", step=step.id)
+        outcomes.append(asked(question, reply_to(run, question)))
+    return tuple(outcomes)

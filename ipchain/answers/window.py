@@ -1,4 +1,8 @@
-"""Tells what ledgers entered before news of each other arrived, and in what they still disagree."""
+"""Clauses on the window of inconsistency between linked ledgers, and on what they still disagree about at the end.
+
+"News" is a change on one ledger that a link has to carry to another. An entry is "crossed" if its ledger ruled on it
+before such news arrived, and a single shared ledger would have ruled differently.
+"""
 
 from collections.abc import Iterator
 
@@ -22,135 +26,174 @@ from ipchain.sentences.clauses import (
 from ipchain.sentences.sentence import Sentence
 from ipchain.trace import RecordShown
 
-_MOST_TOLD = 3
+_MAX_CROSSINGS_DESCRIBED = 3
 
 
 def crossings(run: RunFacts) -> Iterator[Sentence]:
-    """The first crossed entries, each with what one ledger decides."""
-    crossed = list(run.crossed.values())
-    yield from (crossing_of(run, one) for one in crossed[:_MOST_TOLD])
-    if rest := len(crossed[_MOST_TOLD:]):
-        yield answer_clause("crossed-more", count=rest)
+    """Describe the first few crossed entries, and count the rest."""
+    all_crossings = list(run.crossed.values())
+    for crossing in all_crossings[:_MAX_CROSSINGS_DESCRIBED]:
+        yield crossing_of(run, crossing)
+    if omitted_count := len(all_crossings[_MAX_CROSSINGS_DESCRIBED:]):
+        yield answer_clause("crossed-more", count=omitted_count)
 
 
-def on_one_ledger(run: RunFacts, one: Crossing) -> Sentence:
-    """For the line of a crossed step."""
-    due = one.on_one_ledger
-    return answer_clause(
-        "line-crossed" if one.outcome.word == "refused" else "line-crossed-contested",
-        outcome=answer_clause(f"crossed-due-{_word(due)}", reason=make_literal_clause(due.reason)),
-        news=answer_clause("act-step", step=one.news) if one.news in run.steps else _news(run, one.news),
-    )
-
-
-def crossing_of(run: RunFacts, one: Crossing) -> Sentence:
-    """What an office did without news of another ledger, and what one ledger decides."""
-    facts = {
-        "office": run.names.office(one.office),
-        "act": _act(run, one),
-        "news": _news(run, one.news),
-    }
-    did = answer_clause("crossed-refused" if one.outcome.word == "refused" else "crossed-entered", **facts)
-    if one.arrived_at is not None:
-        key = "crossed-before" if one.arrived_at > one.at else "crossed-same-block"
-        said = answer_clause(key, did=did, took=round_duration(one.arrived_at - one.at), **facts)
+def on_one_ledger(run: RunFacts, crossing: Crossing) -> Sentence:
+    """Say briefly, for the line of a crossed step, which news came late and how a single ledger would have ruled."""
+    expected = crossing.on_one_ledger
+    outcome = answer_clause(f"crossed-due-{_classify_outcome(expected)}", reason=make_literal_clause(expected.reason))
+    if crossing.news in run.steps:
+        news = answer_clause("act-step", step=crossing.news)
     else:
-        change = run.window.spread.changes.get((one.news_ledger, one.right, one.news))
-        words = sorted({shared_as(key[0]) for key in change.telling}) if change else []
-        why = _why_unheard(run, one.right, (one.news_ledger, one.ledger), words)
-        said = answer_clause("crossed-unheard", did=did, why=why, **facts)
-    due = one.on_one_ledger
-    return join_clauses(
-        (
-            said,
-            answer_clause("crossed-due", outcome=answer_clause(f"crossed-due-{_word(due)}", reason=reason(due.reason))),
-        )
-    )
+        news = _describe_news(run, crossing.news)
+
+    key = "line-crossed" if crossing.outcome.word == "refused" else "line-crossed-contested"
+    return answer_clause(key, outcome=outcome, news=news)
 
 
-def _act(run: RunFacts, one: Crossing) -> Sentence:
-    """Where a sale made the difference, with what it had made of the grantor."""
-    step, news = run.steps[one.reference], run.steps.get(one.news)
-    act, grantor = run.names.act(step), parties_of(step)[0]
-    seller, buyer = parties_of(news) if news is not None and news.verb == "assign" else ("", "")
-    if grantor and (grantor, one.on_one_ledger.reason) == (seller, "not-owner") and step.verb != "assign":
+def crossing_of(run: RunFacts, crossing: Crossing) -> Sentence:
+    """Describe how an office ruled without news from another ledger, and how a single ledger would have ruled."""
+    placeholders = {
+        "office": run.names.office(crossing.office),
+        "act": _act(run, crossing),
+        "news": _describe_news(run, crossing.news),
+    }
+    ruling_key = "crossed-refused" if crossing.outcome.word == "refused" else "crossed-entered"
+    ruling = answer_clause(ruling_key, **placeholders)
+
+    if crossing.arrived_at is not None:
+        key = "crossed-before" if crossing.arrived_at > crossing.at else "crossed-same-block"
+        clause = answer_clause(key, did=ruling, took=round_duration(crossing.arrived_at - crossing.at), **placeholders)
+    else:
+        change = run.window.spread.changes.get((crossing.news_ledger, crossing.right, crossing.news))
+        categories = sorted({shared_as(item_key[0]) for item_key in change.telling}) if change else []
+        cause = _explain_missing_news(run, crossing.right, (crossing.news_ledger, crossing.ledger), categories)
+        clause = answer_clause("crossed-unheard", did=ruling, why=cause, **placeholders)
+
+    expected = crossing.on_one_ledger
+    outcome = answer_clause(f"crossed-due-{_classify_outcome(expected)}", reason=reason(expected.reason))
+    return join_clauses((clause, answer_clause("crossed-due", outcome=outcome)))
+
+
+def _act(run: RunFacts, crossing: Crossing) -> Sentence:
+    """Name the crossed act. If the news was an assignment by or to its grantor, say whether that party was an owner."""
+    step = run.steps[crossing.reference]
+    act = run.names.act(step)
+    grantor = parties_of(step)[0]
+    news_step = run.steps.get(crossing.news)
+    if not grantor or news_step is None or news_step.verb != "assign":
+        return act
+
+    assignor, assignee = parties_of(news_step)
+    if grantor == assignor and crossing.on_one_ledger.reason == "not-owner" and step.verb != "assign":
         return answer_clause("crossed-from-seller", act=act, party=run.names.party(grantor))
-    if grantor and (grantor, one.outcome.reason) == (buyer, "not-owner"):
+    if grantor == assignee and crossing.outcome.reason == "not-owner":
         return answer_clause("crossed-from-buyer", act=act, party=run.names.party(grantor))
     return act
 
 
-def _news(run: RunFacts, reference: str) -> Sentence:
-    """A step, an office's own answer to an extension, or a request of the load."""
-    if (step := run.steps.get(reference)) is None:
+def _describe_news(run: RunFacts, reference: str) -> Sentence:
+    """Name the source of the news: a step, an office's own answer to an extension, or a background request."""
+    step = run.steps.get(reference)
+    if step is None:
         office = reference.rpartition("/")[2]
-        return (
-            answer_clause("news-answer", office=run.names.office(office))
-            if office in run.files
-            else make_literal_clause(reference)
-        )
+        if office in run.files:
+            return answer_clause("news-answer", office=run.names.office(office))
+        return make_literal_clause(reference)
+
     key = f"news-{step.verb}"
-    return (
-        answer_clause(key, office=run.names.office(getattr(step.act, "at_office", "")))
-        if key in answer_clause
-        else run.names.act(step)
-    )
+    if key in answer_clause:
+        return answer_clause(key, office=run.names.office(getattr(step.act, "at_office", "")))
+    return run.names.act(step)
 
 
-def _word(outcome: Outcome) -> str:
+def _classify_outcome(outcome: Outcome) -> str:
+    """Choose the suffix of the sentence key `crossed-due-...`."""
     if outcome.owners:
         return "other-owners"
-    return "refused" if outcome.word == "refused" else "without-claim" if outcome.reason else outcome.word
+    if outcome.word == "refused":
+        return "refused"
+    if outcome.reason:
+        return "without-claim"
+    return outcome.word
 
 
-def _why_unheard(run: RunFacts, right: str, ledgers: tuple[str, str], words: list[str]) -> Sentence:
-    """Why one ledger lacks what the other has of a right. `words` say what that is, as in `shares`."""
-    spread, links = run.window.spread, run.scenario.links
-    if not publishes(run.scenario) and not any((right, link.id) in spread.crossed_links for link in links):
+def _explain_missing_news(run: RunFacts, right: str, ledgers: tuple[str, str], categories: list[str]) -> Sentence:
+    """Say why one ledger lacks the other's data on a right. `categories` name that data, as a link's `shares` do."""
+    spread = run.window.spread
+    links = run.scenario.links
+    links_with_right = [link for link in links if (right, link.id) in spread.crossed_links]
+    if not publishes(run.scenario) and not links_with_right:
         return answer_clause("unheard-edition", edition=run.scenario.law.partition(" ")[0])
-    direct = link_between(links, *ledgers)
-    crossed = [link for link in links if (right, link.id) in spread.crossed_links]
-    for link in [one for one in crossed if one is direct] or crossed:
-        if hidden := [word for word in words if word not in link.shares]:
-            return answer_clause(
-                "unheard-unshared", link=link.id, what=join_with_and(answer_clause(f"shares-{word}") for word in hidden)
-            )
+
+    direct_link = link_between(links, *ledgers)
+    relevant_links = [link for link in links_with_right if link is direct_link] or links_with_right
+    for link in relevant_links:
+        if unshared := [category for category in categories if category not in link.shares]:
+            return answer_clause("unheard-unshared", link=link.id, what=_join_categories(unshared))
     return answer_clause("unheard-on-its-way" if spread.is_on_its_way(right) else "unheard-unpublished")
 
 
+def _join_categories(categories: list[str]) -> Sentence:
+    return join_with_and(answer_clause(f"shares-{category}") for category in categories)
+
+
 def owners_by_ledger(run: RunFacts, right: str) -> dict[str, Owners]:
-    """The owners on each ledger that has the right's title, or a living part of it."""
-    held = {name: part.copy.rights[right] for name, part in run.parts.items() if right in part.copy.rights}
-    return {
-        name: one.title.owners() for name, one in held.items() if one.title_place == "here" or one.live_parts(run.day)
-    }
+    """Find the owners of record on each ledger that holds the right's title, or a live part of the right."""
+    owners = {}
+    for ledger, ledger_facts in run.parts.items():
+        if right not in ledger_facts.copy.rights:
+            continue
+        record = ledger_facts.copy.rights[right]
+        if record.title_place == "here" or record.live_parts(run.day):
+            owners[ledger] = record.title.owners()
+    return owners
 
 
 def disagreements(run: RunFacts) -> Iterator[tuple[str, Sentence]]:
-    """What ledgers show differently of a right at the end, with its cause: its owners, and else its other items."""
+    """Yield each right on which ledgers differ at the end, with a clause on how and why: owners, then other items."""
     for right in run.law.rights:
-        shown = owners_by_ledger(run, right)
-        ledgers = {frozenset(owners): name for name, owners in reversed(shown.items())}
-        if len(ledgers) > 1:
-            owners = (
-                legal_clause("owner-on", owners=owners_of(run, owners), ledger=name) for name, owners in shown.items()
-            )
-            said = legal_clause("ledgers-disagree", right=run.names.right(right), owners=join_with_and(owners))
-            first, second, *_ = ledgers.values()
-            has_two = sum(run.parts[name].copy.rights[right].title_place == "here" for name in shown) > 1
-            yield right, join_clauses((said, None if has_two else _why_unheard(run, right, (first, second), ["title"])))
-    yield from _other_items(run)
+        if clause := _describe_owner_disagreement(run, right):
+            yield right, clause
+    yield from _describe_item_disagreements(run)
 
 
-def _other_items(run: RunFacts) -> Iterator[tuple[str, Sentence]]:
-    shown = {(one.ledger, one.right): set(one.rows) for _, one in run.events(RecordShown)}
-    for right, name in run.window.spread.crossed_links:
-        first, second = next(link.between for link in run.scenario.links if link.id == name)
-        if right in run.law.rights and (first, right) in shown and (second, right) in shown:
-            words = sorted({word for word, _ in shown[first, right] ^ shown[second, right]} - {"title"})
-            if words:
-                what = join_with_and(answer_clause(f"shares-{word}") for word in words)
-                said = answer_clause(
-                    "ledgers-differ-in", right=run.names.right(right), first=first, second=second, what=what
-                )
-                yield right, join_clauses((said, _why_unheard(run, right, (first, second), words)))
+def _describe_owner_disagreement(run: RunFacts, right: str) -> Sentence | None:
+    ledger_owners = owners_by_ledger(run, right)
+    # Reversed, so that the first ledger with these owners stands for all that agree with it.
+    distinct_ledgers = {frozenset(owners): ledger for ledger, owners in reversed(ledger_owners.items())}
+    if len(distinct_ledgers) <= 1:
+        return None
+
+    owner_clauses = (
+        legal_clause("owner-on", owners=owners_of(run, owners), ledger=ledger)
+        for ledger, owners in ledger_owners.items()
+    )
+    clause = legal_clause("ledgers-disagree", right=run.names.right(right), owners=join_with_and(owner_clauses))
+
+    first, second, *_ = distinct_ledgers.values()
+    title_count = sum(run.parts[ledger].copy.rights[right].title_place == "here" for ledger in ledger_owners)
+    cause = None if title_count > 1 else _explain_missing_news(run, right, (first, second), ["title"])
+    return join_clauses((clause, cause))
+
+
+def _describe_item_disagreements(run: RunFacts) -> Iterator[tuple[str, Sentence]]:
+    """Yield each right whose records at the two ends of a link differ in more than the title, with a clause."""
+    records = {(event.ledger, event.right): set(event.rows) for _, event in run.events(RecordShown)}
+    for right, link_id in run.window.spread.crossed_links:
+        first, second = next(link.between for link in run.scenario.links if link.id == link_id)
+        if right not in run.law.rights or (first, right) not in records or (second, right) not in records:
+            continue
+        differing_rows = records[first, right] ^ records[second, right]
+        categories = sorted({category for category, _ in differing_rows} - {"title"})
+        if not categories:
+            continue
+
+        clause = answer_clause(
+            "ledgers-differ-in",
+            right=run.names.right(right),
+            first=first,
+            second=second,
+            what=_join_categories(categories),
+        )
+        yield right, join_clauses((clause, _explain_missing_news(run, right, (first, second), categories)))

@@ -1,0 +1,93 @@
+"""Clauses on the side effects of a step: a priority claim lost, Nice classes refused, designations ended.
+
+`ipchain.answers.steps` appends them to the line that reports the step's outcome.
+"""
+
+from collections.abc import Iterator
+
+from ipchain.answers.grounds import grounds_of, rule_of
+from ipchain.answers.states import consent_lacking, has_fallen
+from ipchain.experiment.facts.run_facts import RunFacts
+from ipchain.experiment.facts.run_law import Change
+from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
+from ipchain.scenario.sections.steps import Extend, Step
+from ipchain.sentences.clauses import answer_clause, format_date, legal_clause
+from ipchain.sentences.sentence import Sentence
+
+
+def describe_side_effects(run: RunFacts, step: Step) -> Iterator[Sentence]:
+    """Describe what a step's entry did besides what it asked for. For a refused step, say whose consent is missing."""
+    if missing_consent := consent_lacking(run, step):
+        yield missing_consent
+
+    offices = list(run.files)
+    for change in sorted(_find_changes(run, step), key=lambda change: offices.index(change.entry.register)):
+        yield from _describe_lost_priority(run, step, change)
+        yield from _describe_lost_classes(run, change)
+        yield from _describe_fallen_designations(run, change)
+
+
+def _find_changes(run: RunFacts, step: Step) -> Iterator[Change]:
+    """Find the change that the step's own entry made and, for an extension, those by the offices' answers."""
+    if not run.law.is_known:
+        return
+
+    awaited_offices: set[str] = set()
+    for change in run.law.changes.get(step.right, ()):
+        entry = change.entry
+        if entry.reference == step.id:
+            awaited_offices = set(step.act.to) if isinstance(step.act, Extend) else set()
+            yield change
+        elif entry.verb in {"answer", "take"} and entry.changed and entry.register in awaited_offices:
+            awaited_offices.remove(entry.register)
+            yield change
+
+
+def _describe_lost_priority(run: RunFacts, step: Step, change: Change) -> Iterator[Sentence]:
+    """Say that a filing lost its priority claim, whether the claim was restored later, and under which rule."""
+    right = change.after
+    if change.entry.verb != "register" or right.basis is None or not right.basis.lost:
+        return
+    reason = right.basis.lost
+
+    final_basis = run.law.rights.get(right.id, right).basis
+    if final_basis is not None and not final_basis.lost:
+        yield answer_clause("line-priority-restored", code=reason)
+    else:
+        ranks_from = right.ranks_from(right.parts[0])
+        yield legal_clause("line-priority-lost", code=reason, day=format_date(ranks_from))
+
+    for grounds in grounds_of(run, step).values():
+        yield rule_of(grounds, reason)
+
+
+def _describe_lost_classes(run: RunFacts, change: Change) -> Iterator[Sentence]:
+    """Name the classes that the right still covers, but that this entry removed from or refused in its register."""
+    before, after = change.before, change.after
+    office = change.entry.register
+    part = after.part(office, change.day)
+    if part is None or not part.is_live:
+        return
+
+    earlier_part = before.part(office, change.day) if before else None
+    earlier_classes = (
+        before.classes_in(earlier_part) if before and earlier_part and earlier_part.is_live else after.scope
+    )
+    missing_classes = set(after.scope).difference(after.classes_in(part))
+    lost_classes = tuple(nice_class for nice_class in earlier_classes if nice_class in missing_classes)
+    if lost_classes:
+        yield legal_clause(
+            "line-classes-lost", classes=lost_classes, count=len(lost_classes), office=run.names.office(office)
+        )
+
+
+def _describe_fallen_designations(run: RunFacts, change: Change) -> Iterator[Sentence]:
+    """Name the designations that were live before this entry, and that fell with their basis."""
+    before, after = change.before, change.after
+    live_before = {part.office for part in before.live_parts(change.day)} if before else set()
+    fallen_after = {part.office for part in after.parts_on(change.day) if has_fallen(after, part)}
+    newly_fallen = (live_before & fallen_after) - {INTERNATIONAL_BUREAU}
+
+    offices = [office for office in run.files if office in newly_fallen]
+    if offices:
+        yield legal_clause("line-fall", offices=run.names.offices(offices), count=len(offices))
