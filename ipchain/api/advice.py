@@ -1,7 +1,8 @@
-"""`ipchain.advise`: which configuration meets the needs of a consortium.
+"""`ipchain.advise`: find the consensus and governance configuration that meets a consortium's requirements ("needs").
 
-a = ipchain.advise("six-offices")
-a.answer, a.register, a.decisions, a.findings, a.save("runs")
+advice = ipchain.advise("six-offices")
+advice.answer, advice.register, advice.decisions, advice.findings
+advice.save("runs")
 """
 
 from collections.abc import Mapping
@@ -19,7 +20,7 @@ from ipchain.api.scenario_data import data_of
 from ipchain.api.table import Table
 from ipchain.consensus.catalogue import MODELS
 from ipchain.errors import UsageError
-from ipchain.experiment.advice import advice as found
+from ipchain.experiment.advice import advice as advice_model
 from ipchain.experiment.advice import search
 from ipchain.experiment.comparisons.finished_runs import RunCache
 from ipchain.report import tables
@@ -47,7 +48,7 @@ _COLUMNS: Final = (
 
 
 class Tolerance(NamedTuple):
-    """What theory promises: a `quorum` decides, any `down` offices may stop, and `dishonest` ones may lie."""
+    """The theoretical bounds: the size of a `quorum`, and how many offices may be `down` or Byzantine (`dishonest`)."""
 
     quorum: int
     down: int
@@ -55,11 +56,12 @@ class Tolerance(NamedTuple):
 
 
 def tolerance(model: str, offices: int) -> Tolerance:
-    """What a consensus model promises among so many offices of equal weight. Raises UsageError."""
-    described, members = MODELS[one_of(model, "model", tuple(MODELS))], whole_number(offices, "offices")
-    if members < described.smallest:
-        raise UsageError(f"{model} needs at least {described.smallest} offices, not {members}")
-    return Tolerance(described.quorum(members), described.spare(members), described.liars(members))
+    """Compute the fault tolerance of a consensus model for so many offices of equal weight. Raises UsageError."""
+    protocol = MODELS[one_of(model, "model", tuple(MODELS))]
+    member_count = whole_number(offices, "offices")
+    if member_count < protocol.smallest:
+        raise UsageError(f"{model} needs at least {protocol.smallest} offices, not {member_count}")
+    return Tolerance(protocol.quorum(member_count), protocol.spare(member_count), protocol.liars(member_count))
 
 
 def advise(
@@ -71,41 +73,44 @@ def advise(
     progress: Watching = None,
     finished: str | Path | None = None,
 ) -> "Advice":
-    """Try every candidate against a needs file, a shipped one by name, or a mapping with its keys. Blocks.
+    """Test every candidate configuration against the needs, and block until that is done.
 
-    `jobs`, `scheduler`, `progress` and `finished` are those of `compare`.
+    `needs` is a needs file, the name of a shipped one, or a mapping with the keys of such a file.
+    `jobs`, `scheduler`, `progress` and `finished` are as in `compare`.
     Raises ScenarioError before any run, UsageError, ComputerError and InvariantViolation.
     """
     if isinstance(needs, Mapping):
-        keys = data_of(needs)
-        assert isinstance(keys, dict)
-        file = load_needs(ScenarioSource("advice", f"advice{NEEDS_SUFFIX}", yaml_text(keys).encode(), no_neighbour))
+        data = data_of(needs)
+        assert isinstance(data, dict)
+        source = ScenarioSource("advice", f"advice{NEEDS_SUFFIX}", yaml_text(data).encode(), no_neighbour)
+        needs_file = load_needs(source)
     elif isinstance(needs, str | Path):
-        file = load_needs(needs)
+        needs_file = load_needs(needs)
     else:
         raise UsageError(f"needs are a path, a name or a mapping, not {type(needs).__name__}")
+
     stopwatch = Stopwatch()
     with progress_display(progress, "advising") as on_progress:
         advised = search.advise(
-            file if seed is None else replace(file, seed=whole_number(seed, "a seed")),
+            needs_file if seed is None else replace(needs_file, seed=whole_number(seed, "a seed")),
             where=worker_pool(jobs, scheduler),
             cache=None if finished is None else RunCache(Path(finished)),
             progress=on_progress,
         )
-    told = f"ipchain.advise({file.path!r}, seed={advised.needs.seed})"
-    return Advice(advised, stopwatch.invocation(told))
+    command = f"ipchain.advise({needs_file.path!r}, seed={advised.needs.seed})"
+    return Advice(advised, stopwatch.invocation(command))
 
 
 class Advice:
-    """The answer to a needs file."""
+    """The configuration that is recommended for a needs file, with the findings and runs behind it."""
 
     def __init__(self, advised: search.Advised, invocation: Invocation) -> None:
         self._advised = advised
         self._invocation = invocation
 
     @property
-    def data(self) -> found.Advice:
-        """All that was found, as `ipchain advise --json` prints it."""
+    def data(self) -> advice_model.Advice:
+        """The complete result, as `ipchain advise --json` prints it."""
         return self._advised.advice
 
     @property
@@ -120,12 +125,12 @@ class Advice:
 
     @property
     def register(self) -> str | None:
-        """How to keep the register, such as `hub`, `hub-witness` or `raft-linked`; None if nothing fits."""
+        """The recommended architecture, such as `hub`, `hub-witness` or `raft-linked`; None if nothing fits."""
         return self.data.register.choice or None
 
     @property
     def decisions(self) -> str | None:
-        """How to decide, such as `three-quarters`, `offices-7-of-8` or `own-rule`; None if nothing fits."""
+        """The recommended voting rule, such as `three-quarters`, `offices-7-of-8` or `own-rule`; None if none fits."""
         return self.data.decisions.choice or None
 
     @property
@@ -137,24 +142,25 @@ class Advice:
     def findings(self) -> Table:
         """One row for each candidate and need."""
         rows = tuple(
-            (row.name, one.need, not one.reason, one.reason, one.value, one.bound, one.replay)
-            for row in (*self.data.register.rows, *self.data.decisions.rows)
-            for one in row.results
+            (candidate.name, result.need, not result.reason, result.reason, result.value, result.bound, result.replay)
+            for candidate in (*self.data.register.rows, *self.data.decisions.rows)
+            for result in candidate.results
         )
         return Table(tables.Table("findings", "candidate x need", _COLUMNS, rows))
 
     @cached_property
     def comparison(self) -> Comparison:
         """The runs, as a comparison with a cell for each trial."""
-        made = self._advised.comparison()
-        return Comparison(made, Scenario(made.scenario, allow_large=True))
+        comparison = self._advised.comparison()
+        return Comparison(comparison, Scenario(comparison.scenario, allow_large=True))
 
     def save(self, runs: str | Path = "runs", *, language: str = "") -> Path:
-        """Write the folder with the sheet and the exclusions below `runs`, and return it. Raises ComputerError."""
+        """Write the advice page and the excluded candidates to a folder in `runs`; return it. Raises ComputerError."""
         ready(Path(runs))
-        comparison, command = self._advised.comparison(), self._invocation.command[0]
-        wanted = language_of(language) if language else None
-        return file_comparison(comparison, Path(runs), self._invocation, command, language=wanted).folder
+        comparison = self._advised.comparison()
+        command = self._invocation.command[0]
+        page_language = language_of(language) if language else None
+        return file_comparison(comparison, Path(runs), self._invocation, command, language=page_language).folder
 
     def __repr__(self) -> str:
         return f"Advice({self.data.name}: {self.answer})"

@@ -12,39 +12,46 @@ Option = TypeVar("Option", bound=str)
 
 
 def native(value: object) -> object:
-    """A NumPy scalar, an array or a series as a Python value or list. Other values are unchanged."""
+    """Convert a NumPy scalar, an array or a series to a Python value or list. Return other values unchanged."""
     for method in ("tolist", "to_list", "to_pylist", "as_py"):
         if hasattr(value, method):
             return getattr(value, method)()
     return value
 
 
-def whole_number(value: object, what: str, least: int | None = None) -> int:
-    """The value as an int. NumPy's whole floats count, because pandas rows hold integers so. Raises UsageError."""
+def whole_number(value: object, label: str, minimum: int | None = None) -> int:
+    """Convert the value to an int, or raise a UsageError that calls it `label`.
+
+    NumPy floats without a fraction are accepted, because pandas rows hold integers as such floats.
+    """
     number = native(value)
-    if number is not value and isinstance(number, float) and number.is_integer():
+    was_converted = number is not value
+    if was_converted and isinstance(number, float) and number.is_integer():
         number = int(number)
-    if isinstance(number, bool) or not isinstance(number, int) or (least is not None and number < least):
-        raise UsageError(f"{what} is a whole number{'' if least is None else f' from {least}'}; {value!r} is not")
+
+    if isinstance(number, bool) or not isinstance(number, int) or (minimum is not None and number < minimum):
+        bound = "" if minimum is None else f" from {minimum}"
+        raise UsageError(f"{label} is a whole number{bound}; {value!r} is not")
     return int(number)
 
 
 def speed_factor(value: object) -> Fraction:
-    """The speed of a live run as a fraction. Raises UsageError."""
+    """Parse the speed of a live run as a positive fraction. Raises UsageError."""
     with suppress(ValueError, ZeroDivisionError):
-        if (speed := Fraction(str(value))) > 0:
+        speed = Fraction(str(value))
+        if speed > 0:
             return speed
     raise UsageError(f"speed is a number above 0, or 'max'; {value!r} is not")
 
 
 def need_matplotlib() -> None:
-    """Raise ComputerError if it is not installed."""
+    """Raise ComputerError if Matplotlib is not installed."""
     if find_spec("matplotlib") is None:
         raise ComputerError("plots need Matplotlib, which is not installed: pip install matplotlib")
 
 
-def one_of(value: Option, what: str, options: Sequence[Option]) -> Option:
-    """The option that equals the value. Raises UsageError."""
+def one_of(value: Option, label: str, options: Sequence[Option]) -> Option:
+    """Return the option that equals the value, or raise a UsageError that calls the value `label`."""
     if value not in options:
-        raise UsageError(f"{what} is one of {', '.join(options)}; {value!r} is not")
+        raise UsageError(f"{label} is one of {', '.join(options)}; {value!r} is not")
     return options[options.index(value)]

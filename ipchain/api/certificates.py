@@ -23,9 +23,9 @@ def certify(
 ) -> "list[WrittenCertificate]":
     """Write certificates into the folder `out`. Each has a `path`, a `keys_path` and a `verification`.
 
-    `source` is a result, a scenario, the folder of a run or that of a running office. A run is played again with
-    Ed25519 signatures. Without `right` it gives what its `certify` steps issued; with one, `office` certifies the
-    newest entry on that right, or on a batch of its `goods`, at the end.
+    `source` is a result, a scenario, the folder of a run or that of a running office. A run is repeated with Ed25519
+    signatures. Without `right`, the certificates are those that its `certify` steps issued. With `right`, `office`
+    certifies the newest entry on that right, or on a batch of its `goods`, at the end of the run.
 
     Raises UsageError, ScenarioError and ComputerError.
     """
@@ -36,8 +36,8 @@ def certify(
     if isinstance(source, Result):
         source = source.scenario
     is_folder = isinstance(source, str | Path) and os.path.isdir(source)  # noqa: PTH112 - a text may be too long for a path
-    named = Path(str(source)) if is_folder else asked_of(source).value
-    return write_certificates(named, Path(out), right=right, office=office, goods=goods, force=force)
+    folder_or_scenario = Path(str(source)) if is_folder else asked_of(source).value
+    return write_certificates(folder_or_scenario, Path(out), right=right, office=office, goods=goods, force=force)
 
 
 def verify(certificate: bytes | str | Path, keys: bytes | str | Path) -> Verification:
@@ -45,4 +45,5 @@ def verify(certificate: bytes | str | Path, keys: bytes | str | Path) -> Verific
 
     The result is true only for a genuine certificate of real offices. Raises UsageError if a file cannot be opened.
     """
-    return verify_certificate(*(one if isinstance(one, bytes) else bytes_of(Path(one)) for one in (certificate, keys)))
+    contents = (file if isinstance(file, bytes) else bytes_of(Path(file)) for file in (certificate, keys))
+    return verify_certificate(*contents)

@@ -1,9 +1,10 @@
 """`ipchain.compare`: run every cell of a scenario with the same seeds.
 
-    c = ipchain.compare(s, jobs=8, progress=True)
-    c.summary("time_to_final.p95")
-    c.difference("time_to_final.p95", baseline={"consensus": "raft"})
+    comparison = ipchain.compare(scenario, jobs=8, progress=True)
+    comparison.summary("time_to_final.p95")
+    comparison.difference("time_to_final.p95", baseline={"consensus": "raft"})
 
+A cell is one combination of the compared settings. A figure is one statistic of a metric, such as `time_to_final.p95`.
 Each run is one sample. Cells share their seeds, so differences are paired.
 """
 
@@ -48,10 +49,10 @@ if TYPE_CHECKING:
 Watching = bool | Callable[[Standing], None] | None
 """True prints progress; a function is called after every run."""
 
-_NAMES: Final = (
-    *("answer", "baseline", "cells", "difference", "ended", "expectations", "figures", "left_over", "made", "ok"),
-    *("plot", "runs", "scenario", "seeds", "summary", "verdict", "verdict_of"),
-)
+_PUBLIC_NAMES: Final = (
+    "answer", "baseline", "cells", "difference", "ended", "expectations", "figures", "left_over", "made", "ok",
+    "plot", "runs", "scenario", "seeds", "summary", "verdict", "verdict_of",
+)  # fmt: skip
 
 
 def compare(
@@ -74,37 +75,38 @@ def compare(
     liars: PluginSources = (),
     voters: PluginSources = (),
 ) -> "Comparison":
-    """Run every cell with every seed and judge the results. Blocks; also works in a notebook.
+    """Run every cell with every seed and check the results. Blocks; also works in a notebook.
 
     `jobs` is the number of processes, by default one per processor; `scheduler` uses a Dask cluster instead. `finished`
-    is a cache file: with it, an interrupted or extended comparison plays only the missing runs. No run starts after
+    is a cache file: with it, an interrupted or extended comparison makes only the missing runs. No run starts after
     `wall_time_us` of real time; None means the file's budget. An interruption returns the results so far.
     `allow_code` and the plugins in `models`, `checks` and so on are as in `load`.
 
     Raises UsageError for a scenario without `compare`, ScenarioError, ComputerError and InvariantViolation.
     """
-    asked = asked_of(
+    loaded = asked_of(
         scenario,
         allow_code=allow_code,
         handed=Handed(models, checks, metrics, governance, loads, delays, liars, voters),
     )
-    where = worker_pool(jobs, scheduler)
-    if not can_fork() and any(is_unwritten(raw) for plugin in asked.value.plugins for _, raw in plugin.files):
-        where = WorkerPool(1, where.scheduler)  # only a forked worker would have that plugin
+    workers = worker_pool(jobs, scheduler)
+    if not can_fork() and any(is_unwritten(source) for plugin in loaded.value.plugins for _, source in plugin.files):
+        workers = WorkerPool(1, workers.scheduler)  # a plugin without source code reaches only a forked worker
+
     with progress_display(progress, "comparing") as on_progress:
-        made = experiment.compare(
-            asked.value,
-            seeds=asked.seeds if asked.compares else None,
-            where=where,
+        results = experiment.compare(
+            loaded.value,
+            seeds=loaded.seeds if loaded.compares else None,
+            where=workers,
             signatures=one_of(signatures, "signatures", get_args(Signatures)),
             strict=bool(strict),
             cache=None if finished is None else RunCache(Path(finished)),
             budget_us=None if wall_time_us is None else int(wall_time_us),
-            allow_large=asked.allow_large,
+            allow_large=loaded.allow_large,
             progress=on_progress,
             reader=short_reply,
         )
-    return Comparison(made, asked)
+    return Comparison(results, loaded)
 
 
 class Comparison:
@@ -116,7 +118,7 @@ class Comparison:
 
     @property
     def scenario(self) -> Scenario:
-        """What was compared."""
+        """The scenario that was compared."""
         return self._scenario
 
     @property
@@ -136,12 +138,12 @@ class Comparison:
 
     @property
     def figures(self) -> tuple[str, ...]:
-        """Every figure that the runs have: what `summary` and `difference` can be asked for."""
+        """The names of all measured statistics, which `summary` and `difference` accept."""
         return figures_of(self._made.runs)
 
     @cached_property
     def answer(self) -> ComparisonAnswer:
-        """What the runs showed: `.text()`, `.text("zh")`, `.register`, `.differences`, and what is `.unknown`."""
+        """The conclusion: `.text()`, `.text("zh")`, `.register`, `.differences`, and what remains `.unknown`."""
         return answer_of(comparison_summary(self._made))
 
     @property
@@ -151,27 +153,27 @@ class Comparison:
 
     @property
     def ok(self) -> bool:
-        """True only when everything that must hold was tested and holds."""
+        """True only if every required check was tested and holds."""
         return self._made.ok
 
     @property
     def ended(self) -> Ended:
-        """`completed`, or why not every run was made."""
+        """`completed`, or the reason why the comparison stopped early."""
         return self._made.ended
 
     @property
     def left_over(self) -> int:
-        """How many runs were never made."""
+        """The number of planned runs that were never made."""
         return self._made.left_over
 
     @property
     def made(self) -> int:
-        """How many runs were played now; the others were finished before."""
+        """The number of runs that this call made; the others came from the cache."""
         return self._made.made
 
     def verdict_of(self, cell: str | Mapping[str, str]) -> VerdictWord:
-        """The verdict over one cell, by its name or its variants. Raises NoSuchName."""
-        return self._made.verdict_of(Baseline(self._made, cell).one())
+        """Return the verdict on one cell, given by its name or its variants. Raises NoSuchName."""
+        return self._made.verdict_of(Baseline(self._made, cell).find_single_cell())
 
     @cached_property
     def runs(self) -> Table:
@@ -184,18 +186,18 @@ class Comparison:
         return Table(expectations_table(self._made))
 
     def summary(self, figure: str = "") -> Table:
-        """One row for each cell: mean with its interval, median, spread. Without a name, every compared figure.
+        """Tabulate a figure by cell: mean with confidence interval, median and range. By default, all compared figures.
 
         Raises UsageError for a figure that no run has.
         """
         return Table(summary_table(self._made, figure))
 
     def difference(self, figure: str, *, baseline: str | Mapping[str, str] = "", paired: Literal[True] = True) -> Table:
-        """One row for each cell: the figure less that of the baseline, seed by seed, with its interval.
+        """Tabulate each cell's mean difference from the baseline, paired by seed, with its confidence interval.
 
-        `baseline` is a cell, by name, or variants of some axes: `{"consensus": "raft"}` compares every cell with the
-        one that differs from it in the consensus alone. P-values are adjusted (Holm) over the rows. Only pairs are
-        offered: cells share their seeds, and leaving that unused would only widen the intervals.
+        `baseline` is the name of a cell, or variants of some axes: `{"consensus": "raft"}` compares every cell with the
+        one that differs from it in the consensus alone. P-values are adjusted (Holm) over the rows. Only paired
+        differences are offered: cells share their seeds, and ignoring that would only widen the intervals.
         """
         if not paired:
             raise UsageError("the cells share their seeds, so only paired differences are offered: paired=True")
@@ -222,40 +224,42 @@ class Comparison:
         summary = self.summary(figure or self._made.comparing.figures[0].name)
         settings = settings_of(self._made.scenario, self._made.cells)
         kind = one_of(kind, "kind", ("lines", "distribution"))
-        if x in settings or x.partition(".")[0] not in {name.partition(".")[0] for name in self.figures}:
+        metric_names = {name.partition(".")[0] for name in self.figures}
+        is_x_a_figure = x not in settings and x.partition(".")[0] in metric_names
+        if not is_x_a_figure:
             return plot_comparison(summary, self.runs, settings, {}, kind, x, line, log=log)
-        swept = [*numbers_of(self._made.scenario, self._made.cells)]
-        numbers = {name: one.values for one in reversed(swept) for name in (one.axis, one.path) if one.is_everywhere}
-        return plot_comparison(summary, self.runs, settings, numbers, kind, self.summary(x), line, log=log)
+
+        swept_values = {}
+        for sweep in reversed([*numbers_of(self._made.scenario, self._made.cells)]):
+            if sweep.is_everywhere:
+                swept_values[sweep.axis] = swept_values[sweep.path] = sweep.values
+        return plot_comparison(summary, self.runs, settings, swept_values, kind, self.summary(x), line, log=log)
 
     def __repr__(self) -> str:
-        made = f"{len(self.cells)} cells, {len(self.seeds)} seeds, {len(self._made.runs)} runs"
+        counts = f"{len(self.cells)} cells, {len(self.seeds)} seeds, {len(self._made.runs)} runs"
         # Without figures, nothing is resampled.
         answer = answer_of(comparison_summary(self._made, figures=()))
-        broken = "" if answer.register == "whole" else f"; {answer.sentences[0].en}"
-        return f"Comparison({self.scenario.name}, {made}: {self.verdict}, {self.ended}{broken})"
+        register_warning = "" if answer.register == "whole" else f"; {answer.sentences[0].en}"
+        return f"Comparison({self.scenario.name}, {counts}: {self.verdict}, {self.ended}{register_warning})"
 
     def _repr_html_(self) -> Markup:
-        made = self._made
-        registers = registers_of(comparison_summary(made, figures=()))
-        cells = [
-            (
-                name,
-                verdict_word(made.verdict_of(name), registers[name]),
-                sum(made.word_of(run) == "holds" for run in made.runs_of(name)),
-                len(made.runs_of(name)),
-            )
-            for name in self.cells
-        ]
+        results = self._made
+        registers = registers_of(comparison_summary(results, figures=()))
+        cells = []
+        for name in self.cells:
+            cell_verdict = verdict_word(results.verdict_of(name), registers[name])
+            runs = results.runs_of(name)
+            passed_count = sum(results.word_of(run) == "holds" for run in runs)
+            cells.append((name, cell_verdict, passed_count, len(runs)))
         verdict = verdict_word(self.verdict, self.answer.register)
         return rendered("comparison.html.j2", comparison=self, verdict=verdict, cells=cells)
 
     def __dir__(self) -> list[str]:
-        return list(_NAMES)
+        return list(_PUBLIC_NAMES)
 
 
 def worker_pool(jobs: int | None, scheduler: str) -> WorkerPool:
-    """The workers that these arguments ask for. Raises UsageError."""
+    """Build the worker pool that these arguments describe. Raises UsageError."""
     jobs = None if jobs is None else whole_number(jobs, "jobs")
     if jobs is not None and scheduler:
         raise UsageError("jobs and scheduler exclude each other: a cluster knows how many workers it has")
@@ -265,10 +269,10 @@ def worker_pool(jobs: int | None, scheduler: str) -> WorkerPool:
 
 
 def progress_display(progress: Watching, name: str) -> AbstractContextManager[Callable[[Standing], None] | None]:
-    """The callback that shows progress under this name."""
+    """Return a context manager that gives the progress callback, or None if no progress is wanted."""
     if callable(progress):
         return nullcontext(progress)
     if not progress:
         return nullcontext(None)
-    shown = comparison_progress.bar if sys.stdout.isatty() else comparison_progress.plain_lines
-    return shown(sys.stdout, name)
+    display = comparison_progress.bar if sys.stdout.isatty() else comparison_progress.plain_lines
+    return display(sys.stdout, name)

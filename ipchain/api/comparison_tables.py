@@ -1,6 +1,7 @@
-"""Figures of a comparison as tables: estimates with intervals for each cell, differences between cells.
+"""The tables of a comparison: estimates with confidence intervals for each cell, and differences between cells.
 
-Not here: the statistics (`ipchain.metrics`) and weighing runs (`ipchain.experiment.comparisons.estimates`).
+A cell is one combination of the compared settings. A figure is one statistic of a metric, such as `time_to_final.p95`.
+The statistics are computed in `ipchain.metrics` and `ipchain.experiment.comparisons.estimates`.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -29,127 +30,151 @@ from ipchain.report.tables import Column, Table, Value
 from ipchain.scenario.sections.comparison import Compared
 from ipchain.suggestions import did_you_mean
 
-_SPREAD: Final = (
+_INTERVAL_COLUMNS: Final = (
     Column("low", "number", "lower end of the interval"),
     Column("high", "number", "upper end of the interval"),
     Column("confidence", "number", "how sure the interval is to be, as a share of 1"),
     Column("no_interval", "text", "why there is no interval; empty where there is one"),
     Column("unit", "text", "us are microseconds, share is a share of 1"),
 )
-_SUMMARY: Final = (
+_SUMMARY_COLUMNS: Final = (
     Column("n", "whole", "runs that have a number"),
     Column("estimate", "number", "mean over the runs"),
-    *_SPREAD,
+    *_INTERVAL_COLUMNS,
     Column("median", "number", "median of the runs"),
     Column("least", "number", "least of the runs"),
     Column("greatest", "number", "greatest of the runs"),
     Column("half_width", "number", "half the interval over the mean, as a share of 1"),
     Column("more_runs", "whole", "how many more runs would probably bring that down to 5 %"),
 )
-_DIFFERENCE: Final = (
+_DIFFERENCE_COLUMNS: Final = (
     Column("baseline", "text", "the cell it is compared with"),
     Column("n", "whole", "seeds that both cells have a number for"),
     Column("estimate", "number", "mean of the differences, cell less baseline"),
-    *_SPREAD,
+    *_INTERVAL_COLUMNS,
     Column("p", "number", "two-sided sign-flip test"),
     Column("adjusted_p", "number", "Holm's, over the rows of this table"),
 )
 
 
 class Baseline:
-    """Which cell each cell is compared with: a cell by name or variants of axes; empty is the comparison's own."""
+    """Selects the cell that each cell is compared with."""
 
-    def __init__(self, comparison: Comparison, wanted: str | Mapping[str, str]) -> None:
-        """Raises NoSuchName for a cell, an axis or a variant that is not there."""
-        self._cells = {name: dict(cell.cell) for name, cell in comparison.cells.items()}
-        if isinstance(wanted, str):
-            name = wanted or comparison.baseline
-            if name not in self._cells:
-                raise NoSuchName("cell in this comparison", name, self._cells)
-            self._wanted: dict[str, str] = self._cells[name]
+    def __init__(self, comparison: Comparison, selector: str | Mapping[str, str]) -> None:
+        """Select a cell by name, or by the variants of some axes. An empty name selects the comparison's baseline.
+
+        Raises NoSuchName for an unknown cell, axis or variant.
+        """
+        self._variants_by_cell = {name: dict(cell.cell) for name, cell in comparison.cells.items()}
+        if isinstance(selector, str):
+            name = selector or comparison.baseline
+            if name not in self._variants_by_cell:
+                raise NoSuchName("cell in this comparison", name, self._variants_by_cell)
+            self._baseline_variants: dict[str, str] = self._variants_by_cell[name]
             return
-        for axis, variant in wanted.items():
-            known = {choice[axis] for choice in self._cells.values() if axis in choice}
-            if not known:
-                raise NoSuchName("axis in this comparison", axis, next(iter(self._cells.values())))
-            if variant not in known:
-                raise NoSuchName(f"cell whose {axis} is", variant, sorted(known))
-        self._wanted = dict(wanted)
 
-    def one(self) -> str:
-        """The only cell that is meant. Raises UsageError where it is more than one."""
-        found = [name for name, choice in self._cells.items() if self._wanted.items() <= choice.items()]
-        if len(found) != 1:
-            raise UsageError(f"{len(found)} cells are meant; the cells are {', '.join(self._cells)}")
-        return found[0]
+        for axis, variant in selector.items():
+            known_variants = {variants[axis] for variants in self._variants_by_cell.values() if axis in variants}
+            if not known_variants:
+                raise NoSuchName("axis in this comparison", axis, next(iter(self._variants_by_cell.values())))
+            if variant not in known_variants:
+                raise NoSuchName(f"cell whose {axis} is", variant, sorted(known_variants))
+        self._baseline_variants = dict(selector)
 
-    def pairs(self) -> Iterator[tuple[str, str]]:
-        """Each cell that is compared, and the one it is compared with."""
-        for name, choice in self._cells.items():
-            other = {**choice, **self._wanted}
-            found = next((cell for cell, known in self._cells.items() if known == other), None)
-            if found is not None and found != name:
-                yield name, found
+    def find_single_cell(self) -> str:
+        """Find the name of the selected cell. Raises UsageError unless exactly one matches."""
+        cells = self._variants_by_cell
+        matches = [name for name, variants in cells.items() if self._baseline_variants.items() <= variants.items()]
+        if len(matches) != 1:
+            raise UsageError(f"{len(matches)} cells are meant; the cells are {', '.join(cells)}")
+        return matches[0]
+
+    def list_pairs(self) -> Iterator[tuple[str, str]]:
+        """Yield the name of each cell that has a baseline other than itself, with the name of that baseline."""
+        cells = self._variants_by_cell
+        for name, variants in cells.items():
+            wanted_variants = variants | self._baseline_variants
+            baseline = next((candidate for candidate in cells if cells[candidate] == wanted_variants), None)
+            if baseline is not None and baseline != name:
+                yield name, baseline
 
 
-def summary_table(comparison: Comparison, figure: str) -> Table:
-    """One row for each figure and cell. Raises UsageError for a figure that no run has."""
-    figures = (_figure(comparison, figure),) if figure else comparison.comparing.figures
+def summary_table(comparison: Comparison, figure_name: str) -> Table:
+    """Build a table with one row per figure and cell. An empty name means all compared figures.
+
+    Raises UsageError for a figure that no run has.
+    """
+    figures = (_find_figure(comparison, figure_name),) if figure_name else comparison.comparing.figures
     rows: list[tuple[Value, ...]] = []
     for cell in comparison.cells:
-        # Cell by cell: differences are not asked for, and would take most of the time.
-        told = figures_told(weigh({cell: comparison.runs_of(cell)}, figures, cell, _bootstrap(comparison)))
-        rows += [(one.name, *_named(comparison, cell), *_summary(one.cells[0], one.unit, comparison)) for one in told]
-    rows.sort(key=lambda row: [one.name for one in figures].index(str(row[0])))
-    return with_swept(Table("summary", "figure x cell", (*_head(comparison), *_SUMMARY), tuple(rows)), comparison)
+        # One cell at a time: differences between cells are not needed here, and would take most of the time.
+        estimates = weigh({cell: comparison.runs_of(cell)}, figures, cell, _build_bootstrap(comparison))
+        for summary in figures_told(estimates):
+            values = _list_summary_values(summary.cells[0], summary.unit, comparison)
+            rows.append((summary.name, *_list_cell_keys(comparison, cell), *values))
+
+    figure_names = [figure.name for figure in figures]
+    rows.sort(key=lambda row: figure_names.index(str(row[0])))
+    columns = (*_list_key_columns(comparison), *_SUMMARY_COLUMNS)
+    return with_swept(Table("summary", "figure x cell", columns, tuple(rows)), comparison)
 
 
-def difference_table(comparison: Comparison, figure: str, baseline: Baseline) -> Table:
-    """One row for each cell and the one it is compared with. Raises UsageError where there is nothing to compare."""
-    chosen = _figure(comparison, figure)
-    pairs = tuple(baseline.pairs())
+def difference_table(comparison: Comparison, figure_name: str, baseline: Baseline) -> Table:
+    """Build a table with one row per cell and its baseline. Raises UsageError if there is nothing to compare."""
+    figure = _find_figure(comparison, figure_name)
+    pairs = tuple(baseline.list_pairs())
     if not pairs:
         raise UsageError("no two cells of this comparison differ in that alone; name another baseline")
-    found = _adjusted(_differences(comparison, chosen, pairs))
-    (told,) = figures_told(Estimates(comparison.baseline, (chosen,), (), found))
-    rows = tuple(
-        (told.name, *_named(comparison, one.cell), *_row(one, told.unit, comparison)) for one in told.differences
-    )
-    return with_swept(Table("difference", "cell x baseline", (*_head(comparison), *_DIFFERENCE), rows), comparison)
+
+    adjusted_differences = _adjust_p_values(_estimate_differences(comparison, figure, pairs))
+    (summary,) = figures_told(Estimates(comparison.baseline, (figure,), (), adjusted_differences))
+    rows: list[tuple[Value, ...]] = []
+    for difference in summary.differences:
+        values = _list_difference_values(difference, summary.unit, comparison)
+        rows.append((summary.name, *_list_cell_keys(comparison, difference.cell), *values))
+
+    columns = (*_list_key_columns(comparison), *_DIFFERENCE_COLUMNS)
+    return with_swept(Table("difference", "cell x baseline", columns, tuple(rows)), comparison)
 
 
-def _differences(comparison: Comparison, figure: Compared, pairs: Sequence[tuple[str, str]]) -> tuple[Difference, ...]:
-    values = {
-        (figure, name): {
-            run.seed: value for run in comparison.runs_of(name) if (value := run.figure(figure.name)) is not None
-        }
-        for name in comparison.cells
-    }
-    return differences(values, [(figure, cell, other) for cell, other in pairs], _bootstrap(comparison))
+def _estimate_differences(
+    comparison: Comparison, figure: Compared, pairs: Sequence[tuple[str, str]]
+) -> tuple[Difference, ...]:
+    samples = {}
+    for cell in comparison.cells:
+        values_by_seed = {}
+        for run in comparison.runs_of(cell):
+            value = run.figure(figure.name)
+            if value is not None:
+                values_by_seed[run.seed] = value
+        samples[figure, cell] = values_by_seed
+    return differences(samples, [(figure, cell, baseline) for cell, baseline in pairs], _build_bootstrap(comparison))
 
 
-def _adjusted(found: Sequence[Difference]) -> tuple[Difference, ...]:
-    adjusted = holm({one.cell: one.paired.test.p for one in found if one.paired.test is not None})
-    return tuple(replace(one, adjusted_p=adjusted.get(one.cell)) for one in found)
+def _adjust_p_values(estimates: Sequence[Difference]) -> tuple[Difference, ...]:
+    """Correct the p-values for multiple comparisons, by Holm's method."""
+    p_values = {estimate.cell: estimate.paired.test.p for estimate in estimates if estimate.paired.test is not None}
+    adjusted_p_values = holm(p_values)
+    return tuple(replace(estimate, adjusted_p=adjusted_p_values.get(estimate.cell)) for estimate in estimates)
 
 
-def _figure(comparison: Comparison, name: str) -> Compared:
-    known = figures_of(comparison.runs)
-    figure = figure_named(name, known)
+def _find_figure(comparison: Comparison, name: str) -> Compared:
+    known_names = figures_of(comparison.runs)
+    figure = figure_named(name, known_names)
     if isinstance(figure, InvalidValue):
         raise UsageError(f"{figure.message}; {figure.note}".removesuffix("; "))
-    if figure.name not in known:
-        hint = describe_how_to_measure(figure) or did_you_mean(figure.name, known) or "c.figures has what there is"
-        raise UsageError(f"no run of this comparison has {figure.name}; {hint}")
+    if figure.name not in known_names:
+        hint = describe_how_to_measure(figure) or did_you_mean(figure.name, known_names)
+        raise UsageError(f"no run of this comparison has {figure.name}; {hint or 'c.figures has what there is'}")
     return figure
 
 
-def _bootstrap(comparison: Comparison) -> Bootstrap:
-    comparing = comparison.comparing
-    return Bootstrap(comparison.scenario.seed, comparing.confidence, comparing.resamples)
+def _build_bootstrap(comparison: Comparison) -> Bootstrap:
+    settings = comparison.comparing
+    return Bootstrap(comparison.scenario.seed, settings.confidence, settings.resamples)
 
 
-def _head(comparison: Comparison) -> tuple[Column, ...]:
+def _list_key_columns(comparison: Comparison) -> tuple[Column, ...]:
     return (
         Column("figure", "text", "metric.statistic"),
         Column("cell", "text", "name of the cell"),
@@ -157,24 +182,26 @@ def _head(comparison: Comparison) -> tuple[Column, ...]:
     )
 
 
-def _named(comparison: Comparison, cell: str) -> tuple[str, ...]:
+def _list_cell_keys(comparison: Comparison, cell: str) -> tuple[str, ...]:
+    """List the cell's name, then its variant on each axis."""
     return (cell, *(variant for _, variant in comparison.cells[cell].cell))
 
 
-def _summary(one: FigureInCell, unit: str, comparison: Comparison) -> tuple[Value, ...]:
-    mean = one.mean
+def _list_summary_values(summary: FigureInCell, unit: str, comparison: Comparison) -> tuple[Value, ...]:
+    mean = summary.mean
     confidence = float(comparison.comparing.confidence)
-    spread = (mean.value, mean.low, mean.high, confidence, mean.no_interval, unit)
-    return (one.runs, *_floats(*spread), *_floats(one.median, one.least, one.greatest, one.half_width), one.more_runs)
+    interval = _ints_to_floats(mean.value, mean.low, mean.high, confidence, mean.no_interval, unit)
+    spread = _ints_to_floats(summary.median, summary.least, summary.greatest, summary.half_width)
+    return (summary.runs, *interval, *spread, summary.more_runs)
 
 
-def _row(one: DifferenceTold, unit: str, comparison: Comparison) -> tuple[Value, ...]:
-    mean = one.mean
+def _list_difference_values(difference: DifferenceTold, unit: str, comparison: Comparison) -> tuple[Value, ...]:
+    mean = difference.mean
     confidence = float(comparison.comparing.confidence)
-    spread = (mean.value, mean.low, mean.high, confidence, mean.no_interval, unit)
-    return (one.baseline, one.pairs, *_floats(*spread), one.p, one.adjusted_p)
+    interval = _ints_to_floats(mean.value, mean.low, mean.high, confidence, mean.no_interval, unit)
+    return (difference.baseline, difference.pairs, *interval, difference.p, difference.adjusted_p)
 
 
-def _floats(*values: Value) -> tuple[Value, ...]:
-    """Columns of figures hold floats, also where a figure happens to be whole."""
+def _ints_to_floats(*values: Value) -> tuple[Value, ...]:
+    """Convert ints, because a column of numbers holds floats even where a value happens to be whole."""
     return tuple(float(value) if isinstance(value, int) else value for value in values)

@@ -8,12 +8,14 @@ from ipchain.suggestions import did_you_mean, format_short_list
 
 
 class NoSuchName(UsageError, KeyError):
-    """An unknown name. The message suggests known ones."""
+    """An unknown name. The message says `what` kind of thing was looked up, and suggests known names."""
 
     def __init__(self, what: str, name: str, known: Iterable[str]) -> None:
         names = tuple(known)
-        near = did_you_mean(str(name), names) or (f"there is {format_short_list(names)}" if names else "there is none")
-        super().__init__(f"there is no {what} '{truncate(str(name))}'; {near}")
+        hint = did_you_mean(str(name), names)
+        if not hint:
+            hint = f"there is {format_short_list(names)}" if names else "there is none"
+        super().__init__(f"there is no {what} '{truncate(str(name))}'; {hint}")
         self.name = name
         self.known = names
 

@@ -1,7 +1,7 @@
-"""What `ipchain export` writes, from Python: the files, and the tables of registers and links.
+"""The Python equivalent of `ipchain export`: write a run's files, or get the tables of its registers and links.
 
-export(r, "registers", to="st96")
-table(r, "licences").to_pandas()
+export(result, "registers", to="st96")
+table(result, "licences").to_pandas()
 """
 
 from pathlib import Path
@@ -18,7 +18,7 @@ TableName = Literal["rights", "licences", "interests", "duties", "packets"]
 
 
 class Exported(NamedTuple):
-    """The files of an export, and sentences on what they lack."""
+    """The paths of the exported files, and notes on what the files leave out."""
 
     paths: tuple[Path, ...]
     notes: tuple[str, ...]
@@ -34,14 +34,14 @@ def export(result: Result, out: str | Path, *, to: ExportFormat = "csv", force: 
 
 
 def table(result: Result, name: TableName) -> Table:
-    """The rights, licences, interests or duties in each register at the end, or the packets between ledgers."""
+    """Tabulate each register's final rights, licences, interests or duties, or the packets between ledgers."""
     _, facts = reading_of(result)
     if one_of(name, "table", get_args(TableName)) == "packets":
         return Table(packets_table(facts))
-    of_registers = {
+    build_table = {
         "rights": rights_table,
         "licences": licences_table,
         "interests": interests_table,
         "duties": duties_table,
     }[name]
-    return Table(of_registers(facts.registers.extracts, facts.registers.names))
+    return Table(build_table(facts.registers.extracts, facts.registers.names))

@@ -1,8 +1,7 @@
-"""Who has how much power in a run, and who can block alone: `r.governance.power()`.
+"""The voting power of each office in a run, and who has a veto: `result.governance.power()`.
 
-Power follows from the constitution at the start, for each kind of decision. Figures are shares of 1.
-
-Not here: motions and ballots (`r.decisions`, `r.votes`), and how power is counted (`ipchain.governance.power`).
+Power follows from the constitution at the start of the run, for each kind of decision. Values are fractions of 1.
+`ipchain.governance.power` computes them. Motions and ballots are in `result.decisions` and `result.votes`.
 """
 
 from collections.abc import Iterator
@@ -50,7 +49,7 @@ class Governance:
 
     @property
     def fewest_to_decide(self) -> int | None:
-        """The fewest offices that adopt a motion while the others stay away; None if not known."""
+        """The fewest offices that can adopt a motion while the others are absent; None if not known."""
         return self._shown.enough.decide
 
     @property
@@ -59,10 +58,10 @@ class Governance:
         return self._shown.enough.block
 
     def power(self) -> Table:
-        """One row for each member in each way of deciding; none where a body is too large to count."""
-        return Table(tables.Table("power", "member x way of deciding", _COLUMNS, tuple(self._rows())))
+        """Tabulate each member's power under each voting rule. A body that is too large to compute has no rows."""
+        return Table(tables.Table("power", "member x way of deciding", _COLUMNS, tuple(self._build_rows())))
 
-    def _rows(self) -> Iterator[tuple[Value, ...]]:
+    def _build_rows(self) -> Iterator[tuple[Value, ...]]:
         for body in self._shown.bodies:
             for number, turn in enumerate(body.turns, 1):
                 for member in turn.members:
@@ -83,8 +82,8 @@ class Governance:
         return ["fewest_to_block", "fewest_to_decide", "model", "power", "veto_players"]
 
     def __repr__(self) -> str:
-        alone = ", ".join(self.veto_players) or ("nobody" if self._shown.knows_blockers else "not known who")
-        return f"Governance({self.model}: {alone} can block alone)"
+        veto_players = ", ".join(self.veto_players) or ("nobody" if self._shown.knows_blockers else "not known who")
+        return f"Governance({self.model}: {veto_players} can block alone)"
 
     def _repr_html_(self) -> Markup:
         return self.power()._repr_html_()

@@ -1,8 +1,8 @@
-"""Classes and functions that Python hands over, as files and overrides of a scenario.
+"""Turns the plugins that a Python caller passes ("hands over") into source files and overrides of a scenario.
 
-Each becomes the file `handed/NAME.py` and an entry under `plugins`. Only these files may run because of it. A protocol,
-governance rule, load or delay model that the scenario does not name takes the place of the scenario's own,
-or joins the variants if the scenario compares that key. Several are compared with the scenario's own.
+Each class or function becomes the file `handed/NAME.py` and an entry under `plugins`. Passing it permits only that file
+to run. A protocol, governance rule, load or delay model that the scenario does not name replaces the scenario's own,
+or joins the variants if the scenario compares that key. Several of one kind are compared with the scenario's own.
 """
 
 import keyword
@@ -25,11 +25,11 @@ from ipchain.scenario.sections.voters import DRAWN
 
 Code = Callable[..., Any]
 PluginSources = Mapping[str, Code] | Iterable[Code] | Code
-"""Classes or functions by the names that a scenario may use. Without names they have their own."""
+"""Classes or functions by the names that a scenario may use. Without a mapping, each goes by its `__name__`."""
 
 
 class Handed(NamedTuple):
-    """The keywords that hand over plugins."""
+    """The keyword arguments of `load`, `run` and `compare` that take plugins. `liars` are Byzantine behaviours."""
 
     models: PluginSources = ()
     checks: PluginSources = ()
@@ -43,113 +43,165 @@ class Handed(NamedTuple):
 
 NOTHING_HANDED: Final = Handed()
 
-_KINDS: Final[Mapping[str, Kind]] = {
+_KIND_BY_ARGUMENT: Final[Mapping[str, Kind]] = {
     "models": "protocol", "checks": "check", "metrics": "metric", "governance": "governance", "loads": "load",
     "delays": "delay", "liars": "liar", "voters": "voter",
 }  # fmt: skip
 
-_UNWRITTEN: Final = count(1)
-_ONLY_HERE: Final = "it runs only in the process that handed it over"
+_PLACEHOLDER_NUMBERS: Final = count(1)
+_PLACEHOLDER_MESSAGE: Final = "it runs only in the process that handed it over"
 
 
-def is_unwritten(raw: bytes) -> bool:
-    """True for the file of a plugin that could not be written down. A run with it cannot be repeated elsewhere."""
-    return f"raise RuntimeError('{_ONLY_HERE}".encode() in raw.replace(b'"', b"'")
+def is_unwritten(source: bytes) -> bool:
+    """Return whether this file stands in for a plugin without source code, whose runs cannot be repeated elsewhere."""
+    return f"raise RuntimeError('{_PLACEHOLDER_MESSAGE}".encode() in source.replace(b'"', b"'")
 
 
 class Handover:
-    """What one call hands over. Raises UsageError for what is no class or function, or has no usable name."""
+    """The plugins of one call. Raises UsageError for a value that is no class or function, or has no usable name."""
 
-    def __init__(self, handed: Handed) -> None:
+    def __init__(self, plugins: Handed) -> None:
         self._kinds: dict[str, Kind] = {}
         self._files: dict[str, bytes] = {}
         self.overrides: tuple[str, ...] = ()
-        """The entries under `plugins`."""
-        for word, several in handed._asdict().items():
-            for name, code in _named(word, () if several is None else several):
+        """The overrides that declare the plugins under the key `plugins`."""
+        for argument, sources in plugins._asdict().items():
+            for name, code in _list_named_plugins(argument, () if sources is None else sources):
                 if name in self._kinds:
-                    raise UsageError(f"two plugins are called '{name}'; give names: {word}={{'a': ..., 'b': ...}}")
-                self._add(_KINDS[word], name, code)
+                    raise UsageError(f"two plugins are called '{name}'; give names: {argument}={{'a': ..., 'b': ...}}")
+                self._add(_KIND_BY_ARGUMENT[argument], name, code)
 
     def _add(self, kind: Kind, name: str, code: Code) -> None:
-        file, attribute = f"handed/{name}.py", getattr(code, "__name__", "")
+        attribute = getattr(code, "__name__", "")
         if not (attribute.isidentifier() and attribute.isascii()) or keyword.iskeyword(attribute):
             attribute = "plugin"
+
         try:
             text = source_text(attribute, code)
-        except NotWritable as why:
-            # The number keeps two of them apart, also in caches of runs.
-            said = f"{_ONLY_HERE}, because {why}"
-            text = f"# Number {next(_UNWRITTEN)}, at {id(code):x}.\nraise RuntimeError({said!r})\n"
-        raw = f"# The {kind} '{name}', as Python handed it over.\n{text}".encode()
-        hand_over(((file, raw),), attribute, code)
-        self._kinds[name], self._files[file] = kind, raw
+        except NotWritable as error:
+            # The number makes each placeholder unique, so that a cache of runs does not confuse two of them.
+            message = f"{_PLACEHOLDER_MESSAGE}, because {error}"
+            text = f"# Number {next(_PLACEHOLDER_NUMBERS)}, at {id(code):x}.\nraise RuntimeError({message!r})\n"
+
+        file = f"handed/{name}.py"
+        source = f"# The {kind} '{name}', as Python handed it over.\n{text}".encode()
+        hand_over(((file, source),), attribute, code)
+        self._kinds[name] = kind
+        self._files[file] = source
         self.overrides += (f"plugins.{name}.{kind}={file}:{attribute}",)
 
-    def access(self, access: CodeAccess) -> CodeAccess:
-        """The permission with these files added."""
-        return replace(access, handed=tuple(sorted((dict(access.handed) | self._files).items())))
+    def extend_access(self, access: CodeAccess) -> CodeAccess:
+        """Add the files of these plugins to the code that a scenario may run."""
+        files = dict(access.handed) | self._files
+        return replace(access, handed=tuple(sorted(files.items())))
 
-    def replacements(self, scenario: model.Scenario) -> tuple[str, ...]:
-        """The overrides that put to use what the scenario does not name. Raises UsageError if that is ambiguous."""
+    def list_activating_overrides(self, scenario: model.Scenario) -> tuple[str, ...]:
+        """List overrides that activate the plugins that the scenario does not name. Raises UsageError if ambiguous."""
         cells = cells_of(scenario, allow_large=True) if self._kinds else ()
-        used = {name for cell in cells for part in ledgers_of(cell) for name in _names_in(part)}
-        varied = {axis.key: axis.variants for axis in scenario.compare.axes} if scenario.compare else {}
+        used_names: set[str] = set()
+        for cell in cells:
+            for ledger in ledgers_of(cell):
+                used_names.update(_list_model_names(ledger))
+
         overrides: list[str] = []
-        for word, kind in _KINDS.items():
-            names = [name for name, one in self._kinds.items() if one == kind and name not in used]
-            if not names or kind in {"check", "metric"}:
+        for argument, kind in _KIND_BY_ARGUMENT.items():
+            names = [name for name, plugin_kind in self._kinds.items() if plugin_kind == kind]
+            unused_names = [name for name in names if name not in used_names]
+            if not unused_names or kind in {"check", "metric"}:
                 continue
+
+            name = unused_names[0]
             if kind == "liar":
                 raise UsageError(
-                    f"'{scenario.name}' does not name the liar '{names[0]}'; write 'behaviour: {names[0]}' in a fault"
+                    f"'{scenario.name}' does not name the liar '{name}'; write 'behaviour: {name}' in a fault"
                 )
-            key = {"protocol": "consensus", "delay": "network", "voter": "voters"}.get(kind, kind)
-            path = "shape" if kind == "delay" else "model"
-            if key in varied and kind != "load":
-                added = {name.replace("_", "-"): name for name in names}
-                overrides += [f"variants.{key}.{variant}.{path}={name}" for variant, name in added.items()]
-                overrides.append(f"compare.axes.{key}=[{', '.join(dict.fromkeys((*varied[key], *added)))}]")
-            elif len(names) > 1 and kind != "load":
-                own = dict(zip(("protocol", "governance", "delay"), _names_in(scenario), strict=False)).get(kind, DRAWN)
-                overrides += sweep_overrides(scenario, {f"{key}.{path}": [own, *names]}, allow_large=True)
-            elif len(names) > 1 or used & {name for name, one in self._kinds.items() if one == kind}:
+            if kind != "load" and (comparing_overrides := _compare_plugins(scenario, kind, unused_names)):
+                overrides += comparing_overrides
+            elif len(names) > 1:
                 raise UsageError(
-                    f"'{scenario.name}' does not name '{names[0]}' of {word}; hand over only one, or name each"
+                    f"'{scenario.name}' does not name '{name}' of {argument}; hand over only one, or name each"
                 )
-            elif kind != "load":
-                overrides.append(f"{key}.{path}={names[0]}")
-            elif scenario.load and key not in varied:
-                overrides += [f"load.{number}.model={names[0]}" for number in range(len(scenario.load))]
             else:
-                raise UsageError(
-                    f"'{scenario.name}' does not name the load '{names[0]}'; write 'model: {names[0]}' in 'load'"
-                )
+                overrides += _replace_model(scenario, kind, name)
         return tuple(overrides)
 
 
-def _names_in(scenario: model.Scenario) -> Iterator[str]:
+def _compare_plugins(scenario: model.Scenario, kind: Kind, names: list[str]) -> list[str]:
+    """List overrides that add the plugins to an axis of a comparison. Empty for one plugin whose key has no axis."""
+    key, field = _locate_setting(kind)
+    variants_by_axis = _list_axes(scenario)
+    if key in variants_by_axis:
+        new_variants = {name.replace("_", "-"): name for name in names}
+        all_variants = dict.fromkeys((*variants_by_axis[key], *new_variants))
+        overrides = [f"variants.{key}.{variant}.{field}={name}" for variant, name in new_variants.items()]
+        return [*overrides, f"compare.axes.{key}=[{', '.join(all_variants)}]"]
+    if len(names) == 1:
+        return []
+
+    current_models = {
+        "protocol": scenario.consensus.name,
+        "governance": scenario.governance.model,
+        "delay": scenario.network.shape,
+    }
+    values = [current_models.get(kind, DRAWN), *names]
+    return list(sweep_overrides(scenario, {f"{key}.{field}": values}, allow_large=True))
+
+
+def _replace_model(scenario: model.Scenario, kind: Kind, name: str) -> list[str]:
+    """List overrides that put the plugin in place of the scenario's own model of that kind."""
+    if kind != "load":
+        key, field = _locate_setting(kind)
+        return [f"{key}.{field}={name}"]
+    if not scenario.load or "load" in _list_axes(scenario):
+        raise UsageError(f"'{scenario.name}' does not name the load '{name}'; write 'model: {name}' in 'load'")
+    return [f"load.{index}.model={name}" for index in range(len(scenario.load))]
+
+
+def _locate_setting(kind: Kind) -> tuple[str, str]:
+    """Return the top-level key and the field under which a scenario selects a model of this kind."""
+    key = {"protocol": "consensus", "delay": "network", "voter": "voters"}.get(kind, kind)
+    return key, "shape" if kind == "delay" else "model"
+
+
+def _list_axes(scenario: model.Scenario) -> dict[str, tuple[str, ...]]:
+    """Map each key that the scenario compares to the names of its variants."""
+    return {axis.key: axis.variants for axis in scenario.compare.axes} if scenario.compare else {}
+
+
+def _list_model_names(scenario: model.Scenario) -> Iterator[str]:
+    """Yield every name in the scenario that may refer to a plugin, other than checks and metrics."""
     yield from (scenario.consensus.name, scenario.governance.model, scenario.network.shape)
     yield from (load.model for load in scenario.load)
-    yield from (voter.model for voter in scenario.voting.voters.values()) if scenario.voting else ()
-    yield from (name for one in scenario.faults if isinstance(one.what, Byzantine) for name in one.what.behaviours)
+    if scenario.voting:
+        yield from (voter.model for voter in scenario.voting.voters.values())
+    for fault in scenario.faults:
+        if isinstance(fault.what, Byzantine):
+            yield from fault.what.behaviours
 
 
-def _named(word: str, several: object) -> Iterator[tuple[str, Code]]:
-    if isinstance(several, Mapping):
-        pairs = list(several.items())
+def _list_named_plugins(argument: str, sources: object) -> Iterator[tuple[str, Code]]:
+    """Yield the name and code of each plugin in one argument: a mapping, a collection or a single plugin."""
+    if isinstance(sources, Mapping):
+        pairs = list(sources.items())
+    elif isinstance(sources, Iterable) and not isinstance(sources, str):
+        pairs = [(_find_default_name(code), code) for code in sources]
     else:
-        listed = several if isinstance(several, Iterable) and not isinstance(several, str) else [several]
-        pairs = [(getattr(getattr(one, "func", one), "__name__", ""), one) for one in listed]
+        pairs = [(_find_default_name(sources), sources)]
+
     for name, code in pairs:
         if not callable(code):
-            kind = type(code).__name__
-            hint = (
-                ""
-                if type(code).__module__ == "builtins"
-                else f"; write {kind}, or partial({kind}, ...), without calling it"
-            )
-            raise UsageError(f"{word} takes classes or functions, not an object of the type {kind}{hint}")
+            type_name = type(code).__name__
+            message = f"{argument} takes classes or functions, not an object of the type {type_name}"
+            if type(code).__module__ != "builtins":
+                message += f"; write {type_name}, or partial({type_name}, ...), without calling it"
+            raise UsageError(message)
         if not isinstance(name, str) or not isinstance(identifier(name), str):
-            raise UsageError(f"{name!r} is no name of letters, digits, '-' and '_'; write {word}={{'my-name': ...}}")
+            raise UsageError(
+                f"{name!r} is no name of letters, digits, '-' and '_'; write {argument}={{'my-name': ...}}"
+            )
         yield name, code
+
+
+def _find_default_name(code: object) -> str:
+    unwrapped = getattr(code, "func", code)  # a `partial` has no name of its own
+    return getattr(unwrapped, "__name__", "")

@@ -1,6 +1,6 @@
-"""One office's own copy of the ledger at the end of a run: `r.ledger("AU").entries()`.
+"""One office's replica of the ledger at the end of a run: `result.ledger("AU").entries()`.
 
-Not here: what the entries did to rights (`right`), and how much of the copy there was at a moment (`moment`).
+For what the entries did to a right, see `ipchain.api.right`; for a replica at an earlier time, `ipchain.api.moment`.
 """
 
 from collections.abc import Iterator, Sequence
@@ -19,7 +19,7 @@ from ipchain.report.tables import Column, Value
 from ipchain.trace import EntryExecuted, Event
 from ipchain.trace.copies import in_full
 
-_BLOCKS: Final = (
+_BLOCK_COLUMNS: Final = (
     Column("height", "whole", "place on the ledger, from 1"),
     Column("block", "text", "SHA-256 of the header"),
     Column("proposer", "text", "the office that put it together"),
@@ -28,7 +28,7 @@ _BLOCKS: Final = (
     Column("state_root", "text", "digest of the registers after it"),
     Column("certified", "yes-no", "a proof of a quorum lies beside it"),
 )
-_ENTRIES: Final = (
+_ENTRY_COLUMNS: Final = (
     Column("height", "whole", "place on the ledger, from 1"),
     Column("index", "whole", "place in the block, from 0"),
     Column("office", "text", "who signed it"),
@@ -62,21 +62,21 @@ class Ledger:
 
     @property
     def office(self) -> str:
-        """Whose copy it is."""
+        """The code of the office that holds this replica."""
         return self._office
 
     @property
     def height(self) -> int:
-        """How many blocks there are."""
+        """The number of blocks."""
         return len(self._blocks)
 
     @property
     def head(self) -> str:
-        """The name of the newest block, SHA-256 in hexadecimal; empty for an empty copy."""
+        """The SHA-256 digest of the newest block's header, in hexadecimal; empty if there are no blocks."""
         return self._blocks[-1].header.digest.hex() if self._blocks else ""
 
     def blocks(self) -> Table:
-        """One row for each block."""
+        """Tabulate the blocks, one row each."""
         rows = tuple(
             (
                 block.header.height,
@@ -89,21 +89,21 @@ class Ledger:
             )
             for block in self._blocks
         )
-        return Table(tables.Table("blocks", f"block of {self.office}'s copy", _BLOCKS, rows))
+        return Table(tables.Table("blocks", f"block of {self.office}'s copy", _BLOCK_COLUMNS, rows))
 
     def entries(self) -> Table:
-        """One row for each entry, in the order of the ledger."""
-        rows = tuple(self._rows())
-        return Table(tables.Table("entries", f"entry of {self.office}'s copy", _ENTRIES, rows))
+        """Tabulate the entries, one row each, in the order of the ledger."""
+        rows = tuple(self._build_entry_rows())
+        return Table(tables.Table("entries", f"entry of {self.office}'s copy", _ENTRY_COLUMNS, rows))
 
-    def _rows(self) -> Iterator[tuple[Value, ...]]:
+    def _build_entry_rows(self) -> Iterator[tuple[Value, ...]]:
         for block in self._blocks:
             for index, entry in enumerate(block.batch.entries):
                 height = block.header.height
-                done = self._executed.get((height, index))
-                ended = ("", "", "") if done is None else (done.right, done.outcome, done.reason)
-                office, number, verb, reference, day = _content(entry)
-                yield (height, index, office, number, verb, reference, *ended, day, entry.digest.hex())
+                execution = self._executed.get((height, index))
+                outcome = ("", "", "") if execution is None else (execution.right, execution.outcome, execution.reason)
+                office, number, verb, reference, legal_date = _decode_entry(entry)
+                yield (height, index, office, number, verb, reference, *outcome, legal_date, entry.digest.hex())
 
     def __len__(self) -> int:
         return len(self._blocks)
@@ -112,25 +112,21 @@ class Ledger:
         return ["blocks", "entries", "head", "height", "office"]
 
     def __repr__(self) -> str:
-        entries = sum(len(block.batch.entries) for block in self._blocks)
-        return f"Ledger({self.office}: {self.height} blocks, {entries} entries, head {self.head[:12]})"
+        entry_count = sum(len(block.batch.entries) for block in self._blocks)
+        return f"Ledger({self.office}: {self.height} blocks, {entry_count} entries, head {self.head[:12]})"
 
     def _repr_html_(self) -> Markup:
         return self.entries()._repr_html_()
 
 
-def _content(entry: SignedTransaction) -> tuple[str, int | None, str, str, str]:
-    """Office, number, verb, reference and legal date; missing values for an undecodable entry."""
+def _decode_entry(entry: SignedTransaction) -> tuple[str, int | None, str, str, str]:
+    """Return the office, number, verb, reference and legal date. All are empty if the entry cannot be decoded."""
     try:
         content = entry.content
     except EncodingError:
         return "", None, "", "", ""
-    day = content.legal_date
-    known = date.min.toordinal() <= day <= date.max.toordinal()
-    return (
-        content.office,
-        content.number,
-        content.kind,
-        content.reference,
-        date.fromordinal(day).isoformat() if known else "",
-    )
+
+    ordinal = content.legal_date
+    is_valid_date = date.min.toordinal() <= ordinal <= date.max.toordinal()
+    legal_date = date.fromordinal(ordinal).isoformat() if is_valid_date else ""
+    return content.office, content.number, content.kind, content.reference, legal_date

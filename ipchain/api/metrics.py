@@ -1,9 +1,8 @@
-"""The figures of a run, by metric and statistic: `r.metrics["time_to_final"].p95`.
+"""The metrics of a run and their statistics: `result.metrics["time_to_final"].p95`.
 
-Figures are whole numbers or floats in the unit of their metric: microseconds, shares of 1, entries, ... A statistic
-that could not be taken is None: there were no samples, or too few (a 99th percentile needs 1,000).
-
-Not here: how they are counted (`ipchain.metrics.table`).
+Values are ints or floats in the unit of their metric: microseconds, fractions of 1, entries, ... A statistic that
+could not be computed is None: there were no samples, or too few (a 99th percentile needs 1,000).
+`ipchain.metrics.table` defines how each metric is measured.
 """
 
 from collections.abc import Iterator, Mapping
@@ -31,13 +30,13 @@ _COLUMNS: Final = (
     Column("samples", "whole", "how many samples the metric had"),
     Column("definition", "text", "what is counted"),
 )
-_ALWAYS: Final = ("definition", "detail", "name", "samples", "source", "stats", "unit", "value")
+_COMMON_ATTRIBUTES: Final = ("definition", "detail", "name", "samples", "source", "stats", "unit", "value")
 
 
 class Metric:
-    """One metric of one run. Its statistics are attributes: `median`, `p95`, `mean`, ..., as far as it has them."""
+    """One metric of one run. The statistics that it supports are attributes: `median`, `p95`, `mean`, ..."""
 
-    __slots__ = ("_told",)
+    __slots__ = ("_told",)  # the measurement; pickles store it under this name
 
     def __init__(self, told: Measurement) -> None:
         self._told = told
@@ -49,12 +48,12 @@ class Metric:
 
     @property
     def unit(self) -> str:
-        """`us` are microseconds, `share` is a share of 1; everything else is what is counted."""
+        """The unit: `us` for microseconds, `share` for a fraction of 1, or else the name of what is counted."""
         return self._told.unit
 
     @property
     def definition(self) -> str:
-        """What is counted, in one sentence."""
+        """What is measured, in one sentence."""
         return self._told.definition
 
     @property
@@ -64,100 +63,100 @@ class Metric:
 
     @property
     def samples(self) -> int:
-        """How many samples there were."""
+        """The number of samples."""
         return self._told.samples
 
     @property
     def stats(self) -> Mapping[str, Number | None]:
         """Every statistic of this metric."""
-        return MappingProxyType({stat: self._of(stat) for stat in ANY_METRIC[self.name].stats})
+        return MappingProxyType({stat: self._find_statistic(stat) for stat in ANY_METRIC[self.name].stats})
 
     @property
     def detail(self) -> Mapping[str, Number]:
-        """The metric's own statistic for each office, and during and outside faults, where it can be taken."""
+        """The default statistic for each office, and during and outside faults, where it can be computed."""
         return MappingProxyType({name: number(value) for name, value in self._told.detail.items()})
 
     @property
     def value(self) -> Number | None:
-        """The metric's own statistic: the first it has."""
-        return self._of(ANY_METRIC[self.name].stat)
+        """The metric's default statistic, which is the first that it supports."""
+        return self._find_statistic(ANY_METRIC[self.name].stat)
 
     @property
     def median(self) -> Number | None:
-        """At least half of the samples are not above it."""
-        return self._stat("median")
+        """The 50th percentile: at least half of the samples do not exceed it."""
+        return self._require_statistic("median")
 
     @property
     def p90(self) -> Number | None:
-        """At least 90 % of the samples are not above it."""
-        return self._stat("p90")
+        """The 90th percentile: at least 90 % of the samples do not exceed it."""
+        return self._require_statistic("p90")
 
     @property
     def p95(self) -> Number | None:
-        """At least 95 % of the samples are not above it."""
-        return self._stat("p95")
+        """The 95th percentile: at least 95 % of the samples do not exceed it."""
+        return self._require_statistic("p95")
 
     @property
     def p99(self) -> Number | None:
-        """At least 99 % of the samples are not above it; None below 1,000 samples."""
-        return self._stat("p99")
+        """The 99th percentile: at least 99 % of the samples do not exceed it. None below 1,000 samples."""
+        return self._require_statistic("p99")
 
     @property
     def mean(self) -> Number | None:
-        """The mean of the samples, weighed by how long they lasted where they are states."""
-        return self._stat("mean")
+        """The mean of the samples. Samples of a state are weighted by how long it lasted."""
+        return self._require_statistic("mean")
 
     @property
     def min(self) -> Number | None:
-        """The least sample."""
-        return self._stat("min")
+        """The smallest sample."""
+        return self._require_statistic("min")
 
     @property
     def max(self) -> Number | None:
-        """The greatest sample."""
-        return self._stat("max")
+        """The largest sample."""
+        return self._require_statistic("max")
 
     @property
     def total(self) -> Number | None:
         """The sum of the samples."""
-        return self._stat("total")
+        return self._require_statistic("total")
 
-    def _stat(self, stat: str) -> Number | None:
-        known = ANY_METRIC[self.name].stats
-        if stat not in known:
-            raise AttributeError(f"'{self.name}' has no '{stat}'; it has {', '.join(known)}")
-        return self._of(stat)
+    def _require_statistic(self, stat: str) -> Number | None:
+        supported = ANY_METRIC[self.name].stats
+        if stat not in supported:
+            raise AttributeError(f"'{self.name}' has no '{stat}'; it has {', '.join(supported)}")
+        return self._find_statistic(stat)
 
-    def _of(self, stat: str) -> Number | None:
-        found = self._told.stats.get(stat)
-        return None if found is None else number(found)
+    def _find_statistic(self, stat: str) -> Number | None:
+        value = self._told.stats.get(stat)
+        return None if value is None else number(value)
 
     def __dir__(self) -> list[str]:
-        return sorted((*_ALWAYS, *ANY_METRIC[self.name].stats))
+        return sorted((*_COMMON_ATTRIBUTES, *ANY_METRIC[self.name].stats))
 
     def __repr__(self) -> str:
         if not self._told.stats:
             return f"Metric({self.name}: no sample)"
-        told = ", ".join(f"{stat} {figure(number(value), self.unit)}" for stat, value in self._told.stats.items())
-        return f"Metric({self.name}: {told}; {format_count(self.samples, 'sample')})"
+        statistics = ", ".join(f"{stat} {figure(number(value), self.unit)}" for stat, value in self._told.stats.items())
+        return f"Metric({self.name}: {statistics}; {format_count(self.samples, 'sample')})"
 
 
 class Metrics(Mapping[str, Metric]):
-    """Every metric of a run by its name, in the order of the documents."""
+    """Every metric of a run by its name, in the order of the documentation."""
 
     __slots__ = ("_by_name",)
 
     def __init__(self, measurements: tuple[Measurement, ...]) -> None:
-        self._by_name = {one.name: Metric(one) for one in measurements}
+        self._by_name = {measurement.name: Metric(measurement) for measurement in measurements}
 
     def to_frame(self) -> Table:
-        """One row for each statistic of each metric."""
-        rows = tuple(
-            (one.name, stat, None if value is None else float(value), one.unit, one.samples, one.definition)
-            for one in self._by_name.values()
-            for stat, value in one.stats.items()
-        )
-        return Table(tables.Table("metrics", "metric x statistic", _COLUMNS, rows))
+        """Tabulate the metrics, with one row for each statistic of each."""
+        rows = []
+        for metric in self._by_name.values():
+            for stat, value in metric.stats.items():
+                as_float = None if value is None else float(value)
+                rows.append((metric.name, stat, as_float, metric.unit, metric.samples, metric.definition))
+        return Table(tables.Table("metrics", "metric x statistic", _COLUMNS, tuple(rows)))
 
     def __getitem__(self, name: str) -> Metric:
         if name not in self._by_name:
@@ -177,8 +176,9 @@ class Metrics(Mapping[str, Metric]):
         return list(self._by_name)
 
     def __repr__(self) -> str:
-        told = sum(bool(one.stats[next(iter(one.stats))] is not None) for one in self._by_name.values())
-        return f"Metrics({told} of {len(self)} have samples: {', '.join(self)})"
+        first_statistics = (next(iter(metric.stats.values())) for metric in self._by_name.values())
+        sampled_count = sum(value is not None for value in first_statistics)
+        return f"Metrics({sampled_count} of {len(self)} have samples: {', '.join(self)})"
 
     def _repr_html_(self) -> Markup:
         return self.to_frame()._repr_html_()

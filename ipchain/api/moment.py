@@ -1,4 +1,4 @@
-"""The state of an office at a time of the run: `r.at("2 min 31 s").office("AU").state`.
+"""The state of an office at a given time of a run: `result.at("2 min 31 s").office("AU").state`.
 
 The blocks that the office had committed by then are executed again. Each state root is checked against its block; a
 difference is a bug in ipchain.
@@ -29,7 +29,7 @@ from ipchain.office.messages import BlockRecord
 from ipchain.office.state import SharedExecutions, State
 from ipchain.problems import InvalidValue
 from ipchain.report import tables
-from ipchain.report.tables import Column
+from ipchain.report.tables import Column, Value
 from ipchain.rights.view import RightView
 from ipchain.scenario.yaml.values import duration
 from ipchain.sentences.amounts import format_count
@@ -38,7 +38,9 @@ from ipchain.trace import BlockCommitted, Event, OfficeHalted, OfficePaused, Off
 
 Running = Literal["up", "stopped", "paused", "halted"]
 
-_RIGHTS: Final = (
+_REPLICA_EVENTS: Final = (BlockCommitted, OfficeStarted, OfficeStopped, OfficePaused, OfficeResumed, OfficeHalted)
+
+_RIGHT_COLUMNS: Final = (
     Column("right", "text", "name of the right"),
     Column("kind", "text", "patent, trade mark or design"),
     Column("register", "text", "the office whose register it is"),
@@ -51,7 +53,7 @@ _RIGHTS: Final = (
     Column("interests", "text", "its pledges, seizures and insolvencies, in order of rank"),
     Column("challenges", "text", "its challenges, each with its result"),
 )
-_MOTIONS: Final = (
+_MOTION_COLUMNS: Final = (
     Column("motion", "text", "the id of the step that proposed it"),
     Column("proposer", "text", "the office that proposed it"),
     Column("status", "text", "open, adopted, rejected or lapsed"),
@@ -86,25 +88,11 @@ class Registers:
     def rights(self) -> Table:
         """One row for each right in each register, in the order of entry."""
         rows = tuple(
-            (
-                view.right,
-                view.kind.value,
-                register,
-                status,
-                owners_told(view.owners),
-                ", ".join(view.licensees),
-                view.newest_entry.height,
-                ", ".join(map(str, dict(view.classes).get(register, ()))),
-                owners_told(dict(view.owners_in_law).get(register) or ()),
-                ", ".join(f"{one.sort} of {one.holder}" for one, _ in view.interests if one.office == register),
-                ", ".join(
-                    f"{one.ground} by {one.by}: {one.result}" for one in view.challenges if one.office == register
-                ),
-            )
-            for view in map(self._view, self._state.registers.rights())
+            _build_right_row(view, register, status)
+            for view in map(self._build_view, self._state.registers.rights())
             for register, status in view.statuses
         )
-        return Table(tables.Table("rights", "right x register", _RIGHTS, rows))
+        return Table(tables.Table("rights", "right x register", _RIGHT_COLUMNS, rows))
 
     @property
     def motions(self) -> Table:
@@ -114,15 +102,15 @@ class Registers:
                 poll.motion.name,
                 poll.proposer,
                 poll.status,
-                _who(poll.choices, "yes"),
-                _who(poll.choices, "no"),
-                _who(poll.choices, "abstain"),
+                _format_voters(poll.choices, "yes"),
+                _format_voters(poll.choices, "no"),
+                _format_voters(poll.choices, "abstain"),
                 poll.opened_at,
                 poll.closes_at,
             )
             for poll in self._state.council.polls
         )
-        return Table(tables.Table("motions", "motion", _MOTIONS, rows))
+        return Table(tables.Table("motions", "motion", _MOTION_COLUMNS, rows))
 
     @property
     def suspended(self) -> tuple[str, ...]:
@@ -130,13 +118,13 @@ class Registers:
         return self._state.council.suspended
 
     def right(self, name: str) -> RightView:
-        """Everything this copy says of one right. Raises NoSuchName for a right it does not know."""
-        known = self._state.registers.rights()
-        if name not in known:
-            raise NoSuchName("right on this copy", name, known)
-        return self._view(RightId(name))
+        """Return everything that this replica records about a right. Raises NoSuchName for an unknown right."""
+        right_ids = self._state.registers.rights()
+        if name not in right_ids:
+            raise NoSuchName("right on this copy", name, right_ids)
+        return self._build_view(RightId(name))
 
-    def _view(self, name: RightId) -> RightView:
+    def _build_view(self, name: RightId) -> RightView:
         view = self._state.registers.view(name, self._on)
         assert view is not None
         return view
@@ -145,8 +133,8 @@ class Registers:
         return ["legal_date", "motions", "right", "rights", "root", "suspended"]
 
     def __repr__(self) -> str:
-        rights = len(self._state.registers.rights())
-        return f"Registers({format_count(rights, 'right')} on {self.legal_date}, root {self.root[:12]})"
+        right_count = len(self._state.registers.rights())
+        return f"Registers({format_count(right_count, 'right')} on {self.legal_date}, root {self.root[:12]})"
 
     def _repr_html_(self) -> Markup:
         return self.rights._repr_html_()
@@ -169,38 +157,45 @@ class OfficeThen:
     state: Registers
 
     def __repr__(self) -> str:
-        led = ", leads" if self.leads else ""
-        return f"OfficeThen({self.office} at {format_run_time(self.at_us)}: {self.running}{led}, height {self.height})"
+        role = ", leads" if self.leads else ""
+        return f"OfficeThen({self.office} at {format_run_time(self.at_us)}: {self.running}{role}, height {self.height})"
 
 
 def seats_of(result: Result) -> dict[str, tuple[Result, OfficeId]]:
-    """Each office with the result of its ledger: by its code, or as `west/EM` if it sits on several."""
-    seats = [(part, one.code) for part in result.parts.values() or (result,) for one in part.scenario.offices]
-    counts = Counter(code for _, code in seats)
-    return {code if counts[code] == 1 else f"{part.scenario.ledger}/{code}": (part, code) for part, code in seats}
+    """Map each office to its ledger's result and its code. An office on several ledgers has names like `west/EM`."""
+    ledgers = result.parts.values() or (result,)
+    seats = [(ledger, office.code) for ledger in ledgers for office in ledger.scenario.offices]
+    seat_counts = Counter(code for _, code in seats)
+
+    seats_by_name = {}
+    for ledger, code in seats:
+        name = code if seat_counts[code] == 1 else f"{ledger.scenario.ledger}/{code}"
+        seats_by_name[name] = (ledger, code)
+    return seats_by_name
 
 
 def seat_of(result: Result, name: str) -> tuple[Result, OfficeId]:
-    """One of `seats_of`. Raises NoSuchName."""
+    """Look up one name in `seats_of`. Raises NoSuchName."""
     seats = seats_of(result)
     if name not in seats:
-        raise NoSuchName("office in this run", name, [one for one in seats if one.endswith(f"/{name}")] or seats)
+        qualified_names = [seat for seat in seats if seat.endswith(f"/{name}")]
+        raise NoSuchName("office in this run", name, qualified_names or seats)
     return seats[name]
 
 
 class Moment:
-    """A run at one of its moments."""
+    """A snapshot of a run at one point in time."""
 
     __slots__ = ("_memory", "_result", "at_us")
 
     def __init__(self, result: Result, moment: str | int, memory: SharedExecutions) -> None:
-        """`moment` is text with a unit, or whole microseconds. All moments of a run with one ledger share `memory`.
+        """Take `moment` as text with a unit, or as microseconds. Raises UsageError if it lies outside the run.
 
-        Raises UsageError for a moment that the run does not have.
+        `memory` caches block executions; all snapshots of a run with one ledger share it.
         """
         self._result = result
         self._memory = {} if result.parts else {result.scenario.ledger: memory}
-        self.at_us: Final = _moment(moment, result.ended_at_us)
+        self.at_us: Final = _parse_time(moment, result.ended_at_us)
 
     @property
     def offices(self) -> Mapping[str, OfficeThen]:
@@ -208,26 +203,26 @@ class Moment:
         return {name: self.office(name) for name in seats_of(self._result)}
 
     def office(self, code: str) -> OfficeThen:
-        """One office at this moment. Raises NoSuchName for a code that takes no part."""
+        """Reconstruct one office's state at this moment. Raises NoSuchName for an office that is not in the run."""
         result, office = seat_of(self._result, code)
         records = [(now, event) for now, event in result.trace.compact if now <= self.at_us]
-        running, height = _copy_of(office, records)
+        running, height = _find_process_state(office, records)
         blocks = result.ledgers[office][:height]
-        on = legal_calendar(result.scenario.calendar, records).on(self.at_us)
+        legal_date = legal_calendar(result.scenario.calendar, records).on(self.at_us)
         return OfficeThen(
             office=office,
             at_us=self.at_us,
             running=running,
             height=len(blocks),
             head=blocks[-1].header.digest.hex() if blocks else "",
-            leads=_leads(office, records),
-            state=Registers(self._replayed(result, office, blocks), on),
+            leads=_is_leader(office, records),
+            state=Registers(self._replay_blocks(result, office, blocks), legal_date),
         )
 
-    def _replayed(self, result: Result, office: OfficeId, blocks: Sequence[BlockRecord]) -> State:
+    def _replay_blocks(self, result: Result, office: OfficeId, blocks: Sequence[BlockRecord]) -> State:
         ledger = result.scenario.ledger
-        memory = self._memory.setdefault(ledger, SharedExecutions())
-        state = build_genesis_state(result.scenario.whole, result.signatures, ledger, office, memory)
+        execution_cache = self._memory.setdefault(ledger, SharedExecutions())
+        state = build_genesis_state(result.scenario.whole, result.signatures, ledger, office, execution_cache)
         decisions = DecidedBlocks()
         for block in blocks:
             state.apply(block.header.height, block.batch, decisions)
@@ -248,53 +243,79 @@ class Moment:
         return f"Moment({format_run_time(self.at_us)} of {format_run_time(self._result.ended_at_us)})"
 
 
-def _moment(moment: str | int, end: Micros) -> Micros:
+def _parse_time(moment: str | int, end_us: Micros) -> Micros:
     if isinstance(moment, str):
-        found = duration(moment)
-        if isinstance(found, InvalidValue):
-            raise UsageError(f"{found.message}; {found.note}")
+        time_us = duration(moment)
+        if isinstance(time_us, InvalidValue):
+            raise UsageError(f"{time_us.message}; {time_us.note}")
     else:
-        number = native(moment)  # a mean or a quantile of times is a float
-        found = int(number) if isinstance(number, float) and isfinite(number) else whole_number(moment, "a time in us")
-    if not 0 <= found <= end:
-        raise UsageError(f"the run goes from 0 to {format_run_time(end)} ({end} us); {moment!r} lies outside")
-    return found
+        number = native(moment)
+        if isinstance(number, float) and isfinite(number):  # a mean or a quantile of times is a float
+            time_us = int(number)
+        else:
+            time_us = whole_number(moment, "a time in us")
+    if not 0 <= time_us <= end_us:
+        raise UsageError(f"the run goes from 0 to {format_run_time(end_us)} ({end_us} us); {moment!r} lies outside")
+    return time_us
 
 
-def _copy_of(office: OfficeId, records: Sequence[tuple[Micros, Event]]) -> tuple[Running, int]:
-    """Whether the office runs after these events, and how many blocks of its disk it had committed."""
-    life: Running = "stopped"
-    paused = False
+def _find_process_state(office: OfficeId, records: Sequence[tuple[Micros, Event]]) -> tuple[Running, int]:
+    """Find the state of the office's process after these events, and the height that it had committed."""
+    process_state: Running = "stopped"
+    is_paused = False
     height = 0
     for _, event in records:
-        if not isinstance(event, _OF_COPY) or event.office != office:
+        if not isinstance(event, _REPLICA_EVENTS) or event.office != office:
             continue
         match event:
             case BlockCommitted():
                 height = event.height
             case OfficeStarted():
-                life, height = "up", max(height, event.height)
+                process_state = "up"
+                height = max(height, event.height)
             case OfficeStopped():
-                life = "stopped"
+                process_state = "stopped"
             case OfficeHalted():
-                life = "halted"
+                process_state = "halted"
             case OfficePaused() | OfficeResumed():
                 # A paused process can crash and then be resumed, so pauses are tracked separately.
-                paused = isinstance(event, OfficePaused)
-    return ("paused" if paused and life == "up" else life), height
+                is_paused = isinstance(event, OfficePaused)
+
+    if is_paused and process_state == "up":
+        return "paused", height
+    return process_state, height
 
 
-_OF_COPY: Final = (BlockCommitted, OfficeStarted, OfficeStopped, OfficePaused, OfficeResumed, OfficeHalted)
-
-
-def _leads(office: OfficeId, records: Sequence[tuple[Micros, Event]]) -> bool:
+def _is_leader(office: OfficeId, records: Sequence[tuple[Micros, Event]]) -> bool:
     leadership = Leadership()
     for now, event in records:
         if isinstance(event, leadership.watches):
             leadership.observe(now, event)
-    last = leadership.reigns[-1] if leadership.reigns else None
-    return last is not None and last.until is None and last.office == office
+    if not leadership.reigns:
+        return False
+    last_reign = leadership.reigns[-1]
+    return last_reign.until is None and last_reign.office == office
 
 
-def _who(choices: Mapping[OfficeId, str], choice: str) -> str:
+def _build_right_row(view: RightView, register: OfficeId, status: str) -> tuple[Value, ...]:
+    classes = dict(view.classes).get(register, ())
+    owners_in_law = dict(view.owners_in_law).get(register) or ()
+    interests = [interest for interest, _ in view.interests if interest.office == register]
+    challenges = [challenge for challenge in view.challenges if challenge.office == register]
+    return (
+        view.right,
+        view.kind.value,
+        register,
+        status,
+        owners_told(view.owners),
+        ", ".join(view.licensees),
+        view.newest_entry.height,
+        ", ".join(map(str, classes)),
+        owners_told(owners_in_law),
+        ", ".join(f"{interest.sort} of {interest.holder}" for interest in interests),
+        ", ".join(f"{challenge.ground} by {challenge.by}: {challenge.result}" for challenge in challenges),
+    )
+
+
+def _format_voters(choices: Mapping[OfficeId, str], choice: str) -> str:
     return " ".join(office for office, chosen in choices.items() if chosen == choice)

@@ -12,23 +12,23 @@ from ipchain.sentences.visible_text import escape_controls
 
 
 def rendered(template: str, **values: object) -> Markup:
-    """The HTML of this template with these values, escaped and without anything invisible in them."""
-    return Markup(_environment().get_template(template).render(**values))  # noqa: S704 - escaped by its template
+    """Render a template, escaping HTML and control characters in the values."""
+    return Markup(_build_environment().get_template(template).render(**values))  # noqa: S704 - escaped by its template
 
 
 @cache
-def _environment() -> Environment:
+def _build_environment() -> Environment:
     return Environment(
         loader=PackageLoader("ipchain.api"),
         autoescape=True,
         undefined=StrictUndefined,
-        finalize=_shown,
+        finalize=_make_printable,
         trim_blocks=True,
         lstrip_blocks=True,
     )
 
 
-def _shown(value: object) -> object:
+def _make_printable(value: object) -> object:
     if isinstance(value, str) and not isinstance(value, Markup):
         return escape_controls(value)
     return "" if value is None else value

@@ -20,15 +20,15 @@ from ipchain.experiment import runner
 from ipchain.experiment.runner import Progress, Signatures
 from ipchain.experiment.transports import Transport
 from ipchain.names import Micros
-from ipchain.report import progress as progress_shown
+from ipchain.report import progress as progress_output
 from ipchain.report.provenance import Stopwatch
 from ipchain.scenario import model
 
 Playable = Scenario | model.Scenario | str | Path | Mapping[str, object]
-"""A scenario that was loaded, or whatever `load` takes."""
+"""A loaded scenario, or anything that `load` accepts."""
 
 Speed = Fraction | float | Literal["max"]
-"""How fast a live run is played."""
+"""The speed of a live run, as a multiple of real time."""
 
 Watching = bool | Callable[[Progress], None] | None
 """True prints progress; a function is called about 200 times per run."""
@@ -59,7 +59,7 @@ def run(
     liars: PluginSources = (),
     voters: PluginSources = (),
 ) -> Result:
-    """Run the scenario and judge it. Blocks; also works in a notebook. Writes nothing to disk.
+    """Run the scenario and evaluate its checks. Blocks; also works in a notebook. Writes nothing to disk.
 
     `strict` treats `should` as `must`. `wall_time_us` limits the real time; None means the scenario's budget. Without
     `keep_messages` there are no message events and no message metrics. A live `transport` runs at `speed` times real
@@ -68,15 +68,15 @@ def run(
     Raises ScenarioError before the run starts, UsageError for a comparison or an invalid argument, and
     InvariantViolation for a bug in ipchain.
     """
-    asked = asked_of(
+    loaded = asked_of(
         scenario,
         allow_code=allow_code,
         handed=Handed(models, checks, metrics, governance, loads, delays, liars, voters),
     )
     stopwatch = Stopwatch()
-    with _progress_display(progress) as on_progress:
-        played = runner.run(
-            asked.value,
+    with _open_progress_display(progress) as on_progress:
+        result = runner.run(
+            loaded.value,
             seed=None if seed is None else whole_number(seed, "a seed"),
             signatures=one_of(signatures, "signatures", get_args(Signatures)),
             strict=bool(strict),
@@ -86,8 +86,8 @@ def run(
             transport=one_of(transport, "transport", get_args(Transport)),
             speed="max" if speed == "max" else speed_factor(speed),
         )
-    told = f"ipchain.run({asked.name!r}, seed={played.seed})"
-    return Result(played, stopwatch.invocation(told), allow_large=asked.allow_large)
+    command = f"ipchain.run({loaded.name!r}, seed={result.seed})"
+    return Result(result, stopwatch.invocation(command), allow_large=loaded.allow_large)
 
 
 async def arun(
@@ -111,17 +111,17 @@ async def arun(
     liars: PluginSources = (),
     voters: PluginSources = (),
 ) -> Result:
-    """Like `run`, in a worker thread, so that the caller's event loop goes on meanwhile."""
+    """Call `run` in a worker thread, so that the caller's event loop is not blocked."""
     stop = Event()
 
-    def play() -> Result:
-        with _progress_display(progress) as on_progress:
+    def run_in_thread() -> Result:
+        with _open_progress_display(progress) as on_progress:
             return run(
                 scenario,
                 seed=seed,
                 signatures=signatures,
                 strict=strict,
-                progress=_until(stop, on_progress),
+                progress=_make_cancellable(stop, on_progress),
                 wall_time_us=wall_time_us,
                 keep_messages=keep_messages,
                 transport=transport,
@@ -137,16 +137,16 @@ async def arun(
                 voters=voters,
             )
 
-    work = asyncio.get_running_loop().run_in_executor(None, play)
+    future = asyncio.get_running_loop().run_in_executor(None, run_in_thread)
     try:
-        return await asyncio.shield(work)
+        return await asyncio.shield(future)
     except asyncio.CancelledError:
         stop.set()
         raise
 
 
 def asked_of(scenario: Playable, *, allow_code: bool = False, handed: Handed = NOTHING_HANDED) -> Scenario:
-    """Load the scenario unless it is loaded. Raises ScenarioError, UsageError and ComputerError."""
+    """Load the scenario if necessary, and add the plugins. Raises ScenarioError, UsageError and ComputerError."""
     match scenario:
         case Scenario():
             return with_handed(scenario, handed, allow_code=allow_code)
@@ -156,20 +156,22 @@ def asked_of(scenario: Playable, *, allow_code: bool = False, handed: Handed = N
             return load(scenario, allow_code=allow_code, **handed._asdict())
 
 
-def _until(stop: Event, on_progress: Callable[[Progress], None] | None) -> Callable[[Progress], None]:
-    def told(progress: Progress) -> None:
+def _make_cancellable(stop: Event, on_progress: Callable[[Progress], None] | None) -> Callable[[Progress], None]:
+    """Wrap the progress callback so that it aborts the run once `stop` is set."""
+
+    def report_progress(progress: Progress) -> None:
         if stop.is_set():
             raise _Abandoned
         if on_progress is not None:
             on_progress(progress)
 
-    return told
+    return report_progress
 
 
-def _progress_display(progress: Watching) -> AbstractContextManager[Callable[[Progress], None] | None]:
+def _open_progress_display(progress: Watching) -> AbstractContextManager[Callable[[Progress], None] | None]:
     if callable(progress):
         return nullcontext(progress)
     if not progress:
         return nullcontext(None)
-    shown = progress_shown.bar if sys.stdout.isatty() else progress_shown.plain_lines
-    return shown(sys.stdout, "running")
+    display = progress_output.bar if sys.stdout.isatty() else progress_output.plain_lines
+    return display(sys.stdout, "running")

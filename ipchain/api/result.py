@@ -1,7 +1,9 @@
-"""The result of a run: verdict, tables and page. Tables are computed on first use.
+"""The result of a run: its verdict, its tables and its HTML report. Tables are computed on first use.
 
-r = ipchain.run("cable-cut", seed=42)
-r.answer, r.verdict, r.expectations, r.metrics["time_to_final"].p95, r.right("aurora-mark").history
+result = ipchain.run("cable-cut", seed=42)
+result.answer, result.verdict, result.expectations
+result.metrics["time_to_final"].p95
+result.right("aurora-mark").history
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -18,7 +20,7 @@ from ipchain.answers.asking import Offers, answer_to, kind_of, offers_of, questi
 from ipchain.answers.causes import Causes, causes_of
 from ipchain.answers.model import Answer, Asked, Rerun
 from ipchain.answers.what_changed import WhatChanged
-from ipchain.answers.what_changed import what_changed as changed_answers
+from ipchain.answers.what_changed import what_changed as compare_answers
 from ipchain.api.arguments import need_matplotlib, one_of
 from ipchain.api.errors import DoesNotHold
 from ipchain.api.governance import Governance
@@ -78,7 +80,7 @@ class Page:
 
     @property
     def html(self) -> str:
-        """The whole page."""
+        """The HTML of the whole page."""
         return self._content.decode()
 
     @property
@@ -88,12 +90,12 @@ class Page:
 
     def save(self, path: str | Path) -> Path:
         """Write the page and return its path. Raises ComputerError."""
-        where = Path(path)
+        file = Path(path)
         try:
-            where.write_bytes(self._content)
+            file.write_bytes(self._content)
         except OSError as error:
-            raise ComputerError(f"cannot write {where}: {error.strerror or type(error).__name__}") from error
-        return where
+            raise ComputerError(f"cannot write {file}: {error.strerror or type(error).__name__}") from error
+        return file
 
     def __dir__(self) -> list[str]:
         return ["html", "lang", "save"]
@@ -107,7 +109,7 @@ class Page:
         return rendered("page.html.j2", html=escape(self.html))
 
 
-_COLUMNS: Final = (
+_SCORECARD_COLUMNS: Final = (
     Column("stream", "text", "regulation, governance, technical-standards or use-cases"),
     Column("indicator", "text", "its short name"),
     Column("says", "text", "what it asks"),
@@ -119,35 +121,49 @@ _COLUMNS: Final = (
 
 
 def scorecard_table(dossier: RunData) -> Table:
-    """One row for each indicator, by stream, in the order of the page."""
-    return Table(_scorecard(dossier))
+    """Build the scorecard: one row for each indicator, grouped by stream in the order of the report."""
+    return Table(_build_scorecard(dossier))
 
 
-def _scorecard(data: RunData) -> tables.Table:
-    return tables.Table("scorecard", "indicator x run", _COLUMNS, tuple(_rows(data)))
+def _build_scorecard(data: RunData) -> tables.Table:
+    return tables.Table("scorecard", "indicator x run", _SCORECARD_COLUMNS, tuple(_rows(data)))
 
 
 def _rows(data: RunData) -> Iterator[tuple[Value, ...]]:
     say = SectionLocalizer("en", "scorecard")
-    for one in sorted(data.scorecard, key=lambda one: STREAMS.index(one.stream)):
+    for indicator in sorted(data.scorecard, key=lambda indicator: STREAMS.index(indicator.stream)):
         # Non-breaking spaces would hinder searches in a table.
-        value = value_of(one, say).replace("\N{NO-BREAK SPACE}", " ")
-        name = f"{one.id}:{one.of}" if one.of else one.id
-        yield one.stream, name, name_of(one, say), value, say(f"{one.id}-target"), one.word, one.evidence
+        value = value_of(indicator, say).replace("\N{NO-BREAK SPACE}", " ")
+        short_name = f"{indicator.id}:{indicator.of}" if indicator.of else indicator.id
+        title = name_of(indicator, say)
+        target = say(f"{indicator.id}-target")
+        yield indicator.stream, short_name, title, value, target, indicator.word, indicator.evidence
 
 
 def assert_that(summary: Summary, reproduce: str) -> None:
-    """Raise DoesNotHold with what does not hold or was not tested, unless the run holds as a whole."""
+    """Raise DoesNotHold, listing the checks that failed or were not tested, unless the run's verdict is `holds`."""
     if summary.verdict != "holds":
-        raise DoesNotHold("\n".join(_failing(summary, reproduce)))
+        raise DoesNotHold("\n".join(_describe_failure(summary, reproduce)))
 
 
 def result_shown(story: Story | None, summary: Summary) -> Markup:
-    """The verdict, the checks and, of one ledger, a small timeline."""
-    told = [check for check in summary.checks if not check.built_in or check.needs_attention]
-    end = max(1, summary.ended_at_us)
-    steps = [(step.due_us, step) for step in (story.steps if story else ())[:MOST_CAPTIONS] if step.due_us is not None]
-    faults = [(fault.began_us, fault) for fault in (story.faults if story else ()) if fault.began_us is not None]
+    """Render the verdict and the checks for a notebook and, given the story of a single ledger, a small timeline."""
+    listed_checks = [check for check in summary.checks if not check.built_in or check.needs_attention]
+
+    # Positions and widths on the timeline are percentages of the run's length.
+    end_us = max(1, summary.ended_at_us)
+    step_markers = []
+    fault_bars = []
+    if story:
+        for step in story.steps[:MOST_CAPTIONS]:
+            if step.due_us is not None:
+                position = 100 * step.due_us / end_us
+                step_markers.append((position, outcome_of(step.outcome)[1]))
+        for fault in story.faults:
+            if fault.began_us is not None:
+                duration_us = (fault.ended_us or end_us) - fault.began_us
+                fault_bars.append((100 * fault.began_us / end_us, 100 * duration_us / end_us, fault.say.en))
+
     return rendered(
         "result.html.j2",
         summary=summary,
@@ -155,20 +171,20 @@ def result_shown(story: Story | None, summary: Summary) -> Markup:
         verdict=headword(summary),
         counts=expected(summary),
         ended=ENDED.get(summary.ended, ""),
-        checks=[(VERDICTS[check.verdict], check) for check in told],
-        silent=len(summary.checks) - len(told),
-        steps=[(100 * due / end, outcome_of(step.outcome)[1]) for due, step in steps],
-        faults=[(100 * at / end, 100 * ((fault.ended_us or end) - at) / end, fault.say.en) for at, fault in faults],
-        end=Localizer("en").time(end),
+        checks=[(VERDICTS[check.verdict], check) for check in listed_checks],
+        silent=len(summary.checks) - len(listed_checks),
+        steps=step_markers,
+        faults=fault_bars,
+        end=Localizer("en").time(end_us),
         simulated=summary.note,
     )
 
 
-def _failing(summary: Summary, reproduce: str) -> Iterator[str]:
+def _describe_failure(summary: Summary, reproduce: str) -> Iterator[str]:
     origin = summary.made_from
     yield from answer_lines(summary)
-    said = f"{VERDICTS[summary.verdict]}: {how_many_hold(summary)}."
-    yield escape_controls(f"{origin.scenario}, seed {origin.seed}: {said}")
+    verdict = f"{VERDICTS[summary.verdict]}: {how_many_hold(summary)}."
+    yield escape_controls(f"{origin.scenario}, seed {origin.seed}: {verdict}")
     if summary.ended in ENDED:
         yield ENDED[summary.ended]
     for check in summary.checks:
@@ -178,45 +194,34 @@ def _failing(summary: Summary, reproduce: str) -> Iterator[str]:
 
 
 def _check(check: Judged) -> Iterator[str]:
-    wish = " (should)" if check.severity == "should" else ""
+    severity = " (should)" if check.severity == "should" else ""
     line = f" (line {check.line})" if check.line else ""
-    yield escape_controls(f"  {VERDICTS[check.verdict]}{wish}  {check.id}: {check.observed}{line}")
+    yield escape_controls(f"  {VERDICTS[check.verdict]}{severity}  {check.id}: {check.observed}{line}")
     yield escape_controls(f"    required: {check.required}")
 
 
-def _call(kind: str, value: str, slots: dict[str, str], but_for: tuple[str, ...]) -> str:
-    named = {**slots, **({"but_for": [*but_for]} if but_for else {})}
-    words = (*map(repr, filter(None, (kind, value))), *(f"{key}={one!r}" for key, one in named.items()))
-    return f"r.ask({', '.join(words)})"
+def _format_ask_call(kind: str, value: str, slots: dict[str, str], but_for: tuple[str, ...]) -> str:
+    """Format the Python call that asks this question."""
+    keywords: dict[str, object] = dict(slots)
+    if but_for:
+        keywords["but_for"] = list(but_for)
+    arguments = [repr(argument) for argument in (kind, value) if argument]
+    arguments += [f"{key}={argument!r}" for key, argument in keywords.items()]
+    return f"r.ask({', '.join(arguments)})"
 
 
-_NAMES: Final = (
-    "answer",
-    "ask",
-    *("assert_holds", "at", "decisions", "ended", "ended_at_us", "events", "expectations", "governance"),
-    *(
-        "ledger",
-        "metrics",
-        "offices",
-        "ok",
-        "parts",
-        "path",
-        "plot",
-        "provenance",
-        "report",
-        "requests",
-        "right",
-        "save",
-        "scenario",
-    ),
-    *("scenario_hash", "scorecard", "seed", "series", "trace", "trace_hash", "verdict", "verdicts", "votes"),
-)
+_PUBLIC_NAMES: Final = (
+    "answer", "ask", "assert_holds", "at", "decisions", "ended", "ended_at_us", "events", "expectations", "governance",
+    "ledger", "metrics", "offices", "ok", "parts", "path", "plot", "provenance", "report", "requests", "right", "save",
+    "scenario", "scenario_hash", "scorecard", "seed", "series", "trace", "trace_hash", "verdict", "verdicts", "votes",
+)  # fmt: skip
 
 
 class Result:
     """The result of a run. It is immutable except for `path`, which `save` sets."""
 
     def __init__(self, played: runner.Result, making: Invocation, *, allow_large: bool = False) -> None:
+        """Wrap `played`, the runner's raw result. `making` records the call that produced it, for the provenance."""
         self._played = played
         self._making = making
         self._allow_large = allow_large
@@ -254,35 +259,35 @@ class Result:
         why: bool = False,
         **slots: str | date | None,
     ) -> Asked | Offers:
-        """Put a question to the run: `r.ask("status", "nova", at_office="JP", as_of="2046-03-01")`.
+        """Ask a question about the run: `result.ask("status", "nova", at_office="JP", as_of="2046-03-01")`.
 
-        The answer has `value`, `answer`, `because`, `steps` and `but_for`. Each change in `but_for` is played, and
-        `why` searches for others. `r.ask()` lists the questions that this run can answer, and `r.ask("owner")` those
-        of one kind. Raises UsageError.
+        The answer has `value`, `answer`, `because`, `steps` and `but_for`. The scenario is rerun with each change in
+        `but_for`, and `why` searches for other causes. `ask()` lists the questions that this run can answer, and
+        `ask("owner")` those of one kind. Raises UsageError.
         """
         if self._played.scenario.part_of is not None:
             raise UsageError("this is one of several ledgers; ask the whole run")
         if value is None and not (slots or but_for or why):
-            return offers_of(self._facts, _call, kind and kind_of(str(kind)))
+            return offers_of(self._facts, _format_ask_call, kind and kind_of(str(kind)))
         changes = but_for if isinstance(but_for, list | tuple) else [str(but_for)]
         question = question_from(self._played.scenario, kind_of(str(kind)), value, slots, changes)
         return answer_to(self._facts, question, searches=why)
 
-    # ---- did it hold -----------------------------------------------------------------------------
+    # ---- verdicts --------------------------------------------------------------------------------
 
     @property
     def verdict(self) -> CheckWord:
-        """`holds`, `does-not-hold` or `not-tested`: over everything that must hold."""
+        """The verdict over all required checks: `holds`, `does-not-hold` or `not-tested`."""
         return WORDS[self._played.finding]
 
     @property
     def finding(self) -> Finding:
-        """The verdict as a value."""
+        """The verdict as an enum member."""
         return self._played.finding
 
     @property
     def ok(self) -> bool:
-        """True only when everything that must hold was tested and holds."""
+        """True only if every required check was tested and holds."""
         return self._played.ok
 
     @property
@@ -292,16 +297,16 @@ class Result:
 
     @property
     def ended(self) -> Ended:
-        """`completed`, or why the run is only partly there."""
+        """`completed`, or the reason why the run stopped early."""
         return self._played.ended
 
     @property
     def ended_at_us(self) -> Micros:
-        """The simulated moment of the end."""
+        """The simulated time at which the run ended."""
         return self._played.ended_at_us
 
     def assert_holds(self) -> None:
-        """Raise DoesNotHold with the sentences of the report, unless the run holds. Its note is the diagram."""
+        """Raise DoesNotHold unless the run holds. The error quotes the report, with the message diagram as a note."""
         try:
             assert_that(self._summary, self.reproduce)
         except DoesNotHold as error:
@@ -309,11 +314,11 @@ class Result:
                 error.add_note(self._diagram.text())
             raise
 
-    # ---- which run it is ---------------------------------------------------------------------------
+    # ---- identity and provenance -------------------------------------------------------------------
 
     @property
     def scenario(self) -> Scenario:
-        """The scenario as it was played, with its seed."""
+        """The scenario as it was run, with its seed."""
         return Scenario(self._played.scenario, allow_large=self._allow_large)
 
     @property
@@ -338,31 +343,31 @@ class Result:
 
     @property
     def provenance(self) -> Provenance:
-        """Where, when and with what it was made. The hashes of files are in the folder of a saved run."""
+        """Where, when and with what the run was made. Only the folder of a saved run has the hashes of its files."""
         scenario = self._played.scenario
-        written = provenance(
+        provenance_json = provenance(
             self._making,
             scenario_path=scenario.path,
             seed=self.seed,
             trace_sha256=self.trace_hash,
             files_sha256={},
         )
-        return msgspec.json.decode(written, type=Provenance)
+        return msgspec.json.decode(provenance_json, type=Provenance)
 
     @property
     def reproduce(self) -> str:
-        """The command that makes this run again. Plugins that Python handed over are only in its saved folder."""
+        """The command that repeats this run. Plugins that were passed from Python exist only in its saved folder."""
         scenario = self._played.scenario
-        where = str(self._path) if self._path and scenario.code.handed else scenario.path
-        again = reproduce_run(self._summary, where)
-        return f"{again} --allow-large" if self._allow_large else again
+        path = str(self._path) if self._path and scenario.code.handed else scenario.path
+        command = reproduce_run(self._summary, path)
+        return f"{command} --allow-large" if self._allow_large else command
 
     @property
     def signatures(self) -> Signatures:
         """Whether signatures were ideal or real."""
         return self._played.signatures
 
-    # ---- what it shows -----------------------------------------------------------------------------
+    # ---- data --------------------------------------------------------------------------------------
 
     @property
     def trace(self) -> Trace:
@@ -371,12 +376,12 @@ class Result:
 
     @property
     def measurements(self) -> tuple[Measurement, ...]:
-        """Every metric as exact fractions; `metrics` has the same for reading."""
+        """Every metric as exact fractions; `metrics` has the same values as plain numbers."""
         return self._played.measurements
 
     @property
     def ledgers(self) -> Mapping[OfficeId, tuple[BlockRecord, ...]]:
-        """Every office's own copy of the ledger. One that sits on several has a copy of each, as in `west/EM`."""
+        """Each office's replica of the ledger. An office on several ledgers has one of each, named like `west/EM`."""
         return {OfficeId(name): part.ledgers[office] for name, (part, office) in seats_of(self._played).items()}
 
     @cached_property
@@ -386,8 +391,8 @@ class Result:
         return {name: Result(part, self._making, allow_large=self._allow_large) for name, part in parts.items()}
 
     @property
-    def _one(self) -> runner.Result:
-        """The run, for what only a single ledger has. Raises UsageError for several."""
+    def _single_ledger_run(self) -> runner.Result:
+        """The raw result, for features that need a single ledger. Raises UsageError if there are several."""
         if self._played.parts:
             names = " or ".join(f"parts[{name!r}]" for name in self._played.parts)
             raise UsageError(f"this run has several ledgers; ask one of them: {names}")
@@ -395,7 +400,7 @@ class Result:
 
     @cached_property
     def metrics(self) -> Metrics:
-        """The figures of the run: `metrics["time_to_final"].p95`."""
+        """The metrics of the run: `metrics["time_to_final"].p95`."""
         return Metrics(self._played.measurements)
 
     @cached_property
@@ -415,7 +420,7 @@ class Result:
 
     @cached_property
     def offices(self) -> Table:
-        """One row for each office: its votes and power, what it did, what was done to it."""
+        """One row for each office: its votes and voting power, its activity, and the faults that it suffered."""
         return Table(run_tables.on_every_ledger(office_tables.offices_table, self._facts))
 
     @cached_property
@@ -430,51 +435,52 @@ class Result:
 
     @cached_property
     def decisions(self) -> Table:
-        """One row for each motion and what became of it."""
+        """One row for each motion, with its outcome."""
         return Table(run_tables.on_every_ledger(run_tables.decisions_table, self._facts))
 
     @cached_property
     def scorecard(self) -> Table:
         """One row for each indicator of the four streams; no total and no ranking."""
-        if parts := self._facts.parts:
-            origin = self._summary.made_from
-            data = {
-                name: collect_run_data(part.result, summarise(part.result, origin, None, part), run=part)
-                for name, part in parts.items()
-            }
-            return Table(tables.of_ledgers({name: _scorecard(one) for name, one in data.items()}))
-        return scorecard_table(self._run_data)
+        if not self._facts.parts:
+            return scorecard_table(self._run_data)
+
+        origin = self._summary.made_from
+        scorecards = {}
+        for name, ledger in self._facts.parts.items():
+            data = collect_run_data(ledger.result, summarise(ledger.result, origin, None, ledger), run=ledger)
+            scorecards[name] = _build_scorecard(data)
+        return Table(tables.of_ledgers(scorecards))
 
     @cached_property
     def governance(self) -> Governance:
-        """Who has how much power, and who can block alone."""
-        shown = self._run_data.power
-        assert shown is not None
-        return Governance(self._played.scenario.governance.model, shown)
+        """The voting power of each office, and who has a veto."""
+        power = self._run_data.power
+        assert power is not None
+        return Governance(self._played.scenario.governance.model, power)
 
     def right(self, name: str) -> Right:
-        """The history and final state of one right of the scenario. Raises NoSuchName."""
+        """Return the history and final state of one right of the scenario. Raises NoSuchName."""
         return right_of(self._played, self._story, name)
 
     def ledger(self, office: str) -> Ledger:
-        """One office's own copy of the ledger at the end. Raises NoSuchName."""
+        """Return one office's replica of the ledger at the end of the run. Raises NoSuchName."""
         part, code = seat_of(self._played, office)
         return Ledger(code, part.ledgers[code], part.trace.compact)
 
     def at(self, moment: str | int) -> Moment:
-        """The run at one of its moments: text with a unit (`"2 min 31 s"`), or whole microseconds.
+        """Return a snapshot of the run at a time given as text with a unit (`"2 min 31 s"`), or in microseconds.
 
-        Raises UsageError for a moment that the run does not have.
+        Raises UsageError for a time outside the run.
         """
         return Moment(self._played, moment, self._executions)
 
-    # ---- what people read of it --------------------------------------------------------------------
+    # ---- reports and files -------------------------------------------------------------------------
 
     def report(self, lang: str = "", *, reader: Reader = "member") -> Page:
-        """The page of the run, in `en` or `zh`; without a language, in the scenario's. Raises UsageError.
+        """Render the run's HTML report in `en` or `zh`; by default in the scenario's language. Raises UsageError.
 
         `reader` is `member`, `researcher` or `engineer`.
-        Nothing is written: `r.report().save("cable-cut.html")` does that.
+        Nothing is written: `result.report().save("cable-cut.html")` does that.
         """
         if self._played.parts:
             language = language_of(lang) if lang else or_english(self._played.scenario.language)
@@ -492,9 +498,9 @@ class Result:
         need_matplotlib()
         from ipchain.api.plots.of_run import plot_run  # noqa: PLC0415 - an optional dependency
 
-        requests, end = self.requests, self.ended_at_us
-        faults = [(one.from_us, one.until_us) for one in self._facts.faults]
-        return plot_run(requests, faults, end, one_of(kind, "kind", ("timeline", "distribution")), by)
+        requests = self.requests
+        faults = [(span.from_us, span.until_us) for span in self._facts.faults]
+        return plot_run(requests, faults, self.ended_at_us, one_of(kind, "kind", ("timeline", "distribution")), by)
 
     @property
     def path(self) -> Path | None:
@@ -509,15 +515,15 @@ class Result:
         """
         if self._played.scenario.part_of is not None:
             raise UsageError("this is one of several ledgers; save the whole run, whose folder has them all")
-        below = Path(runs)
-        ready(below)
+        root = Path(runs)
+        ready(root)
         language = language_of(lang) if lang else None
-        filed = file_run(self._played, below, self._making, keep_trace=True, language=language, causes=self._causes)
-        point_latest(below, filed.folder.name)
-        self._path = filed.folder
-        return filed.folder
+        saved = file_run(self._played, root, self._making, keep_trace=True, language=language, causes=self._causes)
+        point_latest(root, saved.folder.name)
+        self._path = saved.folder
+        return saved.folder
 
-    # ---- made once ---------------------------------------------------------------------------------
+    # ---- cached intermediate results ---------------------------------------------------------------
 
     @cached_property
     def _summary(self) -> Summary:
@@ -547,41 +553,45 @@ class Result:
 
     @cached_property
     def _run_data(self) -> RunData:
-        return collect_run_data(self._one, self._summary, run=self._facts)
+        return collect_run_data(self._single_ledger_run, self._summary, run=self._facts)
 
-    # ---- how it shows itself -----------------------------------------------------------------------
+    # ---- display -----------------------------------------------------------------------------------
 
     def __repr__(self) -> str:
-        failed = "" if self.answer.register == "whole" else f", register {self.answer.register}"
-        return f"Result({self._played.scenario.name}, seed {self.seed}: {self.finding.value}, {self.ended}{failed})"
+        register_warning = "" if self.answer.register == "whole" else f", register {self.answer.register}"
+        outcome = f"{self.finding.value}, {self.ended}{register_warning}"
+        return f"Result({self._played.scenario.name}, seed {self.seed}: {outcome})"
 
     def _repr_html_(self) -> Markup:
         return result_shown(None if self._played.parts else self._run_data.story, self._summary)
 
     def __dir__(self) -> list[str]:
-        return sorted(_NAMES)
+        return sorted(_PUBLIC_NAMES)
 
 
 def explain(result: Result, check: str = "") -> Diagram | None:
-    """The messages that led to the run's first violation, or to that of this check; None if no messages explain it.
+    """Draw the messages that led to the run's first violation, or to that of this check.
 
-    Print the diagram, or read its `rows`. Raises UsageError for an unknown check.
+    Print the diagram, or read its `rows`. Return None if no messages explain the violation.
+    Raises UsageError for an unknown check.
     """
-    if check:
-        one_of(check, "check", tuple(verdict.id for verdict in result.verdicts))
-    return explanation(result._played, check) if check else result._diagram  # noqa: SLF001 - beside its class
+    if not check:
+        return result._diagram  # noqa: SLF001 - beside its class
+    one_of(check, "check", tuple(verdict.id for verdict in result.verdicts))
+    return explanation(result._played, check)  # noqa: SLF001 - beside its class
 
 
 def what_changed(before: Result | str | Path, after: Result | str | Path) -> WhatChanged:
-    """The answers that differ, the most important first. Print it, or read `changed`, `new`, `gone` and `same`.
+    """List the answers that differ between two runs, the most important first.
 
-    Each run is a result or the folder of a stored run. One that was stored without its events is played again;
-    `reruns` says so if another build made it and the new run differs. Raises UsageError.
+    Print the result, or read `changed`, `new`, `gone` and `same`. Each run is a `Result` or the folder of a stored run.
+    A run that was stored without its events is repeated; `reruns` says so if another build made it and the new run
+    differs. Raises UsageError.
     """
     facts_before, rerun_before = _read_facts(before)
     facts_after, rerun_after = _read_facts(after)
     reruns = tuple(filter(None, (rerun_before, rerun_after)))
-    return replace(changed_answers(facts_before, facts_after), reruns=reruns)
+    return replace(compare_answers(facts_before, facts_after), reruns=reruns)
 
 
 def _read_facts(run: Result | str | Path) -> tuple[RunFacts, Rerun | None]:
@@ -592,7 +602,7 @@ def _read_facts(run: Result | str | Path) -> tuple[RunFacts, Rerun | None]:
 
 
 def facts_of(run: object) -> RunFacts:
-    """The reading of a result or a stored run, without its summary. Raises UsageError."""
+    """Return the facts derived from the trace of a result or a stored run. Raises UsageError."""
     if isinstance(run, str | Path):
         return StoredFacts(Path(run)).facts()
     if not isinstance(run, Result):
@@ -604,5 +614,5 @@ def facts_of(run: object) -> RunFacts:
 
 
 def reading_of(result: Result) -> tuple[Summary, RunFacts]:
-    """What the other writers of this package ask of a result."""
+    """Return a result's summary and facts, which other modules need but `Result` keeps private."""
     return result._summary, result._facts  # noqa: SLF001 - beside its class, which shows users only their names

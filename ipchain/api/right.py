@@ -1,4 +1,4 @@
-"""The history of one right in a run: `r.right("aurora-mark").history`."""
+"""The history of one IP right in a run: `result.right("aurora-mark").history`."""
 
 from collections.abc import Mapping
 from typing import Final
@@ -34,7 +34,7 @@ _COLUMNS: Final = (
 
 
 class Right:
-    """One right of the story, from its filing to the end of the run."""
+    """One right of the scenario, from its filing to the end of the run."""
 
     __slots__ = ("_life",)
 
@@ -63,18 +63,18 @@ class Right:
 
     @property
     def licensees(self) -> tuple[str, ...]:
-        """Who has a licence in force at the end of the run."""
+        """The holders of a licence that is in force at the end of the run."""
         return self._life.licensees
 
     @property
     def statuses(self) -> Mapping[str, str]:
-        """Its status at the end of the run, by the register of each office."""
+        """Its status in each office's register at the end of the run."""
         return {register.office: register.at_end for register in self._life.registers}
 
     @property
     def history(self) -> Table:
         """One row for each entry about it, effective or refused, in the order of the ledger."""
-        rows = tuple(_row(entry) for entry in self._life.entries)
+        rows = tuple(_build_history_row(entry) for entry in self._life.entries)
         return Table(tables.Table("history", f"entry about {self.id}", _COLUMNS, rows))
 
     def __dir__(self) -> list[str]:
@@ -89,34 +89,41 @@ class Right:
 
 
 def right_of(result: Result, story: Story, name: str) -> Right:
-    """The right of this name. Raises NoSuchName for one that no step of the story is about.
+    """Collect the history of the named right. Raises NoSuchName if no step of the scenario concerns it.
 
-    Of several ledgers it has the registers and entries of each, and the owners of the one with the title.
+    With several ledgers, the registers and entries come from all of them, and the owners from the one with the title.
     """
     # Collected separately, because the page limits how many rights it shows.
-    parent = name.rpartition("/")[0]
-    own = tuple(step for step in story.steps if step.right and step.right in {name, parent})
+    parent_name = name.rpartition("/")[0]
+    steps = tuple(step for step in story.steps if step.right and step.right in {name, parent_name})
+
     run = RunFacts(result)
-    elsewhere = {one.ledger for _, one in run.events(TitleShown) if one.right == name and one.title == "elsewhere"}
-    parts = [run.parts[ledger] for ledger in sorted(run.parts, key=elsewhere.__contains__)] or [run]
-    lives = [one for part in parts for one in gather_rights(part, own).lives if one.id == name]
-    if not lives:
+    ledgers_without_title = {
+        event.ledger for _, event in run.events(TitleShown) if event.right == name and event.title == "elsewhere"
+    }
+    ledger_names = sorted(run.parts, key=lambda ledger: ledger in ledgers_without_title)  # the title's ledger first
+    ledgers = [run.parts[ledger] for ledger in ledger_names] or [run]
+
+    histories = [life for ledger in ledgers for life in gather_rights(ledger, steps).lives if life.id == name]
+    if not histories:
         raise NoSuchName("right in the story", name, dict.fromkeys(step.right for step in story.steps if step.right))
-    if len(lives) == 1:
-        return Right(lives[0])
-    registers = {one.office: one for life in reversed(lives) for one in life.registers}
-    entries = sorted((one for life in lives for one in life.entries), key=lambda one: one.at_us)
-    return Right(replace(lives[0], registers=tuple(registers.values()), entries=tuple(entries)))
+    if len(histories) == 1:
+        return Right(histories[0])
+
+    registers = {register.office: register for history in reversed(histories) for register in history.registers}
+    entries = [entry for history in histories for entry in history.entries]
+    entries.sort(key=lambda entry: entry.at_us)
+    return Right(replace(histories[0], registers=tuple(registers.values()), entries=tuple(entries)))
 
 
 def owners_told(owners: Owners) -> str:
-    """`coast`, or each owner with a share: `coast 1/2, dune 1/2`."""
+    """Format a sole owner as `coast`, and co-owners with their shares as `coast 1/2, dune 1/2`."""
     if len(owners) == 1:
         return owners[0][0]
-    return ", ".join(f"{party} {part}/{whole}" for party, part, whole in owners)
+    return ", ".join(f"{party} {numerator}/{denominator}" for party, numerator, denominator in owners)
 
 
-def _row(entry: Entered) -> tuple[Value, ...]:
+def _build_history_row(entry: Entered) -> tuple[Value, ...]:
     return (
         entry.at_us,
         "" if entry.legal_date is None else entry.legal_date.isoformat(),

@@ -1,7 +1,7 @@
 """The scenario object that `ipchain.load` returns.
 
-    s = ipchain.load("cable-cut")
-    s.set("network.loss", "1 %").set("seed", 7)
+    scenario = ipchain.load("cable-cut")
+    scenario.set("network.loss", "1 %").set("seed", 7)
 
 It is immutable: `set`, `sweep` and `with_seeds` return a copy. `set` takes the keys and values of `--set`.
 """
@@ -36,16 +36,16 @@ from ipchain.scenario.reading.figures import format_duration
 from ipchain.scenario.yaml.writing import one_line
 
 Plain = str | int | float | bool
-"""A value as Python writes it. Lengths of time, shares and the like are text with their unit: `"1 %"`, `"30 s"`."""
+"""A single value of a setting. Durations, shares and the like are text with their unit: `"1 %"`, `"30 s"`."""
 
-_NAMES = (
-    *("cells", "compares", "description", "duration_us", "explain", "name", "offices", "overrides", "path"),
-    *("resolved", "seed", "seeds", "set", "sweep", "tags", "title", "to_yaml", "value", "with_seeds"),
-)
+_PUBLIC_NAMES = (
+    "cells", "compares", "description", "duration_us", "explain", "name", "offices", "overrides", "path",
+    "resolved", "seed", "seeds", "set", "sweep", "tags", "title", "to_yaml", "value", "with_seeds",
+)  # fmt: skip
 
 
 class Scenario:
-    """One validated scenario, or comparison of several cells. `value` is everything of it as frozen values."""
+    """A validated scenario. If it is a comparison, it has a cell for each combination of the compared settings."""
 
     __slots__ = ("_allow_large", "_seeds", "_value")
 
@@ -55,21 +55,21 @@ class Scenario:
         self._allow_large = allow_large
         self._seeds = seeds
 
-    # ---- what it is --------------------------------------------------------------------------------
+    # ---- contents ----------------------------------------------------------------------------------
 
     @property
     def value(self) -> model.Scenario:
-        """The scenario as frozen values; of a comparison, that of the baseline."""
+        """The underlying immutable model; for a comparison, that of the baseline cell."""
         return self._value
 
     @property
     def name(self) -> str:
-        """The short name: that of the file without its ending."""
+        """The short name: the file's name without its suffix."""
         return self._value.name
 
     @property
     def path(self) -> str:
-        """Where it was read from."""
+        """The path from which it was read."""
         return self._value.path
 
     @property
@@ -89,7 +89,7 @@ class Scenario:
 
     @property
     def offices(self) -> tuple[str, ...]:
-        """The WIPO ST.3 codes of those who take part."""
+        """The WIPO ST.3 codes of the participating offices."""
         return tuple(office.code for office in self._value.offices)
 
     @property
@@ -104,65 +104,66 @@ class Scenario:
 
     @property
     def overrides(self) -> tuple[str, ...]:
-        """What was set, as `path=value`, in order."""
+        """The overrides applied so far, as `path=value`, in order."""
         return self._value.overrides
 
     @property
     def allow_large(self) -> bool:
-        """True when it may go beyond the usual caps on size."""
+        """True if the scenario may exceed the usual size limits."""
         return self._allow_large
 
     @property
     def compares(self) -> bool:
-        """True when it is played with `ipchain.compare`, False when with `ipchain.run`."""
+        """True for a comparison, which needs `ipchain.compare`; False for a scenario for `ipchain.run`."""
         return self._value.compare is not None
 
     @property
     def seeds(self) -> tuple[int, ...]:
-        """The seeds it is played with: those of every cell of a comparison, else the one of the run."""
+        """The seeds of every cell of a comparison, or else the one seed of the run."""
         if self._value.compare is None:
             return (self._value.seed,)
         return self._seeds or self._value.compare.seeds
 
     @property
     def cells(self) -> Mapping[str, "Scenario"]:
-        """The scenario of each cell of a comparison, by the name of the cell; empty where nothing is compared."""
-        comparing = self._value.compare
-        if comparing is None:
+        """The scenario of each cell of a comparison, by the cell's name; empty if nothing is compared."""
+        comparison = self._value.compare
+        if comparison is None:
             return {}
         values = cells_of(self._value, allow_large=self._allow_large)
         return {
             cell.name: Scenario(value, allow_large=self._allow_large)
-            for cell, value in zip(comparing.cells, values, strict=True)
+            for cell, value in zip(comparison.cells, values, strict=True)
         }
 
     def explain(self) -> str:
-        """The plain reading of it: who takes part, what happens when, what is checked."""
+        """Describe the scenario in plain language: who takes part, what happens when, and what is checked."""
         return explain_scenario(self._value)
 
     def resolved(self) -> str:
-        """The scenario as YAML with every default filled in, each line with where its value came from."""
+        """Format the scenario as YAML with every default filled in, and the origin of each value."""
         return dump_resolved_yaml(self._value)
 
     def to_yaml(self) -> str:
-        """The original file. Later changes appear in `overrides` and `resolved()`."""
+        """Return the text of the original file. Later changes appear in `overrides` and `resolved()`."""
         return self._value.source.decode()
 
-    # ---- another one -------------------------------------------------------------------------------
+    # ---- modified copies ---------------------------------------------------------------------------
 
     def set(self, path: str, value: Plain | Sequence[Plain]) -> "Scenario":
-        """The scenario with one key changed, as `--set path=value` does it.
+        """Return a copy with one key changed, as `--set path=value` would change it.
 
-        Raises ScenarioError with the problems of the changed scenario, UsageError for a path that is none.
+        Raises ScenarioError if the changed scenario is invalid, and UsageError for a malformed path.
         """
         if not path.strip() or "=" in path:
             raise UsageError(f"'{path}' is no path of keys: write set('network.loss', '1 %')")
+
         text = text_of(self._value, allow_large=self._allow_large)
-        changed = _read(replace(text, overrides=(*text.overrides, f"{path}={_written(value)}")))
+        changed = _reload(replace(text, overrides=(*text.overrides, f"{path}={_format_override_value(value)}")))
         if self._value.cell:
             changed = cell_of(text_of(changed, allow_large=self._allow_large), self._value.cell)
         if path.strip() != "seed" and changed.seed != self._value.seed:
-            # A seed that was given in a call stays, as one given beside `--set` does.
+            # Keep a seed that was passed as an argument, as the command line keeps one given beside `--set`.
             changed = replace(changed, seed=self._value.seed)
         return Scenario(changed, allow_large=self._allow_large, seeds=self._seeds)
 
@@ -173,46 +174,46 @@ class Scenario:
         seeds: Iterable[int] | None = None,
         metrics: Sequence[str] = (),
     ) -> "Scenario":
-        """A comparison with a cell for each combination: `sweep({"offices": [4, 7], "network.loss": ["0 %", "1 %"]})`.
+        """Build a comparison of all combinations: `sweep({"offices": [4, 7], "network.loss": ["0 %", "1 %"]})`.
 
         The paths are those of `set`. Without any, there is one cell. `seeds` are 1 to 30 by default, and `metrics` are
-        the figures that the comparison's answer is about. Raises UsageError and ScenarioError.
+        those on which the comparison's answer reports. Raises UsageError and ScenarioError.
         """
         if self._value.cell:
             raise UsageError("this is one cell of a comparison; sweep the comparison")
         if not values and not self.compares:
-            value = self._value
-            values = (
-                {"duration": [format_duration(value.duration_us)]}
-                if value.ledgers
-                else {"consensus.model": [value.consensus.name]}
-            )
+            # A comparison needs an axis, so sweep one setting over only its current value.
+            if self._value.ledgers:
+                values = {"duration": [format_duration(self._value.duration_us)]}
+            else:
+                values = {"consensus.model": [self._value.consensus.name]}
+
         overrides = list(sweep_overrides(self._value, values or {}, allow_large=self._allow_large))
-        chosen = self._seeds if seeds is None else _seeds_of(seeds)
-        if chosen:
-            is_range = chosen == tuple(range(chosen[0], chosen[0] + len(chosen)))
-            overrides.append(f"compare.seeds={f'{chosen[0]}-{chosen[-1]}' if is_range else list(chosen)}")
+        seed_list = self._seeds if seeds is None else _parse_seeds(seeds)
+        if seed_list:
+            overrides.append(f"compare.seeds={_format_seeds(seed_list)}")
         if metrics:
-            overrides.append(f"compare.metrics={one_line(data_of([metrics] if isinstance(metrics, str) else metrics))}")
+            metric_names = [metrics] if isinstance(metrics, str) else metrics
+            overrides.append(f"compare.metrics={one_line(data_of(metric_names))}")
         text = text_of(self._value, allow_large=self._allow_large)
-        changed = _read(replace(text, overrides=(*text.overrides, *overrides)))
+        changed = _reload(replace(text, overrides=(*text.overrides, *overrides)))
         return Scenario(replace(changed, seed=self._value.seed), allow_large=self._allow_large)
 
     def with_seeds(self, seeds: Iterable[int]) -> "Scenario":
-        """The comparison with these seeds in every cell, in their order and without repeats.
+        """Return a copy of the comparison with these seeds in every cell, in order and without repeats.
 
-        Raises UsageError for a scenario that compares nothing, and for what is no seed (a whole number from 0).
+        Raises UsageError if the scenario is no comparison, or if a seed is not a non-negative integer.
         """
         if not self.compares:
             raise UsageError(f"'{self.name}' compares nothing, so it has one seed: ipchain.run(s, seed=7)")
-        return Scenario(self._value, allow_large=self._allow_large, seeds=_seeds_of(seeds, "with_seeds"))
+        return Scenario(self._value, allow_large=self._allow_large, seeds=_parse_seeds(seeds, "with_seeds"))
 
-    # ---- how it shows itself -----------------------------------------------------------------------
+    # ---- display -----------------------------------------------------------------------------------
 
     def __repr__(self) -> str:
-        said = f"{self.name}: {len(self.offices)} offices, {models_of(self._value)}"
+        summary = f"{self.name}: {len(self.offices)} offices, {models_of(self._value)}"
         if not self.compares:
-            return f"Scenario({said}, seed {self.seed})"
+            return f"Scenario({summary}, seed {self.seed})"
         assert self._value.compare is not None
         return f"Scenario({self.name}: {len(self._value.compare.cells)} cells, {len(self.seeds)} seeds)"
 
@@ -220,7 +221,7 @@ class Scenario:
         return rendered("scenario.html.j2", scenario=self, told=self.explain())
 
     def __dir__(self) -> list[str]:
-        return list(_NAMES)
+        return list(_PUBLIC_NAMES)
 
 
 def load(
@@ -239,22 +240,31 @@ def load(
     liars: PluginSources = (),
     voters: PluginSources = (),
 ) -> Scenario:
-    """The scenario of that path or shipped name, or one written as a dictionary or as lines of YAML.
+    """Load a scenario from a path, the name of a shipped scenario, a dictionary, or YAML text.
 
-    `seed` replaces the file's seed; `overrides` are `path=value`, as `--set` gives them; `allow_large` lifts the caps
-    on size. Raises ScenarioError with every problem, UsageError where there is no such file, ComputerError where it
-    cannot be read.
+    `seed` replaces the file's seed; `overrides` are `path=value`, as for `--set`; `allow_large` lifts the size limits.
+    Raises ScenarioError with every problem, UsageError if there is no such file, and ComputerError if it is unreadable.
 
-    `allow_code` lets the Python files run that the scenario names. `models`, `checks`, `metrics`, `governance`,
-    `loads`, `delays`, `liars` and `voters` hand over classes and functions of your own (docs/plugins.md).
+    `allow_code` permits running the Python files that the scenario names. `models`, `checks`, `metrics`, `governance`,
+    `loads`, `delays`, `liars` and `voters` take your own classes and functions as plugins (docs/plugins.md).
     """
     seed = None if seed is None else whole_number(seed, "a seed")
-    overrides = [str(one) for one in ([overrides] if isinstance(overrides, str) else overrides)]
+    if isinstance(overrides, str):
+        overrides = [overrides]
+    overrides = [str(override) for override in overrides]
     handover = Handover(Handed(models, checks, metrics, governance, loads, delays, liars, voters))
-    code = handover.access(CodeAccess(allows_all=allow_code is True))
-    path, overrides = _found(name_or_path), [*handover.overrides, *overrides]
-    value = load_value(path, seed=seed, overrides=overrides, allow_large=allow_large, code=code, on_advice=_log_ignored)
-    return _with_overrides(Scenario(value, allow_large=allow_large), handover.replacements(value), code)
+    code_access = handover.extend_access(CodeAccess(allows_all=allow_code is True))
+
+    value = load_value(
+        _found(name_or_path),
+        seed=seed,
+        overrides=[*handover.overrides, *overrides],
+        allow_large=allow_large,
+        code=code_access,
+        on_advice=_log_ignored,
+    )
+    scenario = Scenario(value, allow_large=allow_large)
+    return _apply_overrides(scenario, handover.list_activating_overrides(value), code_access)
 
 
 def load_text(
@@ -266,19 +276,19 @@ def load_text(
     overrides: Sequence[str] = (),
     allow_large: bool = False,
 ) -> Scenario:
-    """The scenario that this text would be in the file `<name>.ipchain.yaml`, with the same trace hash.
+    """Load a scenario as if this text were the file `<name>.ipchain.yaml`. Its runs have the same trace hash.
 
     `files` are the files that it refers to, by name. No path is read and no plugin is allowed, so the text may be
-    anybody's. The other arguments are those of `load`. Raises ScenarioError, and UsageError for an invalid name.
+    untrusted. The other arguments are those of `load`. Raises ScenarioError, and UsageError for an invalid name.
     """
-    attached = {file: _as_bytes(content) for file, content in (files or {}).items()}
-    found = in_memory(name, _as_bytes(text), attached)
+    attachments = {file: _as_bytes(content) for file, content in (files or {}).items()}
+    source = in_memory(name, _as_bytes(text), attachments)
     value = load_value(
-        found,
+        source,
         seed=None if seed is None else whole_number(seed, "a seed"),
         overrides=[overrides] if isinstance(overrides, str) else overrides,
         allow_large=allow_large,
-        code=found.code,
+        code=source.code,
         on_advice=_log_ignored,
     )
     return Scenario(value, allow_large=allow_large)
@@ -292,44 +302,58 @@ def _as_bytes(content: object) -> bytes:
     raise UsageError(f"load_text takes contents, as text or bytes, and no {type(content).__name__}")
 
 
-def _found(given: str | Path | Mapping[str, object]) -> ScenarioSource:
-    if isinstance(given, Mapping):
-        given = yaml_of(given)
-    if isinstance(given, str) and ("\n" in given.strip() or given.lstrip().startswith("{ipchain:")):
-        return in_code(dedent(given).encode(errors="surrogatepass"))
-    return find(str(fspath(given)))
+def _found(name_or_content: str | Path | Mapping[str, object]) -> ScenarioSource:
+    if isinstance(name_or_content, Mapping):
+        name_or_content = yaml_of(name_or_content)
+    if isinstance(name_or_content, str) and (
+        "\n" in name_or_content.strip() or name_or_content.lstrip().startswith("{ipchain:")
+    ):
+        return in_code(dedent(name_or_content).encode(errors="surrogatepass"))
+    return find(str(fspath(name_or_content)))
 
 
-def _seeds_of(seeds: Iterable[int], taker: str = "'seeds'") -> tuple[int, ...]:
+def _parse_seeds(seeds: Iterable[int], label: str = "'seeds'") -> tuple[int, ...]:
     if not isinstance(native(seeds), Iterable):
-        raise UsageError(f"{taker} takes several seeds, such as range(1, 31); {seeds!r} is not")
-    chosen = tuple(dict.fromkeys(whole_number(seed, "a seed", 0) for seed in seeds))
-    if not chosen:
+        raise UsageError(f"{label} takes several seeds, such as range(1, 31); {seeds!r} is not")
+    distinct_seeds = tuple(dict.fromkeys(whole_number(seed, "a seed", 0) for seed in seeds))
+    if not distinct_seeds:
         raise UsageError("a seed is a whole number from 0; none was given")
-    return chosen
+    return distinct_seeds
+
+
+def _format_seeds(seeds: tuple[int, ...]) -> str:
+    """Format consecutive seeds as a range, such as `1-30`, and any others as a list."""
+    is_range = seeds == tuple(range(seeds[0], seeds[0] + len(seeds)))
+    return f"{seeds[0]}-{seeds[-1]}" if is_range else str(list(seeds))
 
 
 def with_handed(scenario: Scenario, handed: Handed, *, allow_code: bool) -> Scenario:
-    """A loaded scenario with these plugins too."""
-    handover, code = Handover(handed), scenario.value.code
-    code = handover.access(replace(code, allows_all=True, is_stored=False) if allow_code is True else code)
-    declared = _with_overrides(scenario, handover.overrides, code)
-    return _with_overrides(declared, handover.replacements(declared.value), code)
+    """Add the caller's plugins to a loaded scenario."""
+    handover = Handover(handed)
+    code_access = scenario.value.code
+    if allow_code is True:
+        code_access = replace(code_access, allows_all=True, is_stored=False)
+    code_access = handover.extend_access(code_access)
+
+    with_declarations = _apply_overrides(scenario, handover.overrides, code_access)
+    activating_overrides = handover.list_activating_overrides(with_declarations.value)
+    return _apply_overrides(with_declarations, activating_overrides, code_access)
 
 
-def _with_overrides(scenario: Scenario, overrides: Sequence[str], code: CodeAccess) -> Scenario:
+def _apply_overrides(scenario: Scenario, overrides: Sequence[str], code_access: CodeAccess) -> Scenario:
     value = scenario.value
-    if not overrides and (code == value.code or not value.plugins):
+    if not overrides and (code_access == value.code or not value.plugins):
         return scenario
+
     text = text_of(value, allow_large=scenario.allow_large)
-    changed = _read(replace(text, overrides=(*text.overrides, *overrides), code=code))
+    changed = _reload(replace(text, overrides=(*text.overrides, *overrides), code=code_access))
     if value.cell:
         changed = cell_of(text_of(changed, allow_large=scenario.allow_large), value.cell)
     seeds = scenario.seeds if scenario.compares else ()
     return Scenario(replace(changed, seed=value.seed), allow_large=scenario.allow_large, seeds=seeds)
 
 
-def _read(text: ScenarioText) -> model.Scenario:
+def _reload(text: ScenarioText) -> model.Scenario:
     """Parse the text again from memory.
 
     The disk is read only if an override names a new neighbouring file and the scenario file is unchanged.
@@ -339,14 +363,14 @@ def _read(text: ScenarioText) -> model.Scenario:
     except ScenarioError:
         if not text.code.reads_disk or (text.path != IN_CODE and not _is_unchanged(text)):
             raise
-        found = in_code(text.source) if text.path == IN_CODE else text.path
+        source = in_code(text.source) if text.path == IN_CODE else text.path
         return load_value(
-            found, overrides=text.overrides, allow_large=text.allow_large, code=text.code, on_advice=_log_ignored
+            source, overrides=text.overrides, allow_large=text.allow_large, code=text.code, on_advice=_log_ignored
         )
 
 
 def _log_ignored(advice: Sequence[Problem]) -> None:
-    """Log what has no effect. `warnings.warn` would stop a program that treats warnings as errors."""
+    """Log the settings that have no effect. `warnings.warn` would stop a program that treats warnings as errors."""
     for problem in advice:
         if problem.code == IGNORED:
             logging.getLogger("ipchain").warning("%s", problem.text())
@@ -359,8 +383,8 @@ def _is_unchanged(text: ScenarioText) -> bool:
         return False
 
 
-def _written(value: object) -> str:
-    """The value as a scenario file writes it on one line."""
+def _format_override_value(value: object) -> str:
+    """Format the value on one line, in the syntax of a scenario file."""
     value = native(value)
     match value:
         case bool():
@@ -372,8 +396,9 @@ def _written(value: object) -> str:
         case Number() | Path():
             return str(value)
         case Mapping():
-            return f"{{{', '.join(f'{key}: {_written(one)}' for key, one in value.items())}}}"
+            items = ", ".join(f"{key}: {_format_override_value(child)}" for key, child in value.items())
+            return f"{{{items}}}"
         case Iterable():
-            return f"[{', '.join(_written(one) for one in value)}]"
+            return f"[{', '.join(map(_format_override_value, value))}]"
         case _:
             raise UsageError(f"{value!r} is no value of a scenario; write a number, a list, or text such as '30 s'")

@@ -1,4 +1,4 @@
-"""Python values as the text of a scenario."""
+"""Converts Python values to the YAML of a scenario file, in which every scalar is text."""
 
 from collections.abc import Iterable, Mapping
 from datetime import date, timedelta
@@ -17,10 +17,12 @@ _DEFAULTS: Final = {"ipchain": 1, "title": "A scenario written in Python"}
 
 
 def data_of(value: object, depth: int = 0) -> Data:
-    """The value with all its parts as text. A key whose value is None is left out. Raises UsageError."""
+    """Convert a value to nested lists, dicts and strings. A key whose value is None is left out. Raises UsageError."""
     if depth > MOST_DEPTH:
         raise UsageError(f"this value is nested more than {MOST_DEPTH} levels deep, or contains itself")
-    match value := native(value):
+
+    value = native(value)
+    match value:
         case bool():
             return "yes" if value else "no"
         case float():
@@ -32,17 +34,18 @@ def data_of(value: object, depth: int = 0) -> Data:
         case str() | Number() | date():
             return str(value)
         case Mapping():
-            return {str(key): data_of(one, depth + 1) for key, one in value.items() if one is not None}
+            return {str(key): data_of(child, depth + 1) for key, child in value.items() if child is not None}
         case set() | frozenset():
-            return sorted((data_of(one, depth + 1) for one in value), key=str)
+            return sorted((data_of(element, depth + 1) for element in value), key=str)
         case Iterable() if not isinstance(value, bytes):
-            return [data_of(one, depth + 1) for one in value]
+            return [data_of(element, depth + 1) for element in value]
         case _:
             raise UsageError(f"{value!r} is no value of a scenario; write a number, a list, or text such as '30 s'")
 
 
 def yaml_of(scenario: Mapping[str, object]) -> str:
-    """A scenario file with these keys. `ipchain` and `title` have defaults. Raises UsageError."""
-    data = data_of({**({"ipchain": 1} if "extends" in scenario else _DEFAULTS), **scenario})
+    """Format a mapping as a scenario file. The keys `ipchain` and `title` have defaults. Raises UsageError."""
+    defaults = {"ipchain": 1} if "extends" in scenario else _DEFAULTS
+    data = data_of({**defaults, **scenario})
     assert isinstance(data, dict)
     return yaml_text(data)

@@ -1,6 +1,6 @@
 """`ipchain.load_runs("runs/")`: all stored runs below a folder as one table.
 
-Other folders are skipped. A damaged run raises an error, so that its figures do not mix with valid ones.
+Other folders are skipped. A damaged run raises an error, so that its metrics do not mix with valid ones.
 """
 
 from collections.abc import Iterator
@@ -18,60 +18,66 @@ from ipchain.report.run_folder import read_summary
 from ipchain.report.tables import Column, Value
 from ipchain.scenario.files import names_a_folder
 
-_RUN: Final = Column("run", "text", "the folder of the run; of a comparison: folder/cell/seed")
-_HEAD: Final = (
+_RUN_COLUMN: Final = Column("run", "text", "the folder of the run; of a comparison: folder/cell/seed")
+_COMMON_COLUMNS: Final = (
     *("run", "scenario", "cell", "seed", "verdict", "ended", "ended_at_us", "warm_up_us", "settled"),
     "trace_sha256",
 )
-_AXES_AFTER: Final = 3
-_OURS: Final = ("summary.json", PROVENANCE, "scenario.resolved.yaml")
+_COLUMNS_BEFORE_AXES: Final = 3
+_RUN_FOLDER_FILES: Final = ("summary.json", PROVENANCE, "scenario.resolved.yaml")
 """Files that identify a run folder."""
 
 
 def load_runs(runs: str | Path = "runs") -> Table:
-    """One row for each run below this folder, in the order of their names: verdict, hash, every figure.
+    """Tabulate the runs in this folder, one row each and sorted by name, with verdict, trace hash and all metrics.
 
-    Raises UsageError where there is no such folder, DamagedRun for a run that is not what a run writes.
+    Raises UsageError if there is no such folder, and DamagedRun if a run's files are damaged.
     """
-    below = Path(runs)
-    if not names_a_folder(below):
-        raise UsageError(f"there is no folder {below}; 'ipchain run' and r.save() make one")
-    return _together([one for folder in _folders(below) for one in _runs_of(folder)])
+    root = Path(runs)
+    if not names_a_folder(root):
+        raise UsageError(f"there is no folder {root}; 'ipchain run' and r.save() make one")
+    return _merge_tables([table for folder in _list_folders(root) for table in _read_runs(folder)])
 
 
-def _folders(below: Path) -> Iterator[Path]:
-    for folder in sorted(below.iterdir()):
+def _list_folders(root: Path) -> Iterator[Path]:
+    for folder in sorted(root.iterdir()):
         # `latest` links to a run that is listed anyway; hidden folders are still being written.
         if folder.is_dir() and not folder.is_symlink() and not folder.name.startswith("."):
             yield folder
 
 
-def _runs_of(folder: Path) -> Iterator[tables.Table]:
-    if not any((folder / name).exists() for name in _OURS):
+def _read_runs(folder: Path) -> Iterator[tables.Table]:
+    """Yield the table of a stored run or comparison, or nothing for any other folder."""
+    if not any((folder / name).exists() for name in _RUN_FOLDER_FILES):
         return
+
     if is_comparison(folder):
         comparison = read_comparison(folder)
         table = comparison_tables.runs_table(comparison)
         names = [f"{folder.name}/{run.cell}/{run.seed}" for run in comparison.runs]
-        scenario = Column("scenario", "text", "name of the scenario")
+        scenario_column = Column("scenario", "text", "name of the scenario")
         rows = tuple((name, comparison.scenario.name, *row) for name, row in zip(names, table.rows, strict=True))
-        yield tables.Table("runs", "run", (_RUN, scenario, *table.columns), rows)
+        yield tables.Table("runs", "run", (_RUN_COLUMN, scenario_column, *table.columns), rows)
         return
+
     table = run_tables.runs_table(read_summary(folder))
     ResultFolder(folder).read("scenario.resolved.yaml", bytes)  # no row needs it, but the run is damaged without it
-    yield tables.Table("runs", "run", (_RUN, *table.columns), tuple((folder.name, *row) for row in table.rows))
+    yield tables.Table("runs", "run", (_RUN_COLUMN, *table.columns), tuple((folder.name, *row) for row in table.rows))
 
 
-def _together(found: list[tables.Table]) -> Table:
-    """All rows under all columns: what every run has, then axes, then figures in the order in which they come up."""
-    columns = {column.name: column for table in found for column in table.columns}
-    head = [name for name in _HEAD if name in columns]
-    rest = [name for name in columns if name not in _HEAD]
-    axes = [name for name in rest if columns[name].kind == "text"]
-    figures = [name for name in rest if columns[name].kind == "number"]
-    names = [*head[:_AXES_AFTER], *axes, *head[_AXES_AFTER:], *figures]
+def _merge_tables(source_tables: list[tables.Table]) -> Table:
+    """Concatenate the tables. Common columns and comparison axes come first, then the metrics as they first appear."""
+    columns = {column.name: column for table in source_tables for column in table.columns}
+    common_names = [name for name in _COMMON_COLUMNS if name in columns]
+    other_names = [name for name in columns if name not in _COMMON_COLUMNS]
+    axes = [name for name in other_names if columns[name].kind == "text"]
+    metrics = [name for name in other_names if columns[name].kind == "number"]
+    names = [*common_names[:_COLUMNS_BEFORE_AXES], *axes, *common_names[_COLUMNS_BEFORE_AXES:], *metrics]
+
     rows: list[tuple[Value, ...]] = []
-    for table in found:
-        places = {column.name: place for place, column in enumerate(table.columns)}
-        rows += [tuple(row[places[name]] if name in places else None for name in names) for row in table.rows]
+    for table in source_tables:
+        table_names = [column.name for column in table.columns]
+        for row in table.rows:
+            values_by_name = dict(zip(table_names, row, strict=False))
+            rows.append(tuple(map(values_by_name.get, names)))
     return Table(tables.Table("runs", "run", tuple(columns[name] for name in names), tuple(rows)))

@@ -1,6 +1,6 @@
-"""A sweep as the `variants` and `compare` of a scenario.
+"""Translates a parameter sweep into overrides of a scenario's `variants` and `compare` sections.
 
-Paths below one top-level key share one axis, whose variants are all their combinations.
+Paths below one top-level key share one axis, whose variants are all combinations of their values.
 """
 
 import re
@@ -21,22 +21,26 @@ from ipchain.scenario.yaml.writing import Data, one_line
 def sweep_overrides(
     scenario: model.Scenario, values: Mapping[str, Iterable[object]], *, allow_large: bool
 ) -> Iterator[str]:
-    """The overrides that vary each path over its values. Raises UsageError and ScenarioError."""
+    """Yield the overrides that vary each path over its values. Raises UsageError and ScenarioError."""
     if not isinstance(values, Mapping):
         raise UsageError("sweep takes paths with their values: sweep({'network.loss': ['0 %', '1 %']})")
-    listed = {_resolve_alias(str(path)): _values(path, several) for path, several in values.items()}
-    if (cells := prod(map(len, listed.values()))) > MOST_COMBINATIONS:
-        raise UsageError(f"{cells:,} combinations are more than {MOST_COMBINATIONS:,}")
-    if cells > MOST_CELLS and not allow_large:
-        raise UsageError(f"{cells:,} cells are more than {MOST_CELLS}; sweep less, or load with allow_large=True")
-    varied = {axis.key for axis in scenario.compare.axes} if scenario.compare else set()
-    for key in dict.fromkeys(path.partition(".")[0] for path in listed):
-        if key in varied:
+    values_by_path = {_resolve_alias(str(path)): _parse_values(path, choices) for path, choices in values.items()}
+
+    cell_count = prod(map(len, values_by_path.values()))
+    if cell_count > MOST_COMBINATIONS:
+        raise UsageError(f"{cell_count:,} combinations are more than {MOST_COMBINATIONS:,}")
+    if cell_count > MOST_CELLS and not allow_large:
+        raise UsageError(f"{cell_count:,} cells are more than {MOST_CELLS}; sweep less, or load with allow_large=True")
+
+    existing_axes = {axis.key for axis in scenario.compare.axes} if scenario.compare else set()
+    for key in dict.fromkeys(path.partition(".")[0] for path in values_by_path):
+        if key in existing_axes:
             raise UsageError(f"'{key}' varies already; name all its paths in one sweep")
-        paths = [path for path in listed if path.partition(".")[0] == key]
+        paths = [path for path in values_by_path if path.partition(".")[0] == key]
         variants: dict[str, Data] = {}
-        for chosen in product(*(listed[path] for path in paths)):
-            variants[_name(chosen, variants)] = _variant(scenario, key, dict(zip(paths, chosen, strict=True)))
+        for combination in product(*(values_by_path[path] for path in paths)):
+            variant = _build_variant(scenario, key, dict(zip(paths, combination, strict=True)))
+            variants[_name_variant(combination, variants)] = variant
         yield f"variants.{key}={one_line(variants)}"
         yield f"compare.axes.{key}={one_line([*variants])}"
 
@@ -46,21 +50,23 @@ def _resolve_alias(path: str) -> str:
     return f"{ALIASES.get(key, key)}{dot}{rest}"
 
 
-def _values(path: object, several: object) -> list[Data]:
+def _parse_values(path: object, choices: object) -> list[Data]:
+    """Validate a path and its values, and drop repeated values."""
     if not isinstance(path, str) or not re.fullmatch(r"[\w.-]+", path):
         raise UsageError(f"{path!r} is no path of keys, such as 'network.loss'")
-    values = data_of(several)
+    values = data_of(choices)
     if not isinstance(values, list) or not values:
         raise UsageError(f"'{path}' needs a list of values, such as [1, 2]")
     return list({one_line(value): value for value in values}.values())
 
 
-def _variant(scenario: model.Scenario, key: str, chosen: Mapping[str, Data]) -> Data:
-    data, report = written(scenario, tuple(f"{path}={one_line(value)}" for path, value in chosen.items()))
+def _build_variant(scenario: model.Scenario, key: str, values_by_path: Mapping[str, Data]) -> Data:
+    """Apply these values to the scenario, and return its resulting section `key`."""
+    data, report = written(scenario, tuple(f"{path}={one_line(value)}" for path, value in values_by_path.items()))
     if has_errors(report.problems):
         raise ScenarioError(report.problems)
     if key != "ledgers" and scenario.ledgers and data["ledgers"] != written(scenario)[0]["ledgers"]:
-        raise UsageError(f"ledgers have their own '{key}' here; vary 'ledgers.NAME.{next(iter(chosen))}'")
+        raise UsageError(f"ledgers have their own '{key}' here; vary 'ledgers.NAME.{next(iter(values_by_path))}'")
     if key not in data:
         raise UsageError(f"a scenario has no key '{key}'; 'ipchain explain {key}' may know which is meant")
     if key == "steps" and any(step.confidential for step in scenario.steps):
@@ -68,9 +74,13 @@ def _variant(scenario: model.Scenario, key: str, chosen: Mapping[str, Data]) -> 
     return data[key]
 
 
-def _name(chosen: Iterable[Data], taken: Mapping[str, Data]) -> str:
-    """`10ms` for `10 ms`; a number where the values give no short name."""
-    words = (re.sub(r"(?<=\d) ", "", one) if isinstance(one, str) else "" for one in chosen)
-    plain = re.sub(r"[^a-z0-9]+", "-", "-".join(words).lower()).strip("-")[:40].removeprefix("x-")
-    numbered = (f"{plain}-{number}".lstrip("-") for number in count(2 if plain else 1))
-    return plain if plain and plain not in taken else next(name for name in numbered if name not in taken)
+def _name_variant(combination: Iterable[Data], existing_variants: Mapping[str, Data]) -> str:
+    """Derive an unused name from the values, such as `10ms` for `10 ms`. Use a number if they give no name."""
+    words = (re.sub(r"(?<=\d) ", "", value) if isinstance(value, str) else "" for value in combination)
+    slug = re.sub(r"[^a-z0-9]+", "-", "-".join(words).lower())
+    slug = slug.strip("-")[:40].removeprefix("x-")
+    if slug and slug not in existing_variants:
+        return slug
+
+    numbered_names = (f"{slug}-{number}".lstrip("-") for number in count(2 if slug else 1))
+    return next(name for name in numbered_names if name not in existing_variants)

@@ -1,9 +1,8 @@
-"""A table of results: plain rows at once, and the same table for pandas, polars, Arrow or a file when it is asked for.
+"""A table of results: plain rows, which can be converted to pandas, polars, Arrow or a CSV file.
 
-Values are whole numbers, floats, text, yes or no, or missing (None); times are whole microseconds (`_us`), shares are
-shares of 1. Iterating needs nothing installed. No library is imported before a view in it is asked for.
-
-Not here: what the tables hold (`ipchain.report.run_tables`, `ipchain.report.comparison.tables`).
+Values are ints, floats, strings, bools or None. Times are integer microseconds (`_us`), and shares are fractions of 1.
+Iterating needs no optional library; each one is imported only by the conversion that needs it.
+The contents are defined in `ipchain.report.run_tables` and `ipchain.report.comparison.tables`.
 """
 
 import io
@@ -31,12 +30,17 @@ if TYPE_CHECKING:
     import pyarrow as pa  # type: ignore[import-untyped]  # pyarrow tells no types
 
 SHOWN_ROWS: Final = 10
-"""Rows that a notebook shows of a table."""
+"""How many rows of a table a notebook shows."""
 
 SHOWN_LETTERS: Final = 60
-"""Letters that a notebook shows of a value; a digest in full would leave no room for its neighbours."""
+"""A notebook shortens longer values, because a full digest would leave no room for the other columns."""
 
-_PANDAS: Final[Mapping[Kind, str]] = {"text": "string", "whole": "Int64", "number": "Float64", "yes-no": "boolean"}
+_PANDAS_DTYPES: Final[Mapping[Kind, str]] = {
+    "text": "string",
+    "whole": "Int64",
+    "number": "Float64",
+    "yes-no": "boolean",
+}
 """Nullable types, so that integer columns with missing values stay integers."""
 
 
@@ -56,7 +60,7 @@ class Table:
 
     @property
     def name(self) -> str:
-        """What the table is called; also the name of its file."""
+        """The name of the table, and of its file."""
         return self._data.name
 
     @property
@@ -71,7 +75,7 @@ class Table:
 
     @property
     def meanings(self) -> Mapping[str, str]:
-        """What each column says, in its unit."""
+        """The description of each column, with its unit."""
         return {column.name: column.meaning for column in self._data.columns}
 
     def to_csv(self, path: str | Path) -> Path:
@@ -79,40 +83,38 @@ class Table:
 
         Text that a spreadsheet would take for a formula gets a leading apostrophe. Raises ComputerError.
         """
-        where = Path(path)
+        file = Path(path)
         try:
-            where.write_bytes(as_csv(self._data))
+            file.write_bytes(as_csv(self._data))
         except OSError as error:
-            raise ComputerError(f"cannot write {where}: {error.strerror or type(error).__name__}") from error
-        return where
+            raise ComputerError(f"cannot write {file}: {error.strerror or type(error).__name__}") from error
+        return file
 
     def to_pandas(self) -> "pd.DataFrame":
-        """The table as a pandas frame, with types that know missing values. Raises ComputerError without pandas."""
-        _need("pandas")
+        """Convert the table to a pandas frame with nullable types. Raises ComputerError without pandas."""
+        _require_library("pandas")
         import pandas as pd  # noqa: PLC0415 - an optional dependency
 
-        rows, columns = self._data.rows, self._data.columns
-        return pd.DataFrame(
-            {
-                column.name: pd.Series([row[place] for row in rows], dtype=_PANDAS[column.kind])
-                for place, column in enumerate(columns)
-            }
-        )
+        series = {}
+        for index, column in enumerate(self._data.columns):
+            values = [row[index] for row in self._data.rows]
+            series[column.name] = pd.Series(values, dtype=_PANDAS_DTYPES[column.kind])
+        return pd.DataFrame(series)
 
     def to_polars(self) -> "pl.DataFrame":
-        """The table as a polars frame. Raises ComputerError without polars."""
-        _need("polars")
-        import polars as pl  # noqa: PLC0415 - the same
+        """Convert the table to a polars frame. Raises ComputerError without polars."""
+        _require_library("polars")
+        import polars as pl  # noqa: PLC0415 - an optional dependency
 
-        kinds = {"text": pl.String, "whole": pl.Int64, "number": pl.Float64, "yes-no": pl.Boolean}
-        schema = {column.name: kinds[column.kind] for column in self._data.columns}
+        dtypes = {"text": pl.String, "whole": pl.Int64, "number": pl.Float64, "yes-no": pl.Boolean}
+        schema = {column.name: dtypes[column.kind] for column in self._data.columns}
         return pl.DataFrame(self._data.rows, schema=schema, orient="row")
 
     def to_arrow(self) -> "pa.Table":
-        """The table as an Arrow table: what its Parquet file holds. Raises ComputerError without pyarrow."""
-        _need("pyarrow")
-        found: pa.Table = import_module("pyarrow.parquet").read_table(io.BytesIO(as_parquet(self._data)))
-        return found
+        """Convert the table to Arrow, with the contents of its Parquet file. Raises ComputerError without pyarrow."""
+        _require_library("pyarrow")
+        arrow_table: pa.Table = import_module("pyarrow.parquet").read_table(io.BytesIO(as_parquet(self._data)))
+        return arrow_table
 
     def __len__(self) -> int:
         return len(self._data.rows)
@@ -132,31 +134,32 @@ class Table:
     def __getitem__(self, which: slice | list[int] | list[str]) -> "Table": ...
 
     def __getitem__(self, which: object) -> "dict[str, Value] | tuple[Value, ...] | Table":
-        key, rows = native(which), self._data.rows
+        key = native(which)
+        rows = self._data.rows
         if isinstance(key, str):
-            place = self._column(key)
-            return tuple(row[place] for row in rows)
+            index = self._find_column_index(key)
+            return tuple(row[index] for row in rows)
         if isinstance(key, slice):
-            bounds = (None if one is None else whole_number(one, "a row") for one in (key.start, key.stop, key.step))
+            bounds = (None if end is None else whole_number(end, "a row") for end in (key.start, key.stop, key.step))
             return Table(replace(self._data, rows=rows[slice(*bounds)]))
         if isinstance(key, list | range):
-            return Table(self._selected([native(one) for one in key]))
+            return Table(self._select([native(element) for element in key]))
         return dict(zip(self.columns, self._row(key), strict=True))
 
-    def _selected(self, keys: list[object]) -> tables.Table:
-        """The columns of these names, the rows of these numbers, or the rows where a mask is true."""
+    def _select(self, keys: list[object]) -> tables.Table:
+        """Select columns by name, rows by a mask of bools, or rows by index."""
         table = self._data
         if keys and all(isinstance(key, str) for key in keys):
-            places = [self._column(str(key)) for key in keys]
-            rows = tuple(tuple(row[place] for place in places) for row in table.rows)
-            return replace(table, columns=tuple(table.columns[place] for place in places), rows=rows)
+            indexes = [self._find_column_index(str(key)) for key in keys]
+            rows = tuple(tuple(row[index] for index in indexes) for row in table.rows)
+            return replace(table, columns=tuple(table.columns[index] for index in indexes), rows=rows)
         if keys and all(isinstance(key, bool) for key in keys):
             if len(keys) != len(self):
                 raise UsageError(f"the mask has {len(keys)} values, and the table {len(self)} rows")
             return replace(table, rows=tuple(compress(table.rows, keys)))
         return replace(table, rows=tuple(map(self._row, keys)))
 
-    def _column(self, name: str) -> int:
+    def _find_column_index(self, name: str) -> int:
         if name not in self.columns:
             raise NoSuchName("column", name, self.columns)
         return self.columns.index(name)
@@ -173,21 +176,21 @@ class Table:
     __hash__ = None  # type: ignore[assignment]  # a table is compared by its rows, and may be very long
 
     def __repr__(self) -> str:
-        rows = len(self)
-        return f"Table({self.name}: {format_count(rows, 'row')}, one for each {self.grain})"
+        row_count = len(self)
+        return f"Table({self.name}: {format_count(row_count, 'row')}, one for each {self.grain})"
 
     def _repr_html_(self) -> Markup:
         return rendered(
             "table.html.j2",
             table=self,
             columns=self._data.columns,
-            rows=[[_shown(value) for value in row] for row in islice(self._data.rows, SHOWN_ROWS)],
+            rows=[[_format_for_notebook(value) for value in row] for row in islice(self._data.rows, SHOWN_ROWS)],
             more=max(0, len(self) - SHOWN_ROWS),
         )
 
 
-def _shown(value: Value) -> str:
-    """As a notebook shows it: yes and no as words, what is missing as nothing."""
+def _format_for_notebook(value: Value) -> str:
+    """Format a bool as yes or no, and None as an empty string. Shorten a long value."""
     if value is None:
         return ""
     if isinstance(value, bool):
@@ -196,8 +199,8 @@ def _shown(value: Value) -> str:
     return text if len(text) <= SHOWN_LETTERS else f"{text[: SHOWN_LETTERS // 3]}…"
 
 
-def _need(library: str) -> None:
-    """Raise ComputerError with the command that installs the library, where it is missing."""
+def _require_library(library: str) -> None:
+    """Raise ComputerError, with the command that installs the library, if it is missing."""
     if find_spec(library) is None:
         command = f"pip install {library}"
         raise ComputerError(f"this view needs {library}, which is not installed: {command}; to_csv() needs nothing")

@@ -1,7 +1,10 @@
-"""Plots of a comparison: means with their intervals over a setting or a second figure, or the spread of the seeds."""
+"""Plots of a comparison: means with confidence intervals, over a setting or a second metric, or the runs' distribution.
+
+A cell is one combination of the compared settings. `Settings` maps each setting that varies to its value in each cell.
+"""
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from math import nan
 from typing import Any
 
@@ -16,146 +19,192 @@ from ipchain.sentences.amounts import format_count
 
 Row = Mapping[str, Any]
 Numbers = Mapping[str, Mapping[str, float]]
-"""By setting, the number of each cell that orders the points of two figures."""
+"""For each swept setting, its numeric value in each cell. It orders the points in a plot of two metrics."""
 
 
 def plot_comparison(
     summary: Table,
     runs: Table,
     settings: Settings,
-    numbers: Numbers,
+    swept_values: Numbers,
     kind: str,
     x: str | Table,
     line: str,
     *,
     log: bool,
 ) -> Plot:
-    """`x` is a setting, or the summary of a second figure. Other settings than it and `line` get panels.
+    """Plot the metric that `summary` tabulates, as `lines` or as a `distribution`. Raises UsageError.
 
-    Raises UsageError.
+    `x` is a setting, or the summary of a second metric. Each value of the setting `line` gets a series, and each
+    combination of the remaining settings a panel.
     """
     rows: dict[Any, Row] = {row["cell"]: row for row in summary}
-    first = next(iter(rows.values()))
-    name = str(first["figure"])
+    first_row = next(iter(rows.values()))
+    metric = str(first_row["figure"])
     samples: dict[Any, list[Any]] = {cell: [] for cell in rows}
     for run in runs:
-        if run.get(name) is not None:
-            samples[run["cell"]].append(run[name])
-    factor, label = scale(name, first["unit"], (value for values in samples.values() for value in values))
+        if run.get(metric) is not None:
+            samples[run["cell"]].append(run[metric])
+    factor, label = scale(metric, first_row["unit"], (value for values in samples.values() for value in values))
+
     if kind != "lines" and x != "":
         raise UsageError("a distribution has the figure along x; choose only its 'line'")
-    across: dict[Any, Row] = {} if isinstance(x, str) else {row["cell"]: row for row in x}
-    x, line = _roles(settings, numbers, x if isinstance(x, str) else "", line, has_x=kind == "lines")
+    x_rows: dict[Any, Row] = {} if isinstance(x, str) else {row["cell"]: row for row in x}
+    requested_x = x if isinstance(x, str) else ""
+    x, line = _choose_x_and_line(settings, swept_values, requested_x, line, has_x=kind == "lines")
     x_factor, x_label = 1.0, x
-    if second := next(iter(across.values()), None):
-        x_factor, x_label = scale(second["figure"], second["unit"], (row["estimate"] or 0 for row in across.values()))
-    groups: dict[str, dict[str, list[str]]] = {}
-    for cell in rows:
-        title = "\n".join(literal(f"{one} = {of[cell]}") for one, of in settings.items() if one not in {x, line})
-        groups.setdefault(title, {}).setdefault(settings[line][cell] if line else "", []).append(cell)
-    lines = list(dict.fromkeys(settings[line].values())) if line else [""]
-    figure, every = panels(len(groups), _note(list(rows.values()), runs, kind))
-    failed = {str(run["cell"]) for run in runs if run["verdict"] == "does-not-hold"}
-    for axes, (title, series) in zip(every, groups.items(), strict=True):
+    if first_x_row := next(iter(x_rows.values()), None):
+        x_estimates = (row["estimate"] or 0 for row in x_rows.values())
+        x_factor, x_label = scale(first_x_row["figure"], first_x_row["unit"], x_estimates)
+
+    series_by_panel = _group_cells(rows, settings, x, line)
+    line_values = list(dict.fromkeys(settings[line].values())) if line else [""]
+    failed_cells = {str(run["cell"]) for run in runs if run["verdict"] == "does-not-hold"}
+    figure, all_axes = panels(len(series_by_panel), _format_footer(list(rows.values()), runs, kind))
+    for axes, (title, series) in zip(all_axes, series_by_panel.items(), strict=True):
         axes.set_title(title, fontsize="medium")
-        for value, cells in series.items():
-            look: dict[str, Any] = style(lines.index(value), is_marked=kind == "lines") | {"label": literal(value)}
-            if across:
-                ordered = sorted(cells, key=lambda cell: numbers.get(x, {}).get(cell, 0))
-                points = [(_spread(across[cell], x_factor), _spread(rows[cell], factor)) for cell in ordered]
-                look |= {} if _is_swept(x, settings, numbers) else {"linestyle": "none"}
-                _curve(
-                    axes, points, [settings[x][cell] for cell in ordered], [cell in failed for cell in ordered], look
-                )
+        for line_value, cells in series.items():
+            options = style(line_values.index(line_value), is_marked=kind == "lines")
+            options["label"] = literal(line_value)
+            if x_rows:
+                cells.sort(key=lambda cell: swept_values.get(x, {}).get(cell, 0))
+                points = [
+                    (_scale_interval(x_rows[cell], x_factor), _scale_interval(rows[cell], factor)) for cell in cells
+                ]
+                if not _is_numeric(x, settings, swept_values):
+                    options["linestyle"] = "none"
+                point_labels = [settings[x][cell] for cell in cells]
+                _draw_two_metrics(axes, points, point_labels, [cell in failed_cells for cell in cells], options)
             elif kind == "lines":
-                _line(axes, [rows[cell] for cell in cells], settings[x], factor, look, failed)
-            elif values := [one * factor for cell in cells for one in samples[cell]]:
-                axes.ecdf(values, **look)
+                _draw_means(axes, [rows[cell] for cell in cells], settings[x], factor, options, failed_cells)
+            elif values := [sample * factor for cell in cells for sample in samples[cell]]:
+                axes.ecdf(values, **options)
+
+    shared_axes = all_axes[0]
+    if kind != "lines":
+        if log:
+            shared_axes.set_xscale("log")
+        return finish(figure, label, "share of runs", line)
     if log:
-        every[0].set(**{"yscale" if kind == "lines" else "xscale": "log"})
-    elif kind == "lines":
-        every[0].set_ylim(bottom=min(0, every[0].get_ylim()[0]))
-    return finish(figure, x_label, label, line) if kind == "lines" else finish(figure, label, "share of runs", line)
+        shared_axes.set_yscale("log")
+    else:
+        shared_axes.set_ylim(bottom=min(0, shared_axes.get_ylim()[0]))
+    return finish(figure, x_label, label, line)
 
 
-def _roles(settings: Settings, numbers: Numbers, x: str, line: str, *, has_x: bool) -> tuple[str, str]:
-    """By default the first setting with numbers runs along x, and one without them gives the lines."""
-    x, line = _setting(x, settings), _setting(line, settings)
+def _group_cells(cells: Iterable[str], settings: Settings, x: str, line: str) -> dict[str, dict[str, list[str]]]:
+    """Group the cells by the title of their panel, and then by their value of the setting `line`."""
+    panel_settings = [setting for setting in settings if setting not in {x, line}]
+    series_by_panel: dict[str, dict[str, list[str]]] = {}
+    for cell in cells:
+        title = "\n".join(literal(f"{setting} = {settings[setting][cell]}") for setting in panel_settings)
+        line_value = settings[line][cell] if line else ""
+        series_by_panel.setdefault(title, {}).setdefault(line_value, []).append(cell)
+    return series_by_panel
+
+
+def _choose_x_and_line(settings: Settings, swept_values: Numbers, x: str, line: str, *, has_x: bool) -> tuple[str, str]:
+    """Fill in the defaults: the first numeric setting runs along x, and a non-numeric one gives the lines."""
+    x = _resolve_setting(x, settings)
+    line = _resolve_setting(line, settings)
     if x and x == line:
         raise UsageError(f"x and line are both '{x}'; name two different settings")
-    free = sorted(
-        (one for one in settings if one not in {x, line}), key=lambda one: not _is_swept(one, settings, numbers)
-    )
+
+    unassigned = [setting for setting in settings if setting not in {x, line}]
+    unassigned.sort(key=lambda setting: not _is_numeric(setting, settings, swept_values))  # numeric ones first
     if has_x and not x:
-        x = free.pop(0) if free else line
-    return x, line or (free[-1] if free else "")
+        x = unassigned.pop(0) if unassigned else line
+    if not line and unassigned:
+        line = unassigned[-1]
+    return x, line
 
 
-def _is_swept(setting: str, settings: Settings, numbers: Numbers) -> bool:
-    return setting in numbers or bool(_numbers(settings[setting]))
+def _is_numeric(setting: str, settings: Settings, swept_values: Numbers) -> bool:
+    return setting in swept_values or bool(_parse_numbers(settings[setting]))
 
 
-def _setting(wanted: str, settings: Settings) -> str:
-    """The setting of this name, or the only one below this key."""
-    below = [one for one in settings if one.startswith(f"{wanted}.")]
-    if wanted and wanted not in settings and len(below) != 1:
-        raise NoSuchName("setting that varies", wanted, settings)
-    return wanted if not wanted or wanted in settings else below[0]
+def _resolve_setting(name: str, settings: Settings) -> str:
+    """Find the setting of this name, or the only one below this key. An empty name stays empty."""
+    if not name or name in settings:
+        return name
+    nested_settings = [setting for setting in settings if setting.startswith(f"{name}.")]
+    if len(nested_settings) != 1:
+        raise NoSuchName("setting that varies", name, settings)
+    return nested_settings[0]
 
 
-def _numbers(values: Mapping[str, str]) -> dict[str, float]:
-    """The number in each value if all have one and the same unit; else empty."""
-    found = {text: re.fullmatch(r"(\d+(?:\.\d+)?) ?(\D*)", text) for text in values.values()}
-    numbers = {text: float(one[1]) for text, one in found.items() if one}
-    return numbers if len(numbers) == len(found) and len({one[2] for one in found.values() if one}) == 1 else {}
+def _parse_numbers(values_by_cell: Mapping[str, str]) -> dict[str, float]:
+    """Map each value, such as `10 ms`, to its number. Return nothing unless all are numbers with the same unit."""
+    numbers = {}
+    units = set()
+    for text in values_by_cell.values():
+        match = re.fullmatch(r"(\d+(?:\.\d+)?) ?(\D*)", text)
+        if not match:
+            return {}
+        numbers[text] = float(match[1])
+        units.add(match[2])
+    return numbers if len(units) == 1 else {}
 
 
-def _line(
-    axes: Axes, rows: Sequence[Row], along: Mapping[str, str], factor: float, look: dict[str, Any], failed: set[str]
+def _draw_means(
+    axes: Axes,
+    rows: Sequence[Row],
+    x_values: Mapping[str, str],
+    factor: float,
+    options: dict[str, Any],
+    failed_cells: set[str],
 ) -> None:
-    """Values that do not begin with a number have no order, so their points are not joined."""
-    places = _numbers(along) or {text: place for place, text in enumerate(dict.fromkeys(along.values()))}
-    rows = sorted(rows, key=lambda row: places[along[row["cell"]]])
-    at = [places[along[row["cell"]]] for row in rows]
-    mean, low, high = zip(*(_spread(row, factor) for row in rows), strict=True)
-    is_joined = all(text[:1].isdigit() for text in places)
-    axes.plot(at, mean, markersize=4, **(look if is_joined else look | {"linestyle": "none"}))
-    axes.vlines(at, low, high, color=look["color"])
+    """Draw means with their intervals over a setting. Values that do not begin with a number are not joined."""
+    positions = _parse_numbers(x_values) or {text: index for index, text in enumerate(dict.fromkeys(x_values.values()))}
+    rows = sorted(rows, key=lambda row: positions[x_values[row["cell"]]])
+    xs = [positions[x_values[row["cell"]]] for row in rows]
+    means, lows, highs = zip(*(_scale_interval(row, factor) for row in rows), strict=True)
+
+    is_joined = all(text[:1].isdigit() for text in positions)
+    axes.plot(xs, means, markersize=4, **(options if is_joined else options | {"linestyle": "none"}))
+    axes.vlines(xs, lows, highs, color=options["color"])
     if is_joined:
-        axes.fill_between(at, low, high, color=look["color"], alpha=0.18, linewidth=0)
-    for row, place, value in zip(rows, at, mean, strict=True):
-        if row["cell"] in failed:
-            axes.plot(place, value, "kx", markersize=10, label="a run does not hold")
-    axes.set_xticks(list(places.values()), [literal(text) for text in places])
+        axes.fill_between(xs, lows, highs, color=options["color"], alpha=0.18, linewidth=0)
+
+    for row, x, mean in zip(rows, xs, means, strict=True):
+        if row["cell"] in failed_cells:
+            axes.plot(x, mean, "kx", markersize=10, label="a run does not hold")
+    axes.set_xticks(list(positions.values()), [literal(text) for text in positions])
 
 
-def _spread(row: Row, factor: float) -> list[float]:
+def _scale_interval(row: Row, factor: float) -> list[float]:
+    """Return the row's estimate and the two ends of its interval, scaled. A missing value becomes NaN."""
     return [nan if row[key] is None else row[key] * factor for key in ("estimate", "low", "high")]
 
 
-def _curve(
+def _draw_two_metrics(
     axes: Axes,
     points: Sequence[tuple[list[float], list[float]]],
     labels: Sequence[str],
-    failed: Sequence[bool],
-    look: dict[str, Any],
+    failures: Sequence[bool],
+    options: dict[str, Any],
 ) -> None:
-    """Points of two figures, each with both intervals and the value of the setting that led to it."""
-    axes.plot([x[0] for x, _ in points], [y[0] for _, y in points], markersize=4, **look)
-    for ((x, left, right), (y, low, high)), label, has_failed in zip(points, labels, failed, strict=True):
-        axes.hlines(y, left, right, color=look["color"])
-        axes.vlines(x, low, high, color=look["color"])
-        axes.annotate(literal(label), (x, y), (4, 4), textcoords="offset points", fontsize="small", color=look["color"])
+    """Draw one metric against another. Each point has both intervals, and is labelled with its setting's value."""
+    colour = options["color"]
+    axes.plot([x[0] for x, _ in points], [y[0] for _, y in points], markersize=4, **options)
+    for ((x, left, right), (y, low, high)), label, has_failed in zip(points, labels, failures, strict=True):
+        axes.hlines(y, left, right, color=colour)
+        axes.vlines(x, low, high, color=colour)
+        axes.annotate(literal(label), (x, y), (4, 4), textcoords="offset points", fontsize="small", color=colour)
         if has_failed:
             axes.plot(x, y, "kx", markersize=10, label="a run does not hold")
 
 
-def _note(rows: Sequence[Row], runs: Table, kind: str) -> str:
-    least, most = min(row["n"] for row in rows), max(row["n"] for row in rows)
-    seeds = format_count(most, "seed") if least == most else f"{least} to {most} seeds"
+def _format_footer(rows: Sequence[Row], runs: Table, kind: str) -> str:
+    min_seeds = min(row["n"] for row in rows)
+    max_seeds = max(row["n"] for row in rows)
+    seeds = format_count(max_seeds, "seed") if min_seeds == max_seeds else f"{min_seeds} to {max_seeds} seeds"
+
     if kind != "lines":
-        failed = runs["verdict"].count("does-not-hold")
-        return f"{seeds} in each cell{f'; {failed} runs do not hold' if failed else ''}."
-    missing = sum(row["low"] is None for row in rows)
-    intervals = f"{rows[0]['confidence']:.0%} intervals{f', none for {missing} cells' if missing else ''}"
-    return f"Means of {seeds}; {intervals}."
+        failed_count = runs["verdict"].count("does-not-hold")
+        failures = f"; {failed_count} runs do not hold" if failed_count else ""
+        return f"{seeds} in each cell{failures}."
+
+    missing_count = sum(row["low"] is None for row in rows)
+    exceptions = f", none for {missing_count} cells" if missing_count else ""
+    return f"Means of {seeds}; {rows[0]['confidence']:.0%} intervals{exceptions}."
