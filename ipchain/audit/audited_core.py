@@ -1,4 +1,7 @@
-"""A core whose inputs and effects pass an auditor. The audit changes no effect, and only adds events."""
+"""Wraps a consensus core so that an auditor checks each input and the resulting effects against the protocol's rules.
+
+The audit changes no effect. It only adds the trace events `AuditBegan` and `RuleBroken`.
+"""
 
 from collections.abc import Callable, Mapping, Sequence
 from importlib import import_module
@@ -35,42 +38,47 @@ AUDITORS: Final[Mapping[str, str]] = {
     "tendermint": "TendermintAuditor",
     "authority": "AuthorityAuditor",
 }
-"""The class in the module of each model. A run imports only its own."""
+"""The name of the auditor class in `ipchain.audit.<model>`. A run imports only the module of its own protocol."""
 
 MakeCore = Callable[[CoreContext], Core]
 
 
-def audited(make_core: MakeCore, settings: Settings, liars: frozenset[OfficeId], *, clocks_are_right: bool) -> MakeCore:
-    """Make the cores of honest offices with an auditor, if the protocol has one."""
+def audited(
+    make_core: MakeCore, settings: Settings, byzantine_offices: frozenset[OfficeId], *, clocks_are_right: bool
+) -> MakeCore:
+    """Wrap the factory so that each honest office's core gets an auditor, if the protocol has one."""
     model = model_of(settings).name
-    module, name = ("plugin", "PluginAuditor") if isinstance(settings, PluginSettings) else (model, AUDITORS.get(model))
-    if name is None:
+    if isinstance(settings, PluginSettings):
+        module, class_name = "plugin", "PluginAuditor"
+    elif model in AUDITORS:
+        module, class_name = model, AUDITORS[model]
+    else:
         return make_core
-    make_auditor = getattr(import_module(f"ipchain.audit.{module}"), name)
+    auditor_class = getattr(import_module(f"ipchain.audit.{module}"), class_name)
 
-    def make(context: CoreContext) -> Core:
+    def make_audited_core(context: CoreContext) -> Core:
         core = make_core(context)
-        if context.me in liars:
+        if context.me in byzantine_offices:
             return core
-        auditor = make_auditor(context, Circumstances(liars, clocks_are_right), settings)
+        auditor = auditor_class(context, Circumstances(byzantine_offices, clocks_are_right), settings)
         for record in context.recovered:
             auditor.restore(record)
         return AuditedCore(core, auditor)
 
-    return make
+    return make_audited_core
 
 
 class AuditedCore:
-    """Implements `Core`. The audit ends with the first broken rule, because later ones may only follow from it."""
+    """Implements `Core`. The audit ends at the first violation, because later ones may be mere consequences of it."""
 
-    __slots__ = ("_auditor", "_core", "_has_begun", "_is_over", "_was_passed_on")
+    __slots__ = ("_auditor", "_core", "_has_begun", "_is_over", "_used_fallback")
 
     def __init__(self, core: Core, auditor: Auditor) -> None:
         self._core = core
         self._auditor = auditor
         self._has_begun = False
         self._is_over = False
-        self._was_passed_on = False
+        self._used_fallback = False
 
     def start(self, now: Micros) -> Sequence[Effect]:
         """Start the core and the audit."""
@@ -85,8 +93,9 @@ class AuditedCore:
 
     def confirm(self, now: Micros, reference: str) -> Sequence[Effect]:
         """Audit the start of a read."""
-        core = self._core
-        return self._audit(now, core.confirm(now, reference), read=reference) if isinstance(core, Confirms) else NOTHING
+        if not isinstance(self._core, Confirms):
+            return NOTHING
+        return self._audit(now, self._core.confirm(now, reference), read=reference)
 
     def timeout(self, now: Micros, timer: str) -> Sequence[Effect]:
         """Audit the handling of a timer."""
@@ -99,19 +108,21 @@ class AuditedCore:
         return self._audit(now, self._core.receive(now, sender, message), message)
 
     def fast_path(self, fallback: Receive) -> Receive:
-        """The core's own fast path, so that it is audited too."""
+        """Wrap the core's fast path for messages, so that it is audited too. `fallback` does its own auditing."""
 
-        def passed_on(now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
-            self._was_passed_on = True
+        def use_fallback(now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
+            self._used_fallback = True
             return fallback(now, sender, message)
 
         def receive(now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
-            self._was_passed_on, self._auditor.sender = False, sender
-            effects = fast(now, sender, message)
-            return effects if self._was_passed_on else self._audit(now, effects, message)
+            self._used_fallback = False
+            self._auditor.sender = sender
+            effects = fast_receive(now, sender, message)
+            return effects if self._used_fallback else self._audit(now, effects, message)
 
-        fast = with_fast_path(self._core, passed_on)
-        return fallback if fast is passed_on else receive
+        fast_receive = with_fast_path(self._core, use_fallback)
+        has_fast_path = fast_receive is not use_fallback
+        return receive if has_fast_path else fallback
 
     @property
     def status(self) -> CoreStatus:
@@ -121,14 +132,19 @@ class AuditedCore:
     def _audit(
         self, now: Micros, effects: Sequence[Effect], message: Message | None = None, timer: str = "", read: str = ""
     ) -> Sequence[Effect]:
+        """Pass one input and its effects to the auditor. Return the effects, with any audit events in front."""
         if self._is_over:
             return effects
+
         auditor = self._auditor
         if now < auditor.now:
             auditor.clock_went_back = True
-        auditor.now, auditor.message = now, message
-        auditor.timer, auditor.reference = timer, read
-        auditor.effects, auditor.outbox = effects, []
+        auditor.now = now
+        auditor.message = message
+        auditor.timer = timer
+        auditor.reference = read
+        auditor.effects = effects
+        auditor.outbox = []
         try:
             auditor.begin()
             for effect in effects:
@@ -151,12 +167,18 @@ class AuditedCore:
                 elif type(effect) is CancelTimer:
                     auditor.timers.pop(effect.timer, None)
             auditor.finish(self._core.status)
-        except BrokenRule as broken:
+        except BrokenRule as violation:
             self._is_over = True
-            cause = type(message).__name__ if message is not None else f"timer {timer}" if timer else "request"
-            # First, because a crash may lose the rest.
-            effects = (Observe(RuleBroken(auditor.me, str(broken), "start" if auditor.is_start else cause)), *effects)
+            event = RuleBroken(auditor.me, str(violation), self._describe_input(message, timer))
+            effects = (Observe(event), *effects)  # first, because a crash may lose the later effects
         if not self._has_begun and auditor.has_rules:
             self._has_begun = True
             return (Observe(AuditBegan(auditor.me)), *effects)
         return effects
+
+    def _describe_input(self, message: Message | None, timer: str) -> str:
+        if self._auditor.is_start:
+            return "start"
+        if message is not None:
+            return type(message).__name__
+        return f"timer {timer}" if timer else "request"

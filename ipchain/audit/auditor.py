@@ -1,8 +1,11 @@
-"""The base of every auditor: the current input, the running timers, and the checks that all protocols share.
+"""The base class of auditors, which check at run time that one office's consensus core follows its protocol.
 
-A rule says what an office may do, or what it must do. For the first kind an auditor counts every message that the core
-may have used; for the second only those of honest offices that it had to keep. Auditors spell out quorums themselves,
-so that they do not share the core's mistakes. They say what a signature must mean, and leave its bytes to the protocol.
+It holds the current input, the running timers, and the checks that all protocols share.
+
+A rule says either what an office may do or what it must do. For a permission, an auditor counts every message that the
+core may have used; for an obligation, only the messages of honest offices that the core had to keep. Auditors compute
+quorums themselves, so that they do not share the core's mistakes. They say which statement a signature must cover, and
+leave its encoding to the protocol.
 """
 
 from collections.abc import Sequence
@@ -20,43 +23,43 @@ from ipchain.trace import Event, Rejected
 
 
 class BrokenRule(Exception):
-    """The core broke the rule of this name."""
+    """The core violated a rule. The argument is the rule's name."""
 
 
-def require(holds: object, rule: str) -> None:
-    """Raises BrokenRule unless the condition holds. Code that runs for every input raises it itself, to save a call."""
-    if not holds:
+def require(condition: object, rule: str) -> None:
+    """Raise BrokenRule unless the condition holds. Code that runs for every input raises directly, to save a call."""
+    if not condition:
         raise BrokenRule(rule)
 
 
 @dataclass(frozen=True, slots=True)
 class Circumstances:
-    """What an auditor knows and its office does not: who lies at any time, and whether every clock is right."""
+    """What only the auditor knows: which offices are ever Byzantine (`liars`), and whether all clocks are right."""
 
     liars: frozenset[OfficeId]
     clocks_are_right: bool
 
 
 def weak(members: Membership) -> int:
-    """So many members include an honest one."""
+    """Return f + 1: so many members include an honest one."""
     return (len(members) - 1) // 3 + 1
 
 
 def quorum(members: Membership) -> int:
-    """Two sets of so many members share an honest one."""
+    """Return the size of a Byzantine quorum: any two sets of this size share an honest member."""
     count = len(members.offices)
     return (count + (count - 1) // 3 + 2) // 2
 
 
 class Auditor:
-    """One life of one core, from a start to the next crash.
+    """Audits one core from its start to its next crash.
 
-    For each input, `audited_core` sets the attributes that describe it and calls `begin`. Then it passes the effects in
+    For each input, `AuditedCore` sets the attributes that describe it and calls `begin`. Then it passes the effects in
     order to `stored`, `sent`, `committed` and `observed`, and calls `finish`. `restore` gets the recovered records.
     """
 
     purpose = ""
-    """The domain of the protocol's signatures."""
+    """The domain separator of the protocol's signatures."""
 
     __slots__ = (
         "_statements", "clock_went_back", "context", "effects", "has_rules", "height", "is_start", "liars", "me",
@@ -74,25 +77,25 @@ class Auditor:
         self.message: Message | None = None
         self.timer = ""
         self.timer_us: Micros = 0
-        """For how long the expired timer was set."""
+        """The duration for which the expired timer was set."""
         self.reference = ""
-        """The read that the input starts."""
+        """The reference of the read that this input starts, if any."""
         self.has_rules = True
-        """False while a user's protocol has declared nothing. Its audit has not begun then."""
+        """False until a plugin protocol has declared any durable state. Its audit has not begun until then."""
         self.is_start = False
         self.effects: Sequence[Effect] = ()
         self.outbox: list[tuple[OfficeId | None, Message]] = []
-        """The messages of this input so far; a broadcast has no receiver."""
+        """The messages that this input has caused so far, each with its recipient; None for a broadcast."""
         self.timers: dict[str, Micros] = {}
         self._statements: dict[str, list[type]] = {}
-        """The types of the fields of each kind of statement that it has met."""
+        """The field types of each kind of signed statement seen so far."""
 
     def restore(self, record: Record) -> None:
         """Apply a durable record."""
         raise NotImplementedError
 
     def begin(self) -> None:
-        """Take note of the input."""
+        """Update the auditor's state from the current input, before any effect is checked."""
         raise NotImplementedError
 
     def stored(self, record: Record) -> None:
@@ -100,7 +103,7 @@ class Auditor:
         raise NotImplementedError
 
     def sent(self, to: OfficeId | None, message: Message) -> None:
-        """Check a message."""
+        """Check an outgoing message. `to` is None for a broadcast."""
         raise NotImplementedError
 
     def committed(self, commit: Commit) -> None:
@@ -111,7 +114,7 @@ class Auditor:
         """Check an event."""
 
     def finish(self, status: CoreStatus) -> None:
-        """Check that the core did what the input demanded."""
+        """Check that the core did everything that the input required."""
         raise NotImplementedError
 
     @property
@@ -125,36 +128,41 @@ class Auditor:
         return self.context.pending.oldest_since() is not None
 
     def has_waited(self, since: Micros, wait_us: Micros) -> bool:
-        """True if so much time has passed, or if the office's clock cannot tell."""
+        """Return whether so much time has passed. Once the office's clock has gone back, assume that it has."""
         return self.now - since >= wait_us or self.clock_went_back
 
     def has_sent(self, *kinds: type[Message]) -> bool:
-        """True if this input led to such a message."""
+        """Return whether this input caused a message of one of these types."""
         for _, message in self.outbox:  # noqa: SIM110 - `any` takes three times as long
             if type(message) in kinds:
                 return True
         return False
 
     def bytes_of(self, kind: str, *fields: Any) -> bytes:
-        """What the protocol signs for a statement of this kind."""
+        """Encode a statement of this kind as the protocol signs it."""
         raise NotImplementedError
 
     def _signed_bytes(self, kind: str, *fields: Any) -> bytes:
-        """The protocol's bytes. For the first statement of each kind, check that no other statement has them."""
-        signed = self.bytes_of(kind, *fields)
-        if kind not in self._statements:
-            types = [type(one) for one in fields]
-            others = [(other, *fields) for other, known in self._statements.items() if known == types]
-            for place, one in enumerate(fields):
-                if isinstance(one, int | bytes):
-                    changed = one + 1 if isinstance(one, int) else digest_of(one)
-                    others.append((kind, *fields[:place], changed, *fields[place + 1 :]))
-            self._statements[kind] = types
-            require(all(self.bytes_of(*other) != signed for other in others), "signature-has-one-meaning")
-        return signed
+        """Encode a statement. For the first of each kind, check that similar statements have other encodings."""
+        encoded = self.bytes_of(kind, *fields)
+        if kind in self._statements:
+            return encoded
+
+        # Similar: another kind with the same fields, or the same kind with one field changed.
+        types = [type(field) for field in fields]
+        similar = [
+            (known_kind, *fields) for known_kind, known_types in self._statements.items() if known_types == types
+        ]
+        for index, field in enumerate(fields):
+            if isinstance(field, int | bytes):
+                changed_field = field + 1 if isinstance(field, int) else digest_of(field)
+                similar.append((kind, *fields[:index], changed_field, *fields[index + 1 :]))
+        self._statements[kind] = types
+        require(all(self.bytes_of(*statement) != encoded for statement in similar), "signature-has-one-meaning")
+        return encoded
 
     def is_signed(self, office: OfficeId, statement: tuple[Any, ...], signature: bytes) -> bool:
-        """True if the office signed this statement."""
+        """Return whether the office signed this statement, which is a kind followed by its fields."""
         return self.context.verifier.verify(office, self.purpose, self._signed_bytes(*statement), signature)
 
     def are_signed(
@@ -164,16 +172,19 @@ class Auditor:
         signers: Sequence[OfficeId],
         signatures: Sequence[bytes],
     ) -> bool:
-        """True if these are distinct members, and each signed this statement."""
-        return len(members.seat_of.keys() & signers) == len(signers) == len(
-            signatures
-        ) and not self.context.verifier.forged(self.purpose, self._signed_bytes(*statement), signers, signatures)
+        """Return whether the signers are distinct members, and each of them signed this statement."""
+        distinct_member_count = len(members.seat_of.keys() & signers)
+        if not distinct_member_count == len(signers) == len(signatures):
+            return False
+        return not self.context.verifier.forged(self.purpose, self._signed_bytes(*statement), signers, signatures)
 
     def is_sound(self, batch: Batch, digest: bytes, block_size: int) -> bool:
-        """True if the batch has this digest and fits a block, and no liar has forged an entry of it."""
+        """Return whether the batch has this digest, fits into a block, and contains no forged entry."""
         if batch.digest != digest or len(batch.entries) > block_size:
             return False
+        if not self.liars:
+            return True
         try:
-            return not self.liars or all(is_signed_by_its_office(one, self.context.verifier) for one in batch.entries)
+            return all(is_signed_by_its_office(entry, self.context.verifier) for entry in batch.entries)
         except EncodingError:
             return False

@@ -1,4 +1,7 @@
-"""The rules of authority rotation, for one office.
+"""Audits one office against the rules of authority rotation, in which the members take turns to sign blocks.
+
+Turns are grouped into laps, and an office may give up a turn. A block is final once a majority has built on it within
+one lap.
 
 Source: MultiChain white paper (spacing); `consensus.authority.finality` for laps and finality, which are our design.
 """
@@ -15,14 +18,14 @@ from ipchain.names import Digest, OfficeId
 
 
 class AuthorityAuditor(Auditor):
-    """`_head` is the latest turn of a chain that the office must have, and `_chained` are the blocks of such chains."""
+    """Rebuilds the office's block tree, and checks its blocks, its GiveUp messages and its fork choice against it."""
 
     def __init__(self, context: CoreContext, circumstances: Circumstances, settings: AuthoritySettings) -> None:
         super().__init__(context, circumstances)
         self._settings = settings
-        self._closed = 0
-        """The last turn that it signed or gave up."""
-        self._durable: set[Digest | GiveUp] = set()
+        self._last_closed_turn = 0
+        """The last turn that the office signed or gave up."""
+        self._stored_statements: set[Digest | GiveUp] = set()
         self._headers: dict[Digest, Header] = {}
         self._begin_epoch()
         proof = context.history.decision(self.height)[1] if self.height else None
@@ -30,101 +33,126 @@ class AuthorityAuditor(Auditor):
 
     def _begin_epoch(self) -> None:
         roster = self.context.roster
-        self._members, self._epoch = roster.at(self.height), roster.epoch_at(self.height)
-        self._head = 0
-        self._chained: set[Digest] = set()
-        self._gave_up: list[tuple[OfficeId, GiveUp]] = []
+        self._members = roster.at(self.height)
+        self._epoch = roster.epoch_at(self.height)
+        self._head_turn = 0
+        """The latest turn of any chain that the office must have."""
+        self._chained_blocks: set[Digest] = set()
+        """The blocks of the chains that the office must have."""
+        self._received_give_ups: list[tuple[OfficeId, GiveUp]] = []
 
     def restore(self, record: Record) -> None:
-        """Apply an own block or a GiveUp."""
+        """Apply the record of a block that the office signed, or of its GiveUp."""
         if type(record) is not Kept:
             return
         self._headers |= {block.header.name: block.header for block in record.blocks}
+
         if record.gave_up:
-            (said,) = record.gave_up
-            self._durable.add(said)
-            self._closed, epoch, turn, name = said.turn, said.epoch, said.held, said.head
+            (give_up,) = record.gave_up
+            self._stored_statements.add(give_up)
+            self._last_closed_turn = give_up.turn
+            epoch, head_turn, head_name = give_up.epoch, give_up.held, give_up.head
         else:
-            own = record.blocks[-1].header
-            self._durable.add(own.name)
-            self._closed, epoch, turn, name = own.turn, own.epoch, own.turn, own.name
+            header = record.blocks[-1].header
+            self._stored_statements.add(header.name)
+            self._last_closed_turn = header.turn
+            epoch, head_turn, head_name = header.epoch, header.turn, header.name
+
         if epoch == self._epoch:
-            self._head = max(self._head, turn)
-            self._chained.update((name, *(block.header.name for block in record.blocks)))
+            self._head_turn = max(self._head_turn, head_turn)
+            self._chained_blocks.update((head_name, *(block.header.name for block in record.blocks)))
 
     def begin(self) -> None:
-        """Take note of a block or a GiveUp."""
+        """Record a received block or GiveUp."""
         if self.context.roster.at(self.height) is not self._members:
             self._begin_epoch()
         if self.is_start and self._root is not None:
             self._move_root(self._root)
+
         message = self.message
         if type(message) is Signed:
             header = self._headers[message.header.name] = message.header
-            if header.parent in self._chained and header.epoch == self._epoch and not self.has_refused:
-                self._chained.add(header.name)
-                self._head = max(self._head, header.turn)
+            if header.parent in self._chained_blocks and header.epoch == self._epoch and not self.has_refused:
+                self._chained_blocks.add(header.name)
+                self._head_turn = max(self._head_turn, header.turn)
         elif type(message) is GiveUp and message.epoch == self._epoch and self.sender in self._members:
-            self._gave_up.append((self.sender, message))
+            self._received_give_ups.append((self.sender, message))
 
     def stored(self, record: Record) -> None:
-        """Check an own block or a GiveUp."""
+        """Check a block that the office signs, or its GiveUp."""
         if not isinstance(record, Kept):
             return
         if record.gave_up:
-            require(record.gave_up[0].held >= self._head, "authority.give-up-shows-the-head")
+            require(record.gave_up[0].held >= self._head_turn, "authority.give-up-shows-the-head")
             return
-        block = record.blocks[-1]
-        header = block.header
-        require(header.turn > self._closed and self.me in self._members, "authority.turns-only-grow")
+
+        header = record.blocks[-1].header
+        require(header.turn > self._last_closed_turn and self.me in self._members, "authority.turns-only-grow")
         parent = self._headers.get(header.parent)
         if parent is None or parent.epoch != header.epoch:
             return
-        require(parent.turn >= self._head, "authority.extends-the-latest")
+        require(parent.turn >= self._head_turn, "authority.extends-the-latest")
+
         if header.turn != parent.turn + 1:
-            left = {one for one, said in self._gave_up if said.turn >= header.turn - 1 and said.held <= parent.turn}
-            is_open = header.turn % LAP == 1 and 2 * len({self.me, *left}) > len(self._members)
-            require(is_open, "authority.lap-needs-a-majority")
+            # Turns may be skipped only at the start of a lap, once a majority has given up the previous one.
+            supporters = {self.me}
+            for office, give_up in self._received_give_ups:
+                if give_up.turn >= header.turn - 1 and give_up.held <= parent.turn:
+                    supporters.add(office)
+            starts_lap = header.turn % LAP == 1
+            require(starts_lap and 2 * len(supporters) > len(self._members), "authority.lap-needs-a-majority")
+
+        ancestor: Header | None = parent
         for _ in range(ceil(len(self._members) * self._settings.spacing) - 1):
-            if parent is not None and parent.epoch == header.epoch:
-                require(parent.signer != self.me, "authority.signer-keeps-its-distance")
-                parent = self._headers.get(parent.parent)
+            if ancestor is None or ancestor.epoch != header.epoch:
+                break
+            require(ancestor.signer != self.me, "authority.signer-keeps-its-distance")
+            ancestor = self._headers.get(ancestor.parent)
 
     def sent(self, to: OfficeId | None, message: Message) -> None:
-        """Check that its own statements are durable."""
+        """Check that the office's own blocks and GiveUps are stored before they are sent."""
         if type(message) is GiveUp or (type(message) is Signed and message.header.signer == self.me):
-            said = message if isinstance(message, GiveUp) else message.header.name
-            require(said in self._durable, "authority.statement-is-durable")
+            statement = message if isinstance(message, GiveUp) else message.header.name
+            require(statement in self._stored_statements, "authority.statement-is-durable")
 
     def committed(self, commit: Commit) -> None:
         """Check that a majority built on the block within one lap."""
         proof = commit.proof
         assert isinstance(proof, Built), proof
-        first, lap = proof.headers[0], (proof.headers[-1].turn - 1) // LAP
+        decided = proof.headers[0]
+        last_lap = (proof.headers[-1].turn - 1) // LAP
         members = self.context.roster.at(commit.height - 1)
-        builders = {one.signer for one in proof.headers if (one.turn - 1) // LAP == lap and one.signer in members}
+        builders = {
+            header.signer
+            for header in proof.headers
+            if (header.turn - 1) // LAP == last_lap and header.signer in members
+        }
         require(
-            (first.height, first.batch) == (commit.height, commit.batch.digest)
+            (decided.height, decided.batch) == (commit.height, commit.batch.digest)
             and all(child.parent == parent.name for parent, child in pairwise(proof.headers))
             and 2 * len(builders) > len(members),
             "authority.decision-is-proven",
         )
-        self._move_root(first)
+        self._move_root(decided)
 
     def _move_root(self, root: Header) -> None:
         """Forget the branches that do not descend from the last decided block."""
         headers = self._headers
         headers[root.name] = root
-        known = sorted((headers[name] for name in self._chained if name in headers), key=lambda one: one.height)
-        self._chained, self._head = {root.name}, 0
-        for header in known:
-            if header.parent in self._chained:
-                self._chained.add(header.name)
-                self._head = max(self._head, header.turn)
+        by_height = sorted(
+            (headers[name] for name in self._chained_blocks if name in headers), key=lambda header: header.height
+        )
+
+        self._chained_blocks = {root.name}
+        self._head_turn = 0
+        for header in by_height:
+            if header.parent in self._chained_blocks:
+                self._chained_blocks.add(header.name)
+                self._head_turn = max(self._head_turn, header.turn)
 
     def finish(self, status: CoreStatus) -> None:
-        """Check the fork choice and the timer."""
-        if status.round <= self._head:
+        """Check the fork choice, and that a timer runs while entries are pending."""
+        if status.round <= self._head_turn:
             raise BrokenRule("authority.follows-the-latest")
         if TURN not in self.timers and RESEND not in self.timers and self.has_work and self.me in self._members:
             raise BrokenRule("authority.turn-timer-runs")

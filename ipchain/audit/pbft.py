@@ -1,4 +1,4 @@
-"""The rules of PBFT, for one office.
+"""Audits one office against the rules of PBFT.
 
 Source: PBFT paper, sections 4.2 (normal case), 4.3 (checkpoints), 4.4 (view change), 4.5.2 (timers), 5.1.3 (reads).
 """
@@ -32,51 +32,59 @@ from ipchain.names import Digest, Height, Micros, OfficeId
 from ipchain.trace import CopyConfirmed, Event, QuorumReached
 
 _PHASES: Final = {"pre-prepare": statements.PRE_PREPARE, "prepare": statements.PREPARE, "commit": statements.COMMIT}
-_COUNTED: Final = frozenset((Prepare, CommitVote, PrePrepare, Checkpoint))
+_COUNTED_TYPES: Final = frozenset((Prepare, CommitVote, PrePrepare, Checkpoint))
 
 
 class PbftAuditor(Auditor):
-    """`_votes` are the honest votes that the office had to keep, by kind, sequence and digest.
-
-    `_asked` has the members that validly asked for each view, and `_failures` counts the view changes since a request
-    was executed.
-    """
+    """Rebuilds the office's view, log and checkpoints, and checks its votes, view changes and reads against them."""
 
     purpose = statements.PURPOSE
 
     def __init__(self, context: CoreContext, circumstances: Circumstances, settings: PbftSettings) -> None:
         super().__init__(context, circumstances)
         self._settings = settings
-        self._interval = interval_for(settings, len(context.roster.at(0).everyone))
+        self._checkpoint_interval = interval_for(settings, len(context.roster.at(0).everyone))
         self._reads: dict[str, int] = {}
+        """The request number of each of the office's own reads, by its reference."""
         self._replies: defaultdict[int, dict[OfficeId, Height]] = defaultdict(dict)
-        self._rotates = False
+        """For each read request, the lowest sequence number that each office replied with."""
+        self._is_rotation_due = False
         self._due_checkpoint = 0
         self._begin_epoch()
 
     def _begin_epoch(self) -> None:
         roster = self.context.roster
-        self._members, self._epoch = roster.at(self.height), roster.epoch_at(self.height)
-        self._quorum, self._seats = quorum(self._members), self._members.seat_of
-        self._began = self._low = roster.since(self.height)
-        self._proven: set[PreparedCertificate] = set()
-        """The valid certificates of the latest view changes; every office shows nearly the same ones."""
-        self._prepared: dict[Height, PreparedCertificate] = {}
-        self._asked: defaultdict[int, set[OfficeId]] = defaultdict(set)
-        self._highest: dict[OfficeId, int] = {}
-        self._checkpoints: defaultdict[tuple[Height, Digest], set[OfficeId]] = defaultdict(set)
-        self._failures = 0
-        self._move_to(self._epoch * EPOCH_STRIDE, is_active=True)
+        self._members = roster.at(self.height)
+        self._epoch = roster.epoch_at(self.height)
+        self._quorum = quorum(self._members)
+        self._seats = self._members.seat_of
+        self._epoch_start = self._low_watermark = roster.since(self.height)
 
-    def _move_to(self, view: int, *, is_active: bool) -> None:
-        self._view, self._is_active, self._primary = view, is_active, self._primary_of(view)
+        self._verified_certificates: set[PreparedCertificate] = set()
+        """A cache of verified certificates: in a view change, every office sends nearly the same ones."""
+        self._prepared: dict[Height, PreparedCertificate] = {}
+        self._view_change_senders: defaultdict[int, set[OfficeId]] = defaultdict(set)
+        """The members that sent a valid VIEW-CHANGE for each view."""
+        self._requested_views: dict[OfficeId, int] = {}
+        """The highest view that each member has asked for."""
+        self._checkpoints: defaultdict[tuple[Height, Digest], set[OfficeId]] = defaultdict(set)
+        self._view_change_count = 0
+        """The number of view changes since a request was last executed."""
+        self._move_to_view(self._epoch * EPOCH_STRIDE, is_active=True)
+
+    def _move_to_view(self, view: int, *, is_active: bool) -> None:
+        """Reset the state of a view. It is not active between the office's VIEW-CHANGE and the NEW-VIEW."""
+        self._view = view
+        self._is_active = is_active
+        self._primary = self._find_primary(view)
         self._progress_at = self.now
         self._accepted: dict[Height, Digest] = {}
         self._votes: defaultdict[tuple[type, Height, Digest], set[OfficeId]] = defaultdict(set)
+        """The honest votes that the office had to keep, by message type, sequence number and digest."""
         self._decided: set[Height] = set()
 
     def bytes_of(self, kind: str, *fields: Any) -> bytes:
-        """What the protocol signs for a statement of this kind."""
+        """Encode a statement of this kind as the protocol signs it."""
         if kind == "checkpoint":
             return statements.checkpoint_statement(*fields)
         if kind == "view-change":
@@ -90,153 +98,181 @@ class PbftAuditor(Auditor):
         match record:
             case Accepted(proposal) if proposal.view == self._view:
                 self._accepted[proposal.sequence] = proposal.digest
-            case Prepared(certificate) if certificate.sequence > self._low:
+            case Prepared(certificate) if certificate.sequence > self._low_watermark:
                 self._prepared[certificate.sequence] = certificate
             case ViewLeft(change) if self._is_of_epoch(change.view):
-                self._move_to(change.view, is_active=False)
-                self._asked[change.view].add(self.me)
-            case ViewEntered(entered) if self._is_of_epoch(entered.view):
-                self._move_to(entered.view, is_active=True)
-                self._accepted = {item.sequence: item.digest for item in entered.carried}
-            case StableKept(certificate) if certificate.sequence > self._low:
-                self._low = certificate.sequence
-                self._proven.clear()
-                self._prepared = {place: one for place, one in self._prepared.items() if place > self._low}
+                self._move_to_view(change.view, is_active=False)
+                self._view_change_senders[change.view].add(self.me)
+            case ViewEntered(new_view) if self._is_of_epoch(new_view.view):
+                self._move_to_view(new_view.view, is_active=True)
+                self._accepted = {slot.sequence: slot.digest for slot in new_view.carried}
+            case StableKept(certificate) if certificate.sequence > self._low_watermark:
+                self._low_watermark = certificate.sequence
+                self._verified_certificates.clear()
+                self._prepared = {
+                    sequence: proof for sequence, proof in self._prepared.items() if sequence > self._low_watermark
+                }
             case _:
                 pass
 
     def begin(self) -> None:
-        """Count the message."""
+        """Record the received vote, view change or read reply."""
         if self.context.roster.at(self.height) is not self._members:
             self._begin_epoch()
         message, sender = self.message, self.sender
-        self._rotates = False
+        self._is_rotation_due = False
         if self.is_start:
             self._progress_at = self.now
+
         if type(message) is ReadReply:
             replies = self._replies[message.number]
             replies[sender] = min(message.sequence, replies.get(sender, message.sequence))
         elif sender not in self._seats:
             return
         elif type(message) is ViewChange:
-            if self._is_of_epoch(message.view) and (sender not in self.liars or self._is_valid(message, sender)):
-                self._asked[message.view].add(sender)
-                self._highest[sender] = max(message.view, self._highest.get(sender, 0))
-        elif type(message) in _COUNTED and sender not in self.liars:
-            self._count(sender, message)
+            if self._is_of_epoch(message.view) and (
+                sender not in self.liars or self._is_valid_view_change(message, sender)
+            ):
+                self._view_change_senders[message.view].add(sender)
+                self._requested_views[sender] = max(message.view, self._requested_views.get(sender, 0))
+        elif type(message) in _COUNTED_TYPES and sender not in self.liars:
+            self._count_vote(sender, message)
 
-    def _count(self, office: OfficeId, message: Any) -> None:
-        """Count one of the kinds `_COUNTED`."""
+    def _count_vote(self, office: OfficeId, message: Any) -> None:
+        """Count a vote or a checkpoint, if the office has to keep it."""
         if type(message) is Checkpoint:
-            if self._is_open(message.sequence):
+            if self._is_in_window(message.sequence):
                 self._checkpoints[message.sequence, message.digest].add(office)
-        elif message.view == self._view and self._is_active and self._is_open(message.sequence):
+        elif message.view == self._view and self._is_active and self._is_in_window(message.sequence):
             self._votes[type(message), message.sequence, message.digest].add(office)
 
     # ---- effects ---------------------------------------------------------------------------------
 
     def stored(self, record: Record) -> None:
-        """Check that the record is proven, and fits the earlier ones."""
+        """Check that the record is justified by a proof, and is consistent with the earlier records."""
         match record:
             case Accepted(proposal):
-                self._stored_proposal(proposal)
+                self._check_proposal(proposal)
             case BodyKept(sequence, batch):
                 is_sound = self.is_sound(batch, self._accepted.get(sequence, b""), self._settings.block_size)
                 require(is_sound, "pbft.body-fits-its-digest")
             case Prepared(proof):
-                is_own = (proof.view, proof.digest) == (self._view, self._accepted.get(proof.sequence))
-                require(is_own and self._is_prepared(proof), "pbft.prepared-needs-a-quorum")
+                is_accepted = (proof.view, proof.digest) == (self._view, self._accepted.get(proof.sequence))
+                require(is_accepted and self._is_prepared(proof), "pbft.prepared-needs-a-quorum")
             case StableKept(proof):
-                require(proof.sequence > self._low and self._is_stable(proof), "pbft.stable-needs-a-quorum")
+                require(proof.sequence > self._low_watermark and self._is_stable(proof), "pbft.stable-needs-a-quorum")
             case ViewLeft(change):
                 require(self._may_leave_for(change.view), "pbft.view-change-needs-a-reason")
-                shown = (change.stable.sequence, {one.sequence: one for one in change.prepared})
-                is_whole = shown == (self._low, self._prepared) and self._is_valid(change, self.me)
-                require(is_whole, "pbft.view-change-shows-all")
-                self._failures += 1
-            case ViewEntered(entered):
-                require((entered.view, True) > (self._view, self._is_active), "pbft.views-only-grow")
-                self._stored_new_view(entered)
+                reported = (change.stable.sequence, {proof.sequence: proof for proof in change.prepared})
+                is_complete = reported == (self._low_watermark, self._prepared)
+                require(is_complete and self._is_valid_view_change(change, self.me), "pbft.view-change-shows-all")
+                self._view_change_count += 1
+            case ViewEntered(new_view):
+                require((new_view.view, True) > (self._view, self._is_active), "pbft.views-only-grow")
+                self._check_new_view(new_view)
             case _:
                 pass
 
-    def _stored_proposal(self, proposal: PrePrepare) -> None:
+    def _check_proposal(self, proposal: PrePrepare) -> None:
         view, sequence, batch = proposal.view, proposal.sequence, proposal.batch
         is_free = self._is_active and view == self._view and sequence not in self._accepted
-        require(is_free and self._low < sequence <= self._low + 2 * self._interval, "pbft.proposal-needs-a-free-slot")
+        high_watermark = self._low_watermark + 2 * self._checkpoint_interval
+        require(is_free and self._low_watermark < sequence <= high_watermark, "pbft.proposal-needs-a-free-slot")
+
         is_signed = self.is_signed(self._primary, ("pre-prepare", view, sequence, proposal.digest), proposal.signature)
         require(is_signed and batch.proposer == self._primary, "pbft.proposal-is-the-primarys")
         is_sound = self.is_sound(batch, proposal.digest, self._settings.block_size)
         require(is_sound and batch.proposed_at <= self.now + AHEAD_US, "pbft.proposal-is-sound")
 
-    def _stored_new_view(self, entered: NewView) -> None:
-        view, changes, primary = entered.view, entered.view_changes, self._primary_of(entered.view)
+    def _check_new_view(self, new_view: NewView) -> None:
+        view = new_view.view
+        changes = new_view.view_changes
+        primary = self._find_primary(view)
+        senders = {change.office for change in changes}
         require(
-            len({one.office for one in changes}) >= self._quorum
-            and all(one.view == view and self._is_valid(one, one.office) for one in changes)
-            and self.is_signed(primary, ("new-view", view, changes, entered.carried), entered.signature),
+            len(senders) >= self._quorum
+            and all(change.view == view and self._is_valid_view_change(change, change.office) for change in changes)
+            and self.is_signed(primary, ("new-view", view, changes, new_view.carried), new_view.signature),
             "pbft.new-view-needs-a-quorum",
         )
-        low = max(one.stable.sequence for one in changes)
-        proofs = sorted((proof for one in changes for proof in one.prepared), key=lambda proof: proof.view)
-        latest, null = {proof.sequence: proof.digest for proof in proofs}, Batch(primary, 0, ()).digest
-        due = [(place, latest.get(place, null)) for place in range(low + 1, max(latest, default=0) + 1)]
+
+        # Each slot above the stable checkpoint carries the digest prepared in the latest view, or the null request.
+        stable_sequence = max(change.stable.sequence for change in changes)
+        proofs = sorted((proof for change in changes for proof in change.prepared), key=lambda proof: proof.view)
+        latest_digests = {proof.sequence: proof.digest for proof in proofs}
+        null_digest = Batch(primary, 0, ()).digest
+        sequences = range(stable_sequence + 1, max(latest_digests, default=0) + 1)
+        expected_slots = [(sequence, latest_digests.get(sequence, null_digest)) for sequence in sequences]
+        carried_slots = [(slot.sequence, slot.digest) for slot in new_view.carried]
         require(
-            [(item.sequence, item.digest) for item in entered.carried] == due
+            carried_slots == expected_slots
             and all(
-                self.is_signed(primary, ("pre-prepare", view, item.sequence, item.digest), item.signature)
-                for item in entered.carried
+                self.is_signed(primary, ("pre-prepare", view, slot.sequence, slot.digest), slot.signature)
+                for slot in new_view.carried
             ),
             "pbft.new-view-carries-what-is-prepared",
         )
 
     def _may_leave_for(self, view: int) -> bool:
-        if view > self._view and sum(asked >= view for asked in self._highest.values()) >= weak(self._members):
+        """Return whether the office has a reason to send a VIEW-CHANGE for this view."""
+        supporter_count = sum(requested >= view for requested in self._requested_views.values())
+        if view > self._view and supporter_count >= weak(self._members):
             return True
         if view != self._view + 1:
             return False
-        if self._is_active and (self._rotates or self._primary in self.liars):
+        if self._is_active and (self._is_rotation_due or self._primary in self.liars):
             return True
+
         if self.timer != VIEW_CHANGE:
             return False
         if not self._is_active:
-            return len(self._asked[self._view]) >= self._quorum and self.timer_us >= self._wait_us
-        oldest = self.context.pending.oldest_since()
-        if oldest is not None and self.now - oldest >= self._settings.request_age_limit_us:
+            return len(self._view_change_senders[self._view]) >= self._quorum and self.timer_us >= self._timeout_us
+        pending_since = self.context.pending.oldest_since()
+        if pending_since is not None and self.now - pending_since >= self._settings.request_age_limit_us:
             return True
-        is_waiting = oldest is not None or max(self._accepted, default=0) > self.height or self._last is not None
-        return is_waiting and self.has_waited(self._progress_at, self._wait_us)
+        is_waiting = (
+            pending_since is not None or max(self._accepted, default=0) > self.height or self._epoch_end is not None
+        )
+        return is_waiting and self.has_waited(self._progress_at, self._timeout_us)
 
     def sent(self, to: OfficeId | None, message: Message) -> None:
-        """Check that a vote follows from the durable records."""
+        """Check that a message follows from the stored records."""
         if type(message) is Prepare or type(message) is PrePrepare:
             is_accepted = (message.view, message.digest) == (self._view, self._accepted.get(message.sequence))
-            is_role = (self._primary == self.me) == (type(message) is PrePrepare)
-            require(self._has_just_left(message.view) or (is_accepted and is_role), "pbft.prepare-is-durable")
-            self._count(self.me, message)
+            fits_role = (self._primary == self.me) == (type(message) is PrePrepare)
+            require(self._has_just_left(message.view) or (is_accepted and fits_role), "pbft.prepare-is-durable")
+            self._count_vote(self.me, message)
         elif type(message) is CommitVote:
             proof = self._prepared.get(message.sequence)
             is_prepared = proof is not None and (proof.view, proof.digest) == (message.view, message.digest)
-            require(is_prepared or message.sequence <= self._low, "pbft.commit-is-durable")
-            self._count(self.me, message)
+            require(is_prepared or message.sequence <= self._low_watermark, "pbft.commit-is-durable")
+            self._count_vote(self.me, message)
         elif type(message) is Checkpoint:
             require(message.sequence <= self.height, "pbft.checkpoint-is-executed")
-            self._count(self.me, message)
+            self._count_vote(self.me, message)
         elif type(message) is ReadReply:
-            shown = [place for place, one in self._prepared.items() if one.view == self._view or not self._is_active]
-            require(message.sequence >= max(self.context.history.height, *shown, 0), "pbft.reply-covers-its-commits")
+            prepared_sequences = [
+                sequence
+                for sequence, proof in self._prepared.items()
+                if proof.view == self._view or not self._is_active
+            ]
+            require(
+                message.sequence >= max(self.context.history.height, *prepared_sequences, 0),
+                "pbft.reply-covers-its-commits",
+            )
         elif type(message) is ReadRequest and self.reference and message.number not in self._reads.values():
             self._reads[self.reference] = message.number
         elif type(message) is ViewChange or type(message) is NewView:
             require(message.view <= self._view, "pbft.view-is-durable")
 
     def _has_just_left(self, view: int) -> bool:
-        """A core may write all records of an input first, and send a vote that it cast before it left the view."""
+        """Return whether this input ended the view. A core may store all records before it sends an earlier vote."""
         return view < self._view and self._progress_at == self.now
 
     def committed(self, commit: Commit) -> None:
         """Check the proof of a decision."""
-        proof, members = commit.proof, self.context.roster.at(commit.height - 1)
+        proof = commit.proof
+        members = self.context.roster.at(commit.height - 1)
         require(
             isinstance(proof, CommitCertificate)
             and len(proof.signers) >= quorum(members)
@@ -247,29 +283,35 @@ class PbftAuditor(Auditor):
             ),
             "pbft.decision-is-proven",
         )
-        every = self._settings.rotate_after
-        self._rotates |= every is not None and commit.height % every == 0
+
+        rotate_after = self._settings.rotate_after
+        if rotate_after is not None and commit.height % rotate_after == 0:
+            self._is_rotation_due = True
         if commit.batch.entries:
             self._progress_at = self.now
-            self._failures = 0 if self._is_active else self._failures
-        if commit.height % self._interval == 0:
+            if self._is_active:
+                self._view_change_count = 0
+        if commit.height % self._checkpoint_interval == 0:
             self._due_checkpoint = commit.height
 
     def observed(self, event: Event) -> None:
-        """Note a decision, and check the end of a read."""
+        """Record a decision, and check that a completed read had a quorum of replies within the office's height."""
         if type(event) is QuorumReached:
             self._decided.add(event.height)
         elif type(event) is CopyConfirmed:
             replies = self._replies[self._reads.get(event.reference, -1)] | {self.me: 0}
-            covered = sum(place <= self.height and one in self._members for one, place in replies.items())
-            require(covered >= self._quorum, "pbft.read-needs-a-quorum")
+            covered_count = sum(
+                sequence <= self.height and office in self._members for office, sequence in replies.items()
+            )
+            require(covered_count >= self._quorum, "pbft.read-needs-a-quorum")
 
-    # ---- duties ----------------------------------------------------------------------------------
+    # ---- obligations -----------------------------------------------------------------------------
 
     def finish(self, status: CoreStatus) -> None:
-        """Check that every quorum had its consequence."""
+        """Check that the core acted on every quorum, and that its view and timer match the stored records."""
         if self.me not in self._seats:
             return
+
         message = self.message
         if type(message) is Prepare or type(message) is CommitVote or type(message) is PrePrepare:
             self._check_slot(message.sequence, message.digest)
@@ -277,95 +319,115 @@ class PbftAuditor(Auditor):
                 return
         elif type(message) is Checkpoint:
             is_stable = len(self._checkpoints.get((message.sequence, message.digest), ())) >= self._quorum
-            require(not is_stable or self._low >= message.sequence, "pbft.quorum-makes-stable")
+            require(not is_stable or self._low_watermark >= message.sequence, "pbft.quorum-makes-stable")
         elif (type(message) is ViewChange or type(message) is NewView) and self.sender not in self.liars:
-            self._check_view(message)
+            self._check_view_progress(message)
+
         if self._due_checkpoint:
-            require(self._due_checkpoint <= self._low or self.has_sent(Checkpoint), "pbft.checkpoint-is-announced")
+            require(
+                self._due_checkpoint <= self._low_watermark or self.has_sent(Checkpoint), "pbft.checkpoint-is-announced"
+            )
             self._due_checkpoint = 0
+
         if status.round // EPOCH_STRIDE == self._epoch:
             is_active = status.role != "view-change"
             if status.round != self._view or is_active != self._is_active:
                 raise BrokenRule("pbft.state-is-the-durable-one")
             if VIEW_CHANGE not in self.timers:
-                is_timed = self.has_work if is_active else len(self._honest(self._view)) >= self._quorum
-                require(not is_timed, "pbft.view-timer-runs")
-            elif is_active and self.timers[VIEW_CHANGE] > self._wait_us:
+                needs_timer = (
+                    self.has_work if is_active else len(self._find_honest_view_changers(self._view)) >= self._quorum
+                )
+                require(not needs_timer, "pbft.view-timer-runs")
+            elif is_active and self.timers[VIEW_CHANGE] > self._timeout_us:
                 require(self.clock_went_back or not self.has_work, "pbft.progress-resets-backoff")
 
     def _check_slot(self, sequence: Height, digest: Digest) -> None:
-        if sequence <= self._low:
+        """Check that the core accepted, prepared or decided this slot, if it had the votes to do so."""
+        if sequence <= self._low_watermark:
             return
-        votes, needed = self._votes, self._quorum
-        prepares, commits = votes[Prepare, sequence, digest], votes[CommitVote, sequence, digest]
+        votes = self._votes
+        prepares = votes[Prepare, sequence, digest]
+        commits = votes[CommitVote, sequence, digest]
         if self.me in commits:
-            require(len(commits) < needed or sequence in self._decided, "pbft.quorum-decides")
+            require(len(commits) < self._quorum or sequence in self._decided, "pbft.quorum-decides")
         elif self.me in prepares or self.me in votes[PrePrepare, sequence, digest]:
             is_prepared = sequence in self._prepared and self._prepared[sequence].view == self._view
-            require(len(prepares) < needed - 1 or is_prepared, "pbft.quorum-makes-prepared")
+            require(len(prepares) < self._quorum - 1 or is_prepared, "pbft.quorum-makes-prepared")
         elif votes[PrePrepare, sequence, digest] and type(self.message) is PrePrepare and self.message.batch.entries:
             require(sequence in self._accepted, "pbft.proposal-is-accepted")
 
-    def _check_view(self, message: ViewChange | NewView) -> None:
+    def _check_view_progress(self, message: ViewChange | NewView) -> None:
         if self.has_refused:
             return
         if type(message) is NewView:
-            is_past = (message.view, True) <= (self._view, self._is_active)
-            require(is_past or not self._is_of_epoch(message.view), "pbft.new-view-is-entered")
+            is_entered = (message.view, True) <= (self._view, self._is_active)
+            require(is_entered or not self._is_of_epoch(message.view), "pbft.new-view-is-entered")
             return
-        ahead = sum(view > self._view for office, view in self._highest.items() if office not in self.liars)
-        require(ahead < weak(self._members), "pbft.joins-a-later-view")
-        can_begin = self._primary == self.me and len(self._honest(self._view)) >= self._quorum
+
+        ahead_count = sum(
+            view > self._view for office, view in self._requested_views.items() if office not in self.liars
+        )
+        require(ahead_count < weak(self._members), "pbft.joins-a-later-view")
+        can_begin = self._primary == self.me and len(self._find_honest_view_changers(self._view)) >= self._quorum
         require(self._is_active or not can_begin, "pbft.primary-begins-its-view")
 
-    # ---- the rebuilt state, and proofs -----------------------------------------------------------
+    # ---- derived state and proofs ----------------------------------------------------------------
 
-    def _honest(self, view: int) -> set[OfficeId]:
-        """The honest members whose VIEW-CHANGE for this view the office must still hold."""
-        return {one for one in self._asked[view] - self.liars if self._highest.get(one, 0) < view + MOST_PER_MEMBER}
+    def _find_honest_view_changers(self, view: int) -> set[OfficeId]:
+        """Find the honest members whose VIEW-CHANGE for this view the office must still hold."""
+        honest_senders = self._view_change_senders[view] - self.liars
+        return {office for office in honest_senders if self._requested_views.get(office, 0) < view + MOST_PER_MEMBER}
 
     @property
-    def _wait_us(self) -> Micros:
+    def _timeout_us(self) -> Micros:
+        """The view-change timeout, with exponential backoff."""
         settings = self._settings
-        return min(settings.view_change_timeout_us << max(0, self._failures - 1), settings.view_change_timeout_cap_us)
+        doublings = max(0, self._view_change_count - 1)
+        return min(settings.view_change_timeout_us << doublings, settings.view_change_timeout_cap_us)
 
     @property
-    def _last(self) -> Height | None:
-        return self.context.roster.until(self._began)
+    def _epoch_end(self) -> Height | None:
+        """The height at which the next epoch begins; None if no change of members is known."""
+        return self.context.roster.until(self._epoch_start)
 
-    def _is_open(self, sequence: Height) -> bool:
-        """True inside the window, as far as the office knows the members."""
-        known = (self.context.history.height // self._interval + 2) * self._interval
-        return self._low < sequence <= min(self._low + 2 * self._interval, known, self._last or known)
+    def _is_in_window(self, sequence: Height) -> bool:
+        """Return whether the sequence number is between the watermarks, and the office knows the members there."""
+        known_until = (self.context.history.height // self._checkpoint_interval + 2) * self._checkpoint_interval
+        high_watermark = self._low_watermark + 2 * self._checkpoint_interval
+        return self._low_watermark < sequence <= min(high_watermark, known_until, self._epoch_end or known_until)
 
     def _is_of_epoch(self, view: int) -> bool:
         return view // EPOCH_STRIDE == self._epoch
 
-    def _primary_of(self, view: int) -> OfficeId:
-        members, first = self._members, self._settings.first_leader
-        return members.offices[((members.seat_of.get(first, 0) if first else 0) + view % EPOCH_STRIDE) % len(members)]
+    def _find_primary(self, view: int) -> OfficeId:
+        members = self._members
+        first_leader = self._settings.first_leader
+        first_seat = members.seat_of.get(first_leader, 0) if first_leader else 0
+        return members.offices[(first_seat + view % EPOCH_STRIDE) % len(members)]
 
     def _is_prepared(self, proof: PreparedCertificate) -> bool:
-        if proof in self._proven:
+        if proof in self._verified_certificates:
             return True
-        primary, about = self._primary_of(proof.view), (proof.view, proof.sequence, proof.digest)
+        primary = self._find_primary(proof.view)
+        slot = (proof.view, proof.sequence, proof.digest)
         is_valid = (
             len({primary, *proof.signers}) >= self._quorum
-            and self.is_signed(primary, ("pre-prepare", *about), proof.pre_prepare)
-            and self.are_signed(self._members, ("prepare", *about), proof.signers, proof.signatures)
+            and self.is_signed(primary, ("pre-prepare", *slot), proof.pre_prepare)
+            and self.are_signed(self._members, ("prepare", *slot), proof.signers, proof.signatures)
         )
         if is_valid:
-            self._proven.add(proof)
+            self._verified_certificates.add(proof)
         return is_valid
 
     def _is_stable(self, proof: CheckpointCertificate) -> bool:
+        if proof.sequence == self._epoch_start:  # the start of an epoch needs no signatures
+            return True
+        if len(proof.signers) < self._quorum:
+            return False
         statement = ("checkpoint", self._epoch, proof.sequence, proof.digest)
-        return proof.sequence == self._began or (
-            len(proof.signers) >= self._quorum
-            and self.are_signed(self._members, statement, proof.signers, proof.signatures)
-        )
+        return self.are_signed(self._members, statement, proof.signers, proof.signatures)
 
-    def _is_valid(self, change: ViewChange, office: OfficeId) -> bool:
+    def _is_valid_view_change(self, change: ViewChange, office: OfficeId) -> bool:
         statement = ("view-change", change.view, office, statements.view_change_content(change.stable, change.prepared))
         return (
             office in self._members

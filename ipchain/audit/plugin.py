@@ -1,4 +1,4 @@
-"""The rules for a user's protocol, as far as its messages and records declare a `DurableState`."""
+"""Audits a user's protocol, as far as its messages and records declare a `DurableState`."""
 
 from ipchain.audit.auditor import Auditor, Circumstances, require
 from ipchain.consensus.core import Commit, CoreContext, CoreStatus, Message, Record
@@ -8,50 +8,54 @@ from ipchain.names import OfficeId
 
 
 class PluginAuditor(Auditor):
-    """What a message relies on is stored before it leaves, and a stored term is never forgotten."""
+    """Checks that the state behind a message is stored before it is sent, and that a stored term is never forgotten."""
 
     __slots__ = ("_decoders", "_log_index", "_name", "_terms", "_votes")
 
     def __init__(self, context: CoreContext, circumstances: Circumstances, settings: PluginSettings) -> None:
         super().__init__(context, circumstances)
         self.has_rules = False
-        self._name, self._decoders = settings.plugin.name, record_decoders(settings.plugin)
+        self._name = settings.plugin.name
+        self._decoders = record_decoders(settings.plugin)
         self._terms: dict[int, int] = {}
         """The highest stored term, by height."""
         self._votes: set[tuple[int, int, str, str]] = set()
+        """The stored votes, as (height, term, phase, vote)."""
         self._log_index = 0
 
-    def _declared(self, value: object) -> DurableState | None:
+    def _read_declared_state(self, value: object) -> DurableState | None:
         state = declared_state(self._name, value)
         self.has_rules |= state is not None
         return state
 
     def restore(self, record: Record) -> None:
-        """Note what a record stores."""
-        if isinstance(record, PluginRecord) and (
-            state := self._declared(self._decoders[record.kind].decode(record.body))
-        ):
+        """Apply the durable state that a record declares."""
+        if not isinstance(record, PluginRecord):
+            return
+        body = self._decoders[record.kind].decode(record.body)
+        if state := self._read_declared_state(body):
             self._terms[state.height] = max(state.term, self._terms.get(state.height, 0))
             self._votes.add((state.height, state.term, state.phase, state.vote))
-            self._log_index = self._log_index if state.log_index is None else state.log_index
+            if state.log_index is not None:
+                self._log_index = state.log_index
 
     def sent(self, to: OfficeId | None, message: Message) -> None:
         """Check that a message relies on nothing that a crash would lose."""
-        if state := self._declared(getattr(message, "body", None)):
+        if state := self._read_declared_state(getattr(message, "body", None)):
             vote = (state.height, state.term, state.phase, state.vote)
             require(not state.vote or vote in self._votes, "plugin.vote-is-durable")
             require(state.term <= self._terms.get(state.height, 0), "plugin.term-is-durable")
             require((state.log_index or 0) <= self._log_index, "plugin.log-is-durable")
 
     def finish(self, status: CoreStatus) -> None:
-        """Check the term, unless each height has terms of its own."""
+        """Check that the term is not below the stored one. A protocol with separate terms per height is exempt."""
         require(status.round >= self._terms.get(0, status.round), "plugin.term-never-falls")
 
     def begin(self) -> None:
-        """No rule depends on the input."""
+        """Do nothing: no rule depends on the input."""
 
     def stored(self, record: Record) -> None:
-        """Any record may be stored."""
+        """Do nothing: any record may be stored."""
 
     def committed(self, commit: Commit) -> None:
-        """The guarantees judge decisions."""
+        """Do nothing: the checkers of the guarantees judge decisions."""
