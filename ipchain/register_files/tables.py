@@ -1,6 +1,7 @@
-"""A table of a register as rows of named fields: which column is which, and which rows are records.
+"""Reads a register exported as a table: finds the header, maps each column to a field, and turns rows into records.
 
-Not here: splitting text into cells (`ipchain.register_files.delimited`), and the usual names of columns (`columns`).
+`delimited` splits text into cells, and `columns` lists the usual column headings. With `Hints.old_reading`, a table is
+read as version 0.2 read it, so that old runs can be reproduced.
 """
 
 import json
@@ -39,86 +40,111 @@ from ipchain.register_files.statuses import NOT_IN_FORCE, is_dead, is_ended, kin
 from ipchain.rights.legal_profile import Kind
 from ipchain.suggestions import format_short_list
 
-_BY_HEADER: Final = ("gb18030", "windows-1251", "cp932", "cp949", "big5", "koi8-r", "mac-roman", "cp850")
-_NUMBERS: Final = frozenset({"number", "registration_number", "number or words"})
-_ANY_NUMBER: Final = Meaning("number", 2)
-_ANY_COUNTRY: Final = Meaning("country", 1)
-_FEW: Final = 20
-_NUMBERED: Final = re.compile(r"(.*?\D)[ _.-]*0?(\d\d?)")
-_TOTAL: Final = re.compile(
+_LEGACY_ENCODINGS: Final = ("gb18030", "windows-1251", "cp932", "cp949", "big5", "koi8-r", "mac-roman", "cp850")
+_NUMBER_FIELDS: Final = frozenset({"number", "registration_number", "number or words"})
+_GENERIC_NUMBER: Final = Meaning("number", 2)
+_GENERIC_COUNTRY: Final = Meaning("country", 1)
+_MAX_COMPARED_OWNER_COLUMNS: Final = 20
+_SMALL_SAMPLE: Final = 20
+"""This many pairs of values are too few to show that two columns differ."""
+_NUMBERED_HEADING: Final = re.compile(r"(.*?\D)[ _.-]*0?(\d\d?)")
+_TOTAL_ROW: Final = re.compile(
     r"(?:grand |sub ?)?(?:totale?s?|sum|summe|gesamt|count|итого|всего|合计|总计|合計)"
     r"(?: [^\W\d]+)?(?: \d+)*(?: [^\W\d]+)?"
 )
-_OF_OWNERS: Final = re.compile(r"owner|holder|applicant|proprietor|titul|inhaber|deposant", re.IGNORECASE)
-_OF_MARKS: Final = re.compile(r"mar(?:k|que|ca)|brand|nice|\bwords?\b|figurative", re.IGNORECASE)
-_ONE_DESIGN: Final = re.compile(r"design (?:number|no|nr|id|identifier)")
+_OWNER_WORDS: Final = re.compile(r"owner|holder|applicant|proprietor|titul|inhaber|deposant", re.IGNORECASE)
+_MARK_WORDS: Final = re.compile(r"mar(?:k|que|ca)|brand|nice|\bwords?\b|figurative", re.IGNORECASE)
+_DESIGN_NUMBER_HEADING: Final = re.compile(r"design (?:number|no|nr|id|identifier)")
 _BOTH_NUMBERS: Final = re.compile(r"(登録\d+)\s*[(\uff08](\w願[\w-]+)[)\uff09]")
 """The JPO's search writes the registration and the application into one cell."""
-_SAMPLE: Final = 500
-_WIDEST: Final = 1_000
+_SAMPLE_ROWS: Final = 500
+_MAX_COLUMNS: Final = 1_000
 _TOP_BYTES: Final = 64 << 10
 
 
 class NoHeader(UnreadableRegister):
-    """No row of the file names the columns of a register. `sheet` takes its first widest row for the header."""
+    """No row of the file is a register's header. `sheet` is the table read with its first widest row as the header."""
 
     sheet: Sheet | None = None
 
 
 def sheet_of_text(name: str, raw: bytes, hints: Hints) -> Sheet:
-    """Read delimited text. A long one must have its header and a record at its top. Raises UnreadableRegister."""
+    """Read delimited text. A large file must have its header and a record near the top. Raises UnreadableRegister."""
     if len(raw) > _TOP_BYTES:
-        # A text in UTF-16 or UTF-32 has zeros, and its characters end at even places.
-        line_end = 0 if b"\0" in raw[:1024] else max(raw.rfind(end, 0, _TOP_BYTES) for end in (b"\n", b"\r")) + 1
-        try:
-            is_empty = not sheet_of_text(name, raw[: line_end or _TOP_BYTES], hints).rows
-        except NoHeader:
-            raise
-        except UnreadableRegister:
-            is_empty = False  # the whole text may show its encoding, or the meaning of a column
-        if is_empty:
-            raise NoHeader(f"{name} has no record in its first {_TOP_BYTES >> 10} KiB", "delete the empty rows")
-    tests = _header_tests(hints)
-    encoding = hints.encoding or _legacy_encoding(name, raw, tests[0])
+        _check_top_has_record(name, raw, hints)
+    header_tests = _build_header_tests(hints)
+    encoding = hints.encoding or _guess_legacy_encoding(name, raw, header_tests[0])
 
-    def no_header(lines: Sequence[str]) -> NoHeader:
-        top: Sequence[TableRow] = ()
+    def build_error(lines: Sequence[str]) -> NoHeader:
+        rows: Sequence[TableRow] = ()
         with suppress(ScenarioError):
             table = read_table(raw, name, _may_be_header, encoding=encoding, allow_stray_quotes=True)
-            top = (table.header, *table.rows) if table.separator != " " else ()
-        return _no_header(name, next(filter(str.strip, lines), ""), top, hints)
+            rows = (table.header, *table.rows) if table.separator != " " else ()
+        first_line = next(filter(str.strip, lines), "")
+        return _build_no_header_error(name, first_line, rows, hints)
 
     try:
-        table = read_table(raw, name, *tests, encoding=encoding, allow_stray_quotes=True, old_reading=hints.old_reading)
+        table = read_table(
+            raw, name, *header_tests, encoding=encoding, allow_stray_quotes=True, old_reading=hints.old_reading
+        )
     except ScenarioError as error:
         problem = error.problems[0]
-        if problem.code == "E203":
-            raise no_header(problem.spot.source.lines) from None
+        if problem.code == "E203":  # no row passed a header test
+            raise build_error(problem.spot.source.lines) from None
         remedy = problem.note or "save the table as 'CSV UTF-8' or .xlsx"
-        where = f"{name}, line {problem.line}" if problem.spot.source.lines else name
-        raise UnreadableRegister(f"{where}: {problem.message}", remedy) from None
-    if table.separator == " " and not hints.old_reading and re.findall(r"[,;|](?! )", "".join(table.header.cells))[1:]:
-        raise no_header(table.source.lines)  # a row that is split at the wrong sign
-    sheet = _sheet(name, table.header, table.rows, hints, _misaligned(table))
+        location = f"{name}, line {problem.line}" if problem.spot.source.lines else name
+        raise UnreadableRegister(f"{location}: {problem.message}", remedy) from None
+
+    if table.separator == " " and not hints.old_reading:
+        other_separators = re.findall(r"[,;|](?! )", "".join(table.header.cells))
+        if len(other_separators) > 1:  # the row was split at the wrong separator
+            raise build_error(table.source.lines)
+
+    sheet = _build_sheet(name, table.header, table.rows, hints, _find_misaligned_rows(table))
     if encoding and not hints.encoding:
         sheet.notes.append(f"{name} is not Unicode, and is read as {encoding}; 'encoding' names another")
     return sheet
 
 
+def _check_top_has_record(name: str, raw: bytes, hints: Hints) -> None:
+    """Raise NoHeader if the first `_TOP_BYTES` of the file lack a header or a record."""
+    # UTF-16 and UTF-32 contain zero bytes. They are cut at `_TOP_BYTES`, because their characters end at even offsets.
+    is_wide_encoding = b"\0" in raw[:1024]
+    line_end = 0 if is_wide_encoding else max(raw.rfind(newline, 0, _TOP_BYTES) for newline in (b"\n", b"\r")) + 1
+
+    try:
+        is_empty = not sheet_of_text(name, raw[: line_end or _TOP_BYTES], hints).rows
+    except NoHeader:
+        raise
+    except UnreadableRegister:
+        return  # the full text may reveal its encoding, or the meaning of a column
+    if is_empty:
+        raise NoHeader(f"{name} has no record in its first {_TOP_BYTES >> 10} KiB", "delete the empty rows")
+
+
 def sheet_of_rows(name: str, rows: Sequence[TableRow], hints: Hints, *, counts_from_1904: bool = False) -> Sheet:
-    """Read a sheet of a workbook. Raises UnreadableRegister."""
-    at = _header_at(rows, hints)
-    if at is None:
-        raise _no_header(name, ", ".join(rows[0].cells) if rows else "", rows, hints)
-    header, body = rows[at], [row for row in rows[at:] if row.cells != rows[at].cells]
+    """Read a sheet of a workbook, which may use Excel's 1904 date system. Raises UnreadableRegister."""
+    header_index = _find_header_index(rows, hints)
+    if header_index is None:
+        first_line = ", ".join(rows[0].cells) if rows else ""
+        raise _build_no_header_error(name, first_line, rows, hints)
+
+    header = rows[header_index]
+    body = [row for row in rows[header_index:] if row.cells != header.cells]
     if body and _continues_header(header, body[0]):
-        header, body = _joined_header(header, body[0]), body[1:]
-    sheet = _sheet(name, header, body, hints, {})
-    shown, notes = (body, []) if hints.old_reading else as_shown(name, header, body, sheet.columns)
-    sheet = sheet if shown == body else _sheet(name, header, shown, hints, {})
-    sheet.notes[:0] = notes
+        header = _join_header_rows(header, body[0])
+        body = body[1:]
+
+    sheet = _build_sheet(name, header, body, hints, {})
+    if not hints.old_reading:
+        # Whether a cell's number format applies depends on its field, so the sheet may have to be built twice.
+        displayed_rows, notes = as_shown(name, header, body, sheet.columns)
+        if displayed_rows != body:
+            sheet = _build_sheet(name, header, displayed_rows, hints, {})
+        sheet.notes[:0] = notes
+
     for row in sheet.rows:
-        # A `Formatted` cell would reach the results, which hold only plain texts.
+        # Results hold only plain strings, so a `Formatted` cell must not reach them.
         row.fields = {field: str(text) for field, text in row.fields.items()}
         if counts_from_1904:
             row.fields |= {field: from_1904(row.fields[field]) for field in MAY_BE_DATES if field in row.fields}
@@ -126,50 +152,63 @@ def sheet_of_rows(name: str, rows: Sequence[TableRow], hints: Hints, *, counts_f
 
 
 def has_records(hints: Hints, rows: Sequence[TableRow]) -> bool:
-    """True if a header stands among the first rows, and a record below it."""
-    at = _header_at(rows, hints)
-    return at is not None and any(row.cells != rows[at].cells and not _is_no_record(row) for row in rows[at:])
+    """Return whether the first rows contain a header, with a record below it."""
+    header_index = _find_header_index(rows, hints)
+    if header_index is None:
+        return False
+    header = rows[header_index]
+    return any(row.cells != header.cells and not _is_total_or_remark(row) for row in rows[header_index:])
 
 
-def _header_at(rows: Sequence[TableRow], hints: Hints) -> int | None:
-    top = rows[: MOST_TITLE_ROWS + 1]
-    return next((at for test in _header_tests(hints) for at, row in enumerate(top) if test(row.cells)), None)
+def _find_header_index(rows: Sequence[TableRow], hints: Hints) -> int | None:
+    top_rows = rows[: MOST_TITLE_ROWS + 1]
+    for is_header in _build_header_tests(hints):
+        for index, row in enumerate(top_rows):
+            if is_header(row.cells):
+                return index
+    return None
 
 
 def _continues_header(header: TableRow, below: TableRow) -> bool:
-    """True if a heading is merged with the cell below it, in a row without a number."""
+    """Return whether the row below belongs to the header: it shares a merged cell with it, and has no digits."""
     is_merged = any(cell and cell == below.cell(column) for column, cell in enumerate(header.cells))
     return is_merged and not any(re.search(r"\d", cell) for cell in below.cells)
 
 
-def _joined_header(upper: TableRow, lower: TableRow) -> TableRow:
-    """A header of two rows with merged cells: `Owner` above `Name` and `Country`."""
-    names, group = [], ""
+def _join_header_rows(upper: TableRow, lower: TableRow) -> TableRow:
+    """Join a header of two rows with merged cells, such as `Owner` above `Name` and `Country`."""
+    headings = []
+    group = ""
     for above, below in zip_longest(upper.cells, lower.cells, fillvalue=""):
         group = above or group
-        both = f"{group} {below}"
-        names.append(above if below in {"", above} else both if meaning_of(both) or meaning_of(group) else below)
-    return lower._replace(cells=tuple(names))
+        combined = f"{group} {below}"
+        if below in {"", above}:
+            headings.append(above)
+        elif meaning_of(combined) or meaning_of(group):
+            headings.append(combined)
+        else:
+            headings.append(below)
+    return lower._replace(cells=tuple(headings))
 
 
 def _may_be_header(cells: Sequence[str]) -> bool:
     return len(cells) > 2 and not re.search(r"\d{4}", " ".join(cells))
 
 
-def _no_header(name: str, first_line: str, rows: Sequence[TableRow], hints: Hints) -> NoHeader:
+def _build_no_header_error(name: str, first_line: str, rows: Sequence[TableRow], hints: Hints) -> NoHeader:
     if not first_line:
         return NoHeader(f"{name} is empty", "export the register again")
-    said = f"{name}: no row names the columns of a register; it begins with '{truncate(first_line, 100)}'"
-    error = NoHeader(said, f"{_mapping('number')}, or add a row of names if the table has none")
+    message = f"{name}: no row names the columns of a register; it begins with '{truncate(first_line, 100)}'"
+    error = NoHeader(message, f"{_suggest_mapping('number')}, or add a row of names if the table has none")
     if rows[1:]:
-        at = rows.index(max(rows[:MOST_TITLE_ROWS], key=lambda row: len(row.cells)))
+        header_index = rows.index(max(rows[:MOST_TITLE_ROWS], key=lambda row: len(row.cells)))
         with suppress(UnreadableRegister):
-            error.sheet = _sheet(name, rows[at], rows[at + 1 : _SAMPLE], hints, {})
+            error.sheet = _build_sheet(name, rows[header_index], rows[header_index + 1 : _SAMPLE_ROWS], hints, {})
     return error
 
 
-def _mapped(hints: Hints) -> dict[str, Meaning]:
-    """The columns that the user has named. They rank before all others."""
+def _map_user_columns(hints: Hints) -> dict[str, Meaning]:
+    """Return the meanings that the user gave to columns, by normalised heading. Their negative ranks always win."""
     return {
         normalise_words(name): Meaning(field, min(rank - 100, -1))
         for field, column in hints.columns
@@ -177,147 +216,177 @@ def _mapped(hints: Hints) -> dict[str, Meaning]:
     }
 
 
-def quote_for_scenario(text: str, longest: int = 200) -> str:
-    """A user's text as a remedy writes it, so that it can be copied into a scenario."""
-    return json.dumps(text[:longest], ensure_ascii=not text.isprintable())
+def quote_for_scenario(text: str, max_length: int = 200) -> str:
+    """Quote a user's text for a suggested remedy, so that it can be copied into a scenario."""
+    return json.dumps(text[:max_length], ensure_ascii=not text.isprintable())
 
 
-def _mapping(field: str, column: str = "") -> str:
-    return f"name the column with 'columns: {{{field}: {quote_for_scenario(column) if column else 'NAME'}}}'"
+def _suggest_mapping(field: str, column: str = "") -> str:
+    quoted_column = quote_for_scenario(column) if column else "NAME"
+    return f"name the column with 'columns: {{{field}: {quoted_column}}}'"
 
 
-def _header_tests(hints: Hints) -> tuple[Callable[[Sequence[str]], bool], ...]:
-    """A number and another known column; else two known columns; else a number and any column."""
-    mapped = _mapped(hints)
+def _build_header_tests(hints: Hints) -> tuple[Callable[[Sequence[str]], bool], ...]:
+    """Return the tests that recognise a header row, the most reliable first."""
+    user_columns = _map_user_columns(hints)
 
-    def known(cells: Sequence[str]) -> set[str]:
+    def find_known_fields(cells: Sequence[str]) -> set[str]:
         if any(re.match(r"\D{0,4}\d{6}", cell) for cell in cells[:5]):
             return set()  # a record, whose words may look like headings
-        if not hints.old_reading and any(re.search(r'\d{6}"?[,;]', cell[:200]) for cell in cells[:_WIDEST]):
-            return set()  # one that is split at the wrong sign
-        meanings = (
-            mapped.get(normalise_words(cell)) or meaning_of(cell) for cell in cells[:_WIDEST] if len(cell) < 200
-        )
+        if not hints.old_reading and any(re.search(r'\d{6}"?[,;]', cell[:200]) for cell in cells[:_MAX_COLUMNS]):
+            return set()  # a record that was split at the wrong separator
+        headings = (cell for cell in cells[:_MAX_COLUMNS] if len(cell) < 200)
+        meanings = (user_columns.get(normalise_words(heading)) or meaning_of(heading) for heading in headings)
         return {meaning.field for meaning in meanings if meaning}
 
-    return (
-        lambda cells: len(fields := known(cells)) > 1 and not _NUMBERS.isdisjoint(fields),
-        lambda cells: len(known(cells)) > 2,
-        lambda cells: 1 < len(cells) < _WIDEST and not _NUMBERS.isdisjoint(known(cells)),
-    )
+    def has_number_and_known_field(cells: Sequence[str]) -> bool:
+        fields = find_known_fields(cells)
+        return len(fields) > 1 and not _NUMBER_FIELDS.isdisjoint(fields)
+
+    def has_three_known_fields(cells: Sequence[str]) -> bool:
+        return len(find_known_fields(cells)) > 2
+
+    def has_number_and_any_column(cells: Sequence[str]) -> bool:
+        return 1 < len(cells) < _MAX_COLUMNS and not _NUMBER_FIELDS.isdisjoint(find_known_fields(cells))
+
+    return has_number_and_known_field, has_three_known_fields, has_number_and_any_column
 
 
-def _legacy_encoding(name: str, raw: bytes, is_header: Callable[[Sequence[str]], bool]) -> str:
-    """The encoding of a text that is not Unicode: the one in which its header is known, else Windows-1252."""
+def _guess_legacy_encoding(name: str, raw: bytes, is_header: Callable[[Sequence[str]], bool]) -> str:
+    """Guess the encoding in which most headings are recognised, or else Windows-1252 for a Western text.
+
+    Return an empty string if there is nothing to guess, as for Unicode. Raises UnreadableRegister if no guess is safe.
+    """
     if raw.isascii() or b"\0" in raw[:1024] or raw.startswith((b"\xef\xbb\xbf", b"\xff\xfe", b"\xfe\xff", b"%PDF")):
         return ""
     with suppress(UnicodeDecodeError):
         raw.decode()
         return ""
+
     sample = raw[: 1 << 20]
     as_utf8 = sample.decode(errors="replace")
     if len(re.findall(r"[^\x00-\x7f\ufffd]", as_utf8)) > as_utf8.count("\ufffd"):
         return "utf-8"  # with a damaged byte, which the reader reports
 
-    def known_names(encoding: str) -> int:
+    def count_known_headings(encoding: str) -> int:
         top = sample[:8192].decode(encoding, "replace").encode()
         with suppress(ScenarioError):
             header = read_table(top, name, is_header, allow_stray_quotes=True).header
             return sum(not cell.isascii() and meaning_of(cell) is not None for cell in header.cells)
         return 0
 
-    best = max(("windows-1252", *_BY_HEADER), key=known_names)
-    # Western names have single accents; other scripts have nothing else.
-    runs = [len(run) for run in re.findall(rb"[\x80-\xff]+", sample)]
-    is_western = sum(run for run in runs if run > 2) * 5 < sum(runs) and not re.search(rb"[\x81\x8d\x8f\x90\x9d]", raw)
-    if known_names(best) or is_western:
-        return best
-    readings = "; ".join(f"'encoding: {one}' gives '{text}'" for one, text in _readings(raw))
-    said = f"{name} is not Unicode, and its header does not show its encoding"
-    raise UnreadableRegister(said, f"save it as 'CSV UTF-8', or name the encoding: {readings}")
+    best_encoding = max(("windows-1252", *_LEGACY_ENCODINGS), key=count_known_headings)
+    # In Western names, non-ASCII bytes are isolated accents. In other scripts they form long runs.
+    run_lengths = [len(run) for run in re.findall(rb"[\x80-\xff]+", sample)]
+    has_few_long_runs = sum(length for length in run_lengths if length > 2) * 5 < sum(run_lengths)
+    is_western = has_few_long_runs and not re.search(rb"[\x81\x8d\x8f\x90\x9d]", raw)  # undefined in Windows-1252
+    if count_known_headings(best_encoding) or is_western:
+        return best_encoding
+
+    previews = "; ".join(f"'encoding: {encoding}' gives '{word}'" for encoding, word in _preview_encodings(raw))
+    message = f"{name} is not Unicode, and its header does not show its encoding"
+    raise UnreadableRegister(message, f"save it as 'CSV UTF-8', or name the encoding: {previews}")
 
 
-def _readings(raw: bytes) -> Iterator[tuple[str, str]]:
-    """The common encodings that the whole text can have, each with the first word that is not ASCII."""
+def _preview_encodings(raw: bytes) -> Iterator[tuple[str, str]]:
+    """Yield each common encoding that can decode the whole file, with the first non-ASCII word that it produces."""
     for encoding in ("windows-1251", "windows-1250", "gb18030", "big5", "cp932", "cp949", "mac-roman", "latin-1"):
         with suppress(UnicodeDecodeError):
             text = raw.decode(encoding)
-            if found := re.search(r"[^\x00-\x7f][^\x00-\x2f;|]{0,12}", text):
-                before = re.split(r"\W", text[max(0, found.start() - 12) : found.start()])[-1]
-                yield encoding, truncate(before + found[0])
+            if match := re.search(r"[^\x00-\x7f][^\x00-\x2f;|]{0,12}", text):
+                word_start = re.split(r"\W", text[max(0, match.start() - 12) : match.start()])[-1]
+                yield encoding, truncate(word_start + match[0])
 
 
-def _misaligned(table: Table) -> dict[int, InvalidField]:
-    """By row, the rows whose cells cannot be matched with the columns."""
-    wanted, rows = len(table.header.cells), table.rows
+def _find_misaligned_rows(table: Table) -> dict[int, InvalidField]:
+    """Return an error, by row number, for each row whose cells cannot be matched to the columns."""
+    rows = table.rows
+    column_count = len(table.header.cells)
     widths = Counter(row.width for row in rows)
-    usual = max(table.header.width, widths.most_common(1)[0][0] if rows else 0)
-    # Some programs leave out the empty cells at the end of every row.
-    short = [row for row in rows if row.width < wanted]
-    is_ragged = not any(row.width > len(row.cells) for row in rows) and len(short) * 100 > len(rows)
-    faults = {}
-    for row in rows if widths.keys() != {wanted} else ():
-        if row.width > usual or len(row.cells) > table.header.width:
+    if widths.keys() == {column_count}:
+        return {}
+
+    commonest_width = widths.most_common(1)[0][0] if rows else 0
+    max_width = max(table.header.width, commonest_width)
+    # Some programs omit the empty cells at the end of every row.
+    short_rows = [row for row in rows if row.width < column_count]
+    is_ragged = not any(row.width > len(row.cells) for row in rows) and len(short_rows) * 100 > len(rows)
+
+    errors = {}
+    for row in rows:
+        if row.width > max_width or len(row.cells) > table.header.width:
             remedy = f"put quotes around a text that holds '{truncate(table.separator)}'"
-        elif row.width < wanted and (not is_ragged or (row is rows[-1] and len(short) == 1)):
+        elif row.width < column_count and (not is_ragged or (row is rows[-1] and len(short_rows) == 1)):
             remedy = "complete the row; the file may be cut off"
         else:
             continue
-        why = f"the row has {row.width} cells, and the header {wanted}"
-        faults[row.number] = InvalidField("row", table.separator.join(row.cells), why, remedy)
-    return faults
+        reason = f"the row has {row.width} cells, and the header {column_count}"
+        errors[row.number] = InvalidField("row", table.separator.join(row.cells), reason, remedy)
+    return errors
 
 
-def _sheet(
-    name: str, header: TableRow, rows: Sequence[TableRow], hints: Hints, faults: dict[int, InvalidField]
+def _build_sheet(
+    name: str, header: TableRow, rows: Sequence[TableRow], hints: Hints, row_errors: dict[int, InvalidField]
 ) -> Sheet:
-    if len(header.cells) > _WIDEST or len(header.cells) * len(rows) > MOST_CELLS:
-        said = f"{name} has more than {_WIDEST:,} columns or {MOST_CELLS:,} cells"
-        raise UnreadableRegister(said, "export the columns that you need")
+    """Map the columns to fields, and convert the rows. `row_errors` holds errors found earlier, by row number."""
+    if len(header.cells) > _MAX_COLUMNS or len(header.cells) * len(rows) > MOST_CELLS:
+        message = f"{name} has more than {_MAX_COLUMNS:,} columns or {MOST_CELLS:,} cells"
+        raise UnreadableRegister(message, "export the columns that you need")
+
     columns = _Columns(name, header.cells, rows, hints)
-    sheet = Sheet(name, columns.used(), columns.unused(), [], date_order=_stated_order(header.cells))
-    sheet.notes, sheet.conflicting_owners = columns.notes, columns.conflicting_owners()
-    for at, heading in enumerate(header.cells):
-        field = sheet.columns.get(heading)
-        looked_at = rows if field in {"status", "kind"} or heading in sheet.unused else rows[:_SAMPLE]
-        texts = dict.fromkeys(row.cell(at) for row in looked_at)
-        if "" in texts:
+    date_order = _find_date_order(header.cells)
+    sheet = Sheet(name, columns.map_used_headings(), columns.list_unused_headings(), [], date_order=date_order)
+    sheet.notes = columns.notes
+    sheet.conflicting_owners = columns.find_conflicting_owners()
+
+    for column, heading in enumerate(header.cells):
+        needs_all_rows = sheet.columns.get(heading) in {"status", "kind"} or heading in sheet.unused
+        sample = rows if needs_all_rows else rows[:_SAMPLE_ROWS]
+        distinct_texts = dict.fromkeys(row.cell(column) for row in sample)
+        if "" in distinct_texts:
             sheet.gaps.add(heading)
-        sheet.values[heading] = [text[:200] for text in islice(filter(None, texts), MOST_VALUES)]
+        sheet.values[heading] = [text[:200] for text in islice(filter(None, distinct_texts), MOST_VALUES)]
+
     if not hints.old_reading:
-        sheet.repeating, faults = columns.repeating(rows), faults | columns.below_another_header(rows)
+        sheet.repeating = columns.find_varying_headings(rows)
+        row_errors = row_errors | columns.find_rows_of_second_table(rows)
+
     for row in rows:
-        if _is_no_record(row):
+        if _is_total_or_remark(row):
             text = truncate(" ".join(row.cells)[:200].strip())
-            if row is not rows[-1] or not _TOTAL.fullmatch(normalise_words(text)):
+            if row is not rows[-1] or not _TOTAL_ROW.fullmatch(normalise_words(text)):
                 sheet.notes.append(f"{name}, row {row.number} is no record: '{text}'")
             continue
         try:
-            sheet.rows.append(Row(name, row.number, columns.fields(row.cells), (), faults.get(row.number)))
-        except InvalidField as fault:
-            fields = columns.fields(row.cells, is_strict=False)
-            sheet.rows.append(Row(name, row.number, fields, (), faults.get(row.number, fault)))
+            sheet.rows.append(Row(name, row.number, columns.read_fields(row.cells), (), row_errors.get(row.number)))
+        except InvalidField as error:
+            fields = columns.read_fields(row.cells, is_strict=False)
+            sheet.rows.append(Row(name, row.number, fields, (), row_errors.get(row.number, error)))
     return sheet
 
 
-def _check_life(status: str, others: Sequence[str]) -> None:
-    """Raises InvalidField if a column such as `Live/Dead` ends a right whose status does not."""
-    dead = next(filter(is_dead, others), "")
-    if dead and (state := state_of(status)) and not is_ended(state):
-        raise InvalidField("status", f"{status} / {dead}", "two columns give this field", _mapping("status"))
+def _check_statuses_agree(status: str, other_statuses: Sequence[str]) -> None:
+    """Raise InvalidField if a column such as `Live/Dead` says that the right has ended, and its status does not."""
+    dead_status = next(filter(is_dead, other_statuses), "")
+    if not dead_status:
+        return
+    state = state_of(status)
+    if state and not is_ended(state):
+        remedy = _suggest_mapping("status")
+        raise InvalidField("status", f"{status} / {dead_status}", "two columns give this field", remedy)
 
 
-def _is_vague(meaning: Meaning) -> bool:
-    """True for a number that counts only if the table has no better one."""
-    return meaning.field == "number" and meaning.rank >= _ANY_NUMBER.rank
+def _is_generic_number(meaning: Meaning) -> bool:
+    """Return whether the column, such as `No.`, gives the right's number only if the table has no better one."""
+    return meaning.field == "number" and meaning.rank >= _GENERIC_NUMBER.rank
 
 
-def _is_no_record(row: TableRow) -> bool:
-    """A total, or a remark that stands alone in its row."""
+def _is_total_or_remark(row: TableRow) -> bool:
+    """Return whether the row is a total, or a remark that is alone in its row, rather than a record."""
     if len(row.cells) - row.cells.count("") > 2:
         return False
     first, *others = filter(None, row.cells)
-    if _TOTAL.fullmatch(normalise_words(first[:80])):
+    if _TOTAL_ROW.fullmatch(normalise_words(first[:80])):
         return True
     with suppress(InvalidField):
         number_in(first)
@@ -325,325 +394,458 @@ def _is_no_record(row: TableRow) -> bool:
     return not others and len(row.cells) == 1 and (" " in first or not any(map(str.isalnum, first)))
 
 
-def _stated_order(header: Sequence[str]) -> str:
-    names = " ".join(header).casefold()
-    day, month = (re.search(order, names) is not None for order in (r"(?:dd|jj|tt)\Wmm\W[yaj]", r"mm\Wdd\Wy"))
-    return "" if day == month else DAY_FIRST if day else MONTH_FIRST
+def _find_date_order(header: Sequence[str]) -> str:
+    """Return the order of day and month that a heading states, as in `dd/mm/yyyy`. Empty if neither or both occur."""
+    headings = " ".join(header).casefold()
+    is_day_first = re.search(r"(?:dd|jj|tt)\Wmm\W[yaj]", headings) is not None
+    is_month_first = re.search(r"mm\Wdd\Wy", headings) is not None
+    if is_day_first == is_month_first:
+        return ""
+    return DAY_FIRST if is_day_first else MONTH_FIRST
 
 
 class _Columns:
-    """The meaning of each column of one table."""
+    """Decides which field each column of a table holds, and reads rows accordingly.
+
+    Columns are identified by index. If several hold the same field, the one with the lowest rank wins.
+    """
 
     def __init__(self, name: str, header: Sequence[str], rows: Sequence[TableRow], hints: Hints) -> None:
-        full = rows if hints.old_reading else [row for row in rows if len(row.cells) > 1]
-        self._name, self._header, self._sample = name, header, full[:: len(full) // _SAMPLE + 1]
-        self._first = rows[:3]
+        self._name = name
+        self._header = header
+        full_rows = rows if hints.old_reading else [row for row in rows if len(row.cells) > 1]
+        self._sample = full_rows[:: len(full_rows) // _SAMPLE_ROWS + 1]
+        self._first_rows = rows[:3]
         self.notes: list[str] = []
-        self._kind = ""
-        self._says_yes_or_no = False
-        """The status column says whether a right is in force."""
-        self._flags: dict[int, int] = {}
-        """By column, the class that a 1 in it stands for."""
+        self._implied_kind = ""
+        self._has_yes_no_status = False
+        """The status column only says whether a right is in force."""
+        self._class_by_flag_column: dict[int, int] = {}
+        """For tables with one column per class: the class that a 1 in each column stands for."""
         self._meanings: dict[int, Meaning] = {}
-        self._by_name(hints)
-        numbers = [at for at, one in self._meanings.items() if one.field == "number"]
-        self._design = next(
-            (at for at in numbers if numbers[1:] and _ONE_DESIGN.fullmatch(normalise_words(header[at]))), None
-        )
-        """The column that tells the designs of one application apart."""
-        self._without_counters()
+
+        self._map_by_heading(hints)
+        self._design_column = self._find_design_column()
+        self._drop_row_counters()
         if not hints.old_reading:
-            self._without_yes_or_no()
-        self._by_context(hints)
-        if not hints.old_reading and not self._has("publication"):
-            free = (
-                at for at, one in enumerate(header) if normalise_words(one) not in map(normalise_words, hints.ignore)
-            )
-            coded = [at for at in free if at not in self._meanings and holds_codes(header[at], self._values(at))]
-            self._meanings |= {at: Meaning("publication", at) for at in coded}
+            self._drop_yes_no_dates()
+        self._map_by_context(hints)
+        if not hints.old_reading and not self._has_field("publication"):
+            self._map_publications_by_values(hints)
         self._note_renewal()
         self._note_owners()
+
+        # The rest is computed once here, because `read_fields` needs it for every row.
+        by_field = self._group_by_field(hints)
+        self._single_column_fields = [(field, ranked[0][1]) for field, ranked in by_field.items() if len(ranked) == 1]
+        self._multi_column_fields = [(field, sorted(ranked)) for field, ranked in by_field.items() if len(ranked) > 1]
+        owner_headings = {column: header[column] for _, column in by_field.get("owner", ())}
+        self._company_columns = [
+            column
+            for column, heading in owner_headings.items()
+            if not takes_first_name(heading, owner_headings.values())
+        ]
+
+        self._get_flag_cells = itemgetter(*self._class_by_flag_column) if self._class_by_flag_column else None
+        self._flag_classes = tuple(map(str, self._class_by_flag_column.values()))
+        self._parsed_flags: dict[str, bool | None] = {"": False}
+
+        self._party_readers: dict[str, PartyColumn] = {}
+        for field in ("owner", "licensee"):
+            if field in by_field:
+                columns = [column for _, column in by_field[field]]
+                self._party_readers[field] = self._build_party_reader(field, columns, rows, hints)
+
+    def _find_design_column(self) -> int | None:
+        """Find the column that distinguishes the designs of one application, if there are several number columns."""
+        number_columns = self._list_columns("number")
+        if len(number_columns) < 2:
+            return None
+        for column in number_columns:
+            if _DESIGN_NUMBER_HEADING.fullmatch(normalise_words(self._header[column])):
+                return column
+        return None
+
+    def _map_publications_by_values(self, hints: Hints) -> None:
+        ignored = set(map(normalise_words, hints.ignore))
+        for column, heading in enumerate(self._header):
+            if column in self._meanings or normalise_words(heading) in ignored:
+                continue
+            if holds_codes(heading, self._sample_values(column)):
+                self._meanings[column] = Meaning("publication", column)
+
+    def _group_by_field(self, hints: Hints) -> dict[str, list[tuple[int, int]]]:
+        """Return the (rank, column) pairs of each field. A publication number may also supply `publication`."""
         by_field: dict[str, list[tuple[int, int]]] = {}
         for column, meaning in self._meanings.items():
             by_field.setdefault(meaning.field, []).append((meaning.rank, column))
-        for rank, column in by_field.get("number", ()) if not hints.old_reading else ():
-            if meaning_of(header[column]) == meaning_of("publication number") and holds_codes(
-                header[column], self._values(column)
-            ):
+        if hints.old_reading:
+            return by_field
+
+        for rank, column in by_field.get("number", ()):
+            heading = self._header[column]
+            is_publication_number = meaning_of(heading) == meaning_of("publication number")
+            if is_publication_number and holds_codes(heading, self._sample_values(column)):
                 by_field.setdefault("publication", [(rank, column)])
-        self._single = [(field, found[0][1]) for field, found in by_field.items() if len(found) == 1]
-        self._several = [(field, sorted(found)) for field, found in by_field.items() if len(found) > 1]
-        owners = {at: header[at] for _, at in by_field.get("owner", ())}
-        self._companies = [at for at, name in owners.items() if not takes_first_name(name, owners.values())]
-        self._flag_cells = itemgetter(*self._flags) if self._flags else None
-        self._flag_classes = tuple(map(str, self._flags.values()))
-        self._is_set: dict[str, bool | None] = {"": False}
-        self._parties = {
-            field: PartyColumn(
-                " ".join(header[at] for _, at in by_field[field]),
-                [text for row in rows for _, at in by_field[field] if (text := row.cell(at))],
-                hints.owner_separator if field == "owner" else "",
-                is_list=not self._has("role", "owner_rank"),
-                old_reading=hints.old_reading,
-            )
-            for field in ("owner", "licensee")
-            if field in by_field
-        }
+        return by_field
 
-    def used(self) -> dict[str, str]:
-        """The field of each column that is read, by its name."""
-        used = {self._header[column]: meaning.field for column, meaning in sorted(self._meanings.items())}
-        if self._flags:
-            used[f"{self._header[min(self._flags)]} to {self._header[max(self._flags)]}"] = "classes"
-        return used
+    def _build_party_reader(
+        self, field: str, columns: Sequence[int], rows: Sequence[TableRow], hints: Hints
+    ) -> PartyColumn:
+        cells = (row.cell(column) for row in rows for column in columns)
+        return PartyColumn(
+            " ".join(self._header[column] for column in columns),
+            list(filter(None, cells)),
+            hints.owner_separator if field == "owner" else "",
+            is_list=not self._has_field("role", "owner_rank"),
+            old_reading=hints.old_reading,
+        )
 
-    def unused(self) -> list[str]:
-        """The names of the other columns."""
-        return [name for at, name in enumerate(self._header) if name and at not in self._meanings | self._flags]
+    def map_used_headings(self) -> dict[str, str]:
+        """Return the field of each column that is read, by its heading."""
+        fields = {self._header[column]: meaning.field for column, meaning in sorted(self._meanings.items())}
+        if flag_columns := self._class_by_flag_column:
+            fields[f"{self._header[min(flag_columns)]} to {self._header[max(flag_columns)]}"] = "classes"
+        return fields
 
-    def conflicting_owners(self) -> list[str]:
-        """The first two columns of owners that differ and have one rank, unless they are numbered or named alike."""
-        owners = [
-            at for at, one in self._meanings.items() if one.field == "owner" and one == meaning_of(self._header[at])
+    def list_unused_headings(self) -> list[str]:
+        """List the headings of the columns that are not read."""
+        used_columns = self._meanings | self._class_by_flag_column
+        return [heading for column, heading in enumerate(self._header) if heading and column not in used_columns]
+
+    def find_conflicting_owners(self) -> list[str]:
+        """Return the headings of the first two owner columns that share the best rank but disagree; else nothing.
+
+        Columns with the same heading, or numbered ones such as `Owner 2`, do not conflict.
+        """
+        owner_columns = [
+            column
+            for column, meaning in self._meanings.items()
+            if meaning.field == "owner" and meaning == meaning_of(self._header[column])
         ]
-        for one, other in combinations(owners[:_FEW], 2):
-            names = [self._header[one], self._header[other]]
-            is_equal = self._meanings[one] == self._meanings[other] == min(map(self._meanings.__getitem__, owners))
-            if (
-                is_equal
-                and normalise_words(names[0]) != normalise_words(names[1])
-                and any(a != b for a, b in self._pairs(one, other))
-            ):
-                return names[::-1] if all(map(str.isdecimal, self._values(one))) else names
+        for left, right in combinations(owner_columns[:_MAX_COMPARED_OWNER_COLUMNS], 2):
+            best_meaning = min(self._meanings[column] for column in owner_columns)
+            if not self._meanings[left] == self._meanings[right] == best_meaning:
+                continue
+            headings = [self._header[left], self._header[right]]
+            if normalise_words(headings[0]) == normalise_words(headings[1]):
+                continue
+            if any(left_text != right_text for left_text, right_text in self._sample_pairs(left, right)):
+                is_left_numeric = all(map(str.isdecimal, self._sample_values(left)))
+                return headings[::-1] if is_left_numeric else headings
         return []
 
-    def below_another_header(self, rows: Sequence[TableRow]) -> dict[int, InvalidField]:
-        """A further header may have the columns in other places. Its row and all below it get a fault."""
-        used = {self._header[at]: at for at in self._meanings}
-        for at, row in enumerate(rows):
-            names = used.keys() & row.cells
-            has_moved = len(names) > 2 and any(row.cell(used[name]) != name for name in names)
-            if has_moved and not any(re.search(r"\d", row.cell(column)) for column in self._meanings):
-                why, remedy = f"row {row.number} begins another table", "give each table a file or sheet of its own"
-                fault = InvalidField("row", ", ".join(row.cells), why, remedy)
-                return dict.fromkeys((one.number for one in rows[at:]), fault)
+    def find_rows_of_second_table(self, rows: Sequence[TableRow]) -> dict[int, InvalidField]:
+        """Return an error, by row number, for a second header with rearranged columns and for all rows below it."""
+        column_of = {self._header[column]: column for column in self._meanings}
+        for index, row in enumerate(rows):
+            headings = column_of.keys() & row.cells
+            is_rearranged = len(headings) > 2 and any(row.cell(column_of[heading]) != heading for heading in headings)
+            if is_rearranged and not any(re.search(r"\d", row.cell(column)) for column in self._meanings):
+                reason = f"row {row.number} begins another table"
+                error = InvalidField("row", ", ".join(row.cells), reason, "give each table a file or sheet of its own")
+                return dict.fromkeys((later_row.number for later_row in rows[index:]), error)
         return {}
 
-    def repeating(self, rows: Sequence[TableRow]) -> set[str]:
-        """The columns that differ between rows with one number, but another owner or status."""
-        numbers = sorted((one.rank, at) for at, one in self._meanings.items() if one.field == "number")
-        telling = {at for at, one in self._meanings.items() if one.field in {"owner", "status"}}
-        first: dict[str, TableRow] = {}
-        found: set[int] = set()
-        for row in rows if numbers else ():
-            earlier = first.setdefault(row.cell(numbers[0][1]), row)
-            if earlier is not row and any(earlier.cell(at) != row.cell(at) for at in telling):
-                found.update(at for at, (a, b) in enumerate(zip(earlier.cells, row.cells, strict=False)) if a != b)
-        return {name for at, name in enumerate(self._header) if at in found}
+    def find_varying_headings(self, rows: Sequence[TableRow]) -> set[str]:
+        """Find the columns that differ between rows with the same number but a different owner or status."""
+        number_columns = self._rank_columns("number")
+        if not number_columns:
+            return set()
+        _, number_column = number_columns[0]
+        owner_and_status_columns = self._list_columns("owner", "status")
 
-    def fields(self, cells: tuple[str, ...], *, is_strict: bool = True) -> Fields:
-        """The texts of one row. Raises InvalidField if two columns contradict each other, unless not `is_strict`."""
+        first_row_by_number: dict[str, TableRow] = {}
+        varying_columns: set[int] = set()
+        for row in rows:
+            first_row = first_row_by_number.setdefault(row.cell(number_column), row)
+            if first_row is row:
+                continue
+            if any(first_row.cell(column) != row.cell(column) for column in owner_and_status_columns):
+                cell_pairs = enumerate(zip(first_row.cells, row.cells, strict=False))
+                varying_columns.update(column for column, (first_cell, cell) in cell_pairs if first_cell != cell)
+        return {heading for column, heading in enumerate(self._header) if column in varying_columns}
+
+    def read_fields(self, cells: tuple[str, ...], *, is_strict: bool = True) -> Fields:
+        """Return the fields of one row. If `is_strict`, raise InvalidField for contradictory or unreadable cells."""
         cells += ("",) * (len(self._header) - len(cells))
-        fields = {field: cells[column] for field, column in self._single if cells[column]}
-        for field, found in self._several:
-            given = [
-                (rank, cells[at]) for rank, at in found if cells[at] and (field == "words" or not is_blank(cells[at]))
+        fields = {field: cells[column] for field, column in self._single_column_fields if cells[column]}
+
+        for field, ranked_columns in self._multi_column_fields:
+            candidates = [
+                (rank, cells[column])
+                for rank, column in ranked_columns
+                if cells[column] and (field == "words" or not is_blank(cells[column]))
             ]
-            best = list(dict.fromkeys(text for rank, text in given if rank == given[0][0]))
-            if len(best) > 1 and field not in LISTS and is_strict:
-                raise InvalidField(field, " / ".join(best), "two columns give this field", _mapping(field))
-            if field == "status" and is_strict and len(given) > 1:
-                _check_life(best[0], [text for _, text in given[1:]])
-            if best:
-                fields[field] = AND.join(best) if field in LISTS else best[0]
-        if "first_name" in fields and fields.get("owner", "") in (cells[at] for at in self._companies):
+            best_texts = list(dict.fromkeys(text for rank, text in candidates if rank == candidates[0][0]))
+            if len(best_texts) > 1 and field not in LISTS and is_strict:
+                raise InvalidField(
+                    field, " / ".join(best_texts), "two columns give this field", _suggest_mapping(field)
+                )
+            if field == "status" and is_strict and len(candidates) > 1:
+                _check_statuses_agree(best_texts[0], [text for _, text in candidates[1:]])
+            if best_texts:
+                fields[field] = AND.join(best_texts) if field in LISTS else best_texts[0]
+
+        if "first_name" in fields and fields.get("owner", "") in (cells[column] for column in self._company_columns):
             del fields["first_name"]
         for field in ("words", "status"):
             if "&" in fields.get(field, ""):
                 fields[field] = unescaped(fields[field])
-        if both := _BOTH_NUMBERS.fullmatch(fields.get("number", "")):
-            fields["registration_number"], fields["number"] = both.groups()
-        if self._design is not None and cells[self._design]:
-            fields["design"] = cells[self._design]
-        if self._flag_cells and is_strict:
-            fields["classes"] = self._flagged(self._flag_cells(cells))
-        for field, column in self._parties.items():
+        if match := _BOTH_NUMBERS.fullmatch(fields.get("number", "")):
+            fields["registration_number"], fields["number"] = match.groups()
+        if self._design_column is not None and cells[self._design_column]:
+            fields["design"] = cells[self._design_column]
+        if self._get_flag_cells and is_strict:
+            fields["classes"] = self._read_class_flags(self._get_flag_cells(cells))
+
+        for field, reader in self._party_readers.items():
             if field in fields:
-                read = [column.read(text) for text in fields[field].split(AND)]
-                fields[field] = AND.join(name for names, _ in read for name in names)
-                if field == "owner" and read[0][1]:
-                    fields.setdefault("country", read[0][1])
-        if self._says_yes_or_no and (is_live := yes_or_no(fields.get("status", ""))) is not None:
-            fields["status"] = "live" if is_live else NOT_IN_FORCE
+                parties = [reader.read(text) for text in fields[field].split(AND)]
+                fields[field] = AND.join(name for names, _ in parties for name in names)
+                _, country = parties[0]
+                if field == "owner" and country:
+                    fields.setdefault("country", country)
+
+        if self._has_yes_no_status:
+            is_live = yes_or_no(fields.get("status", ""))
+            if is_live is not None:
+                fields["status"] = "live" if is_live else NOT_IN_FORCE
         if is_strict and UNSAVED_FORMULA in fields.values():
             field = next(field for field, text in fields.items() if text == UNSAVED_FORMULA)
             remedy = "open the workbook in a spreadsheet program and save it again"
             raise InvalidField(field, "=...", "the cell holds a formula without a saved value", remedy)
-        if self._kind:
-            fields.setdefault("kind", self._kind)
+        if self._implied_kind:
+            fields.setdefault("kind", self._implied_kind)
         return fields
 
-    def _flagged(self, flags: tuple[str, ...]) -> str:
-        for text in set(flags).difference(self._is_set):
-            self._is_set[text] = False if is_blank(text) else yes_or_no(text)
-        values = list(map(self._is_set.__getitem__, flags))
+    def _read_class_flags(self, flags: tuple[str, ...]) -> str:
+        """Return the classes whose flag is set. Raise InvalidField for a flag that is neither yes nor no."""
+        for text in set(flags).difference(self._parsed_flags):
+            self._parsed_flags[text] = False if is_blank(text) else yes_or_no(text)
+        values = list(map(self._parsed_flags.__getitem__, flags))
         if None in values:
             raise InvalidField("classes", flags[values.index(None)], "a class is either set or not", "write 1 or 0")
         return AND.join(compress(self._flag_classes, values))
 
-    def _by_name(self, hints: Hints) -> None:
-        mapped = _mapped(hints)
+    def _map_by_heading(self, hints: Hints) -> None:
+        user_columns = _map_user_columns(hints)
         ignored = set(map(normalise_words, hints.ignore))
-        # A field that the user gave to a column of this table is in no other.
-        given = {mapped[normalise_words(name)].field for name in self._header if normalise_words(name) in mapped}
-        numbered = {}
-        for column, name in enumerate(self._header):
-            if normalise_words(name) in mapped:
-                self._meanings[column] = mapped[normalise_words(name)]
-                continue
-            meaning = meaning_of(name)
-            counted = name[:200] if hints.old_reading else re.sub(r"^(\d\d?)(?:st|nd|rd|th) (.*)", r"\2 \1", name[:200])
-            if meaning is None and (found := _NUMBERED.fullmatch(counted)):
-                meaning = meaning_of(found[1])
-                meaning = meaning if meaning and meaning.field in LISTS else None
-                numbered[column] = int(found[2])
-            if meaning and meaning.field not in given and normalise_words(name) not in ignored:
-                self._meanings[column] = meaning
-        classes = {at: number for at, number in numbered.items() if self._meanings.get(at, ("",))[0] == "classes"}
-        values = {text for at in classes for text in self._values(at)}
-        if len(classes) > 30 or (len(classes) > 1 and all(yes_or_no(text) is not None for text in values)):
-            self._flags = classes
-            self._meanings = {at: one for at, one in self._meanings.items() if one.field != "classes"}
+        # A field that the user assigned to a column of this table is not looked for in the others.
+        user_fields = {user_columns[key].field for key in map(normalise_words, self._header) if key in user_columns}
 
-    def _without_counters(self) -> None:
-        """A column `No.` beside a better number, or one that counts the rows, is not the number of a right."""
-        numbers = {at: one for at, one in self._meanings.items() if one.field in _NUMBERS}
-        is_named = any(one.field != "number or words" and not _is_vague(one) for one in numbers.values())
-        for column, meaning in numbers.items():
-            counts = len(self._first) > 2 and all(
-                row.cell(column).partition(",")[0].partition(".")[0] == str(at) for at, row in enumerate(self._first, 1)
-            )
-            if meaning.rank >= 0 and ((counts and len(numbers) > 1) or (is_named and _is_vague(meaning))):
+        heading_numbers = {}
+        for column, heading in enumerate(self._header):
+            key = normalise_words(heading)
+            if key in user_columns:
+                self._meanings[column] = user_columns[key]
+                continue
+
+            meaning = meaning_of(heading)
+            short_heading = heading[:200]
+            if not hints.old_reading:  # `2nd Owner` becomes `Owner 2`
+                short_heading = re.sub(r"^(\d\d?)(?:st|nd|rd|th) (.*)", r"\2 \1", short_heading)
+            match = _NUMBERED_HEADING.fullmatch(short_heading) if meaning is None else None
+            if match:
+                heading_numbers[column] = int(match[2])
+                stem_meaning = meaning_of(match[1])
+                if stem_meaning and stem_meaning.field in LISTS:
+                    meaning = stem_meaning
+            if meaning and meaning.field not in user_fields and key not in ignored:
+                self._meanings[column] = meaning
+
+        self._detect_class_flags(heading_numbers)
+
+    def _detect_class_flags(self, heading_numbers: dict[int, int]) -> None:
+        """Read the columns `Class 1`, `Class 2`, ... as flags if there are over 30, or if they hold only yes and no."""
+        class_columns = self._list_columns("classes")
+        classes = {column: number for column, number in heading_numbers.items() if column in class_columns}
+        values = {text for column in classes for text in self._sample_values(column)}
+        if len(classes) > 30 or (len(classes) > 1 and all(yes_or_no(text) is not None for text in values)):
+            self._class_by_flag_column = classes
+            for column in class_columns:
                 del self._meanings[column]
-            elif counts and meaning == _ANY_NUMBER:
+
+    def _drop_row_counters(self) -> None:
+        """Ignore a column `No.` beside a better number column, and a column that counts the rows beside any other."""
+        numbers = {column: meaning for column, meaning in self._meanings.items() if meaning.field in _NUMBER_FIELDS}
+        has_specific_number = any(
+            meaning.field != "number or words" and not _is_generic_number(meaning) for meaning in numbers.values()
+        )
+        for column, meaning in numbers.items():
+            is_counter = self._is_row_counter(column)
+            is_redundant = (is_counter and len(numbers) > 1) or (has_specific_number and _is_generic_number(meaning))
+            is_mapped_by_user = meaning.rank < 0
+            if is_redundant and not is_mapped_by_user:
+                del self._meanings[column]
+            elif is_counter and meaning == _GENERIC_NUMBER:
                 self.notes.append(f"{self._name}: the numbers in '{truncate(self._header[column])}' may count the rows")
 
-    def _without_yes_or_no(self) -> None:
-        """`Granted: yes` is no date. `Expired: yes` stays beside a status, which it may contradict."""
+    def _is_row_counter(self, column: int) -> bool:
+        """Return whether the column starts with 1, 2, 3, ignoring decimals."""
+        first_values = [row.cell(column).partition(",")[0].partition(".")[0] for row in self._first_rows]
+        return first_values == ["1", "2", "3"]
+
+    def _drop_yes_no_dates(self) -> None:
+        """Ignore date columns that hold yes or no, such as `Granted`.
+
+        `Expired` is kept if there is a status column, because it may contradict the status.
+        """
         for column, (field, rank) in [*self._meanings.items()]:
-            if field in DATES and rank >= 0 and not (field == "ended" and self._has("status")):
-                values = self._values(column)
+            if field in DATES and rank >= 0 and not (field == "ended" and self._has_field("status")):
+                values = self._sample_values(column)
                 if any(map(yes_or_no, values)) and not may_hold(field, self._header[column], values):
                     del self._meanings[column]
 
-    def _by_context(self, hints: Hints) -> None:
-        open_names = {
-            at: self._meanings.pop(at).field for at, one in [*self._meanings.items()] if one.field in BY_CONTEXT
-        }
-        for column, question in sorted(open_names.items(), key=itemgetter(1)):
-            if field := self._answer(column, question, hints):
+    def _map_by_context(self, hints: Hints) -> None:
+        """Resolve ambiguous headings, and infer the kind of right, the status and the office from the whole table."""
+        ambiguities: dict[int, str] = {}
+        for column in self._list_columns(*BY_CONTEXT):
+            ambiguities[column] = self._meanings.pop(column).field
+        for column, ambiguity in sorted(ambiguities.items(), key=itemgetter(1)):
+            if field := self._resolve_ambiguity(column, ambiguity, hints):
                 self._meanings[column] = Meaning(field, 9)
-        names = " ".join(
-            normalise_words(self._header[at]) for at, one in self._meanings.items() if one.field in _NUMBERS
-        )
-        shown = [kind for kind in ("patent", "design") if kind in open_names.values() or kind in names]
-        if len(shown) == 1 and not hints.kind and not self._has("kind"):
-            self._kind = shown[0]
-            self.notes.append(f"{self._name}: its columns are those of a {shown[0]} register; 'kind' names another")
-        if not self._has("status") and not hints.status and self._has("filed", "registered", "expires"):
-            self._status_by_values(hints)
+
+        number_columns = self._list_columns(*_NUMBER_FIELDS)
+        number_headings = " ".join(normalise_words(self._header[column]) for column in number_columns)
+        kinds = [kind for kind in ("patent", "design") if kind in ambiguities.values() or kind in number_headings]
+        if len(kinds) == 1 and not hints.kind and not self._has_field("kind"):
+            self._implied_kind = kinds[0]
+            self.notes.append(f"{self._name}: its columns are those of a {kinds[0]} register; 'kind' names another")
+
+        if not self._has_field("status") and not hints.status and self._has_field("filed", "registered", "expires"):
+            self._map_status_by_values(hints)
+
         for column, meaning in self._meanings.items():
-            if "docket" in open_names.values() and meaning == _ANY_COUNTRY and not self._has("office"):
+            if "docket" in ambiguities.values() and meaning == _GENERIC_COUNTRY and not self._has_field("office"):
                 self._meanings[column] = Meaning("office", 9)  # a docket lists the country of each case
 
     def _note_renewal(self) -> None:
-        ends = [at for at, one in self._meanings.items() if one.field == "expires"]
-        if len(ends) == 1 and self._meanings[ends[0]] == meaning_of("renewal date"):
-            name = truncate(self._header[ends[0]])
-            self.notes.append(f"{self._name}: '{name}' is read as the next renewal; if it is the last, 'ignore' it")
+        """Warn if the expiry date comes from a column `Renewal date`, which might hold the last renewal instead."""
+        expiry_columns = self._list_columns("expires")
+        if len(expiry_columns) == 1 and self._meanings[expiry_columns[0]] == meaning_of("renewal date"):
+            heading = truncate(self._header[expiry_columns[0]])
+            self.notes.append(f"{self._name}: '{heading}' is read as the next renewal; if it is the last, 'ignore' it")
 
     def _note_owners(self) -> None:
-        owners = sorted((one.rank, at) for at, one in self._meanings.items() if one.field == "owner")
-        if len({rank for rank, _ in owners}) > 1:
-            worst, last = owners[-1]
-            self.notes += [
-                f"{self._name}: '{truncate(self._header[at])}' counts as the owner, and differs from "
-                f"'{truncate(self._header[last])}'; 'ignore' it if it holds something else"
-                for rank, at in owners
-                if rank < worst and len(both := self._pairs(at, last)) > _FEW
-                if sum(a.startswith(b) or b.startswith(a) for a, b in both) * 10 < len(both)
-            ]
-        for at in (at for at, one in self._meanings.items() if one == _ANY_COUNTRY and owners):
-            both = self._pairs(owners[0][1], at)
-            if len(both) >= 2 * len(dict(both)) > 0 and not self._has("office"):
+        """Warn of owner columns that disagree, and of a country column that may not hold the owner's country."""
+        owner_columns = self._rank_columns("owner")
+        if not owner_columns:
+            return
+
+        worst_rank, worst_column = owner_columns[-1]
+        for rank, column in owner_columns:
+            if rank < worst_rank and self._mostly_differ(column, worst_column):
                 self.notes.append(
-                    f"{self._name}: one owner has several countries; if they are those of the rights, "
-                    + _mapping("office", self._header[at])
+                    f"{self._name}: '{truncate(self._header[column])}' counts as the owner, and differs from "
+                    f"'{truncate(self._header[worst_column])}'; 'ignore' it if it holds something else"
                 )
 
-    def _answer(self, column: int, question: str, hints: Hints) -> str:
-        values, name = self._values(column), self._header[column]
-        if question == "kind or nothing":
+        _, best_column = owner_columns[0]
+        for column, meaning in self._meanings.items():
+            if meaning != _GENERIC_COUNTRY:
+                continue
+            pairs = self._sample_pairs(best_column, column)
+            owners = {owner for owner, _ in pairs}
+            if owners and len(pairs) >= 2 * len(owners) and not self._has_field("office"):
+                self.notes.append(
+                    f"{self._name}: one owner has several countries; if they are those of the rights, "
+                    + _suggest_mapping("office", self._header[column])
+                )
+
+    def _mostly_differ(self, left_column: int, right_column: int) -> bool:
+        """Return whether one value is a prefix of the other in less than a tenth of the sampled pairs."""
+        pairs = self._sample_pairs(left_column, right_column)
+        if len(pairs) <= _SMALL_SAMPLE:
+            return False
+        similar_count = sum(left.startswith(right) or right.startswith(left) for left, right in pairs)
+        return similar_count * 10 < len(pairs)
+
+    def _resolve_ambiguity(self, column: int, ambiguity: str, hints: Hints) -> str:
+        """Return the field of a column whose heading is a key of `BY_CONTEXT`; empty if it is to be ignored."""
+        values = self._sample_values(column)
+        if ambiguity == "kind or nothing":
             kinds = set(filter(None, map(kind_of, values)))
-            # Among marks, `Design` is one with a picture.
-            is_of_marks = kinds == {Kind.DESIGN} and _OF_MARKS.search(" ".join((*self._header, *values)))
-            return "kind" if kinds and not is_of_marks and not self._has("kind") else ""
-        if question == "classes or nothing":
+            # In a table of trade marks, `Design` means a figurative mark.
+            is_mark_type = kinds == {Kind.DESIGN} and _MARK_WORDS.search(" ".join((*self._header, *values)))
+            return "kind" if kinds and not is_mark_type and not self._has_field("kind") else ""
+
+        if ambiguity == "classes or nothing":
             are_classes = values and all(re.fullmatch(r"\d\d?(?:[,; ]+\d\d?)*", text) for text in values)
-            return "classes" if are_classes and not self._has("classes") else ""
-        if question == "in force or nothing":
-            if self._has("status") or not values or any(yes_or_no(text) is None for text in values):
+            return "classes" if are_classes and not self._has_field("classes") else ""
+
+        if ambiguity == "in force or nothing":
+            if self._has_field("status") or not values or any(yes_or_no(text) is None for text in values):
                 return ""
-            self._says_yes_or_no = True
+            self._has_yes_no_status = True
             return "status"
-        if question == "number or nothing":
-            is_number = all(re.match(r"[A-Z]{2}-?[A-Z]{0,2}\d{4}", text) for text in values)
-            return "number" if is_number and not self._has("number", "registration_number") else ""
-        if question == "number or words":
-            with_digits = sum(re.search(r"\d{3}", text) is not None for text in values)
-            if not self._has("number", "registration_number") and with_digits * 2 >= len(values):
+
+        if ambiguity == "number or nothing":
+            are_numbers = all(re.match(r"[A-Z]{2}-?[A-Z]{0,2}\d{4}", text) for text in values)
+            return "number" if are_numbers and not self._has_field("number", "registration_number") else ""
+
+        if ambiguity == "number or words":
+            numeric_count = sum(re.search(r"\d{3}", text) is not None for text in values)
+            if not self._has_field("number", "registration_number") and numeric_count * 2 >= len(values):
                 return "number"
-            return "" if self._has("words") or with_digits * 2 > len(values) else "words"
-        if question != "owner or words":
-            return ""
-        if self._has("owner"):
-            return "" if self._has("words") else "words"
-        if self._has("role", "owner_rank") or _OF_OWNERS.search(self._name.rpartition("/")[2]):
+            return "" if self._has_field("words") or numeric_count * 2 > len(values) else "words"
+
+        if ambiguity == "owner or words":
+            return self._choose_owner_or_words(self._header[column], hints)
+        return ""
+
+    def _choose_owner_or_words(self, heading: str, hints: Hints) -> str:
+        """Decide whether a column such as `Name` holds the owner or the mark. Raises UnreadableRegister if unclear."""
+        if self._has_field("owner"):
+            return "" if self._has_field("words") else "words"
+        if self._has_field("role", "owner_rank") or _OWNER_WORDS.search(self._name.rpartition("/")[2]):
             return "owner"
-        if not self._has("status", "filed", "registered", "expires"):
+        if not self._has_field("status", "filed", "registered", "expires"):
             return ""  # a joined table, perhaps of agents
-        if self._has("words"):
+        if self._has_field("words"):
             return "owner"
         if hints.owner:
             return "words"
-        said = f"{self._name}: the column '{truncate(name)}' may hold the owner or the mark"
-        raise UnreadableRegister(said, f"{_mapping('owner', name)} or 'columns: {{words: {quote_for_scenario(name)}}}'")
 
-    def _status_by_values(self, hints: Hints) -> None:
-        """Without this, an unknown column of status words would leave ended rights alive."""
+        message = f"{self._name}: the column '{truncate(heading)}' may hold the owner or the mark"
+        remedy = f"{_suggest_mapping('owner', heading)} or 'columns: {{words: {quote_for_scenario(heading)}}}'"
+        raise UnreadableRegister(message, remedy)
+
+    def _map_status_by_values(self, hints: Hints) -> None:
+        """Take an unknown column of mostly status words as the status. Otherwise ended rights would seem live."""
         ignored = set(map(normalise_words, hints.ignore))
-        found = [
-            column
-            for column, name in enumerate(self._header)
-            if column not in self._meanings and normalise_words(name) not in ignored
-            if sum(bool(state_of(text)) for text in self._values(column)) * 2 > len(self._values(column))
-        ]
-        if len(found) > 1:
-            said = f"{self._name}: the status may be in {format_short_list(truncate(self._header[at]) for at in found)}"
-            raise UnreadableRegister(said, _mapping("status", self._header[found[0]]))
-        self._meanings |= dict.fromkeys(found, Meaning("status", 9))
+        candidates = []
+        for column, heading in enumerate(self._header):
+            if column in self._meanings or normalise_words(heading) in ignored:
+                continue
+            values = self._sample_values(column)
+            if sum(bool(state_of(text)) for text in values) * 2 > len(values):
+                candidates.append(column)
 
-    def _has(self, *fields: str) -> bool:
+        if len(candidates) > 1:
+            headings = format_short_list(truncate(self._header[column]) for column in candidates)
+            message = f"{self._name}: the status may be in {headings}"
+            raise UnreadableRegister(message, _suggest_mapping("status", self._header[candidates[0]]))
+        self._meanings |= dict.fromkeys(candidates, Meaning("status", 9))
+
+    def _has_field(self, *fields: str) -> bool:
         return any(meaning.field in fields for meaning in self._meanings.values())
 
-    def _pairs(self, one: int, other: int) -> set[tuple[str, str]]:
-        """The values that two columns have together."""
-        pairs = ((row.cell(one), row.cell(other)) for row in self._sample)
+    def _list_columns(self, *fields: str) -> list[int]:
+        return [column for column, meaning in self._meanings.items() if meaning.field in fields]
+
+    def _rank_columns(self, field: str) -> list[tuple[int, int]]:
+        """Return the (rank, column) pairs of a field, the best first."""
+        return sorted((self._meanings[column].rank, column) for column in self._list_columns(field))
+
+    def _sample_pairs(self, left_column: int, right_column: int) -> set[tuple[str, str]]:
+        """Return the distinct, normalised pairs of values in two columns, from sampled rows that have both."""
+        pairs = ((row.cell(left_column), row.cell(right_column)) for row in self._sample)
         return {
-            (normalise_words(a[:200]), normalise_words(b[:200]))
-            for a, b in pairs
-            if not is_blank(a) and not is_blank(b)
+            (normalise_words(left[:200]), normalise_words(right[:200]))
+            for left, right in pairs
+            if not is_blank(left) and not is_blank(right)
         }
 
-    def _values(self, column: int) -> list[str]:
+    def _sample_values(self, column: int) -> list[str]:
         return [text[:200] for row in self._sample if (text := row.cell(column))]

@@ -1,8 +1,8 @@
-"""The sheets of an Excel workbook (.xlsx, ECMA-376) as rows of text. `python-calamine` reads the cells.
+"""Reads the sheets of an Excel workbook (.xlsx, ECMA-376) as rows of text, using `python-calamine`.
 
-The library gets a package of our own making, which holds only parts that were counted and checked here. A cell has the
-value that Excel shows: a number has 15 digits, a formula its saved value, and a merged cell fills each of its rows.
-A number with a format, a date and a time are `Formatted`.
+The library never sees the user's file. It gets a rebuilt ZIP package with only the parts whose size was checked here.
+Each cell gets the value that Excel displays: a number has 15 digits, a formula its saved value, and a merged cell is
+repeated in each of its rows. Dates, times and numbers with a format are returned as `Formatted` strings.
 """
 
 import io
@@ -25,22 +25,22 @@ from ipchain.register_files.safe_xml import parse_xml
 if TYPE_CHECKING:
     from python_calamine import CalamineSheet
 
-_SAVE: Final = "save the table as 'CSV UTF-8'"
-_MOST_SHEETS: Final = 100
+_SAVE_AS_CSV: Final = "save the table as 'CSV UTF-8'"
+_MAX_SHEETS: Final = 100
 _MOST_TAGS: Final = {"sharedStrings": 10_000_000, "styles": 1_000_000}
-"""The parts that all sheets share."""
+"""The most XML tags allowed in each of the parts that all sheets share."""
 _TOP_BYTES: Final = 4 << 20
-"""Of all sheets together: the part in which a header and a first record must stand."""
+"""Divided among all sheets: the size of the top section, which must contain a header and a first record."""
 _RELATIONS: Final = "http://schemas.openxmlformats.org/officeDocument/2006/relationships"
 
-_NO_CELLS: Final = b"<sheetData></sheetData>"
+_EMPTY_SHEET: Final = b"<sheetData></sheetData>"
 
-_VALUE: Final = re.compile(rb"</(?:\w++:)?(?:v|is)>")
+_VALUE_END: Final = re.compile(rb"</(?:\w++:)?(?:v|is)>")
 _ROW_END: Final = re.compile(rb"</(?:\w++:)?row>")
-_NOT_EMPTY: Final = rb"""["'](?!(?: s="\d++")?/>)"""
-_COLUMN: Final = re.compile(rb"""r=(?<!\wr=)["']([A-Za-z]++)\d*+""" + _NOT_EMPTY)
-_ROW: Final = re.compile(rb"""r=(?<!\wr=)["'][A-Za-z]++(\d{1,9}+)""" + _NOT_EMPTY)
-_SHARED: Final = re.compile(rb"""t=["']s["'][^<>]*+>\s*+<(?:\w++:)?v>(\d{1,9})<""")
+_NON_EMPTY_CELL: Final = rb"""["'](?!(?: s="\d++")?/>)"""
+_COLUMN: Final = re.compile(rb"""r=(?<!\wr=)["']([A-Za-z]++)\d*+""" + _NON_EMPTY_CELL)
+_ROW: Final = re.compile(rb"""r=(?<!\wr=)["'][A-Za-z]++(\d{1,9}+)""" + _NON_EMPTY_CELL)
+_SHARED_STRING_INDEX: Final = re.compile(rb"""t=["']s["'][^<>]*+>\s*+<(?:\w++:)?v>(\d{1,9})<""")
 _ERROR: Final = re.compile(rb"""t=["']e["'](?=[^<>]*+>)""")
 _STYLE_OF_NEGATIVE: Final = re.compile(
     rb"""\ss=["']\d++["'](?=[^<>]*+>\s*+(?:<(?:\w++:)?f\b[^<>]*+>(?:[^<]*+</[\w:]++>)?\s*+)?<(?:\w++:)?v>-)"""
@@ -52,192 +52,270 @@ _NUMBER_WITH_STYLE: Final = re.compile(
     rb"""<((?:\w++:)?)c(?![^<>]*\st=["'][^n])(?=[^<>]*\ss=["'](\d{1,9})["'])(\s[^<>/]*+)>\s*+"""
     rb"(?:<\1f\b[^<>]*+>(?:[^<]*+</\1f>)?\s*+)?<\1v>(-?\d++(?:\.\d*+)?(?:[eE][+-]?\d++)?)(?=<)"
 )
-_PLACE: Final = re.compile(rb"""\sr=["']\w++["']""")
-_BEFORE_STYLE: Final = "\ufdd0"
-"""Between a value and its style, in a text for the library. Unicode keeps this code for a program's own use."""
-_LONGEST_FORMAT: Final = 255
+_CELL_REFERENCE: Final = re.compile(rb"""\sr=["']\w++["']""")
+_STYLE_SEPARATOR: Final = "\ufdd0"
+"""Separates a value from its style in a text passed through the library. Unicode reserves it for internal use."""
+_MAX_FORMAT_LENGTH: Final = 255
 
 
 class Workbook:
-    """A workbook, from its parts by name; in the `old_reading`, numbers have no format. Raises UnreadableRegister."""
+    """A workbook, built from the files in its ZIP package. Raises UnreadableRegister.
+
+    With `old_reading`, number formats are ignored, as in version 0.2.
+    """
 
     def __init__(self, name: str, parts: Mapping[str, bytes], *, old_reading: bool = False) -> None:
         self._name = name
         self._parts = {path.casefold(): raw for path, raw in parts.items()}
-        book = self._elements("xl/workbook.xml")
-        links = [one for _, one in self._elements("xl/_rels/workbook.xml.rels")]
-        paths = {one.get("Id"): posixpath.normpath(posixpath.join("/xl", one.get("Target", "")))[1:] for one in links}
-        by_type = {one.get("Type", "").rpartition("/")[2]: paths[one.get("Id")] for one in links}
-        self._shared = {kind: raw for kind in _MOST_TAGS if (raw := self._part(by_type.get(kind, f"xl/{kind}.xml")))}
-        self._titles = {
-            paths.get(next((value for key, value in one.items() if key.endswith(":id")), ""), ""): one.get("name", "")
-            for tag, one in book
-            if tag == "sheet" and one.get("state", "visible") == "visible"
+        book_elements = self._parse_elements("xl/workbook.xml")
+
+        relationships = [attributes for _, attributes in self._parse_elements("xl/_rels/workbook.xml.rels")]
+        path_by_id = {
+            relationship.get("Id"): posixpath.normpath(posixpath.join("/xl", relationship.get("Target", "")))[1:]
+            for relationship in relationships
         }
-        if len(self._titles) > _MOST_SHEETS or not all(path.casefold() in self._parts for path in self._titles):
-            raise UnreadableRegister(f"{name} lacks a sheet that it names, or has more than {_MOST_SHEETS}", _SAVE)
-        if any(len(raw) > MOST_BYTES // 3 or raw.count(b"<") > _MOST_TAGS[kind] for kind, raw in self._shared.items()):
-            raise UnreadableRegister(f"{name} has too many texts or styles", _SAVE)
-        self.counts_from_1904: Final = any(one.get("date1904") in {"1", "true"} for _, one in book)
-        self._awaits_calculation = any(one.get("fullCalcOnLoad") in {"1", "true"} for _, one in book)
-        texts = self._shared.get("sharedStrings", b"")
-        tag = re.search(rb"<(?:\w++:)?si\b", texts[:100_000])
-        self._text_sizes = list(map(len, texts.split(tag[0] if tag else b"<si")))[1:]
-        self._formats = {} if old_reading else self._number_formats()
+        path_by_type = {
+            relationship.get("Type", "").rpartition("/")[2]: path_by_id[relationship.get("Id")]
+            for relationship in relationships
+        }
+
+        self._shared_parts: dict[str, bytes] = {}
+        for kind in _MOST_TAGS:
+            if raw := self._read_part(path_by_type.get(kind, f"xl/{kind}.xml")):
+                self._shared_parts[kind] = raw
+
+        self._titles: dict[str, str] = {}
+        """The title of each visible sheet, by its path."""
+        for tag, attributes in book_elements:
+            if tag == "sheet" and attributes.get("state", "visible") == "visible":
+                relationship_id = next((value for key, value in attributes.items() if key.endswith(":id")), "")
+                self._titles[path_by_id.get(relationship_id, "")] = attributes.get("name", "")
+
+        if len(self._titles) > _MAX_SHEETS or not all(path.casefold() in self._parts for path in self._titles):
+            message = f"{name} lacks a sheet that it names, or has more than {_MAX_SHEETS}"
+            raise UnreadableRegister(message, _SAVE_AS_CSV)
+        for kind, raw in self._shared_parts.items():
+            if len(raw) > MOST_BYTES // 3 or raw.count(b"<") > _MOST_TAGS[kind]:
+                raise UnreadableRegister(f"{name} has too many texts or styles", _SAVE_AS_CSV)
+
+        settings = [attributes for _, attributes in book_elements]
+        self.counts_from_1904: Final = any(setting.get("date1904") in {"1", "true"} for setting in settings)
+        self._awaits_calculation = any(setting.get("fullCalcOnLoad") in {"1", "true"} for setting in settings)
+
+        shared_strings = self._shared_parts.get("sharedStrings", b"")
+        string_tag = re.search(rb"<(?:\w++:)?si\b", shared_strings[:100_000])
+        self._shared_string_sizes = list(map(len, shared_strings.split(string_tag[0] if string_tag else b"<si")))[1:]
+        self._formats = {} if old_reading else self._read_number_formats()
 
     def sheets(self, has_records: Callable[[Sequence[TableRow]], bool]) -> Iterator[tuple[str, list[TableRow]]]:
-        """Each visible sheet with its rows that are not empty; only its top, unless that `has_records`."""
+        """Yield the name and the non-empty rows of each visible sheet.
+
+        A long sheet is read in full only if `has_records` accepts its top section.
+        """
         # A sheet that holds a chart has no cells.
-        wholes = [raw if b"sheetData" in raw else _NO_CELLS for raw in map(self._part, self._titles)]
-        tops = [_top(whole, _TOP_BYTES // len(wholes)) for whole in wholes]
-        rows = self._read(tops)
-        longer = [at for at, top in enumerate(tops) if top is not wholes[at] and has_records(rows[at])]
-        for at, top in enumerate(tops):
-            if at not in longer and len(rows[at]) <= MOST_TITLE_ROWS and _VALUE.search(wholes[at], len(top)):
-                said = f"{self._name} has cells far below the top of a sheet, and no record above them"
-                raise UnreadableRegister(said, "delete the empty rows")
-        for at, whole in zip(longer, self._read([wholes[at] for at in longer]), strict=True):
-            rows[at] = whole
-        for title, found in zip(self._titles.values(), rows, strict=True):
-            yield (f"{self._name}/{truncate(title)}" if len(rows) > 1 else self._name), found
+        full_sheets = [raw if b"sheetData" in raw else _EMPTY_SHEET for raw in map(self._read_part, self._titles)]
+        tops = [_truncate_sheet(sheet, _TOP_BYTES // len(full_sheets)) for sheet in full_sheets]
+        rows_by_sheet = self._read_sheets(tops)
+
+        to_read_in_full = [
+            index
+            for index, top in enumerate(tops)
+            if top is not full_sheets[index] and has_records(rows_by_sheet[index])
+        ]
+        for index, top in enumerate(tops):
+            if index in to_read_in_full or len(rows_by_sheet[index]) > MOST_TITLE_ROWS:
+                continue
+            if _VALUE_END.search(full_sheets[index], len(top)):
+                message = f"{self._name} has cells far below the top of a sheet, and no record above them"
+                raise UnreadableRegister(message, "delete the empty rows")
+
+        full_rows = self._read_sheets([full_sheets[index] for index in to_read_in_full])
+        for index, rows in zip(to_read_in_full, full_rows, strict=True):
+            rows_by_sheet[index] = rows
+
+        for title, rows in zip(self._titles.values(), rows_by_sheet, strict=True):
+            name = f"{self._name}/{truncate(title)}" if len(rows_by_sheet) > 1 else self._name
+            yield name, rows
 
     def title_of(self, sheet: str) -> str:
-        """The title of a sheet that `sheets` has named. The name of the only sheet is that of the file."""
+        """Return the title for a name that `sheets` yielded. A workbook's only sheet is named after the file."""
         return sheet[len(self._name) + 1 :] or next(iter(self._titles.values()))
 
-    def _part(self, path: str) -> bytes:
+    def _read_part(self, path: str) -> bytes:
         raw = self._parts.get(path.casefold(), b"")
         if raw.startswith((b"\xff\xfe", b"\xfe\xff")):
             raw = re.sub(r"\A<\?xml[^>]*>", "", raw.decode("utf-16", "replace")).encode()
         if b"<!DOCTYPE" in raw:
-            raise UnreadableRegister(f"{self._name} has a document type, which can hold an entity of its own", _SAVE)
+            raise UnreadableRegister(
+                f"{self._name} has a document type, which can hold an entity of its own", _SAVE_AS_CSV
+            )
         return raw
 
-    def _elements(self, path: str) -> list[tuple[str, dict[str, str]]]:
-        raw = self._part(path) or b"<none/>"
+    def _parse_elements(self, path: str) -> list[tuple[str, dict[str, str]]]:
+        raw = self._read_part(path) or b"<none/>"
         if len(raw) > 4 << 20:
-            raise UnreadableRegister(f"{self._name} has a table of contents of more than 4 MiB", _SAVE)
-        found: list[tuple[str, dict[str, str]]] = []
-        parse_xml(self._name, raw, lambda tag, said: found.append((tag.rpartition(":")[2], said)), _skip, _skip)
-        return found
+            raise UnreadableRegister(f"{self._name} has a table of contents of more than 4 MiB", _SAVE_AS_CSV)
 
-    def _number_formats(self) -> dict[str, str]:
-        """The format of each style that has one for numbers; empty if it is not known."""
-        codes, styles, path = dict(BUILT_IN), [], [""]
+        elements: list[tuple[str, dict[str, str]]] = []
 
-        def start(tag: str, said: dict[str, str]) -> None:
-            path.append(tag.rpartition(":")[2])
-            if path[-2:] == ["numFmts", "numFmt"]:
-                codes[said.get("numFmtId", "")] = said.get("formatCode", "")[:_LONGEST_FORMAT]
-            elif path[-2:] == ["cellXfs", "xf"]:
-                styles.append(said.get("numFmtId", "0"))
+        def start(tag: str, attributes: dict[str, str]) -> None:
+            elements.append((tag.rpartition(":")[2], attributes))
+
+        parse_xml(self._name, raw, start, _ignore, _ignore)
+        return elements
+
+    def _read_number_formats(self) -> dict[str, str]:
+        """Return the format code of each style that formats numbers, by style index. An unknown code is empty."""
+        code_by_id = dict(BUILT_IN)
+        style_format_ids = []
+        open_tags = [""]
+
+        def start(tag: str, attributes: dict[str, str]) -> None:
+            open_tags.append(tag.rpartition(":")[2])
+            if open_tags[-2:] == ["numFmts", "numFmt"]:
+                code_by_id[attributes.get("numFmtId", "")] = attributes.get("formatCode", "")[:_MAX_FORMAT_LENGTH]
+            elif open_tags[-2:] == ["cellXfs", "xf"]:
+                style_format_ids.append(attributes.get("numFmtId", "0"))
 
         def end(_tag: str) -> None:
-            path.pop()
+            open_tags.pop()
 
-        parse_xml(self._name, self._shared.get("styles", b"<none/>"), start, end, _skip)
-        kept = {key: code for key in set(styles) if is_for_numbers(code := codes.get(key, ""))}
-        return {str(at): kept[key] for at, key in enumerate(styles) if key in kept}
+        parse_xml(self._name, self._shared_parts.get("styles", b"<none/>"), start, end, _ignore)
 
-    def _read(self, sheets: Sequence[bytes]) -> list[list[TableRow]]:
+        number_codes = {}
+        for format_id in set(style_format_ids):
+            code = code_by_id.get(format_id, "")
+            if is_for_numbers(code):
+                number_codes[format_id] = code
+        return {
+            str(index): number_codes[format_id]
+            for index, format_id in enumerate(style_format_ids)
+            if format_id in number_codes
+        }
+
+    def _read_sheets(self, sheets: Sequence[bytes]) -> list[list[TableRow]]:
         if not sheets:
             return []
-        import python_calamine  # noqa: PLC0415 - only who reads a workbook loads it
+        import python_calamine  # noqa: PLC0415 - loaded only when a workbook is read
 
-        cells = sum(map(self._cells_at_most, sheets))
-        self._check_size(cells > MOST_CELLS)
-        # Without memory the library aborts the process. So ask for about as much here, which raises MemoryError.
-        bytes(64 * cells + 5 * sum(map(len, (*sheets, *self._shared.values()))))
+        max_cells = sum(map(self._estimate_max_cells, sheets))
+        self._check_size(max_cells > MOST_CELLS)
+        # The library aborts the process when memory runs out. Allocating about as much here raises MemoryError instead.
+        bytes(64 * max_cells + 5 * sum(map(len, (*sheets, *self._shared_parts.values()))))
+
         try:
-            book = python_calamine.load_workbook(self._package(sheets))
-            return [self._rows(book.get_sheet_by_index(at)) for at in range(len(sheets))]
+            book = python_calamine.load_workbook(self._build_package(sheets))
+            return [self._read_rows(book.get_sheet_by_index(index)) for index in range(len(sheets))]
         except BaseException as error:
-            # A panic of the library has no class that can be imported.
+            # The exception class of a Rust panic cannot be imported.
             if not isinstance(error, python_calamine.CalamineError) and type(error).__name__ != "PanicException":
                 raise
-            raise UnreadableRegister(f"{self._name} is damaged: {truncate(str(error))}", _SAVE) from None
+            raise UnreadableRegister(f"{self._name} is damaged: {truncate(str(error))}", _SAVE_AS_CSV) from None
 
-    def _cells_at_most(self, sheet: bytes) -> int:
-        """The library fills the rectangle around all cells, and copies a shared text into each cell that uses it."""
-        width = max(map(_column_number, set(_COLUMN.findall(sheet))), default=0)
+    def _estimate_max_cells(self, sheet: bytes) -> int:
+        """Estimate the library's memory use for a sheet, in cells.
+
+        It allocates the rectangle around all cells, and copies a shared string into each cell that uses it.
+        """
+        width = max(map(_parse_column_letters, set(_COLUMN.findall(sheet))), default=0)
         height = max(map(int, set(_ROW.findall(sheet))), default=0)
-        if not width:  # cells need not state their places
+        if not width:  # cell references are optional
             self._check_size(sheet.count(b"row>") > 2 * MOST_ROWS)
             rows = _ROW_END.split(sheet)
-            width, height = max(row.count(b"<c") + row.count(b":c") for row in rows), len(rows)
-        sizes, uses = self._text_sizes, Counter(map(int, _SHARED.findall(sheet)))
-        copied = sum(sizes[at] * count for at, count in uses.items() if at < len(sizes) and sizes[at] > 100)
-        return width * height + copied // 16
+            width = max(row.count(b"<c") + row.count(b":c") for row in rows)
+            height = len(rows)
 
-    def _package(self, sheets: Sequence[bytes]) -> io.BytesIO:
-        def links(kind: str, targets: Sequence[str]) -> str:
-            each = (f'<Relationship Id="{one}" Type="{_RELATIONS}/{kind}" Target="{one}"/>' for one in targets)
-            return f"<Relationships>{''.join(each)}</Relationships>"
+        sizes = self._shared_string_sizes
+        uses = Counter(map(int, _SHARED_STRING_INDEX.findall(sheet)))
+        copied_bytes = sum(
+            sizes[index] * count for index, count in uses.items() if index < len(sizes) and sizes[index] > 100
+        )
+        return width * height + copied_bytes // 16
 
-        paths = [f"worksheets/{at}.xml" for at in range(len(sheets))]
-        listed = "".join(f'<sheet name="{at}" r:id="{path}"/>' for at, path in enumerate(paths))
-        book = f'<workbookPr date1904="{self.counts_from_1904:d}"/><sheets>{listed}</sheets>'
-        packed = io.BytesIO()
-        with zipfile.ZipFile(packed, "w", zipfile.ZIP_DEFLATED, compresslevel=1) as package:
-            package.writestr("_rels/.rels", links("officeDocument", ["xl/workbook.xml"]))
-            package.writestr("xl/_rels/workbook.xml.rels", links("worksheet", paths))
+    def _build_package(self, sheets: Sequence[bytes]) -> io.BytesIO:
+        """Build a minimal .xlsx file from these sheets and the shared parts."""
+
+        def format_relationships(kind: str, targets: Sequence[str]) -> str:
+            elements = (
+                f'<Relationship Id="{target}" Type="{_RELATIONS}/{kind}" Target="{target}"/>' for target in targets
+            )
+            return f"<Relationships>{''.join(elements)}</Relationships>"
+
+        paths = [f"worksheets/{index}.xml" for index in range(len(sheets))]
+        sheet_elements = "".join(f'<sheet name="{index}" r:id="{path}"/>' for index, path in enumerate(paths))
+        book = f'<workbookPr date1904="{self.counts_from_1904:d}"/><sheets>{sheet_elements}</sheets>'
+
+        buffer = io.BytesIO()
+        with zipfile.ZipFile(buffer, "w", zipfile.ZIP_DEFLATED, compresslevel=1) as package:
+            package.writestr("_rels/.rels", format_relationships("officeDocument", ["xl/workbook.xml"]))
+            package.writestr("xl/_rels/workbook.xml.rels", format_relationships("worksheet", paths))
             package.writestr("xl/workbook.xml", f'<workbook xmlns:r="{_RELATIONS}">{book}</workbook>')
-            for kind, raw in self._shared.items():
+            for kind, raw in self._shared_parts.items():
                 package.writestr(f"xl/{kind}.xml", raw, zipfile.ZIP_STORED)
             for path, raw in zip(paths, sheets, strict=True):
-                package.writestr(f"xl/{path}", self._with_styles_as_text(self._with_faults_as_text(raw)))
-        packed.seek(0)
-        return packed
+                package.writestr(f"xl/{path}", self._embed_styles(self._errors_to_text(raw)))
+        buffer.seek(0)
+        return buffer
 
-    def _with_faults_as_text(self, sheet: bytes) -> bytes:
-        """The library would give an error such as `#REF!`, and a formula without a value, as an empty cell."""
+    def _errors_to_text(self, sheet: bytes) -> bytes:
+        """Turn errors such as `#REF!`, and formulas without a saved value, into text. The library would drop them."""
 
-        def unsaved(cell: re.Match[bytes]) -> bytes:
-            tag, attributes, value = cell.groups(b"")
+        def mark_if_unsaved(cell: re.Match[bytes]) -> bytes:
+            prefix, attributes, value = cell.groups(b"")
             # Programs that cannot calculate write 0, and ask Excel to calculate when it opens the file.
-            is_saved = not self._awaits_calculation if b">0<" in value else value and b"str" in attributes
-            place = b"".join(_PLACE.findall(attributes))
-            marked = b'<%bc%b t="str"><%bv>%b</%bv></%bc>' % (tag, place, tag, UNSAVED_FORMULA.encode(), tag, tag)
-            return cell[0] if is_saved else marked
+            is_zero = b">0<" in value
+            is_saved = not self._awaits_calculation if is_zero else value and b"str" in attributes
+            if is_saved:
+                return cell[0]
+            reference = b"".join(_CELL_REFERENCE.findall(attributes))
+            marker = UNSAVED_FORMULA.encode()
+            return b'<%bc%b t="str"><%bv>%b</%bv></%bc>' % (prefix, reference, prefix, marker, prefix, prefix)
 
         sheet = _ERROR.sub(b't="str"', sheet)
-        return _FORMULA.sub(unsaved, sheet) if b"<f" in sheet or b":f>" in sheet else sheet
+        return _FORMULA.sub(mark_if_unsaved, sheet) if b"<f" in sheet or b":f>" in sheet else sheet
 
-    def _with_styles_as_text(self, sheet: bytes) -> bytes:
-        """The library would give a number without its format."""
+    def _embed_styles(self, sheet: bytes) -> bytes:
+        """Turn each formatted number into a text that includes its style, because the library drops formats."""
 
-        def marked(cell: re.Match[bytes]) -> bytes:
-            tag, style, attributes, number = cell.groups()
+        def embed_style(cell: re.Match[bytes]) -> bytes:
+            prefix, style, attributes, number = cell.groups()
             if style.decode() not in self._formats:
                 return cell[0]
-            text = f"{float(number):.15g}{_BEFORE_STYLE}".encode() + style
-            return b'<%bc%b t="str"><%bv>%b' % (tag, b"".join(_PLACE.findall(attributes)), tag, text)
+            reference = b"".join(_CELL_REFERENCE.findall(attributes))
+            text = f"{float(number):.15g}{_STYLE_SEPARATOR}".encode() + style
+            return b'<%bc%b t="str"><%bv>%b' % (prefix, reference, prefix, text)
 
-        sheet = _NUMBER_WITH_STYLE.sub(marked, sheet) if self._formats else sheet
+        if self._formats:
+            sheet = _NUMBER_WITH_STYLE.sub(embed_style, sheet)
         # No date is negative, and the library panics at one that is far below zero.
         return _STYLE_OF_NEGATIVE.sub(b"", sheet) if b"v>-" in sheet else sheet
 
-    def _formatted(self, text: str) -> str:
-        value, _, style = text.partition(_BEFORE_STYLE)
+    def _attach_format(self, text: str) -> str:
+        value, _, style = text.partition(_STYLE_SEPARATOR)
         return Formatted(value, self._formats[style]) if style in self._formats else text
 
-    def _rows(self, sheet: "CalamineSheet") -> list[TableRow]:
+    def _read_rows(self, sheet: "CalamineSheet") -> list[TableRow]:
         if sheet.start is None or sheet.end is None:
             return []
-        left, bottom = sheet.start[1], sheet.end[0]
+        _, left = sheet.start
+        bottom, _ = sheet.end
         self._check_size(bottom >= MOST_ROWS or (bottom + 1) * sheet.width > MOST_CELLS)
-        grid = [list(map(_text, row)) for row in sheet.iter_rows()]
-        for row in grid if self._formats else ():
-            row[:] = [self._formatted(text) if _BEFORE_STYLE in text else text for text in row]
-        merged = [
-            (top, min(last, bottom), column - left)
-            for (top, column), (last, _) in sheet.merged_cell_ranges or ()
-            if top < min(last, bottom) and 0 <= column - left < sheet.width
+
+        grid = [list(map(_format_cell, row)) for row in sheet.iter_rows()]
+        if self._formats:
+            for row in grid:
+                row[:] = [self._attach_format(text) if _STYLE_SEPARATOR in text else text for text in row]
+
+        merged_ranges = [
+            (first_row, min(last_row, bottom), column - left)
+            for (first_row, column), (last_row, _) in sheet.merged_cell_ranges or ()
+            if first_row < min(last_row, bottom) and 0 <= column - left < sheet.width
         ]
-        self._check_size(sum(last - top for top, last, _ in merged) > MOST_CELLS)
-        for top, last, column in merged:
-            for row in grid[top + 1 : last + 1]:
-                row[column] = grid[top][column]
+        self._check_size(sum(last_row - first_row for first_row, last_row, _ in merged_ranges) > MOST_CELLS)
+        for first_row, last_row, column in merged_ranges:
+            for row in grid[first_row + 1 : last_row + 1]:
+                row[column] = grid[first_row][column]
+
         rows = []
         for number, cells in enumerate(grid, 1):
             while cells and not cells[-1]:
@@ -247,15 +325,15 @@ class Workbook:
             cells.clear()
         return rows
 
-    def _check_size(self, is_beyond: bool) -> None:  # noqa: FBT001 - the condition is the only argument
-        if is_beyond:
-            said = f"{self._name} has more than {MOST_ROWS:,} rows or {MOST_CELLS:,} cells"
-            raise UnreadableRegister(said, "take a part of the register")
+    def _check_size(self, is_too_large: bool) -> None:  # noqa: FBT001 - the condition is the only argument
+        if is_too_large:
+            message = f"{self._name} has more than {MOST_ROWS:,} rows or {MOST_CELLS:,} cells"
+            raise UnreadableRegister(message, "take a part of the register")
 
 
 @lru_cache(maxsize=1 << 14, typed=True)
-def _text(value: object) -> str:
-    """The value of a cell as text. The day 0 of a workbook comes as midnight."""
+def _format_cell(value: object) -> str:
+    """Convert a cell's value to text. The library returns day 0 of a workbook as the time 00:00."""
     if isinstance(value, str):
         return value.replace("\r\n", "\n").strip()
     if isinstance(value, bool):
@@ -265,18 +343,18 @@ def _text(value: object) -> str:
     return Formatted("0" if value == time() else str(value), DATE if isinstance(value, date) else "")
 
 
-def _top(sheet: bytes, size_bytes: int) -> bytes:
-    """The sheet with the rows that end within this size."""
+def _truncate_sheet(sheet: bytes, size_bytes: int) -> bytes:
+    """Cut a sheet's XML after the last row that ends within `size_bytes`."""
     if len(sheet) <= size_bytes:
         return sheet
-    ends = [found.end() for found in _ROW_END.finditer(sheet, 0, size_bytes)]
+    row_ends = [match.end() for match in _ROW_END.finditer(sheet, 0, size_bytes)]
     prefix = re.search(rb"<((?:\w++:)?)sheetData", sheet[:size_bytes])
-    return sheet[: ends[-1]] + b"</%bsheetData>" % prefix[1] if ends and prefix else _NO_CELLS
+    return sheet[: row_ends[-1]] + b"</%bsheetData>" % prefix[1] if row_ends and prefix else _EMPTY_SHEET
 
 
-def _column_number(letters: bytes) -> int:
-    return sum((letter - ord("@")) * 26**place for place, letter in enumerate(reversed(letters[:4].upper())))
+def _parse_column_letters(letters: bytes) -> int:
+    return sum((letter - ord("@")) * 26**position for position, letter in enumerate(reversed(letters[:4].upper())))
 
 
-def _skip(_text: str) -> None:
-    """Only attributes count."""
+def _ignore(_text: str) -> None:
+    """Ignore an end tag or a text: only attributes are needed."""

@@ -1,6 +1,7 @@
-"""What the codes of the XML standards mean, and where offices depart from them.
+"""The meaning of the codes in XML registers (WIPO standards), and where offices depart from the standards.
 
-Words are written as `columns.folded` gives them. Sources: as in `xml_paths`. The states are our reading of each word.
+Words are spelled as `columns.normalise_words` returns them. The sources are those of `xml_paths`. The state assigned to
+each status is our own interpretation.
 """
 
 import re
@@ -41,16 +42,16 @@ _STATUSES: Final = {
 STATES: Final = {
     word: (before, after or before) for (before, after), words in _STATUSES.items() for word in words.split(", ")
 }
-"""The state that a status stands for, before registration and after it. Other words are those of `statuses`."""
+"""For each status: the state that it means before registration, and after it. `statuses` covers all other words."""
 
 NO_STATUS: Final = ("PRODUCTION", "PARALLEL-RUN")
-"""What the USPTO's publications have where the EPO's register has the status."""
+"""Values that the USPTO's publications have in the attribute where the EPO's register has the status."""
 
 OPPOSITION_UNDECIDED: Final = "the patent has been granted"
 """The EPO keeps this status while an opposition is pending."""
 
 RAN_OUT: Final = re.compile("expiry|non renewal|nichtverlangerung")
-"""In the ground of a cancellation."""
+"""Matches a ground of cancellation that means that the term expired."""
 
 STAGES: Final = {
     "1": "filed", "2": "examination", "3": "pre-grant-challenge", "4": "in-force", "5": "post-grant-challenge",
@@ -74,11 +75,13 @@ CATEGORIES: Final = {
     **dict.fromkeys(("lor", "availability or offer", "s26", "s27"), OFFER),
     **dict.fromkeys(("sublicence", "concession", "subconcession", "royalty agreement", "unknown"), ""),
 }
-"""The categories of licences, and the events of ST.27 that show one. Empty: it does not say who else may use."""
+"""Maps licence categories, and the ST.27 events that imply one. Empty means that exclusivity is not stated."""
 
 GRANTS: Final = frozenset({"", "licence", "license", "sublicence", "sub licence", "initial record", "amendment"})
 ENDS: Final = re.compile("cancel|terminat|expired|withdr|reject|refus|s(?:13|16|19|22|25|30|33|36|39)$")
-"""The kinds of a licence's record, its statuses and the events of ST.27, by whether they leave it in force."""
+"""`GRANTS` are the kinds of licence record that leave it in force. `ENDS` matches kinds, statuses and ST.27 events
+that end it.
+"""
 
 IN_FORCE: Final = frozenset({"valid", "registered", "published", "record published", "active", "in force"})
 
@@ -89,7 +92,7 @@ FAILED_CLAIMS: Final = frozenset({"refused", "abandoned", "withdrawn", "f"})
 
 SECURITY: Final = re.compile("security|mortgage|lien|pledge")
 RELEASE: Final = re.compile("release|terminat")
-"""In the conveyance of an assignment at the USPTO."""
+"""Match the conveyance text of a USPTO assignment that grants or releases a security interest."""
 
 SHOWN_ELSEWHERE: Final = re.compile(
     "(?:design )?regist(?:ration|ered)|protection granted|eintragung|(?:complementary )?renewal.*|verlaengerung|"
@@ -98,15 +101,16 @@ SHOWN_ELSEWHERE: Final = re.compile(
     "proprietor total transfers|transfer of ownership|transfer refusal|umschreibung|assigns the entire interest.*|"
     "assignment of assignors? interest|merger.*|nunc pro tunc.*|entity conversion"
 )
-"""The kinds of entry whose result stands in the record itself, or that change nothing that is read."""
+"""Matches recordals whose effect already appears in the record itself, or that change nothing that we import."""
 
 
 class Habits(Struct, frozen=True):
-    """How an office uses a standard.
+    """How an office's use of a standard differs from the norm.
 
-    `party_types`: it lists former owners too, and numbers each party by its type, from 10; the highest owns the right.
-    `legal_forms`: `LegalEntityName` holds a form such as CORPORATION. `other_classes` stand among the Nice classes.
-    `backdates`: the date of registration is that of the priority.
+    `party_types`: former owners are listed too. Each party has a type number, from 10 up; the highest owns the right.
+    `legal_forms`: `LegalEntityName` holds a legal form such as CORPORATION, not a name.
+    `other_classes`: national classes that are listed among the Nice classes.
+    `backdates`: the registration date is the priority date.
     """
 
     party_types: bool = False
@@ -121,4 +125,4 @@ HABITS: Final = {
 }
 ACTIVE_CLASS: Final = "6"
 CORRESPONDENT: Final = "70"
-"""A status of a class, and a type of party, at the USPTO."""
+"""USPTO codes: the status of an active class, and the party type of a correspondent."""

@@ -1,15 +1,15 @@
-"""Where the standards put each fact about a right.
+"""The XML paths at which the WIPO standards and the offices store each field of a right.
 
-A *scope* is an element whose contents are gathered together: a right, a party, a licence. Its table gives the paths of
-each field, counted from that element; of several paths, the earlier one wins. Case and hyphens do not count, and
-elements that end in `Bag` or `Details` are left out of a path, so one table serves ST.96 and its predecessors. `.` is
-the element itself, `**/` any depth, `@` an attribute. `>scope` opens a scope, `+` has known parents of
-fields, and `-` has what bears on nothing here.
+A *scope* is an element whose contents are collected together: a right, a party, a licence. Its table in `_SCOPES` maps
+each field to space-separated paths, relative to that element. If several paths match, the earlier one wins. Case and
+hyphens are ignored, and elements that end in `Bag` or `Details` are omitted from paths, so one table serves ST.96 and
+its predecessors.
+
+In a path, `.` is the element itself, `**/` any depth, and `@` an attribute. Three keys are not fields: `>scope` lists
+the elements that open a nested scope, `+` the known parents of fields, and `-` the elements to skip.
 
 Sources: the schemas of WIPO ST.96 V6.0, of the EPO's register (rplus.xsd) and of the DPMA's; files of the EUIPO, the
-USPTO, the EPO and the DPMA in ST.36, ST.66 and ST.86.
-
-Not here: what the values mean (`xml_codes`).
+USPTO, the EPO and the DPMA in ST.36, ST.66 and ST.86. `xml_codes` says what the values mean.
 """
 
 import re
@@ -22,14 +22,14 @@ from ipchain.register_files.columns import normalise_words
 _APPLICATION_NUMBER: Final = "{0}/ApplicationNumberText {0} {0}/ST13ApplicationNumber"
 
 
-def _number(element: str) -> str:
+def _list_number_paths(element: str) -> str:
     return _APPLICATION_NUMBER.format(element)
 
 
 _SCOPES: Final[Mapping[str, Mapping[str, str]]] = {
     # ST.66, ST.86, and the marks and designs of ST.96. An application has the fields of its designs.
     "right": {
-        "number": f"{_number('ApplicationNumber')} DesignApplicationNumber ST13ApplicationNumber",
+        "number": f"{_list_number_paths('ApplicationNumber')} DesignApplicationNumber ST13ApplicationNumber",
         "design": "DesignIdentifier",
         "reference": "ApplicantFileReference",
         "registration_number": "RegistrationNumber InternationalRegistrationNumber",
@@ -84,7 +84,7 @@ _SCOPES: Final[Mapping[str, Mapping[str, str]]] = {
         "international-registration/international-status-date",
     },
     "ST.96 patent": {
-        "number": _number("ApplicationIdentification/ApplicationNumber"),
+        "number": _list_number_paths("ApplicationIdentification/ApplicationNumber"),
         "reference": "ApplicationIdentification/ApplicantFileReference",
         "office": "ApplicationIdentification/IPOfficeCode",
         "kind": "IPRightKindCategory ApplicationIdentification/InventionSubjectMatterCategory",
@@ -165,7 +165,7 @@ _SCOPES: Final[Mapping[str, Mapping[str, str]]] = {
     },
     "priority": {
         "priority_office": "PriorityCountryCode IPOfficeCode **/country",
-        "priority_number": f"PriorityNumber {_number('ApplicationNumber')} **/doc-number",
+        "priority_number": f"PriorityNumber {_list_number_paths('ApplicationNumber')} **/doc-number",
         "priority_date": "PriorityDate PriorityApplicationFilingDate FilingDate **/date .",
         "claim_status": "PriorityStatusCategory PriorityStatusCode foreign-priority-claim-in",
         "is_partial": "PriorityPartialIndicator",
@@ -173,10 +173,10 @@ _SCOPES: Final[Mapping[str, Mapping[str, str]]] = {
     },
     "basic": {
         "basic_office": "RegistrationOfficeCode BasicApplication/BasicApplicationNumber/IPOfficeCode",
-        "basic_number": f"{_number('BasicApplication/BasicApplicationNumber')} **/BasicRegistrationNumber",
+        "basic_number": f"{_list_number_paths('BasicApplication/BasicApplicationNumber')} **/BasicRegistrationNumber",
         "basic_date": "**/BasicApplicationDate **/BasicRegistrationDate",
     },
-    # An entry on a right: a record of ST.66, an assignment at the USPTO, an event of ST.27, or a licence in one.
+    # A register entry about a right: an ST.66 record, a USPTO assignment, an ST.27 event, or a licence within one.
     "recordal": {
         "of": "**/DesignIdentifier **/TrademarkIdentifier",
         "identifier": "LicenceIdentifier LicenceNumber",
@@ -222,7 +222,7 @@ _SCOPES: Final[Mapping[str, Mapping[str, str]]] = {
 }  # fmt: skip
 
 TABLE_OF: Final = dict.fromkeys(("applicant", "owner", "licensee", "assignor"), "party")
-"""The scopes that share a table."""
+"""The scopes for parties, which all use the table `party`."""
 
 RECORDS: Final = {
     "trademark": ("right", ""),
@@ -236,16 +236,16 @@ RECORDS: Final = {
         ("ST.36 patent", "patent"),
     ),
 }
-"""The elements that hold a right, each with its scope and with the kind that it shows."""
+"""The elements that hold a right, each with its scope and the kind of right that it implies, if any."""
 
 BESIDE: Final = {
     "applicant": "applicant", "applicantkey": "applicant", "holder": "owner", "markrecord": "recordal",
     "designrecord": "recordal",
 }  # fmt: skip
-"""What a transaction may have beside its rights."""
+"""The elements that a transaction may have next to its rights rather than inside them, each with its scope."""
 
-_TRANSPARENT: Final = re.compile(r".+(?:bag|details)|(?:us)?bibliographicdata(?:grant|application)?")
-_BEARS: Final = re.compile(
+_CONTAINER: Final = re.compile(r".+(?:bag|details)|(?:us)?bibliographicdata(?:grant|application)?")
+_LEGALLY_RELEVANT: Final = re.compile(
     "owner|holder|proprietor|inhaber|(?<!office)assign|transfer|interestedpart|former|status|cancel|terminat|laps|withdr|abandon|"
     "surrender|revo[ck]|invalid|refus|licen|lizenz|pledge|securityinterest|mortgage|inrem|restraint|disposal|seiz|"
     "insolv|restrict|encumbr|unitarypatent"
@@ -253,34 +253,39 @@ _BEARS: Final = re.compile(
 
 
 def word_of(name: str) -> str:
-    """The name of an element or attribute as paths have it."""
+    """Normalise the name of an element or attribute: no namespace prefix, no punctuation, lower case."""
     return normalise_words(name.rpartition(":")[2]).replace(" ", "")
 
 
 def is_container(word: str) -> bool:
-    """True for an element that paths leave out."""
-    return _TRANSPARENT.fullmatch(word) is not None
+    """Return whether the element is a mere wrapper, which paths omit."""
+    return _CONTAINER.fullmatch(word) is not None
 
 
 def bears_on_the_right(word: str) -> bool:
-    """True if an element of this name may say who owns a right, whether it lives, or who else may use it."""
-    return _BEARS.search(word) is not None
+    """Return whether an element of this name may say who owns a right, whether it is in force, or who may use it."""
+    return _LEGALLY_RELEVANT.search(word) is not None
 
 
 def target_of(scope: str, path: tuple[str, ...]) -> tuple[str, int]:
-    """The field, `>scope`, `+` or `-` at this path, and its rank; an empty name if the standard has nothing there."""
-    table = _table(TABLE_OF.get(scope, scope))
-    tails = (("**", *path[at:]) for at in range(len(path)))
-    return next((table[key] for key in (path, *tails) if key in table), ("", 0))
+    """Return the field, `>scope`, `+` or `-` at this path, with its rank. The name is empty for an unknown path."""
+    table = _compile_scope(TABLE_OF.get(scope, scope))
+    wildcard_paths = (("**", *path[start:]) for start in range(len(path)))
+    return next((table[key] for key in (path, *wildcard_paths) if key in table), ("", 0))
 
 
 @cache
-def _table(scope: str) -> dict[tuple[str, ...], tuple[str, int]]:
-    def step(name: str) -> str:
-        return name if name == "**" else "@" * name.startswith("@") + word_of(name)
+def _compile_scope(scope: str) -> dict[tuple[str, ...], tuple[str, int]]:
+    """Invert a scope's table: map each normalised path to its target and rank."""
+
+    def normalise_step(name: str) -> str:
+        if name == "**":
+            return name
+        prefix = "@" if name.startswith("@") else ""
+        return prefix + word_of(name)
 
     return {
-        tuple(filter(None, map(step, path.split("/")))): (target, rank)
+        tuple(filter(None, map(normalise_step, path.split("/")))): (target, rank)
         for target, paths in _SCOPES[scope].items()
         for rank, path in enumerate(paths.split())
     }

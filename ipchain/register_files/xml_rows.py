@@ -1,8 +1,7 @@
-"""What the elements of one right say together: its state, its present owners, and what is in force on it.
+"""Interprets the parsed XML of one right: its state, its current owners, and the licences and pledges in force.
 
-Whatever may bear on these and is not understood goes into the notes.
-
-Not here: where the elements stand (`xml_paths`), and the values of dates, numbers and classes (`reading`).
+Anything that may affect these and is not understood is reported in the notes. `xml_paths` says where the elements are,
+and `reading` parses dates, numbers and classes.
 """
 
 import re
@@ -20,17 +19,20 @@ from ipchain.register_files.records import AND, Fields, InvalidField
 from ipchain.register_files.statuses import state_of
 from ipchain.suggestions import format_short_list
 
-_folded: Final = lru_cache(maxsize=1024)(normalise_words)
+_normalise: Final = lru_cache(maxsize=1024)(normalise_words)
 _SPELLINGS: Final = ("original", "docdba", "docdb")
-_PERSON: Final = ("first_name", "middle_name", "last_name", "second_last_name")
+_NAME_PARTS: Final = ("first_name", "middle_name", "last_name", "second_last_name")
 _NO_HABITS: Final = codes.Habits()
-_OFFICES: Final = re.compile(rf"[A-Z]{{2}}(?:[ ,;{AND}]+[A-Z]{{2}})*")
-_MOST_NOTES: Final = 30
-_MOST_STANDING: Final = 200
+_OFFICE_CODES: Final = re.compile(rf"[A-Z]{{2}}(?:[ ,;{AND}]+[A-Z]{{2}})*")
+_MAX_NOTES: Final = 30
+_MAX_INTERESTS: Final = 200
 
 
 class Node(Struct, gc=False):
-    """The contents of one scope: its fields with their ranks, and the scopes inside it. `word` names its element."""
+    """The parsed contents of one scope (a right, a party, a recordal): its fields, their ranks, and its nested scopes.
+
+    `word` is the element's normalised name. `fault` is an error for which the record will be refused.
+    """
 
     scope: str
     word: str
@@ -40,162 +42,200 @@ class Node(Struct, gc=False):
     fault: InvalidField | None = None
 
     def of(self, *scopes: str) -> list["Node"]:
-        """The children with these scopes."""
+        """Return the children that have one of these scopes."""
         return [child for child in self.children if child.scope in scopes]
 
 
 class Notes:
-    """What was assumed or not understood, how often, and where first. `place` names the record that is being read."""
+    """Collects what was assumed or not understood, with a count and the first occurrence of each note.
+
+    `place` is the file and the number of the record being read.
+    """
 
     def __init__(self) -> None:
         self.place = ("", 0)
         self._counts: Counter[str] = Counter()
-        self._first: dict[str, tuple[str, int]] = {}
+        self._first_location: dict[str, tuple[str, int]] = {}
 
     def add(self, text: str) -> None:
-        """Note something about the present record."""
-        if len(self._first) > 100 * _MOST_NOTES and text not in self._first:
+        """Add a note about the current record."""
+        if len(self._first_location) > 100 * _MAX_NOTES and text not in self._first_location:
             text = "further things are not understood"
         self._counts[text] += 1
-        self._first.setdefault(text, self.place)
+        self._first_location.setdefault(text, self.place)
 
-    def doubt(self, what: str) -> None:
-        """Note what may bear on owner, status or licence."""
-        self.add(f"not understood: {what}")
+    def doubt(self, subject: str) -> None:
+        """Note something that is not understood and may affect the owner, the status or a licence."""
+        self.add(f"not understood: {subject}")
 
     def lines(self) -> list[str]:
-        """One line for each of the first notes, and one for the rest."""
-        lines = [
-            f"{text} ({file}, record {row}{f', and {self._counts[text] - 1:,} more' * (self._counts[text] > 1)})"
-            for text, (file, row) in self._first.items()
-        ]
-        rest = [text.removeprefix("not understood: ") for text in list(self._first)[_MOST_NOTES:]]
-        return [*lines[:_MOST_NOTES], *([f"also: {format_short_list(rest, 100)}"] if rest else [])]
+        """Format one line for each of the first notes, and one line for all the rest."""
+        notes = list(self._first_location.items())
+        lines = []
+        for text, (file, row) in notes[:_MAX_NOTES]:
+            repeats = self._counts[text] - 1
+            suffix = f", and {repeats:,} more" if repeats else ""
+            lines.append(f"{text} ({file}, record {row}{suffix})")
+
+        if remaining := [text.removeprefix("not understood: ") for text, _ in notes[_MAX_NOTES:]]:
+            lines.append(f"also: {format_short_list(remaining, 100)}")
+        return lines
 
 
 class RowMaker:
-    """Turns nodes into the fields of rows. `office` counts for records that name none."""
+    """Converts parsed nodes into the fields of rows. `office` is the default for records that name none.
+
+    With `old_reading`, records are interpreted as in version 0.2.
+    """
 
     def __init__(self, office: str, notes: Notes, *, old_reading: bool = False) -> None:
-        self._office, self._notes, self._is_old = office, notes, old_reading
+        self._office = office
+        self._notes = notes
+        self._is_old_reading = old_reading
 
     def habits(self, fields: Fields) -> codes.Habits:
-        """Those of the record's office."""
+        """Return the conventions of the record's office."""
         return codes.HABITS.get(fields.get("office", self._office), _NO_HABITS)
 
     def parts(self, right: Node) -> list[Fields]:
         """Complete the fields of a right, and return its parties, classes, licences and claims."""
-        fields, habits = right.fields, self.habits(right.fields)
+        fields = right.fields
+        habits = self.habits(fields)
         if right.scope == "ST.36 patent":
-            if fields.get("status") in codes.NO_STATUS[: 1 if self._is_old else None]:
+            non_statuses = codes.NO_STATUS[:1] if self._is_old_reading else codes.NO_STATUS
+            if fields.get("status") in non_statuses:
                 del fields["status"]
-            _flatten(right)
-            if "not_granted" in fields and not self._is_old:  # some offices gave the code B to an application
+            _flatten_st36(right)
+            if "not_granted" in fields and not self._is_old_reading:  # some offices gave the code B to an application
                 fields.pop("registration_number", None)
                 fields |= {"state": "examination", "published": fields.pop("registered", fields["not_granted"])}
+
         recordals = right.of("recordal")
         if recordals and "state_code" in recordals[0].fields:
-            recordals = self._fold_events(right, recordals)
+            recordals = self._apply_events(right, recordals)
         if "kind" in fields:
-            fields["kind"] = codes.KINDS.get(_folded(fields["kind"]), fields["kind"])
-        self._settle_state(right, recordals)
-        more = self.owners(right.of("owner", "applicant"), habits)
-        if right.of("licensee"):
-            recordals += [Node("recordal", "", one.fields, {}, [one]) for one in right.of("licensee")]
+            fields["kind"] = codes.KINDS.get(_normalise(fields["kind"]), fields["kind"])
+        self._derive_state(right, recordals)
+
+        parts = self.owners(right.of("owner", "applicant"), habits)
+        if licensees := right.of("licensee"):
+            recordals += [Node("recordal", "", licensee.fields, {}, [licensee]) for licensee in licensees]
         if recordals:
-            more += self.interests(recordals, habits)
-        more += _classes(right.of("classes"), habits)
-        more += (one.fields for one in right.of("basic"))
-        more += self._priorities(right, habits)
-        return more
+            parts += self.interests(recordals, habits)
+        parts += _collect_classes(right.of("classes"), habits)
+        parts += (basic_mark.fields for basic_mark in right.of("basic"))
+        parts += self._list_priorities(right, habits)
+        return parts
 
     # ---- state --------------------------------------------------------------------------------------
 
-    def _settle_state(self, right: Node, recordals: Sequence[Node]) -> None:
+    def _derive_state(self, right: Node, recordals: Sequence[Node]) -> None:
+        """Set the right's `state` from its status, dates and recordals, and make its `ended` date consistent."""
         fields = right.fields
-        word, is_granted = _folded(fields.get("status", "")), "registered" in fields
-        state = fields.get("state") or codes.STATES.get(word, ("", ""))[is_granted]
-        if word == codes.OPPOSITION_UNDECIDED and "opposed" in fields:
+        status = _normalise(fields.get("status", ""))
+        is_granted = "registered" in fields
+        state = fields.get("state") or codes.STATES.get(status, ("", ""))[is_granted]
+        if status == codes.OPPOSITION_UNDECIDED and "opposed" in fields:
             state = "post-grant-challenge"
-        if state == codes.ENDED or (not word and "ended" in fields and right.scope.endswith("patent")):
-            grounds = " ".join(_folded(one.fields.get(key, "")) for one in recordals for key in ("what", "ground"))
-            has_run_out = codes.RAN_OUT.search(grounds) or fields.get("expires", "9") <= fields.get("ended", "")
-            state = "withdrawn" if not is_granted else "expired" if has_run_out else "cancelled"
-            if not has_run_out and not right.scope.endswith("patent"):
+
+        if state == codes.ENDED or (not status and "ended" in fields and right.scope.endswith("patent")):
+            grounds = " ".join(
+                _normalise(recordal.fields.get(key, "")) for recordal in recordals for key in ("what", "ground")
+            )
+            # Dates are compared as text, in which "9" is later than any date.
+            has_expired = codes.RAN_OUT.search(grounds) or fields.get("expires", "9") <= fields.get("ended", "")
+            if not is_granted:
+                state = "withdrawn"
+            elif has_expired:
+                state = "expired"
+            else:
+                state = "cancelled"
+            if not has_expired and not right.scope.endswith("patent"):
                 self._notes.add(f"'{truncate(fields['status'])}' does not say how the right ended: read as {state}")
             fields.setdefault("status", "ended")
         if state:
             fields["state"] = state
+
         if "ended" in fields or "status_date" in fields:
-            state = state or state_of(word)
+            state = state or state_of(status)
             if state == "expired" and "expires" in fields:
                 fields.pop("ended", None)
             elif state in {"withdrawn", "refused", "cancelled", "surrendered"} and "status_date" in fields:
                 fields.setdefault("ended", fields["status_date"])
 
-    def _fold_events(self, right: Node, events: list[Node]) -> list[Node]:
-        """Give the right what its events of ST.27 leave, and return those about licences."""
-        fields, licensing = right.fields, []
-        for event in sorted(events, key=lambda one: one.fields.get("day", "")):
-            said = event.fields
-            code, day = said.get("event", ""), said.get("day", "")
-            if code.startswith("S"):
-                licensing.append(event)
-            elif "licence_territory" in said and said["licence_territory"] != fields.get("office"):
+    def _apply_events(self, right: Node, events: list[Node]) -> list[Node]:
+        """Apply the ST.27 legal status events to the right in date order, and return those about licences."""
+        fields = right.fields
+        licence_events = []
+        for event in sorted(events, key=lambda event: event.fields.get("day", "")):
+            details = event.fields
+            code = details.get("event", "")
+            day = details.get("day", "")
+            if code.startswith("S"):  # licensing
+                licence_events.append(event)
+            elif "licence_territory" in details and details["licence_territory"] != fields.get("office"):
                 self._notes.doubt(f"event {truncate(code)}, which counts in some states only")
                 continue
-            if code.startswith("F"):
+
+            if code.startswith("F"):  # grant
                 fields.setdefault("registered", day)
-            if said.get("state_code") == "A" and said.get("stage") in codes.STAGES:
-                fields |= {"status": f"A-{said['stage']}", "state": codes.STAGES[said["stage"]]}
+            if details.get("state_code") == "A" and details.get("stage") in codes.STAGES:
+                fields |= {"status": f"A-{details['stage']}", "state": codes.STAGES[details["stage"]]}
                 fields.pop("ended", None)
-            elif said.get("state_code") in {"N", "T"} and fields.get("status") not in {"N", "T"}:
-                fields |= {
-                    "status": said["state_code"],
-                    "state": "ceased" if "registered" in fields else "discontinued",
-                }
-                fields["ended"] = said.get("ended", day)
-            if "words" in said:
-                fields["words"] = said["words"]
-            if "fee_due" in said:
-                fields["expires" if _is_true(said, "is_last_term") else "fee_due"] = said["fee_due"]
+            elif details.get("state_code") in {"N", "T"} and fields.get("status") not in {"N", "T"}:
+                fields["status"] = details["state_code"]
+                fields["state"] = "ceased" if "registered" in fields else "discontinued"
+                fields["ended"] = details.get("ended", day)
+            if "words" in details:
+                fields["words"] = details["words"]
+            if "fee_due" in details:
+                field = "expires" if _is_true(details, "is_last_term") else "fee_due"
+                fields[field] = details["fee_due"]
             right.children += event.of("priority")
-            if said.get("share") == "Partial":
+
+            if details.get("share") == "Partial":
                 self._notes.doubt("a partial transfer")
-            elif (owners := event.of("owner", "applicant")) and code not in codes.NOT_RECORDED:
-                right.children = [*(one for one in right.children if one.scope not in {"owner", "applicant"}), *owners]
-        return licensing
+                continue
+            new_owners = event.of("owner", "applicant")
+            if new_owners and code not in codes.NOT_RECORDED:
+                right.children = [child for child in right.children if child.scope not in {"owner", "applicant"}]
+                right.children += new_owners
+        return licence_events
 
     # ---- owners -------------------------------------------------------------------------------------
 
     def owners(self, parties: Sequence[Node], habits: codes.Habits) -> list[Fields]:
-        """One part for each party. One that has only a key has it as `key` too."""
-        parts = []
+        """Return the fields of each owner or applicant. A party without a name keeps its `key`, for a later lookup."""
         if len(parties) > 1:
-            parties = _each_once(parties, habits, _SPELLINGS[: 1 if self._is_old else None])
+            spellings = _SPELLINGS[:1] if self._is_old_reading else _SPELLINGS
+            parties = _deduplicate_parties(parties, habits, spellings)
+
+        parts = []
         for party in parties:
-            said = party.fields
-            name, rank = name_of(party, habits), said.get("party_type", "")
-            if not rank and habits.party_types and len(said.get("sequence", "")) == 2:
-                rank = said["sequence"]
-            if rank == codes.CORRESPONDENT or (said.get("designation") == "us-only" and not habits.party_types):
+            details = party.fields
+            name = name_of(party, habits)
+            rank = details.get("party_type", "")
+            if not rank and habits.party_types and len(details.get("sequence", "")) == 2:
+                rank = details["sequence"]
+            if rank == codes.CORRESPONDENT or (details.get("designation") == "us-only" and not habits.party_types):
                 continue
-            part = {"owner": name or said.get("key", ""), "role": party.scope}
-            if not name and "key" in said:
-                part["key"] = said["key"]
+            part = {"owner": name or details.get("key", ""), "role": party.scope}
+            if not name and "key" in details:
+                part["key"] = details["key"]
             if rank:
                 part["owner_rank"] = rank
-            if "country" in said:
-                part["country"] = said["country"]
+            if "country" in details:
+                part["country"] = details["country"]
             parts.append(part)
-        # Where a record lists ten owners or more, 10 is their count and not a type.
+
+        # If a record numbers its owners from 1, then 10 is a sequence number and not a party type.
         if habits.party_types and any(len(party.fields.get("sequence", "")) == 1 for party in parties):
             for part in parts:
                 part.pop("owner_rank", None)
         return parts
 
     def check_transfer(self, parts: Sequence[Fields]) -> None:
-        """The record's own list of owners counts. Note it if the newest transfer names somebody else."""
+        """Add a note if the newest transfer names someone who is not a listed owner. The list of owners prevails."""
         transferees = {normalise_words(part["transferee"]) for part in parts if part.get("transferee")}
         if transferees and not transferees <= {normalise_words(part["owner"]) for part in parts if "owner" in part}:
             self._notes.doubt("the newest transfer names a party that is not listed as an owner")
@@ -203,103 +243,128 @@ class RowMaker:
     # ---- licences and pledges -----------------------------------------------------------------------
 
     def interests(self, recordals: Sequence[Node], habits: codes.Habits) -> list[Fields]:
-        """The licences and pledges that these entries leave in force, and the parties of the newest transfer."""
-        standing: list[Fields] = []
+        """Return the licences and pledges that these recordals leave in force, then the latest transferees."""
+        in_force: list[Fields] = []
         transferees: Sequence[Node] = ()
-        for recordal in sorted(recordals, key=lambda one: one.fields.get("day", "")):
-            said = recordal.fields
-            if len(standing) > _MOST_STANDING:
-                self._notes.doubt(f"the entries after {_MOST_STANDING} licences and pledges")
+        for recordal in sorted(recordals, key=lambda node: node.fields.get("day", "")):
+            details = recordal.fields
+            if len(in_force) > _MAX_INTERESTS:
+                self._notes.doubt(f"the entries after {_MAX_INTERESTS} licences and pledges")
                 break
             if _is_security(recordal):
-                self._apply_security(recordal, standing, habits)
+                self._apply_security(recordal, in_force, habits)
                 continue
+
             if not _is_known(recordal):
-                self._notes.doubt(f"an entry '{truncate(said['what'], 80)}'")
-            elif said.get("share", "").startswith("Partial"):
+                self._notes.doubt(f"an entry '{truncate(details['what'], 80)}'")
+            elif details.get("share", "").startswith("Partial"):
                 self._notes.doubt("a partial transfer")
             else:
                 transferees = recordal.of("owner") or transferees
-            is_licence = recordal.of("licensee") or "licence_event" in said or recordal.word in {"licence", "license"}
-            for licence in recordal.of("recordal") or ([recordal] if is_licence else []):
-                self._apply_licence({**said, **licence.fields}, licence.of("licensee"), standing, habits)
-            if said.get("event", "").startswith("S") and not is_licence and not recordal.of("recordal"):
-                self._notes.doubt(f"event {truncate(said['event'])}, which names no licensee")
-        return [*standing, *({"transferee": name_of(party, habits)} for party in transferees)]
 
-    def _apply_security(self, recordal: Node, standing: list[Fields], habits: codes.Habits) -> None:
-        said = recordal.fields
-        if not codes.RELEASE.search(_folded(said["what"])):
-            holders = (name_of(party, habits) for party in recordal.of("owner"))
-            standing += ({"pledgee": name, "pledge_date": said.get("day", "")} for name in holders)
+            is_licence = (
+                recordal.of("licensee") or "licence_event" in details or recordal.word in {"licence", "license"}
+            )
+            licences = recordal.of("recordal")
+            if not licences and is_licence:
+                licences = [recordal]
+            for licence in licences:
+                self._apply_licence({**details, **licence.fields}, licence.of("licensee"), in_force, habits)
+            if details.get("event", "").startswith("S") and not licences:
+                self._notes.doubt(f"event {truncate(details['event'])}, which names no licensee")
+        return [*in_force, *({"transferee": name_of(party, habits)} for party in transferees)]
+
+    def _apply_security(self, recordal: Node, in_force: list[Fields], habits: codes.Habits) -> None:
+        """Add the pledges that a USPTO assignment grants to `in_force`, or remove those that it releases."""
+        details = recordal.fields
+        if not codes.RELEASE.search(_normalise(details["what"])):
+            pledgees = (name_of(party, habits) for party in recordal.of("owner"))
+            in_force += ({"pledgee": name, "pledge_date": details.get("day", "")} for name in pledgees)
             return
-        releasing = {normalise_words(name_of(party, habits)) for party in recordal.of("assignor")}
-        kept = [one for one in standing if normalise_words(one.get("pledgee", "")) not in releasing]
-        if len(kept) == len(standing):
+        releasing_parties = {normalise_words(name_of(party, habits)) for party in recordal.of("assignor")}
+        remaining = [
+            interest for interest in in_force if normalise_words(interest.get("pledgee", "")) not in releasing_parties
+        ]
+        if len(remaining) == len(in_force):
             self._notes.doubt("a release by a party that holds no security")
-        standing[:] = kept
+        in_force[:] = remaining
 
     def _apply_licence(
-        self, said: Fields, parties: Sequence[Node], standing: list[Fields], habits: codes.Habits
+        self, details: Fields, licensees: Sequence[Node], in_force: list[Fields], habits: codes.Habits
     ) -> None:
-        # A closing `AND` keeps a name with a semicolon whole.
-        found = (name_of(party, habits) or party.fields.get("key") for party in parties)
-        names = "".join(f"{name}{AND}" for name in found if name)
-        event, status = _folded(said.get("licence_event", "")), _folded(said.get("licence_status", "valid"))
-        code, written = _folded(said.get("event", "")), said.get("category", "")
-        category = codes.CATEGORIES.get(_folded(written), written) or codes.CATEGORIES.get(code, "")
+        """Update `in_force` with a recordal that grants, amends or ends a licence or pledge."""
+        names_or_keys = (name_of(party, habits) or party.fields.get("key") for party in licensees)
+        # The trailing `AND` prevents a name with a semicolon from being split later.
+        names = "".join(f"{name}{AND}" for name in names_or_keys if name)
+        event = _normalise(details.get("licence_event", ""))
+        status = _normalise(details.get("licence_status", "valid"))
+        code = _normalise(details.get("event", ""))
+        raw_category = details.get("category", "")
+        category = codes.CATEGORIES.get(_normalise(raw_category), raw_category) or codes.CATEGORIES.get(code, "")
         if category == codes.OFFER:
             self._notes.add("an offer of licences is no licence")
             return
-        holder, start = "pledgee" if category == codes.PLEDGE else "licensee", _start_of(said)
+
+        holder_field = "pledgee" if category == codes.PLEDGE else "licensee"
+        start = _find_start_date(details)
         is_ending = codes.ENDS.search(event) or codes.ENDS.search(code)
 
-        def is_same(one: Fields) -> bool:
-            if "identifier" in said and "identifier" in one:
-                return one["identifier"] == said["identifier"]
-            is_later = is_ending or event == "amendment" or start in {one.get("licence_start"), one.get("pledge_date")}
-            return one.get(holder) == names and bool(is_later)
+        def is_superseded(interest: Fields) -> bool:
+            if "identifier" in details and "identifier" in interest:
+                return interest["identifier"] == details["identifier"]
+            if interest.get(holder_field) != names:
+                return False
+            if is_ending or event == "amendment":
+                return True
+            return start in {interest.get("licence_start"), interest.get("pledge_date")}
 
-        if is_ending or event == "amendment" or codes.ENDS.search(status) or "identifier" in said:
-            before = len(standing)
-            standing[:] = [one for one in standing if not is_same(one)]
-            if codes.ENDS.search(status) or (is_ending and (len(standing) < before or not standing)):
+        if is_ending or event == "amendment" or codes.ENDS.search(status) or "identifier" in details:
+            count_before = len(in_force)
+            in_force[:] = [interest for interest in in_force if not is_superseded(interest)]
+            if codes.ENDS.search(status) or (is_ending and (len(in_force) < count_before or not in_force)):
                 self._notes.add("a licence or pledge that has ended is left out")
                 return
-        part: Fields = {key: said[key] for key in ("identifier", "licence_classes") if key in said}
+
+        part: Fields = {key: details[key] for key in ("identifier", "licence_classes") if key in details}
         if is_ending or event not in codes.GRANTS:
-            part |= {"licensee": names, "licence_event": said.get("licence_event") or said["event"]}
+            part |= {"licensee": names, "licence_event": details.get("licence_event") or details["event"]}
         elif category == codes.PLEDGE:
             part |= {"pledgee": names, "pledge_date": start}
         else:
-            part |= {"licensee": names, "licence_start": start, "licence_end": said.get("licence_end", "")}
-            part |= {"exclusive": category} if category else {}
-        standing.append(self._with_limits(part, said, status))
+            part |= {"licensee": names, "licence_start": start, "licence_end": details.get("licence_end", "")}
+            if category:
+                part["exclusive"] = category
+        in_force.append(self._apply_limits(part, details, status))
 
-    def _with_limits(self, part: Fields, said: Fields, status: str) -> Fields:
-        """The licence or pledge with its territory. Notes the limits that cannot be read."""
-        limitation = _folded(said.get("limitation", "false"))
-        if limitation == "remove from list" or (limitation not in {"false", "0"} and "licence_classes" not in said):
+    def _apply_limits(self, part: Fields, details: Fields, status: str) -> Fields:
+        """Add the territory to a licence or pledge and return it. Note each limitation that cannot be read."""
+        limitation = _normalise(details.get("limitation", "false"))
+        if limitation == "remove from list" or (limitation not in {"false", "0"} and "licence_classes" not in details):
             part.pop("licence_classes", None)
             self._notes.doubt("the limits of a licence's goods; it is taken for all")
-        if _OFFICES.fullmatch(said.get("licence_territory", "")):
-            part["licence_territory"] = said["licence_territory"]
-        elif "licence_territory" in said:
+        if _OFFICE_CODES.fullmatch(details.get("licence_territory", "")):
+            part["licence_territory"] = details["licence_territory"]
+        elif "licence_territory" in details:
             self._notes.doubt("a licence's territory in words; it is taken for the whole")
-        if "period" in said and "licence_end" not in said:
+        if "period" in details and "licence_end" not in details:
             self._notes.doubt("a licence's period in words; it is taken without an end")
         if status not in codes.IN_FORCE:
-            self._notes.doubt(f"a licence's status '{truncate(said['licence_status'])}'; it is taken as in force")
-        if _is_true(said, "is_sublicence") or "sub" in f"{said.get('licence_event')} {said.get('category')}".lower():
+            self._notes.doubt(f"a licence's status '{truncate(details['licence_status'])}'; it is taken as in force")
+        if (
+            _is_true(details, "is_sublicence")
+            or "sub" in f"{details.get('licence_event')} {details.get('category')}".lower()
+        ):
             self._notes.add("a sub-licence is taken as a licence from the owner")
         return part
 
     # ---- priorities ---------------------------------------------------------------------------------
 
-    def _priorities(self, right: Node, habits: codes.Habits) -> Iterator[Fields]:
-        fields, claims = right.fields, right.of("priority")
+    def _list_priorities(self, right: Node, habits: codes.Habits) -> Iterator[Fields]:
+        """Yield the priority claims that cover the whole right and have not failed."""
+        fields = right.fields
+        claims = right.of("priority")
         for claim in claims:
-            status = _folded(claim.fields.get("claim_status", ""))
+            status = _normalise(claim.fields.get("claim_status", ""))
             if _is_true(claim.fields, "is_partial") or status == "partially refused":
                 self._notes.add("a priority for a part of the goods is left out")
             elif status not in codes.FAILED_CLAIMS:
@@ -309,68 +374,81 @@ class RowMaker:
 
 
 def name_of(party: Node, habits: codes.Habits) -> str:
-    """Empty for a party that has none, or only a key."""
-    said = party.fields
+    """Return a party's name; empty if it has none, or only a key. This also normalises the party's `key` in place."""
+    details = party.fields
     if party.word == "partyidentifier":
-        said["key"] = said.pop("name", said.get("key", ""))
-    elif said.get("key", "").startswith("http"):
-        said["key"] = said["key"].rpartition("/")[2]
-    name = said.get("name") or " ".join(said[part] for part in _PERSON if part in said)
-    return name or ("" if habits.legal_forms else said.get("legal_name", ""))
+        details["key"] = details.pop("name", details.get("key", ""))
+    elif details.get("key", "").startswith("http"):
+        details["key"] = details["key"].rpartition("/")[2]
+    name = details.get("name") or " ".join(details[part] for part in _NAME_PARTS if part in details)
+    if name or habits.legal_forms:
+        return name
+    return details.get("legal_name", "")
 
 
-def _each_once(parties: Sequence[Node], habits: codes.Habits, spellings: Sequence[str]) -> list[Node]:
-    """Without the keys of parties that are named too, and without the EPO's own spellings of their names."""
-    named = {one.fields.get("key") for one in parties if name_of(one, habits)} - {None}
-    best = next((spelling for spelling in spellings for one in parties if one.fields.get("spelling") == spelling), "")
-    return [
-        one
-        for one in parties
-        if (name_of(one, habits) or one.fields.get("key") not in named)
-        and (not best or one.fields.get("spelling", best) == best)
-    ]
+def _deduplicate_parties(parties: Sequence[Node], habits: codes.Habits, spellings: Sequence[str]) -> list[Node]:
+    """Drop key-only references to parties that are also named, and all but the preferred spelling of the names.
+
+    The EPO repeats each party in its own spellings. `spellings` lists them in order of preference.
+    """
+    named_keys = {party.fields.get("key") for party in parties if name_of(party, habits)} - {None}
+    used_spellings = {party.fields.get("spelling") for party in parties}
+    preferred = next((spelling for spelling in spellings if spelling in used_spellings), "")
+
+    distinct_parties = []
+    for party in parties:
+        if not name_of(party, habits) and party.fields.get("key") in named_keys:
+            continue
+        if not preferred or party.fields.get("spelling", preferred) == preferred:
+            distinct_parties.append(party)
+    return distinct_parties
 
 
-def _flatten(right: Node) -> None:
-    """Take the newest version of each list, and the dates of the publications."""
+def _flatten_st36(right: Node) -> None:
+    """Move the newest version of each list, and the dates of the publications, up into the right itself."""
     newest: dict[str, Node] = {}
     for version in right.of("version"):
-        known = newest.setdefault(version.word, version)
-        if version.fields.get("changed", "") > known.fields.get("changed", "9"):
+        newest_so_far = newest.setdefault(version.word, version)
+        if version.fields.get("changed", "") > newest_so_far.fields.get("changed", "9"):
             newest[version.word] = version
     right.children += (child for version in newest.values() for child in version.children)
-    for one in sorted((one.fields for one in right.of("publication")), key=lambda said: said.get("day", "")):
-        if "code" in one:
-            right.fields["publication"] = max(one["code"], right.fields.get("publication", ""))
-        if "day" in one and (right.word == "uspatentgrant" or one.get("code", "").startswith("B")):
-            right.fields.setdefault("registered", one["day"])
-            right.fields.setdefault("registration_number", one.get("document", ""))
-        elif "day" in one and one.get("code", "").startswith("A"):
-            right.fields.setdefault("published", one["day"])
-        if "day" in one and right.word == "exchangedocument":  # one for each publication
-            right.fields["changed"] = one["day"]
+
+    publications = (node.fields for node in right.of("publication"))
+    for publication in sorted(publications, key=lambda fields: fields.get("day", "")):
+        if "code" in publication:
+            right.fields["publication"] = max(publication["code"], right.fields.get("publication", ""))
+        if "day" not in publication:
+            continue
+        kind_code = publication.get("code", "")
+        if right.word == "uspatentgrant" or kind_code.startswith("B"):
+            right.fields.setdefault("registered", publication["day"])
+            right.fields.setdefault("registration_number", publication.get("document", ""))
+        elif kind_code.startswith("A"):
+            right.fields.setdefault("published", publication["day"])
+        if right.word == "exchangedocument":  # there is one such record for each publication
+            right.fields["changed"] = publication["day"]
 
 
-def _classes(nodes: Sequence[Node], habits: codes.Habits) -> list[Fields]:
-    """The Nice classes. If the record marks some as active, only those."""
-    found = list(_nice_classes(nodes))
-    active = [one for one in found if one.get("class_status") == codes.ACTIVE_CLASS]
-    numbers = (number for one in active or found for number in one["classes"].split(AND))
-    kept = dict.fromkeys(number for number in numbers if number not in habits.other_classes)
-    return [{"classes": AND.join(kept)}] if kept else []
+def _collect_classes(nodes: Sequence[Node], habits: codes.Habits) -> list[Fields]:
+    """Collect the Nice classes into one part. If the record marks some as active, take only those."""
+    entries = list(_find_nice_classes(nodes))
+    active_entries = [entry for entry in entries if entry.get("class_status") == codes.ACTIVE_CLASS]
+    numbers = (number for entry in active_entries or entries for number in entry["classes"].split(AND))
+    nice_classes = dict.fromkeys(number for number in numbers if number not in habits.other_classes)
+    return [{"classes": AND.join(nice_classes)}] if nice_classes else []
 
 
-def _nice_classes(nodes: Sequence[Node]) -> Iterator[Fields]:
+def _find_nice_classes(nodes: Sequence[Node]) -> Iterator[Fields]:
     for node in nodes:
-        if _folded(node.fields.get("class_system", "nice")).startswith(("nice", "niz", "ncl")):
+        if _normalise(node.fields.get("class_system", "nice")).startswith(("nice", "niz", "ncl")):
             if "classes" in node.fields:
                 yield node.fields
-            yield from _nice_classes(node.children)
+            yield from _find_nice_classes(node.children)
         else:
-            yield from _nice_classes([child for child in node.children if "class_system" in child.fields])
+            yield from _find_nice_classes([child for child in node.children if "class_system" in child.fields])
 
 
-def _start_of(licence: Fields) -> str:
+def _find_start_date(licence: Fields) -> str:
     return licence.get("licence_start") or licence.get("day") or licence.get("licence_date", "")
 
 
@@ -379,11 +457,11 @@ def _is_true(fields: Fields, name: str) -> bool:
 
 
 def _is_known(recordal: Node) -> bool:
-    what = _folded(recordal.fields.get("what", ""))
-    return not what or bool(codes.SHOWN_ELSEWHERE.fullmatch(what))
+    kind = _normalise(recordal.fields.get("what", ""))
+    return not kind or bool(codes.SHOWN_ELSEWHERE.fullmatch(kind))
 
 
 def _is_security(recordal: Node) -> bool:
-    """True for an assignment that grants or releases a security."""
-    what = _folded(recordal.fields.get("what", ""))
-    return recordal.word == "assignment" and bool(codes.SECURITY.search(what) or codes.RELEASE.search(what))
+    """Return whether the recordal is an assignment that grants or releases a security interest."""
+    conveyance = _normalise(recordal.fields.get("what", ""))
+    return recordal.word == "assignment" and bool(codes.SECURITY.search(conveyance) or codes.RELEASE.search(conveyance))
