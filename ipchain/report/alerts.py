@@ -1,4 +1,4 @@
-"""What a build must be told although no required check says it. JUnit, GitHub, Markdown and pytest all show these.
+"""CI alerts for outcomes that no required check reports. The JUnit, GitHub, Markdown and pytest outputs show them.
 
 A register may fail while the verdict is HOLDS, and a run may exit non-zero while every check holds.
 """
@@ -16,7 +16,7 @@ _say: Final = Section("terminal")
 
 
 class Alert(NamedTuple):
-    """One message for a build. An error goes with a non-zero exit code; a warning does not change the code."""
+    """A message for a CI build. An error accompanies a non-zero exit code; a warning does not affect the exit code."""
 
     id: str
     is_error: bool
@@ -24,7 +24,7 @@ class Alert(NamedTuple):
 
 
 class CheckResult(NamedTuple):
-    """A check that had something to examine, in one run or in the runs of one cell."""
+    """A check that had something to examine, in one run or in all runs of one cell of a comparison."""
 
     id: str
     kind: str
@@ -54,8 +54,8 @@ def warn_of_unexpected_failure(
     if register == "whole" or verdict == "does-not-hold" or _is_expected(register, checks):
         return
 
-    optional = {check.verdict for check in checks if not check.is_required}
-    fails_if_strict = "does-not-hold" in optional or (verdict == "holds" and "not-tested" in optional)
+    optional_verdicts = {check.verdict for check in checks if not check.is_required}
+    fails_if_strict = "does-not-hold" in optional_verdicts or (verdict == "holds" and "not-tested" in optional_verdicts)
     remedy = _say("alert-strict", flag=strict_flag) if fails_if_strict else _say("alert-add-expectation")
     messages = {
         "split": _say("alert-split", remedy=remedy),
@@ -66,14 +66,14 @@ def warn_of_unexpected_failure(
 
 
 def explain_untested(checks: Sequence[CheckResult], reason: str = "") -> Iterator[Alert]:
-    """Give a result that does not pass an error, unless a required check already explains it."""
+    """Yield an error for a result that does not pass, unless a required check already explains why."""
     if all(check.verdict == "holds" for check in checks if check.is_required):
         yield Alert("verdict", is_error=True, message=reason or _say("alert-nothing-tested").text())
 
 
 def _is_expected(register: RegisterState, checks: Sequence[CheckResult]) -> bool:
-    """True if a `violates` saw the failure. Expecting another guarantee to break does not excuse a split."""
-    breaks = [check for check in checks if shows_a_break(check.kind, check.verdict)]
-    if register == "split" and any(check.id == "same-ledger" and check.kind != "violates" for check in breaks):
+    """Return whether a `violates` check saw the failure. Expecting another violation does not excuse a split."""
+    violations = [check for check in checks if shows_a_break(check.kind, check.verdict)]
+    if register == "split" and any(check.id == "same-ledger" and check.kind != "violates" for check in violations):
         return False
-    return any(check.kind == "violates" for check in breaks)
+    return any(check.kind == "violates" for check in violations)

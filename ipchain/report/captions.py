@@ -1,4 +1,4 @@
-"""What reports call a step or a fault: its author's caption, or else a generated one, in every language."""
+"""Captions of steps and faults in reports: the scenario author's own, or else one generated in every language."""
 
 from functools import partial
 
@@ -22,6 +22,8 @@ def caption_fault(fault: Fault, scenario: Scenario, names: RunNames) -> Localize
     return _choose(names.written(partial(fault_caption, fault)), fault.say, scenario)
 
 
-def _choose(generated: LocalizedText, written: str, scenario: Scenario) -> LocalizedText:
-    """With a switch off, the author's caption may describe something that does not happen."""
-    return generated if generated.en == written or scenario.switched_off else authors_text(written)
+def _choose(generated: LocalizedText, authored: str, scenario: Scenario) -> LocalizedText:
+    """Prefer the author's caption, unless a switch is off: it might then describe something that does not happen."""
+    if generated.en == authored or scenario.switched_off:
+        return generated
+    return authors_text(authored)

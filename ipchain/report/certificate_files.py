@@ -1,6 +1,6 @@
-"""Writes certificates to files: from a scenario, the folder of a run, or the folder of a running office.
+"""Writes certificates to files. The source is a scenario, the folder of a run, or the folder of a running office.
 
-The keys that check a certificate are written beside it. They are for its holder; others get theirs from a member.
+The keys that verify a certificate are written next to it, for its holder. Third parties get the keys from a member.
 """
 
 import os
@@ -24,11 +24,11 @@ from ipchain.report.verification import Verification, bytes_of, verify_certifica
 from ipchain.scenario.loader import load
 from ipchain.scenario.model import Scenario
 
-_LONGEST_NAME: Final = 100
+_MAX_NAME_BYTES: Final = 100
 
 
 class WrittenCertificate(Struct, frozen=True):
-    """A certificate file, the keys file that checks it, and the answer of that check."""
+    """A certificate file, the keys file that verifies it, and the result of that verification."""
 
     path: Path
     keys_path: Path
@@ -38,38 +38,34 @@ class WrittenCertificate(Struct, frozen=True):
 def write_certificates(
     source: Scenario | str | Path, out: Path, *, right: str = "", office: str = "", goods: str = "", force: bool = False
 ) -> list[WrittenCertificate]:
-    """Write into the folder `out`. Raises UsageError, ScenarioError and ComputerError."""
+    """Write certificates and their keys into the folder `out`. Raises UsageError, ScenarioError and ComputerError."""
     if not right and (office or goods):
         raise UsageError("an office or goods need a right; without one, the steps 'certify' say who certifies what")
-    if not isinstance(source, Scenario) and (data := _data_of_running_office(Path(source))):
-        file, keys = _from_office(data, right, office, goods)
+
+    data_folder = None if isinstance(source, Scenario) else _find_running_office(Path(source))
+    if data_folder:
+        file, keys = _request_certificate(data_folder, right, office, goods)
+        issuer = file.certificate.issuer
+        path = out / _build_file_name(issuer, right, goods, suffix=certificate_file.SUFFIX)
         # Each certificate has its own keys file, because the keys name the newest block.
-        path, keys_path = (
-            out / _file_name(file.certificate.issuer, right, goods, suffix=suffix)
-            for suffix in (certificate_file.SUFFIX, consortium_keys.SUFFIX)
-        )
+        keys_path = out / _build_file_name(issuer, right, goods, suffix=consortium_keys.SUFFIX)
         return _write([(path, file, keys_path, keys)], force=force)
-    scenario = source if isinstance(source, Scenario) else _scenario_in(source)
-    return _write(
-        [
-            (
-                out / _file_name(scenario.name, one.ledger, one.name, goods, suffix=certificate_file.SUFFIX),
-                one.file,
-                out / _file_name(scenario.name, one.ledger, suffix=consortium_keys.SUFFIX),
-                one.keys,
-            )
-            for one in certificates_of(scenario, right, office, goods)
-        ],
-        force=force,
-    )
+
+    scenario = source if isinstance(source, Scenario) else _load_scenario(source)
+    certificates = []
+    for issued in certificates_of(scenario, right, office, goods):
+        path = out / _build_file_name(scenario.name, issued.ledger, issued.name, goods, suffix=certificate_file.SUFFIX)
+        keys_path = out / _build_file_name(scenario.name, issued.ledger, suffix=consortium_keys.SUFFIX)
+        certificates.append((path, issued.file, keys_path, issued.keys))
+    return _write(certificates, force=force)
 
 
-def _data_of_running_office(folder: Path) -> Path | None:
-    """The folder itself or its `data`, whichever has a control socket."""
+def _find_running_office(folder: Path) -> Path | None:
+    """Return the folder or its subfolder `data`, whichever has an office's control socket; None if neither does."""
     return next((data.absolute() for data in (folder, folder / "data") if (data / "window").is_socket()), None)
 
 
-def _scenario_in(source: str | Path) -> Scenario:
+def _load_scenario(source: str | Path) -> Scenario:
     folder = Path(source)
     if is_comparison(folder):
         raise UsageError(f"{folder} holds a comparison; a certificate comes from one run")
@@ -80,7 +76,9 @@ def _scenario_in(source: str | Path) -> Scenario:
     return load(source)
 
 
-def _from_office(data: Path, right: str, office: str, goods: str) -> tuple[CertificateFile, ConsortiumKeys]:
+def _request_certificate(
+    data_folder: Path, right: str, office: str, goods: str
+) -> tuple[CertificateFile, ConsortiumKeys]:
     require_linux("a certificate from a running office")
     import asyncio  # noqa: PLC0415 - only real offices need these
 
@@ -89,42 +87,53 @@ def _from_office(data: Path, right: str, office: str, goods: str) -> tuple[Certi
     if not right:
         raise UsageError("name the right that the office shall certify")
     with ThreadPoolExecutor(1) as thread:  # a notebook has an event loop of its own
-        file, keys = thread.submit(asyncio.run, certificate_from(data, right, goods)).result()
+        file, keys = thread.submit(asyncio.run, certificate_from(data_folder, right, goods)).result()
     if office and office != file.certificate.issuer:
-        raise UsageError(f"the office in {data} is {file.certificate.issuer}, not {office}")
+        raise UsageError(f"the office in {data_folder} is {file.certificate.issuer}, not {office}")
     return file, keys
 
 
-def _file_name(*parts: str, suffix: str) -> str:
-    """A name that every system accepts, whatever a right is called."""
-    return (
-        re.sub(r"[^\w-]+", "-", "-".join(filter(None, parts))).encode()[:_LONGEST_NAME].decode(errors="ignore") + suffix
+def _build_file_name(*parts: str, suffix: str) -> str:
+    """Build a file name that every operating system accepts, whatever the right is called."""
+    stem = re.sub(r"[^\w-]+", "-", "-".join(filter(None, parts)))
+    return stem.encode()[:_MAX_NAME_BYTES].decode(errors="ignore") + suffix
+
+
+def _disambiguate_paths(paths: Iterable[Path]) -> dict[Path, Path]:
+    """Map each path to a distinct one. Windows and macOS ignore case, so names that differ only in case get numbers."""
+    distinct_paths: dict[Path, Path] = {}
+    counts = Counter[str]()
+    for path in dict.fromkeys(paths):
+        name = path.name.casefold()
+        counts[name] += 1
+        number = counts[name]
+        distinct_paths[path] = path if number == 1 else path.with_name(path.name.replace(".", f".{number}.", 1))
+    return distinct_paths
+
+
+def _write(
+    certificates: list[tuple[Path, CertificateFile, Path, ConsortiumKeys]], *, force: bool
+) -> list[WrittenCertificate]:
+    """Write each (path, certificate, keys path, keys). Check for conflicts before writing any file."""
+    distinct_paths = _disambiguate_paths(
+        path for certificate_path, _, keys_path, _ in certificates for path in (certificate_path, keys_path)
     )
 
-
-def _apart(paths: Iterable[Path]) -> dict[Path, Path]:
-    """Windows and macOS take names that differ only in case for one, so the later ones get a number."""
-    places: dict[Path, Path] = {}
-    seen = Counter[str]()
-    for path in dict.fromkeys(paths):
-        seen[name := path.name.casefold()] += 1
-        places[path] = path if seen[name] == 1 else path.with_name(path.name.replace(".", f".{seen[name]}.", 1))
-    return places
-
-
-def _write(made: list[tuple[Path, CertificateFile, Path, ConsortiumKeys]], *, force: bool) -> list[WrittenCertificate]:
     files: dict[Path, bytes] = {}
     written = []
-    places = _apart(path for one, _, keys_path, _ in made for path in (one, keys_path))
-    for wanted, file, wanted_keys, keys in made:
-        path, keys_path = places[wanted], places[wanted_keys]
+    for requested_path, file, requested_keys_path, keys in certificates:
+        path = distinct_paths[requested_path]
+        keys_path = distinct_paths[requested_keys_path]
         if path in files:
             raise UsageError(f"two certificates would be called {path.name}; give the steps shorter ids")
-        files[path], files[keys_path] = certificate_text(file), keys_text(keys)
+        files[path] = certificate_text(file)
+        files[keys_path] = keys_text(keys)
         written.append(WrittenCertificate(path, keys_path, verify_certificate(files[path], files[keys_path])))
+
     for path, content in files.items():
         if not force and os.path.lexists(path) and bytes_of(path) != content:
             raise UsageError(f"{path} is already there; choose another folder, or --force to replace it")
+
     for path, content in files.items():
         try:
             path.parent.mkdir(parents=True, exist_ok=True)

@@ -1,4 +1,4 @@
-"""The texts of an archive for people: citations in BibTeX and Citation File Format 1.2.0, and a README."""
+"""The human-readable files of an archive: citations (BibTeX, Citation File Format 1.2.0), README and requirements."""
 
 import json
 import re
@@ -9,25 +9,24 @@ from typing import Final
 from ipchain.report.provenance import Provenance
 from ipchain.sentences.visible_text import escape_controls
 
-_TEX: Final = str.maketrans(
+_TEX_ESCAPES: Final = str.maketrans(
     {
-        **{sign: f"\\{sign}" for sign in "&%$#_"},
+        **{character: f"\\{character}" for character in "&%$#_"},
         # BibTeX counts escaped braces too, so a single one would end the entry.
-        **{
-            sign: f"\\text{name}{{}}"
-            for sign, name in zip("{}\\", ("braceleft", "braceright", "backslash"), strict=True)
-        },
-        **{
-            sign: f"\\text{name}{{}}"
-            for sign, name in zip("~^<>", ("asciitilde", "asciicircum", "less", "greater"), strict=True)
-        },
+        "{": r"\textbraceleft{}",
+        "}": r"\textbraceright{}",
+        "\\": r"\textbackslash{}",
+        "~": r"\textasciitilde{}",
+        "^": r"\textasciicircum{}",
+        "<": r"\textless{}",
+        ">": r"\textgreater{}",
     }
 )
 
 
 @dataclass(frozen=True, slots=True)
 class Citation:
-    """What an archive is cited as. `runs` has the provenance of each run by its name."""
+    """The data for citing an archive. `runs` maps the name of each run to its provenance."""
 
     title: str
     authors: tuple[str, ...]
@@ -50,46 +49,47 @@ class Citation:
 
 
 def build_of(run: Provenance) -> str:
-    """Version, commit and digest of the code that made a run."""
+    """Name the version, commit and digest of the code that made a run."""
     return f"ipchain {run.ipchain}, commit {run.commit or 'unknown'}, code {run.code_sha256[:12]}"
 
 
 def bibtex(citation: Citation) -> str:
-    """One entry. Its key comes from the hashes, so two archives can share a bibliography."""
+    """Format one BibTeX entry. Its key is derived from a hash, so two archives can share a bibliography."""
     newest = max(citation.runs.values(), key=lambda run: run.began_at)
-    authors = (f"{{{_tex(name)}}}" if _is_institution(name) else _tex(name) for name in citation.authors)
+    authors = (f"{{{_escape_tex(name)}}}" if _is_institution(name) else _escape_tex(name) for name in citation.authors)
     fields = {
         "author": " and ".join(authors) or "Anonymous",
-        "title": f"{{{_tex(citation.title)}}}",
-        "year": _tex(citation.date[:4]),
+        "title": f"{{{_escape_tex(citation.title)}}}",
+        "year": _escape_tex(citation.date[:4]),
         "howpublished": "ipchain archive",
-        "note": _tex(citation.note),
+        "note": _escape_tex(citation.note),
     }
     key = re.sub(r"[^0-9a-f]", "", newest.trace_sha256 or newest.code_sha256)[:8]
-    return f"@misc{{ipchain-{key},\n" + "".join(f"  {name} = {{{text}}},\n" for name, text in fields.items()) + "}\n"
+    body = "".join(f"  {name} = {{{text}}},\n" for name, text in fields.items())
+    return f"@misc{{ipchain-{key},\n{body}}}\n"
 
 
 def cff(citation: Citation) -> str:
-    """The archive as a data set that refers to the software."""
+    """Format `CITATION.cff`, which describes the archive as a data set that refers to the software."""
     lines = [
         "cff-version: 1.2.0",
         "message: If you use these results, please cite them as below.",
         "type: dataset",
-        f"title: {_yaml(citation.title)}",
-        f"abstract: {_yaml(citation.note + '.')}",
-        f"date-released: {_yaml(citation.date)}",
+        f"title: {_quote_yaml(citation.title)}",
+        f"abstract: {_quote_yaml(citation.note + '.')}",
+        f"date-released: {_quote_yaml(citation.date)}",
         "authors:",
-        *(f"  - name: {_yaml(name)}" for name in citation.authors or ("anonymous",)),
+        *(f"  - name: {_quote_yaml(name)}" for name in citation.authors or ("anonymous",)),
         "references:",
     ]
     for version in sorted({run.ipchain for run in citation.runs.values()}):
-        lines += ["  - type: software", "    title: ipchain", f"    version: {_yaml(version)}"]
+        lines += ["  - type: software", "    title: ipchain", f"    version: {_quote_yaml(version)}"]
         lines += ["    authors:", "      - name: The ipchain developers"]
     return "\n".join(lines) + "\n"
 
 
 def readme(citation: Citation) -> str:
-    """How to read and repeat the runs. The authors' text stands in a code block, where it stays text."""
+    """Explain how to read and reproduce the runs. User-supplied text goes in a code block, so it cannot be markup."""
     facts = [citation.title, *citation.authors, "", *citation.builds, ""]
     facts += [f"{name}  {run.trace_sha256 or 'live run, no trace hash'}" for name, run in citation.runs.items()]
     lines = [
@@ -109,20 +109,20 @@ def readme(citation: Citation) -> str:
 
 
 def requirements(citation: Citation) -> str:
-    """The libraries of the newest run, for `pip install -r`."""
+    """List the library versions of the newest run, for `pip install -r`."""
     newest = max(citation.runs.values(), key=lambda run: run.began_at)
     pins = (f"{name}=={version}" for name, version in newest.dependencies.items())
     return "".join(f"{pin}\n" for pin in pins if re.fullmatch(r"\w[\w.-]*==\d[\w.+!]*", pin, re.ASCII))
 
 
 def _is_institution(name: str) -> bool:
-    """True if BibTeX would take the name apart wrongly."""
+    """Return whether the name needs braces, because BibTeX would otherwise split it wrongly."""
     return "and" in name.casefold().split() or name.count(",") > 1
 
 
-def _tex(text: str) -> str:
-    return escape_controls(" ".join(text.split())).translate(_TEX)
+def _escape_tex(text: str) -> str:
+    return escape_controls(" ".join(text.split())).translate(_TEX_ESCAPES)
 
 
-def _yaml(text: str) -> str:
+def _quote_yaml(text: str) -> str:
     return json.dumps(escape_controls(text), ensure_ascii=False)

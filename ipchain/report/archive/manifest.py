@@ -1,4 +1,4 @@
-"""The layout of an archive.
+"""The layout, manifest and size limits of an archive: a ZIP file of runs that others can cite and reproduce.
 
 archive.json   README.md   CITATION.bib   CITATION.cff   requirements.txt   runs/NAME/...
 """
@@ -14,9 +14,9 @@ MANIFEST: Final = "archive.json"
 RUNS: Final = "runs"
 MOST_FILES: Final = 200_000
 MOST_BYTES: Final = 1 << 30
-"""Unpacked; `--allow-large` lifts both limits."""
+"""The limit on the unpacked size. `--allow-large` lifts both limits."""
 
-_MOST_PARTS: Final = 16
+_MAX_PATH_DEPTH: Final = 16
 
 
 class Manifest(Struct, frozen=True):
@@ -28,6 +28,6 @@ class Manifest(Struct, frozen=True):
 
 
 def is_plain_path(name: str) -> bool:
-    """True for a relative path that stays inside its folder on every system."""
+    """Return whether this is a relative path that stays inside its folder on every operating system."""
     parts = name.split("/")
-    return len(parts) <= _MOST_PARTS and all(map(is_file_name, parts))
+    return len(parts) <= _MAX_PATH_DEPTH and all(map(is_file_name, parts))

@@ -24,81 +24,97 @@ from ipchain.report.run_folder import read_scenario
 from ipchain.scenario.files import names_a_folder
 
 
-def run_folders(named: Sequence[Path]) -> dict[str, Path]:
-    """The runs in or directly below these folders, by their names in an archive. Raises UsageError, NothingToRun."""
-    found: list[Path] = []
-    for folder in named:
-        if not names_a_folder(folder):
-            raise UsageError(f"there is no folder {folder}; 'ipchain run' makes one below runs/")
-        inside = [folder] if is_stored_run(folder) else sorted(one for one in folder.iterdir() if _is_listed(one))
-        if not inside:
-            raise NothingToRun(f"there is no run in {folder}; 'ipchain run' makes one below runs/")
-        found += inside
+def run_folders(paths: Sequence[Path]) -> dict[str, Path]:
+    """Find the runs in or directly below these folders, by their names in an archive.
+
+    Raises UsageError and NothingToRun.
+    """
+    all_runs: list[Path] = []
+    for path in paths:
+        if not names_a_folder(path):
+            raise UsageError(f"there is no folder {path}; 'ipchain run' makes one below runs/")
+        runs = [path] if is_stored_run(path) else sorted(filter(_is_finished_run, path.iterdir()))
+        if not runs:
+            raise NothingToRun(f"there is no run in {path}; 'ipchain run' makes one below runs/")
+        all_runs += runs
+
     folders: dict[str, Path] = {}
-    taken: set[str] = set()
-    for folder in dict.fromkeys(one.resolve() for one in found):
-        plain = re.sub(r"[^A-Za-z0-9_+]+", "-", folder.name)[:80].strip("-")
-        plain = plain if is_plain_path(plain) else "run"
-        names = (plain if number == 1 else f"{plain}-{number}" for number in count(1))
-        name = next(one for one in names if one.lower() not in taken)
-        taken.add(name.lower())
+    used_names: set[str] = set()
+    for folder in dict.fromkeys(run.resolve() for run in all_runs):
+        stem = re.sub(r"[^A-Za-z0-9_+]+", "-", folder.name)[:80].strip("-")
+        if not is_plain_path(stem):
+            stem = "run"
+        candidates = (stem if number == 1 else f"{stem}-{number}" for number in count(1))
+        name = next(candidate for candidate in candidates if candidate.lower() not in used_names)
+        used_names.add(name.lower())
         folders[name] = folder
     return folders
 
 
-def _is_listed(folder: Path) -> bool:
+def _is_finished_run(folder: Path) -> bool:
     # Hidden folders are still being written.
     return is_stored_run(folder) and not folder.name.startswith(".")
 
 
 def citation_of(folders: Mapping[str, Path], title: str = "", authors: Sequence[str] = ()) -> Citation:
-    """Title and authors are those of the scenarios, unless given. Raises UsageError for a damaged folder."""
+    """Build the citation, by default with the scenarios' titles and authors. Raises UsageError for a damaged folder."""
     runs = {name: ResultFolder(folder).provenance(Provenance) for name, folder in folders.items()}
     scenarios = [read_scenario(folder, name) for name, folder in folders.items()]
     return Citation(
-        title.strip() or "; ".join(dict.fromkeys(one.title for one in scenarios)),
-        tuple(dict.fromkeys(authors or (name for one in scenarios for name in one.authors))),
+        title.strip() or "; ".join(dict.fromkeys(scenario.title for scenario in scenarios)),
+        tuple(dict.fromkeys(authors or (name for scenario in scenarios for name in scenario.authors))),
         runs,
     )
 
 
 def write_archive(path: Path, folders: Mapping[str, Path], citation: Citation) -> None:
-    """Write the archive, whole or not at all. Raises DamagedRun and ComputerError."""
-    texts = {"README.md": readme, "CITATION.bib": bibtex, "CITATION.cff": cff, "requirements.txt": requirements}
-    partial = path.with_name(f".{path.name}.{os.getpid()}.partial")
+    """Write the archive atomically. Raises DamagedRun and ComputerError."""
+    formatters = {"README.md": readme, "CITATION.bib": bibtex, "CITATION.cff": cff, "requirements.txt": requirements}
+    temporary_path = path.with_name(f".{path.name}.{os.getpid()}.partial")
     with on_this_computer(path, "another file with --out FILE"):
         path.parent.mkdir(parents=True, exist_ok=True)
         try:
-            with zipfile.ZipFile(partial, "w") as archive:
-                hashes = {name: _add(archive, name, [text(citation).encode()]) for name, text in texts.items()}
+            with zipfile.ZipFile(temporary_path, "w") as archive:
+                hashes = {
+                    name: _add_file(archive, name, [format_text(citation).encode()])
+                    for name, format_text in formatters.items()
+                }
                 for name, folder in folders.items():
                     hashes |= _add_run(archive, f"{RUNS}/{name}", folder, citation.runs[name].files_sha256)
-                _add(archive, MANIFEST, [json.format(json.encode(Manifest(FORMAT, tuple(folders), hashes))), b"\n"])
-            partial.replace(path)
+                manifest = Manifest(FORMAT, tuple(folders), hashes)
+                _add_file(archive, MANIFEST, [json.format(json.encode(manifest)), b"\n"])
+            temporary_path.replace(path)
         finally:
-            partial.unlink(missing_ok=True)
+            temporary_path.unlink(missing_ok=True)
 
 
-def _add_run(archive: zipfile.ZipFile, place: str, folder: Path, written: Mapping[str, str]) -> dict[str, str]:
+def _add_run(archive: zipfile.ZipFile, prefix: str, folder: Path, expected_hashes: Mapping[str, str]) -> dict[str, str]:
+    """Add a run's files below `prefix`, and return the SHA-256 of each by its path in the archive."""
     hashes = {}
-    for file in sorted({*written, PROVENANCE}):
+    for file in sorted({*expected_hashes, PROVENANCE}):
         path = folder / file
-        if not (is_plain_path(f"{place}/{file}") and path.is_file() and path.resolve().is_relative_to(folder)):
+        member_name = f"{prefix}/{file}"
+        if not (is_plain_path(member_name) and path.is_file() and path.resolve().is_relative_to(folder)):
             raise DamagedRun(f"{folder} has no file {file} of its own; make the run again")
-        hashes[f"{place}/{file}"] = digest = _add(archive, f"{place}/{file}", pieces(path), path.stat().st_size)
-        if digest != written.get(file, digest):
+
+        digest = _add_file(archive, member_name, pieces(path), path.stat().st_size)
+        if digest != expected_hashes.get(file, digest):
             raise DamagedRun(f"{path} is not the file that the run wrote; 'ipchain run {folder}' writes it again")
+        hashes[member_name] = digest
     return hashes
 
 
-def _add(archive: zipfile.ZipFile, name: str, pieces: Iterable[bytes], size_bytes: int = 0) -> str:
+def _add_file(archive: zipfile.ZipFile, name: str, chunks: Iterable[bytes], size_bytes: int = 0) -> str:
     """Add a file without time or owner, and return its SHA-256. The size decides whether it needs ZIP64."""
     member = zipfile.ZipInfo(name)
-    member.compress_type, member.file_size = zipfile.ZIP_DEFLATED, size_bytes
-    member.create_system, member.external_attr = 3, 0o100644 << 16
-    whole = hashlib.sha256()
+    member.compress_type = zipfile.ZIP_DEFLATED
+    member.file_size = size_bytes
+    member.create_system = 3  # Unix
+    member.external_attr = 0o100644 << 16  # a regular file, rw-r--r--
+
+    digest = hashlib.sha256()
     with archive.open(member, "w") as packed:
-        for piece in pieces:
-            whole.update(piece)
-            packed.write(piece)
-    return whole.hexdigest()
+        for chunk in chunks:
+            digest.update(chunk)
+            packed.write(chunk)
+    return digest.hexdigest()
