@@ -1,4 +1,4 @@
-"""Charts of each office's lag, in entries and in time.
+"""Charts of how far each office's copy of the ledger lagged behind, in entries and in time.
 
 Each office gets its own strip on a common scale, because sixteen coloured lines would be unreadable.
 """
@@ -39,7 +39,7 @@ RELATED: Final = 2
 
 
 class _Strip(Struct, frozen=True):
-    """What one strip shows: the office, its line, the peak with its name."""
+    """The data of one office's strip. `peak` is (time, value), and `says` is the peak's value as text."""
 
     office: str
     series: Series
@@ -49,52 +49,52 @@ class _Strip(Struct, frozen=True):
 
 
 def lag_in_entries(lag: Lag, words: Localizer) -> Figure:
-    """Entries behind, for each office over the run."""
-    strips = [
-        _Strip(one.office, one.entries, (one.most_at_us, one.most), words.number(one.most), one) for one in lag.offices
-    ]
+    """Chart how many entries each office was behind, over the run."""
+    strips = []
+    rows = []
+    for office_lag in lag.offices:
+        peak_label = words.number(office_lag.most)
+        peak = (office_lag.most_at_us, office_lag.most)
+        strips.append(_Strip(office_lag.office, office_lag.entries, peak, peak_label, office_lag))
+
+        peak_time = words.time(office_lag.most_at_us) if office_lag.most else ""
+        longest = words.length(office_lag.longest_us)
+        rows.append((office_lag.office, peak_label, peak_time, longest, words.number(office_lag.at_end)))
+
     head = ("charts.office", "charts.lag_most", "charts.lag_most_at", "charts.lag_longest", "charts.lag_at_end")
-    rows = tuple(
-        (
-            one.office,
-            words.number(one.most),
-            words.time(one.most_at_us) if one.most else "",
-            words.length(one.longest_us),
-            words.number(one.at_end),
-        )
-        for one in lag.offices
-    )
-    return _figure(
+    return _build_figure(
         "lag-entries",
         words.say("charts.lag_entries_title"),
-        _entries_finding(lag, words),
+        _summarise_entry_lag(lag, words),
         lag,
         strips,
         stepped=True,
-        table=Table(tuple(words.say(key) for key in head), rows),
+        table=Table(tuple(words.say(key) for key in head), tuple(rows)),
         words=words,
     )
 
 
 def lag_in_time(lag: Lag, words: Localizer) -> Figure:
-    """Age of the oldest entry that is missing, for each office over the run."""
-    strips = [
-        _Strip(one.office, one.age, (one.oldest_at_us, one.oldest_us), words.length(one.oldest_us), one)
-        for one in lag.offices
-    ]
+    """Chart the age of the oldest entry that each office was missing, over the run."""
+    strips = []
+    rows = []
+    for office_lag in lag.offices:
+        peak_label = words.length(office_lag.oldest_us)
+        peak = (office_lag.oldest_at_us, office_lag.oldest_us)
+        strips.append(_Strip(office_lag.office, office_lag.age, peak, peak_label, office_lag))
+
+        peak_time = words.time(office_lag.oldest_at_us) if office_lag.oldest_us else ""
+        rows.append((office_lag.office, peak_label, peak_time))
+
     head = ("charts.office", "charts.lag_oldest", "charts.lag_oldest_at")
-    rows = tuple(
-        (one.office, words.length(one.oldest_us), words.time(one.oldest_at_us) if one.oldest_us else "")
-        for one in lag.offices
-    )
-    return _figure(
+    return _build_figure(
         "lag-time",
         words.say("charts.lag_time_title"),
-        _time_finding(lag, words),
+        _summarise_time_lag(lag, words),
         lag,
         strips,
         stepped=False,
-        table=Table(tuple(words.say(key) for key in head), rows),
+        table=Table(tuple(words.say(key) for key in head), tuple(rows)),
         words=words,
     )
 
@@ -102,28 +102,33 @@ def lag_in_time(lag: Lag, words: Localizer) -> Figure:
 # ---- findings -----------------------------------------------------------------------------------
 
 
-def _entries_finding(lag: Lag, words: Localizer) -> str:
+def _summarise_entry_lag(lag: Lag, words: Localizer) -> str:
     if not lag.final_entries:
         return words.say("charts.lag_nothing")
-    worst = max(lag.offices, key=lambda one: one.most)
+    worst = max(lag.offices, key=lambda office_lag: office_lag.most)
     if not worst.most:
         return words.say("charts.lag_never")
-    office, behind = worst.office, phrases.entries(words, worst.most)
+
+    office = worst.office
+    behind = phrases.entries(words, worst.most)
     band = causing_fault(worst, lag.bands)
     if band is None:
         return words.say("charts.lag_at_most", office=office, behind=behind, at=words.time(worst.most_at_us))
+
     fault = phrases.short(band.fault)
     if worst.level_again_us is None:
         left = phrases.entries(words, worst.at_end)
         return words.say("charts.lag_not_caught_up", office=office, behind=behind, fault=fault, left=left)
-    after = worst.level_again_us - (lag.ended_us if band.until_us is None else band.until_us)
-    if after <= 0:
+
+    fault_end_us = lag.ended_us if band.until_us is None else band.until_us
+    recovery_us = worst.level_again_us - fault_end_us
+    if recovery_us <= 0:
         return words.say("charts.lag_caught_up_before", office=office, behind=behind, fault=fault)
-    return words.say("charts.lag_caught_up", office=office, behind=behind, fault=fault, after=words.length(after))
+    return words.say("charts.lag_caught_up", office=office, behind=behind, fault=fault, after=words.length(recovery_us))
 
 
-def _time_finding(lag: Lag, words: Localizer) -> str:
-    worst = max(lag.offices, key=lambda one: one.oldest_us)
+def _summarise_time_lag(lag: Lag, words: Localizer) -> str:
+    worst = max(lag.offices, key=lambda office_lag: office_lag.oldest_us)
     if not worst.oldest_us:
         return words.say("charts.lag_time_never")
     return words.say(
@@ -134,32 +139,34 @@ def _time_finding(lag: Lag, words: Localizer) -> str:
     )
 
 
-def causing_fault(one: OfficeLag, bands: Sequence[Band]) -> Band | None:
-    """The fault behind an office's greatest lag: the last one to begin before the peak and overlap that lag.
+def causing_fault(office_lag: OfficeLag, bands: Sequence[Band]) -> Band | None:
+    """Find the fault that caused an office's peak lag: the last to begin before the peak and overlap that lag.
 
-    None if the lag at other times reached half of the peak.
+    Return None if there is no such fault, or if the lag at other times reached half of the peak.
     """
-    before = [
+    candidates = [
         band
         for band in bands
-        if band.since_us <= one.most_at_us and (band.until_us is None or band.until_us >= one.behind_since_us)
+        if band.since_us <= office_lag.most_at_us
+        and (band.until_us is None or band.until_us >= office_lag.behind_since_us)
     ]
-    if not before:
+    if not candidates:
         return None
-    band = max(before, key=lambda band: band.since_us)
-    since = min(band.since_us, one.behind_since_us)
-    others = [
+
+    band = max(candidates, key=lambda band: band.since_us)
+    episode_start_us = min(band.since_us, office_lag.behind_since_us)
+    lag_at_other_times = [
         value
-        for at, value in zip(one.entries.at_us, one.entries.values, strict=True)
-        if at < since or (one.level_again_us is not None and at >= one.level_again_us)
+        for at_us, value in zip(office_lag.entries.at_us, office_lag.entries.values, strict=True)
+        if at_us < episode_start_us or (office_lag.level_again_us is not None and at_us >= office_lag.level_again_us)
     ]
-    return band if one.most > RELATED * max(others, default=0) else None
+    return band if office_lag.most > RELATED * max(lag_at_other_times, default=0) else None
 
 
 # ---- drawing ------------------------------------------------------------------------------------
 
 
-def _figure(
+def _build_figure(
     id_: str,
     title: str,
     finding: str,
@@ -170,55 +177,66 @@ def _figure(
     table: Table,
     words: Localizer,
 ) -> Figure:
-    drawn = strips
+    visible_strips = strips
     if len(strips) > STRIPS:
-        worst = sorted(range(len(strips)), key=lambda place: -strips[place].peak[1])[:STRIPS]
-        drawn = [strips[place] for place in sorted(worst)]
-    height = 46 if len(drawn) <= 6 else 30
-    right = WIDTH - 12 - max(width_of(strip.says) for strip in drawn)
-    scale = Panel(LEFT, right, 0, 0).over_time(0, lag.ended_us)
-    names = band_names(lag.bands, scale, 0)
-    top = names.height + LINE
-    panel = Panel(LEFT, right, top, top + height * len(drawn))
-    most = max(1, *(strip.peak[1] for strip in drawn))
+        worst_indexes = sorted(range(len(strips)), key=lambda index: -strips[index].peak[1])[:STRIPS]
+        visible_strips = [strips[index] for index in sorted(worst_indexes)]
+    worst_strip = max(visible_strips, key=lambda strip: strip.peak[1])
+
+    strip_height = 46 if len(visible_strips) <= 6 else 30
+    right = WIDTH - 12 - max(width_of(strip.says) for strip in visible_strips)
+    x_scale = Panel(LEFT, right, 0, 0).over_time(0, lag.ended_us)
+    fault_labels = band_names(lag.bands, x_scale, 0)
+    top = fault_labels.height + LINE
+    panel = Panel(LEFT, right, top, top + strip_height * len(visible_strips))
+
     parts = [
-        names.svg,
-        text(WIDTH, names.height + LINE / 2, words.say("charts.greatest"), "quiet", "end"),
-        shading(lag.bands, scale, names.height, panel.bottom),
-        time_axis(panel, scale, words.say("charts.time_of_run")),
-        *(
-            _strip(strip, scale, Linear(0, most, top + (row + 1) * height - 2, top + row * height + 6), stepped=stepped)
-            for row, strip in enumerate(drawn)
-        ),
+        fault_labels.svg,
+        text(WIDTH, fault_labels.height + LINE / 2, words.say("charts.greatest"), "quiet", "end"),
+        shading(lag.bands, x_scale, fault_labels.height, panel.bottom),
+        time_axis(panel, x_scale, words.say("charts.time_of_run")),
     ]
-    note = words.sentences(
-        words.say("charts.lag_one_scale", most=max(drawn, key=lambda strip: strip.peak[1]).says),
-        words.say("charts.lag_worst_only", shown=len(drawn), of=len(strips)) if len(drawn) < len(strips) else "",
-        words.say("charts.lag_down") if any(strip.lag.down for strip in drawn) else "",
-        phrases.faults(words, lag.bands),
-        phrases.thinning(words, thinned=any(strip.series.is_thinned for strip in drawn), slots=lag.slots),
-    )
+    max_lag = max(1, worst_strip.peak[1])
+    for row, strip in enumerate(visible_strips):
+        y_scale = Linear(0, max_lag, top + (row + 1) * strip_height - 2, top + row * strip_height + 6)
+        parts.append(_draw_strip(strip, x_scale, y_scale, stepped=stepped))
+
+    notes = [words.say("charts.lag_one_scale", most=worst_strip.says)]
+    if len(visible_strips) < len(strips):
+        notes.append(words.say("charts.lag_worst_only", shown=len(visible_strips), of=len(strips)))
+    if any(strip.lag.down for strip in visible_strips):
+        notes.append(words.say("charts.lag_down"))
+    notes.append(phrases.faults(words, lag.bands))
+    is_thinned = any(strip.series.is_thinned for strip in visible_strips)
+    notes.append(phrases.thinning(words, thinned=is_thinned, slots=lag.slots))
+    note = words.sentences(*notes)
+
     svg = drawing(id_, title, finding, (WIDTH, panel.bottom + AXIS), *parts)
     return Figure(id_, title, finding, svg, table, note)
 
 
-def _strip(strip: _Strip, scale: Linear, values: Linear, *, stepped: bool) -> Markup:
-    middle = (values.start + values.stop) / 2
+def _draw_strip(strip: _Strip, x_scale: Linear, y_scale: Linear, *, stepped: bool) -> Markup:
+    middle = (y_scale.start + y_scale.stop) / 2
     points: list[XY] = [
-        (scale.at(at), values.at(value)) for at, value in zip(strip.series.at_us, strip.series.values, strict=True)
+        (x_scale.at(at_us), y_scale.at(value))
+        for at_us, value in zip(strip.series.at_us, strip.series.values, strict=True)
     ]
-    points.append((scale.stop, points[-1][1]))
+    points.append((x_scale.stop, points[-1][1]))
     path = steps(points) if stepped else broken_line(points)
     parts = [
-        element("path", d=closed(path, scale.stop, points[0][0], values.start), class_="area s0"),
+        element("path", d=closed(path, x_scale.stop, points[0][0], y_scale.start), class_="area s0"),
         element("path", d=path, class_="line s0"),
-        line(scale.start, values.start, scale.stop, values.start, "base"),
-        *(line(scale.at(first), values.start, scale.at(last), values.start, "down") for first, last in strip.lag.down),
+        line(x_scale.start, y_scale.start, x_scale.stop, y_scale.start, "base"),
+        *(
+            line(x_scale.at(first), y_scale.start, x_scale.at(last), y_scale.start, "down")
+            for first, last in strip.lag.down
+        ),
         text(0, middle, strip.office, "name"),
         text(WIDTH, middle, strip.says, "value", "end"),
     ]
-    at, most = strip.peak
-    if most:
-        peak = shapes([(scale.at(at), values.at(most))], SHAPES["dot"])
+
+    peak_at_us, peak_value = strip.peak
+    if peak_value:
+        peak = shapes([(x_scale.at(peak_at_us), y_scale.at(peak_value))], SHAPES["dot"])
         parts.append(element("path", d=peak, class_=class_of("dot", "s0")))
     return group(parts)

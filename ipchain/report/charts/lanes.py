@@ -1,7 +1,8 @@
-"""Lays out the picture of several ledgers: a lane for each, an arrow for each packet, and bars for titles and faults.
+"""Lays out the diagram of a run with several ledgers.
 
-A crossing takes seconds and a run minutes, so the axis keeps the order of moments and not their distance. Each moment
-gets the room that its words need, and the axis names its time.
+It has a lane for each ledger, an arrow for each packet between ledgers, and bars for faults and for who holds the title
+to each right. A packet takes seconds and a run minutes, so the time axis preserves only the order of events, not their
+distance. Each event gets the space that its label needs, and the axis shows its time.
 """
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
@@ -19,21 +20,24 @@ from ipchain.sentences.moments import format_run_time
 
 LEFT: Final = 150
 WIDTH: Final = 1080
-"""The width that the picture fills. With more to show it grows, and the page scrolls it."""
+"""The minimum width. A diagram with more to show is wider, and the page scrolls it."""
 RADIUS: Final = 11
-_LINE: Final = 15
-_FIRST_LANE: Final = 92
-_LANES_APART: Final = 116
-_STEP: Final = 30
-"""The least room between two moments."""
-_BAR: Final = 22
+_LINE_HEIGHT: Final = 15
+_FIRST_LANE_Y: Final = 92
+_LANE_SPACING: Final = 116
+_MIN_STEP: Final = 30
+"""The minimum horizontal distance between two events."""
+_BAR_HEIGHT: Final = 22
 _LABEL_WIDTH: Final = 112
 _JUST_AFTER_US: Final = 300_000
-"""An entry is recorded at its first office, and its step decided this much later at most to share its place."""
+"""A time at most this long before an event shares its position: a step is decided just after its first recordal."""
+
+_DiscLabel = tuple[Micros, str, bool, list[str], str]
+"""The label of a disc: its time, its ledger, whether it goes above the lane, its lines and its tone."""
 
 
 class Label(Struct, frozen=True):
-    """Lines of text; `y` is the baseline of the first. `anchor` is SVG's `text-anchor`."""
+    """Lines of text; `y` is the baseline of the first. `tone` is the style, and `anchor` is SVG's `text-anchor`."""
 
     x: int
     y: int
@@ -43,7 +47,7 @@ class Label(Struct, frozen=True):
 
 
 class Disc(Struct, frozen=True):
-    """A moment on a lane. `sign` is a step's number, `tick` or `cross`."""
+    """An event on a lane. `sign` is a step's number, `tick` or `cross`."""
 
     x: int
     y: int
@@ -52,7 +56,7 @@ class Disc(Struct, frozen=True):
 
 
 class Box(Struct, frozen=True):
-    """A bar, or the shade of a fault on the lanes."""
+    """A bar, or the shading of a fault on the lanes."""
 
     x: int
     y: int
@@ -63,7 +67,7 @@ class Box(Struct, frozen=True):
 
 @dataclass(slots=True)
 class Drawing:
-    """Everything that the template draws. `lines` lie below the boxes and `paths` above; both are SVG with a tone."""
+    """Everything that the template draws. `lines` go below the boxes and `paths` above; both are (SVG path, tone)."""
 
     width: int = WIDTH
     height: int = 0
@@ -75,63 +79,77 @@ class Drawing:
 
     @property
     def fits(self) -> bool:
-        """True if it can shrink to the page and stay readable."""
+        """Whether the drawing stays readable when shrunk to the page."""
         return self.width <= WIDTH * 1.15
 
 
 def text_width(text: str) -> int:
-    """An upper estimate for the picture's type of 13 pixels."""
-    return round(sum(13 if east_asian_width(sign) in "WF" else 8.6 if sign.isupper() else 6.5 for sign in text))
+    """Return an upper estimate of the text's width in the diagram's 13-pixel font."""
+    return round(sum(map(_estimate_character_width, text)))
 
 
-def wrapped(text: str, width: int, most_lines: int) -> list[str]:
-    """Lines that fit the width, broken at spaces where there are any. What does not fit ends in an ellipsis."""
+def _estimate_character_width(character: str) -> float:
+    if east_asian_width(character) in "WF":
+        return 13
+    return 8.6 if character.isupper() else 6.5
+
+
+def wrapped(text: str, width: int, max_lines: int) -> list[str]:
+    """Wrap text to the width, at spaces where possible. If it needs too many lines, end it with an ellipsis."""
     lines: list[str] = []
     rest = " ".join(text.split())
-    while rest and len(lines) < most_lines:
-        fits = 1
-        while fits < len(rest) and text_width(rest[: fits + 1]) <= width:
-            fits += 1
-        is_last = len(lines) == most_lines - 1
-        if fits < len(rest) and is_last:
-            return [*lines, rest[: max(1, fits - 1)].rstrip() + "\N{HORIZONTAL ELLIPSIS}"]
-        if fits < len(rest) and (space := max(rest.rfind(sign, 0, fits + 1) for sign in " \uff1a\u3001")) > 0:
-            fits = space + 1
-        lines.append(rest[:fits].strip())
-        rest = rest[fits:].lstrip()
+    while rest and len(lines) < max_lines:
+        length = 1
+        while length < len(rest) and text_width(rest[: length + 1]) <= width:
+            length += 1
+
+        if length < len(rest):
+            if len(lines) == max_lines - 1:
+                return [*lines, rest[: max(1, length - 1)].rstrip() + "\N{HORIZONTAL ELLIPSIS}"]
+            last_break = max(rest.rfind(separator, 0, length + 1) for separator in " \uff1a\u3001")
+            if last_break > 0:
+                length = last_break + 1
+        lines.append(rest[:length].strip())
+        rest = rest[length:].lstrip()
     return lines
 
 
 class _Axis:
-    """Gives each moment its place. A track is a strip of the picture in which texts must not overlap."""
+    """Assigns an x coordinate to each event time. A track is a horizontal strip in which labels must not overlap."""
 
     def __init__(self) -> None:
-        self._needs: dict[Micros, list[tuple[object, int, int]]] = {}
+        self._reservations: dict[Micros, list[tuple[object, int, int]]] = {}
         self.x: dict[Micros, int] = {}
 
     def add(self, moment: Micros, track: object = None, before: int = 0, after: int = 0) -> None:
-        """Ask for room before and after a moment, on one track."""
-        self._needs.setdefault(moment, []).append((track, before, after))
+        """Reserve space before and after an event, on one track."""
+        self._reservations.setdefault(moment, []).append((track, before, after))
 
     def place(self, end_us: Micros) -> int:
-        """Place all moments and return the width of the picture."""
-        x, taken = LEFT, dict[object, int]()
-        for moment in sorted(self._needs):
-            needs = self._needs[moment]
-            x = max(x + _STEP, *(taken.get(track, LEFT) + before + 8 for track, before, _ in needs))
+        """Position all events, and return the width of the diagram."""
+        x = LEFT
+        track_ends: dict[object, int] = {}
+        for moment in sorted(self._reservations):
+            reservations = self._reservations[moment]
+            x = max(x + _MIN_STEP, *(track_ends.get(track, LEFT) + before + 8 for track, before, _ in reservations))
             self.x[moment] = x
-            for track, _, after in needs:
-                taken[track] = max(taken.get(track, 0), x + after)
-        right = max([x + _STEP, *taken.values()]) + 8
+            for track, _, after in reservations:
+                track_ends[track] = max(track_ends.get(track, 0), x + after)
+
+        right = max([x + _MIN_STEP, *track_ends.values()]) + 8
         stretch = max(1.0, (WIDTH - LEFT) / (right - LEFT))
-        self.x = {moment: LEFT + round((at - LEFT) * stretch) for moment, at in self.x.items()}
+        self.x = {moment: LEFT + round((position - LEFT) * stretch) for moment, position in self.x.items()}
         width = max(WIDTH, right)
         self.x.setdefault(end_us, width - 2)
         return width
 
 
 class Captions(Struct, frozen=True):
-    """The words of the picture in one language."""
+    """The diagram's texts in one language.
+
+    `said` translates a text, and `listed` joins a list. `answer` labels a response, `faults` the row of faults, and
+    `title_of` gives the label of a right's row.
+    """
 
     said: Callable[[LocalizedText], str]
     answer: str
@@ -141,181 +159,243 @@ class Captions(Struct, frozen=True):
 
 
 def lay_out(data: LedgersData, captions: Captions) -> Drawing:
-    """The picture in one language."""
+    """Lay out the diagram in one language."""
     return _Picture(data, captions).drawing
 
 
 class _Picture:
-    """Two passes over the same data: the first asks the axis for room, the second draws."""
+    """Builds the drawing in two passes over the data: the first reserves space on the axis, and the second draws."""
 
-    def __init__(self, data: LedgersData, words: Captions) -> None:
-        self._data, self._said, self._words = data, words.said, words
-        self._y = {lane.name: _FIRST_LANE + place * _LANES_APART for place, lane in enumerate(data.lanes)}
-        self._bottom = max(self._y.values()) + 62
-        self._axis = axis = _Axis()
+    def __init__(self, data: LedgersData, captions: Captions) -> None:
+        self._data = data
+        self._captions = captions
+        self._translate = captions.said
+        self._lane_y = {lane.name: _FIRST_LANE_Y + index * _LANE_SPACING for index, lane in enumerate(data.lanes)}
+        self._bottom = max(self._lane_y.values()) + 62
+        self._axis = _Axis()
         self._end_us = data.summary.ended_at_us
-        texts = list(self._texts())
-        for moment, ledger, is_above, lines, _ in texts:
-            half = max(map(text_width, lines), default=0) // 2
-            axis.add(moment, (ledger, is_above), half, half)
+
+        disc_labels = list(self._list_disc_labels())
+        self._reserve_space(disc_labels)
+        self.drawing = Drawing(width=self._axis.place(self._end_us))
+
+        self._draw_times()
+        self._draw_lanes()
         for arrow in data.arrows:
-            gap = self._gap(arrow)
-            axis.add(arrow.sent_us, (arrow.sender,), 14, 0)
-            axis.add(arrow.sent_us, gap, text_width(words.said(arrow.label)) - 6, 0)
-            for moment in filter(None, (arrow.taken_us, arrow.settled_us)):
-                axis.add(moment, gap, 0, text_width(words.answer) - 8 if self._is_named(arrow, moment) else 0)
-        for fault in data.faults:
-            axis.add(fault.from_us, fault.ledgers, 0, max(map(text_width, self._word(fault)), default=0) + 4)
-            if fault.until_us < self._end_us:
-                axis.add(fault.until_us, fault.ledgers)
-        for row in data.titles:
-            for span in row.spans if any(one.tone != "title" for one in row.spans) else ():
-                axis.add(span.from_us, row.right.en, 0, min(text_width(words.said(span.label)) * 10 // 9 + 18, 170))
-        self.drawing = Drawing(width=axis.place(self._end_us))
-        self._times()
-        self._lanes()
-        for arrow in data.arrows:
-            self._arrow(arrow)
+            self._draw_arrow(arrow)
         for mark in data.marks:
             sign = str(mark.number) if mark.number and not mark.is_refused else "cross"
-            self._disc(mark.at_us, mark.ledger, sign, "refused" if mark.is_refused else "step")
-        for moment, ledger, is_above, lines, tone in texts:
-            y = self._y[ledger] + (-RADIUS - 7 - _LINE * (len(lines) - 1) if is_above else RADIUS + 17)
-            self.drawing.labels.append(Label(axis.x[moment], y, lines, tone))
-        self.drawing.height = self._faults(self._titles(self._bottom + 12))
+            self._draw_disc(mark.at_us, mark.ledger, sign, "refused" if mark.is_refused else "step")
+        for moment, ledger, is_above, lines, tone in disc_labels:
+            offset = -RADIUS - 7 - _LINE_HEIGHT * (len(lines) - 1) if is_above else RADIUS + 17
+            self.drawing.labels.append(Label(self._axis.x[moment], self._lane_y[ledger] + offset, lines, tone))
+        titles_bottom = self._draw_titles(self._bottom + 12)
+        self.drawing.height = self._draw_faults(titles_bottom)
 
-    def _texts(self) -> Iterator[tuple[Micros, str, bool, list[str], str]]:
-        """The words at each disc: its moment and lane, whether they stand above, their lines and their tone."""
-        last = self._data.lanes[-1].name
-        for mark in self._data.marks:
-            lines = wrapped(self._said(mark.label), _LABEL_WIDTH, 3)
-            is_above = self._y[mark.peer] > self._y[mark.ledger] if mark.peer else mark.ledger != last
-            yield mark.at_us, mark.ledger, is_above, lines, "refused" if mark.is_refused else "plain"
+    def _reserve_space(self, disc_labels: Sequence[_DiscLabel]) -> None:
+        axis = self._axis
+        for moment, ledger, is_above, lines, _ in disc_labels:
+            half_width = max(map(text_width, lines), default=0) // 2
+            axis.add(moment, (ledger, is_above), half_width, half_width)
+
         for arrow in self._data.arrows:
-            tone = "waiting" if arrow.taken_us is None else "refused" if arrow.is_refused else "entered"
-            is_above = self._y[arrow.sender] > self._y[arrow.receiver]
-            lines = wrapped(self._said(arrow.result), _LABEL_WIDTH, 3)
+            gap = self._get_gap_track(arrow)
+            axis.add(arrow.sent_us, (arrow.sender,), 14, 0)
+            axis.add(arrow.sent_us, gap, text_width(self._translate(arrow.label)) - 6, 0)
+            for moment in filter(None, (arrow.taken_us, arrow.settled_us)):
+                after = text_width(self._captions.answer) - 8 if self._has_response_label(arrow, moment) else 0
+                axis.add(moment, gap, 0, after)
+
+        for fault in self._data.faults:
+            label_width = max(map(text_width, self._wrap_fault_label(fault)), default=0)
+            axis.add(fault.from_us, fault.ledgers, 0, label_width + 4)
+            if fault.until_us < self._end_us:
+                axis.add(fault.until_us, fault.ledgers)
+
+        for row in self._data.titles:
+            if all(span.tone == "title" for span in row.spans):
+                continue
+            for span in row.spans:
+                label_width = text_width(self._translate(span.label))
+                axis.add(span.from_us, row.right.en, 0, min(label_width * 10 // 9 + 18, 170))
+
+    def _list_disc_labels(self) -> Iterator[_DiscLabel]:
+        last_lane = self._data.lanes[-1].name
+        for mark in self._data.marks:
+            lines = wrapped(self._translate(mark.label), _LABEL_WIDTH, 3)
+            is_above = self._lane_y[mark.peer] > self._lane_y[mark.ledger] if mark.peer else mark.ledger != last_lane
+            yield mark.at_us, mark.ledger, is_above, lines, "refused" if mark.is_refused else "plain"
+
+        for arrow in self._data.arrows:
+            if arrow.taken_us is None:
+                tone = "waiting"
+            elif arrow.is_refused:
+                tone = "refused"
+            else:
+                tone = "entered"
+            is_above = self._lane_y[arrow.sender] > self._lane_y[arrow.receiver]
+            lines = wrapped(self._translate(arrow.result), _LABEL_WIDTH, 3)
             yield arrow.taken_us or arrow.sent_us, arrow.receiver, is_above, lines, tone
 
-    def _word(self, fault: Span) -> list[str]:
-        """The word in a fault's shade: two lines fit between the lanes, one on a lane."""
-        return (
-            [] if fault.word is None else wrapped(self._said(fault.word), *((64, 2) if fault.ledgers[1:] else (120, 1)))
-        )
+    def _wrap_fault_label(self, fault: Span) -> list[str]:
+        """Wrap the short label in a fault's shading. Two lines fit between lanes, and one on a lane."""
+        if fault.word is None:
+            return []
+        label = self._translate(fault.word)
+        if len(fault.ledgers) > 1:
+            return wrapped(label, 64, 2)
+        return wrapped(label, 120, 1)
 
-    def _gap(self, arrow: Arrow) -> object:
-        """The track between the sender's lane and the next one on the way."""
-        here, there = self._y[arrow.sender], self._y[arrow.receiver]
-        return here + (_LANES_APART if there > here else -_LANES_APART) // 2
+    def _get_gap_track(self, arrow: Arrow) -> object:
+        """Return the track between the sender's lane and the next lane towards the receiver."""
+        sender_y = self._lane_y[arrow.sender]
+        receiver_y = self._lane_y[arrow.receiver]
+        return sender_y + (_LANE_SPACING if receiver_y > sender_y else -_LANE_SPACING) // 2
 
-    def _is_named(self, arrow: Arrow, moment: Micros | None) -> bool:
-        """Only the first answer has its word beside it, and only if no other packet is on its way."""
+    def _has_response_label(self, arrow: Arrow, moment: Micros | None) -> bool:
+        """Return whether to label this response. Only the first gets a label, if no other packet is in transit."""
         first, *others = self._data.arrows
         is_alone = not others or others[0].sent_us > (first.settled_us or 0)
         return arrow is first and moment == arrow.settled_us and is_alone
 
-    def _x(self, moment: Micros) -> int:
-        """The place of a moment, or of the next one that has a place."""
-        places = self._axis.x
-        later = min((one for one in places if one >= moment), default=self._end_us)
-        return places[later] if later - moment <= _JUST_AFTER_US else places[later] - _STEP // 2
+    def _find_x(self, moment: Micros) -> int:
+        """Return the x coordinate of a time: that of the next event, or half a step before it if that is much later."""
+        positions = self._axis.x
+        next_event_us = min((event_us for event_us in positions if event_us >= moment), default=self._end_us)
+        if next_event_us - moment <= _JUST_AFTER_US:
+            return positions[next_event_us]
+        return positions[next_event_us] - _MIN_STEP // 2
 
-    def _times(self) -> None:
-        drawing, free_from, shown = self.drawing, 0, ""
+    def _draw_times(self) -> None:
+        """Label the axis, skipping labels that would repeat or overlap the previous one."""
+        drawing = self.drawing
+        next_free_x = 0
+        previous_text = ""
         for moment, x in sorted(self._axis.x.items()):
-            text, is_end = format_run_time(moment), x > drawing.width - 20
+            text = format_run_time(moment)
+            is_end = x > drawing.width - 20
             left = x - text_width(text) // (1 if is_end else 2)
-            if text != shown and left >= free_from:
+            if text != previous_text and left >= next_free_x:
                 drawing.labels.append(Label(x, 16, (text,), "time", "end" if is_end else "middle"))
                 drawing.lines.append((f"M{x} 22V{self._bottom}", "grid"))
-                free_from, shown = x + text_width(text) // 2 + 8, text
+                next_free_x = x + text_width(text) // 2 + 8
+                previous_text = text
 
-    def _lanes(self) -> None:
+    def _draw_lanes(self) -> None:
         drawing = self.drawing
         for lane in self._data.lanes:
-            y = self._y[lane.name]
+            y = self._lane_y[lane.name]
             drawing.lines.append((f"M{LEFT} {y}H{drawing.width - 2}", "lane"))
             drawing.labels.append(Label(0, y - 14, wrapped(lane.name, LEFT - 30, 1), "name", "start"))
-            offices = wrapped(self._words.listed(map(self._said, lane.offices)), LEFT - 8, 4)
+            offices = wrapped(self._captions.listed(map(self._translate, lane.offices)), LEFT - 8, 4)
             drawing.labels.append(Label(0, y + 3, offices, "offices", "start"))
 
-    def _disc(self, moment: Micros, ledger: str, sign: str, tone: str) -> None:
-        self.drawing.discs.append(Disc(self._axis.x[moment], self._y[ledger], sign, tone))
+    def _draw_disc(self, moment: Micros, ledger: str, sign: str, tone: str) -> None:
+        self.drawing.discs.append(Disc(self._axis.x[moment], self._lane_y[ledger], sign, tone))
 
-    def _arrow(self, arrow: Arrow) -> None:
-        x, here, there = self._axis.x, self._y[arrow.sender], self._y[arrow.receiver]
-        start = (x[arrow.sent_us], here)
-        self._disc(arrow.sent_us, arrow.sender, str(arrow.number or "!"), "step")
-        toward = 1 if there > here else -1
+    def _draw_arrow(self, arrow: Arrow) -> None:
+        """Draw a packet with its label, and the response if there was one."""
+        x = self._axis.x
+        sender_y = self._lane_y[arrow.sender]
+        receiver_y = self._lane_y[arrow.receiver]
+        direction = 1 if receiver_y > sender_y else -1
+
+        start = (x[arrow.sent_us], sender_y)
+        self._draw_disc(arrow.sent_us, arrow.sender, str(arrow.number or "!"), "step")
         if arrow.taken_us is None:
-            end = (start[0] + 12, there - toward * 18)
-            self.drawing.paths.append((_pointing(start, end), "packet waiting"))
+            end = (start[0] + 12, receiver_y - direction * 18)
+            self.drawing.paths.append((_build_arrow_path(start, end), "packet waiting"))
         else:
-            end = (x[arrow.taken_us], there)
+            end = (x[arrow.taken_us], receiver_y)
             tone = "refused" if arrow.is_refused else "entered"
-            self.drawing.paths.append((_pointing(start, end), f"packet {tone}"))
-            self._disc(arrow.taken_us, arrow.receiver, "cross" if arrow.is_refused else "tick", tone)
-        y = here + toward * _LANES_APART // 2
-        beside = start[0] + (end[0] - start[0]) * (y - here) // (end[1] - here)
-        self.drawing.labels.append(Label(beside - 8, y + 4, (self._said(arrow.label),), "plain", "end"))
-        if arrow.settled_us is not None:
-            back = (x[arrow.settled_us], here)
-            self.drawing.paths.append((_pointing(end, back, short=2), "answer-back"))
-            if self._is_named(arrow, arrow.settled_us):
-                beside = back[0] + (end[0] - back[0]) * (y - here) // (end[1] - here)
-                self.drawing.labels.append(Label(beside + 7, y + 4, (self._words.answer,), "offices", "start"))
+            self.drawing.paths.append((_build_arrow_path(start, end), f"packet {tone}"))
+            self._draw_disc(arrow.taken_us, arrow.receiver, "cross" if arrow.is_refused else "tick", tone)
 
-    def _titles(self, y: int) -> int:
+        label_y = sender_y + direction * _LANE_SPACING // 2
+        label_x = start[0] + (end[0] - start[0]) * (label_y - sender_y) // (end[1] - sender_y)
+        self.drawing.labels.append(Label(label_x - 8, label_y + 4, (self._translate(arrow.label),), "plain", "end"))
+
+        if arrow.settled_us is None:
+            return
+        response_end = (x[arrow.settled_us], sender_y)
+        self.drawing.paths.append((_build_arrow_path(end, response_end, end_gap=2), "answer-back"))
+        if self._has_response_label(arrow, arrow.settled_us):
+            label_x = response_end[0] + (end[0] - response_end[0]) * (label_y - sender_y) // (end[1] - sender_y)
+            self.drawing.labels.append(Label(label_x + 7, label_y + 4, (self._captions.answer,), "offices", "start"))
+
+    def _draw_titles(self, y: int) -> int:
+        """Draw a row of bars for the holders of each right, starting at `y`. Return the y below the last row."""
         drawing = self.drawing
         for row in self._data.titles:
-            name = wrapped(self._words.title_of(self._said(row.right)), LEFT - 4, 1)
+            name = wrapped(self._captions.title_of(self._translate(row.right)), LEFT - 4, 1)
             drawing.labels.append(Label(0, y + 16, name, "row", "start"))
             for span in row.spans:
-                box = self._bar(span, y, span.tone)
-                lines = wrapped(self._said(span.label), box.width * 9 // 10 - 12, 1) if box.width > 40 else ()
+                box = self._draw_bar(span, y, span.tone)
+                lines = wrapped(self._translate(span.label), box.width * 9 // 10 - 12, 1) if box.width > 40 else ()
                 drawing.labels.append(Label(box.x + 8, y + 16, lines, "on-bar", "start"))
-            y += _BAR + 8
+            y += _BAR_HEIGHT + 8
         return y
 
-    def _faults(self, y: int) -> int:
-        """Each fault is a bar with its words, in the first row that has room, and a shade where it strikes."""
-        drawing, free_from = self.drawing, list[int]()
-        if self._data.faults:
-            drawing.labels.append(Label(0, y + 16, (self._words.faults,), "row", "start"))
-        for fault in self._data.faults:
-            left, right = self._x(fault.from_us), self._x(fault.until_us)
-            lines = wrapped(self._said(fault.label), (drawing.width - LEFT) // 2, 1)
-            width = max(map(text_width, lines), default=0) + 14
-            if width <= right - left:
-                label_x, anchor, first, last = left + 8, "start", left, right
-            elif right + width <= drawing.width:
-                label_x, anchor, first, last = right + 6, "start", left, right + width
-            else:
-                label_x, anchor, first, last = left - 6, "end", left - width, right
-            row = next((row for row, free in enumerate(free_from) if free <= first), len(free_from))
-            free_from[row : row + 1] = [last + 8]
-            box = self._bar(fault, y + row * (_BAR + 6), "fault")
-            drawing.labels.append(Label(label_x, box.y + 16, lines, "on-fault", anchor))
-            top, *others = sorted(self._y[name] for name in fault.ledgers)
-            shade = (top + 24, others[0] - top - 48) if others else (top - 16, 32)
-            drawing.boxes.append(Box(box.x, shade[0], box.width, shade[1], "shade"))
-            word = self._word(fault)
-            baseline = shade[0] + 16 if others else top + 4
-            drawing.labels.append(Label(box.x + 6, baseline, word, "in-shade", "start"))
-        return y + len(free_from) * (_BAR + 6) + 4
+    def _draw_faults(self, y: int) -> int:
+        """Draw each fault as a labelled bar in the first row with space, and shade the affected lanes.
 
-    def _bar(self, span: Span, y: int, tone: str) -> Box:
-        left = self._x(span.from_us)
-        box = Box(left, y, max(4, self._x(span.until_us) - left - 2), _BAR, tone)
+        Return the y below the last row.
+        """
+        drawing = self.drawing
+        if self._data.faults:
+            drawing.labels.append(Label(0, y + 16, (self._captions.faults,), "row", "start"))
+
+        row_ends: list[int] = []
+        for fault in self._data.faults:
+            left = self._find_x(fault.from_us)
+            right = self._find_x(fault.until_us)
+            lines = wrapped(self._translate(fault.label), (drawing.width - LEFT) // 2, 1)
+            label_width = max(map(text_width, lines), default=0) + 14
+
+            # The label goes inside the bar if it fits, else to its right, else to its left.
+            occupied_left, occupied_right = left, right
+            if label_width <= right - left:
+                label_x, anchor = left + 8, "start"
+            elif right + label_width <= drawing.width:
+                label_x, anchor = right + 6, "start"
+                occupied_right += label_width
+            else:
+                label_x, anchor = left - 6, "end"
+                occupied_left -= label_width
+
+            row = next((row for row, end in enumerate(row_ends) if end <= occupied_left), len(row_ends))
+            row_ends[row : row + 1] = [occupied_right + 8]  # appends, if the row is new
+            bar = self._draw_bar(fault, y + row * (_BAR_HEIGHT + 6), "fault")
+            drawing.labels.append(Label(label_x, bar.y + 16, lines, "on-fault", anchor))
+            self._draw_shading(fault, bar)
+        return y + len(row_ends) * (_BAR_HEIGHT + 6) + 4
+
+    def _draw_shading(self, fault: Span, bar: Box) -> None:
+        """Shade the lane of the faulty ledger, or the gap between two lanes for a fault of their relayers."""
+        upper_y, *lower_ys = sorted(self._lane_y[name] for name in fault.ledgers)
+        if lower_ys:
+            top = upper_y + 24
+            height = lower_ys[0] - upper_y - 48
+            baseline = top + 16
+        else:
+            top = upper_y - 16
+            height = 32
+            baseline = upper_y + 4
+        self.drawing.boxes.append(Box(bar.x, top, bar.width, height, "shade"))
+        self.drawing.labels.append(Label(bar.x + 6, baseline, self._wrap_fault_label(fault), "in-shade", "start"))
+
+    def _draw_bar(self, span: Span, y: int, tone: str) -> Box:
+        left = self._find_x(span.from_us)
+        box = Box(left, y, max(4, self._find_x(span.until_us) - left - 2), _BAR_HEIGHT, tone)
         self.drawing.boxes.append(box)
         return box
 
 
-def _pointing(start: tuple[int, int], end: tuple[int, int], short: int = RADIUS + 2) -> str:
-    """An arrow that leaves a disc and stops `short` of its end."""
+def _build_arrow_path(start: tuple[int, int], end: tuple[int, int], end_gap: int = RADIUS + 2) -> str:
+    """Return the SVG path of an arrow that starts at the edge of a disc and stops `end_gap` before `end`."""
     length = hypot(end[0] - start[0], end[1] - start[1])
     dx, dy = (end[0] - start[0]) / length, (end[1] - start[1]) / length
-    x, y = end[0] - dx * short, end[1] - dy * short
+    x, y = end[0] - dx * end_gap, end[1] - dy * end_gap
     barbs = [(x - 9 * dx + side * 4.5 * dy, y - 9 * dy - side * 4.5 * dx) for side in (1, -1)]
     return (
         f"M{start[0] + dx * RADIUS:.1f} {start[1] + dy * RADIUS:.1f}L{x:.1f} {y:.1f}"

@@ -35,65 +35,67 @@ from ipchain.report.data.latency import CURVE, POINTS, SLOWEST, Fate, Group, Lat
 from ipchain.report.document.blocks import Figure, Table
 from ipchain.report.page.words import Localizer
 
-_GROUPS: Final[dict[Group, str]] = {
+_GROUP_NAME_KEYS: Final[dict[Group, str]] = {
     "all": "charts.latency_all",
     "outside-faults": "charts.latency_outside",
     "during-faults": "charts.latency_during",
 }
 
-_FATES: Final[tuple[tuple[Fate, str, str, str], ...]] = (
+_OUTCOME_STYLES: Final[tuple[tuple[Fate, str, str, str], ...]] = (
     ("final", "dot", "s0", "charts.fate_final"),
     ("refused", "cross", "s1", "charts.fate_refused"),
     ("open", "up", "s3", "charts.fate_open"),
 )
-"""The shape, CSS class and name of each outcome."""
+"""Each outcome of a request, with its shape, its CSS class and the key of its name."""
 
 ROWS: Final = 40
 """The most groups to draw; the table lists all."""
 
 
 def latency_distribution(latency: Latency, words: Localizer) -> Figure:
-    """The share of requests that were final within a time: all of them, outside faults, and during faults."""
-    shown = [spread for spread in latency.spreads if spread.group in _GROUPS and spread.samples]
+    """Chart the cumulative distribution of latency: for all requests, outside faults, and during faults."""
+    spreads = [spread for spread in latency.spreads if spread.group in _GROUP_NAME_KEYS and spread.samples]
     title = words.say("charts.latency_distribution_title")
-    finding = _finding(latency, words)
-    drawn = [
-        Curve(words.say(_GROUPS[spread.group]), spread.curve_us, spread.curve_ranks, spread.samples) for spread in shown
+    finding = _summarise_distribution(latency, words)
+
+    distributions = [
+        Curve(words.say(_GROUP_NAME_KEYS[spread.group]), spread.curve_us, spread.curve_ranks, spread.samples)
+        for spread in spreads
     ]
-    whole = latency.spreads[0]
-    marks = [
-        (name, value)
-        for name, value in (("p50", whole.p50_us), ("p95", whole.p95_us), ("p99", whole.p99_us))
-        if value is not None
-    ]
-    svg = drawing(
-        "latency-distribution", title, finding, *curves(drawn, marks, words.say("charts.latency_axis"), words)
-    )
-    note = words.sentences(
-        words.say("charts.latency_from_due"),
-        words.say("charts.latency_no_p99", needed=P99_NEEDS) if 0 < whole.samples < P99_NEEDS else "",
-        words.say("charts.latency_open_counted", requests=phrases.requests(words, whole.open)) if whole.open else "",
-        words.say("charts.latency_curve", points=CURVE) if any(one.samples > CURVE for one in shown) else "",
-        words.say("charts.note_warm_up", length=words.length(latency.warm_up_us)) if latency.warm_up_us else "",
-    )
-    return Figure("latency-distribution", title, finding, svg, _table(shown, words), note)
+    overall = latency.spreads[0]
+    percentiles = (("p50", overall.p50_us), ("p95", overall.p95_us), ("p99", overall.p99_us))
+    marks = [(name, value) for name, value in percentiles if value is not None]
+    size, content = curves(distributions, marks, words.say("charts.latency_axis"), words)
+    svg = drawing("latency-distribution", title, finding, size, content)
+
+    notes = [words.say("charts.latency_from_due")]
+    if 0 < overall.samples < P99_NEEDS:
+        notes.append(words.say("charts.latency_no_p99", needed=P99_NEEDS))
+    if overall.open:
+        notes.append(words.say("charts.latency_open_counted", requests=phrases.requests(words, overall.open)))
+    if any(spread.samples > CURVE for spread in spreads):
+        notes.append(words.say("charts.latency_curve", points=CURVE))
+    if latency.warm_up_us:
+        notes.append(words.say("charts.note_warm_up", length=words.length(latency.warm_up_us)))
+    note = words.sentences(*notes)
+    return Figure("latency-distribution", title, finding, svg, _build_percentile_table(spreads, words), note)
 
 
 def latency_by_cut(latency: Latency, words: Localizer) -> Figure:
-    """Median, 95th percentile and maximum latency by faults, by verb and by office."""
-    shown = [spread for spread in latency.spreads if spread.samples]
+    """Chart the median, 95th percentile and maximum of latency: with and without faults, by verb, and by office."""
+    spreads = [spread for spread in latency.spreads if spread.samples]
     title = words.say("charts.latency_cut_title")
-    finding = _cut_finding(latency, words)
+    finding = _summarise_offices(latency, words)
     note = words.sentences(
         words.say("charts.latency_cut_marks"),
-        words.say("charts.note_first_rows", shown=ROWS, of=len(shown)) if len(shown) > ROWS else "",
+        words.say("charts.note_first_rows", shown=ROWS, of=len(spreads)) if len(spreads) > ROWS else "",
     )
-    svg = drawing("latency-cuts", title, finding, *_cuts(shown[:ROWS], words))
-    return Figure("latency-cuts", title, finding, svg, _table(shown, words), note)
+    svg = drawing("latency-cuts", title, finding, *_draw_breakdown(spreads[:ROWS], words))
+    return Figure("latency-cuts", title, finding, svg, _build_percentile_table(spreads, words), note)
 
 
 def latency_over_time(latency: Latency, words: Localizer) -> Figure:
-    """A scatter plot of latency against due time, with each request's outcome."""
+    """Plot each request's latency against its due time, marked by its outcome."""
     points = latency.points
     title = words.say("charts.latency_points_title")
     finding = words.say(
@@ -102,79 +104,78 @@ def latency_over_time(latency: Latency, words: Localizer) -> Figure:
         refused=latency.refused,
         open=latency.open,
     )
-    rule = ""
+    sampling_note = ""
     if points.of > len(points.due_us):
-        rule = words.say("charts.latency_points_thinned", shown=POINTS, of=points.of, slowest=SLOWEST)
-    note = words.sentences(rule, phrases.faults(words, latency.bands))
-    svg = drawing("latency-points", title, finding, *_scatter(latency, words))
-    return Figure("latency-points", title, finding, svg, _fates_table(latency, words), note)
+        sampling_note = words.say("charts.latency_points_thinned", shown=POINTS, of=points.of, slowest=SLOWEST)
+    note = words.sentences(sampling_note, phrases.faults(words, latency.bands))
+    svg = drawing("latency-points", title, finding, *_draw_scatter(latency, words))
+    return Figure("latency-points", title, finding, svg, _build_outcome_table(latency, words), note)
 
 
 # ---- sentences and tables -----------------------------------------------------------------------
 
 
-def _finding(latency: Latency, words: Localizer) -> str:
-    whole = latency.spreads[0]
-    if whole.p50_us is None or whole.p95_us is None:
+def _summarise_distribution(latency: Latency, words: Localizer) -> str:
+    overall = latency.spreads[0]
+    if overall.p50_us is None or overall.p95_us is None:
         return words.say("charts.latency_nothing")
-    half, most = words.length(whole.p50_us), words.length(whole.p95_us)
-    said = words.say(
-        "charts.latency_finding", requests=phrases.requests(words, whole.samples), half=half, nearly_all=most
-    )
-    cuts = {spread.group: spread for spread in latency.spreads}
-    inside, outside = cuts.get("during-faults"), cuts.get("outside-faults")
-    if inside is None or outside is None or inside.p95_us is None or outside.p95_us is None:
-        return said
-    return words.sentences(
-        said,
-        words.say(
-            "charts.latency_faults_finding", inside=words.length(inside.p95_us), outside=words.length(outside.p95_us)
-        ),
+    summary = words.say(
+        "charts.latency_finding",
+        requests=phrases.requests(words, overall.samples),
+        half=words.length(overall.p50_us),
+        nearly_all=words.length(overall.p95_us),
     )
 
+    p95_by_group = {spread.group: spread.p95_us for spread in latency.spreads}
+    during_us = p95_by_group.get("during-faults")
+    outside_us = p95_by_group.get("outside-faults")
+    if during_us is None or outside_us is None:
+        return summary
+    comparison = words.say(
+        "charts.latency_faults_finding", inside=words.length(during_us), outside=words.length(outside_us)
+    )
+    return words.sentences(summary, comparison)
 
-def _cut_finding(latency: Latency, words: Localizer) -> str:
+
+def _summarise_offices(latency: Latency, words: Localizer) -> str:
     offices = [(spread.p95_us, spread.name) for spread in latency.spreads if spread.group == "office" if spread.p95_us]
     if not offices:
         return words.say("charts.latency_nothing")
-    (slowest, where), (fastest, there) = max(offices), min(offices)
-    if where == there:
-        return words.say("charts.latency_one_office", office=where, slowest=words.length(slowest))
+
+    slowest_us, slowest_office = max(offices)
+    fastest_us, fastest_office = min(offices)
+    if slowest_office == fastest_office:
+        return words.say("charts.latency_one_office", office=slowest_office, slowest=words.length(slowest_us))
     return words.say(
         "charts.latency_offices",
-        office=where,
-        slowest=words.length(slowest),
-        other=there,
-        fastest=words.length(fastest),
+        office=slowest_office,
+        slowest=words.length(slowest_us),
+        other=fastest_office,
+        fastest=words.length(fastest_us),
     )
 
 
-def _name(spread: Spread, words: Localizer) -> str:
-    key = _GROUPS.get(spread.group)
+def _name_group(spread: Spread, words: Localizer) -> str:
+    key = _GROUP_NAME_KEYS.get(spread.group)
     if key is not None:
         return words.say(key)
     return words.word("verb", spread.name) if spread.group == "verb" else spread.name
 
 
-def _table(spreads: Sequence[Spread], words: Localizer) -> Table:
-    def time(value: Micros | None) -> str:
+def _build_percentile_table(spreads: Sequence[Spread], words: Localizer) -> Table:
+    def format_latency(value: Micros | None) -> str:
         return words.say("charts.too_few") if value is None else words.length(value)
 
+    rows = []
+    for spread in spreads:
+        latencies = map(format_latency, (spread.p50_us, spread.p95_us, spread.p99_us, spread.most_us))
+        rows.append((_name_group(spread, words), words.number(spread.samples), *latencies))
+
     head = ("charts.latency_cut", "charts.samples", "charts.p50", "charts.p95", "charts.p99", "charts.greatest")
-    return Table(
-        tuple(words.say(key) for key in head),
-        tuple(
-            (
-                _name(spread, words),
-                words.number(spread.samples),
-                *(time(value) for value in (spread.p50_us, spread.p95_us, spread.p99_us, spread.most_us)),
-            )
-            for spread in spreads
-        ),
-    )
+    return Table(tuple(words.say(key) for key in head), tuple(rows))
 
 
-def _fates_table(latency: Latency, words: Localizer) -> Table:
+def _build_outcome_table(latency: Latency, words: Localizer) -> Table:
     counts = {
         "final": latency.points.of - latency.refused - latency.open,
         "refused": latency.refused,
@@ -182,68 +183,71 @@ def _fates_table(latency: Latency, words: Localizer) -> Table:
     }
     return Table(
         (words.say("charts.fate"), words.say("charts.count")),
-        tuple((words.say(key), words.number(counts[fate])) for fate, _, _, key in _FATES),
+        tuple((words.say(key), words.number(counts[outcome])) for outcome, _, _, key in _OUTCOME_STYLES),
     )
 
 
 # ---- drawings -----------------------------------------------------------------------------------
 
 
-def _cuts(spreads: Sequence[Spread], words: Localizer) -> tuple[tuple[int, float], Markup]:
-    """Rows: a thick line from the median to the 95th percentile, a thin one to the greatest."""
+def _draw_breakdown(spreads: Sequence[Spread], words: Localizer) -> tuple[tuple[int, float], Markup]:
+    """Draw a row per group: a thick line from the median to the 95th percentile, and a thin one to the maximum."""
     values = [value for spread in spreads for value in (spread.p50_us, spread.most_us) if value]
     axis = log_range(min(values, default=MILLISECOND), max(values, default=SECOND))
-    left = 12 + min(200, max((width_of(_name(spread, words)) for spread in spreads), default=LEFT))
+    left = 12 + min(200, max((width_of(_name_group(spread, words)) for spread in spreads), default=LEFT))
     panel = Panel(left, WIDTH - RIGHT, 4, 4 + 26 * len(spreads))
     scale = Log(axis.low, axis.high, panel.left, panel.right)
+
     parts = [axis_below(panel, scale, [(value, span(value)) for value in axis.ticks], words.say("charts.latency_axis"))]
     for row, spread in enumerate(spreads):
         y = panel.top + 26 * row + 13
-        half, most, last = (scale.at(value or 0) for value in (spread.p50_us, spread.p95_us, spread.most_us))
+        p50_x, p95_x, max_x = (scale.at(value or 0) for value in (spread.p50_us, spread.p95_us, spread.most_us))
         if row and spread.group != spreads[row - 1].group and "faults" not in spread.group:
             parts.append(line(0, y - 13, panel.right, y - 13, "grid"))
         parts.extend(
             (
-                text(0, y, fitted(_name(spread, words), left - 8), "name"),
-                line(half, y, last, y, "thin s0"),
-                line(half, y, most, y, "thick s0"),
-                element("path", d=shapes([(half, y)], SHAPES["dot"]), class_=class_of("dot", "s0")),
-                element("path", d=shapes([(most, y)], SHAPES["bar"]), class_=class_of("bar", "s0")),
-                element("path", d=shapes([(last, y)], SHAPES["ring"]), class_=class_of("ring", "s0")),
+                text(0, y, fitted(_name_group(spread, words), left - 8), "name"),
+                line(p50_x, y, max_x, y, "thin s0"),
+                line(p50_x, y, p95_x, y, "thick s0"),
+                element("path", d=shapes([(p50_x, y)], SHAPES["dot"]), class_=class_of("dot", "s0")),
+                element("path", d=shapes([(p95_x, y)], SHAPES["bar"]), class_=class_of("bar", "s0")),
+                element("path", d=shapes([(max_x, y)], SHAPES["ring"]), class_=class_of("ring", "s0")),
             )
         )
     return (WIDTH, panel.bottom + AXIS), group(parts)
 
 
-def _scatter(latency: Latency, words: Localizer) -> tuple[tuple[int, float], Markup]:
+def _draw_scatter(latency: Latency, words: Localizer) -> tuple[tuple[int, float], Markup]:
     points = latency.points
-    took = [value for value in points.took_us if value > 0]
-    axis = log_range(min(took, default=MILLISECOND), max(took, default=SECOND))
-    over_time = Panel(LEFT, WIDTH - RIGHT, 0, 0).over_time(0, latency.ended_us)
-    names = band_names(latency.bands, over_time, 0)
-    top = names.height + TITLE
+    latencies_us = [value for value in points.took_us if value > 0]
+    axis = log_range(min(latencies_us, default=MILLISECOND), max(latencies_us, default=SECOND))
+    x_scale = Panel(LEFT, WIDTH - RIGHT, 0, 0).over_time(0, latency.ended_us)
+    fault_labels = band_names(latency.bands, x_scale, 0)
+    top = fault_labels.height + TITLE
     panel = Panel(LEFT, WIDTH - RIGHT, top, top + 220)
-    scale = Log(axis.low, axis.high, panel.bottom, panel.top)
+    y_scale = Log(axis.low, axis.high, panel.bottom, panel.top)
+
     parts = [
-        names.svg,
-        shading(latency.bands, over_time, names.height, panel.bottom),
-        time_axis(panel, over_time, words.say("charts.due_at")),
-        axis_left(panel, scale, [(value, span(value)) for value in axis.ticks], words.say("charts.latency_axis")),
+        fault_labels.svg,
+        shading(latency.bands, x_scale, fault_labels.height, panel.bottom),
+        time_axis(panel, x_scale, words.say("charts.due_at")),
+        axis_left(panel, y_scale, [(value, span(value)) for value in axis.ticks], words.say("charts.latency_axis")),
     ]
-    samples = []
-    for fate, shape, class_, key in _FATES:
-        places: list[XY] = [
-            (over_time.at(due), scale.at(length))
-            for due, length, became in zip(points.due_us, points.took_us, points.fates, strict=True)
-            if became == fate
+    legend_entries = []
+    for outcome, shape, class_, key in _OUTCOME_STYLES:
+        positions: list[XY] = [
+            (x_scale.at(due_us), y_scale.at(latency_us))
+            for due_us, latency_us, point_outcome in zip(points.due_us, points.took_us, points.fates, strict=True)
+            if point_outcome == outcome
         ]
-        if not places:
+        if not positions:
             continue
         if shape == "dot":
-            parts.append(element("path", d=dots(places), class_=f"dots {class_}"))
-            samples.append((dot_sample(class_), words.say(key)))
+            parts.append(element("path", d=dots(positions), class_=f"dots {class_}"))
+            legend_entries.append((dot_sample(class_), words.say(key)))
         else:
-            parts.append(element("path", d=shapes(places, SHAPES[shape]), class_=class_of(shape, class_)))
-            samples.append((shape_sample(shape, class_), words.say(key)))
-    keys, height = legend(samples, panel.bottom + AXIS + 4)
-    return (WIDTH, panel.bottom + AXIS + 4 + height), group([*parts, keys])
+            parts.append(element("path", d=shapes(positions, SHAPES[shape]), class_=class_of(shape, class_)))
+            legend_entries.append((shape_sample(shape, class_), words.say(key)))
+
+    legend_svg, legend_height = legend(legend_entries, panel.bottom + AXIS + 4)
+    return (WIDTH, panel.bottom + AXIS + 4 + legend_height), group([*parts, legend_svg])

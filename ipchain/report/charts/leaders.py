@@ -16,70 +16,75 @@ from ipchain.report.data.leaders import Leaders
 from ipchain.report.document.blocks import Figure, Table
 from ipchain.report.page.words import Localizer
 
-_LANE = 28
+_LANE_HEIGHT = 28
 
-_SAID: Final[Mapping[RoundWord, tuple[str, str, str]]] = {
+_ROUND_KEYS: Final[Mapping[RoundWord, tuple[str, str, str]]] = {
     "term": ("charts.leaders_terms", "charts.term", "charts.highest_term"),
     "view": ("charts.leaders_views", "charts.view", "charts.highest_view"),
     "round": ("charts.leaders_rounds", "charts.round", "charts.highest_round"),
     "turn": ("charts.leaders_turns", "charts.turn", "charts.highest_turn"),
 }
-"""The keys of the note, column and legend for each protocol's word for a round."""
+"""For each protocol's word for a round: the sentence keys of the note, the table column and the legend."""
 
 
 def leaders_over_time(leaders: Leaders, words: Localizer) -> Figure:
-    """The periods of leadership over the run."""
+    """Chart which office was the leader when."""
     title = words.say("charts.leaders_title")
-    finding = _finding(leaders, words)
-    shown = len(leaders.reigns)
+    finding = _summarise(leaders, words)
+    drawn_count = len(leaders.reigns)
     note = words.sentences(
-        words.say(_SAID[leaders.round_word][0]),
-        words.say("charts.note_first_rows", shown=shown, of=leaders.reigns_of) if shown < leaders.reigns_of else "",
+        words.say(_ROUND_KEYS[leaders.round_word][0]),
+        words.say("charts.note_first_rows", shown=drawn_count, of=leaders.reigns_of)
+        if drawn_count < leaders.reigns_of
+        else "",
         phrases.faults(words, leaders.bands),
     )
-    svg = drawing("leaders-lanes", title, finding, *_lanes(leaders, words))
-    return Figure("leaders-lanes", title, finding, svg, _table(leaders, words), note)
+    svg = drawing("leaders-lanes", title, finding, *_draw_lanes(leaders, words))
+    return Figure("leaders-lanes", title, finding, svg, _build_table(leaders, words), note)
 
 
 def leading_shares(leaders: Leaders, words: Localizer) -> Figure:
-    """Each office's share of the time as leader, and the share without a leader."""
-    parts = [
-        Portion(office, led, words.length(led)) for office, led in zip(leaders.offices, leaders.led_us, strict=True)
+    """Chart each office's share of the time as leader, and the share without a leader."""
+    portions = [
+        Portion(office, led_us, words.length(led_us))
+        for office, led_us in zip(leaders.offices, leaders.led_us, strict=True)
     ]
-    parts.append(Portion(words.say("charts.nobody"), leaders.vacant_us, words.length(leaders.vacant_us)))
-    return share_bar("leaders-shares", words.say("charts.leaders_shares_title"), parts, words)
+    portions.append(Portion(words.say("charts.nobody"), leaders.vacant_us, words.length(leaders.vacant_us)))
+    return share_bar("leaders-shares", words.say("charts.leaders_shares_title"), portions, words)
 
 
-def _finding(leaders: Leaders, words: Localizer) -> str:
-    ruling = [(time, office) for time, office in zip(leaders.led_us, leaders.offices, strict=True) if time]
-    if not ruling:
+def _summarise(leaders: Leaders, words: Localizer) -> str:
+    times_in_lead = [(led_us, office) for led_us, office in zip(leaders.led_us, leaders.offices, strict=True) if led_us]
+    if not times_in_lead:
         return words.say("charts.leaders_none")
+
     # On a tie, take the first office of the scenario.
-    time, office = max(ruling, key=lambda one: one[0])
-    share = words.share(time / max(1, leaders.ended_us))
-    if len(ruling) == 1:
-        said = words.say("charts.leaders_one", office=office, share=share)
+    longest_us, office = max(times_in_lead, key=lambda pair: pair[0])
+    share = words.share(longest_us / max(1, leaders.ended_us))
+    if len(times_in_lead) == 1:
+        summary = words.say("charts.leaders_one", office=office, share=share)
     else:
-        said = words.say("charts.leaders_several", count=len(ruling), office=office, share=share)
+        summary = words.say("charts.leaders_several", count=len(times_in_lead), office=office, share=share)
+
     if leaders.longest_vacant is None:
-        return words.sentences(said, words.say("charts.leaders_always"))
-    first, last = leaders.longest_vacant
-    vacant = words.say(
+        return words.sentences(summary, words.say("charts.leaders_always"))
+    since_us, until_us = leaders.longest_vacant
+    vacancy = words.say(
         "charts.leaders_vacant",
         total=words.length(leaders.vacant_us),
-        longest=words.length(last - first),
-        at=words.time(first),
+        longest=words.length(until_us - since_us),
+        at=words.time(since_us),
     )
-    return words.sentences(said, vacant)
+    return words.sentences(summary, vacancy)
 
 
-def _table(leaders: Leaders, words: Localizer) -> Table:
-    round_word = words.say(_SAID[leaders.round_word][1])
+def _build_table(leaders: Leaders, words: Localizer) -> Table:
+    round_word = words.say(_ROUND_KEYS[leaders.round_word][1])
     nobody = words.say("charts.nobody")
     rows: list[tuple[Micros, Micros, str, str]] = [
-        (led.since_us, led.until_us, led.office, words.number(led.round)) for led in leaders.reigns
+        (reign.since_us, reign.until_us, reign.office, words.number(reign.round)) for reign in leaders.reigns
     ]
-    rows += [(first, last, nobody, "") for first, last in leaders.vacancies]
+    rows += [(since_us, until_us, nobody, "") for since_us, until_us in leaders.vacancies]
     return Table(
         (
             words.say("charts.from"),
@@ -89,60 +94,68 @@ def _table(leaders: Leaders, words: Localizer) -> Table:
             words.say("charts.length"),
         ),
         tuple(
-            (milliseconds(first), milliseconds(last), who, round_, words.length(last - first))
-            for first, last, who, round_ in sorted(rows)
+            (milliseconds(since_us), milliseconds(until_us), leader, round_, words.length(until_us - since_us))
+            for since_us, until_us, leader, round_ in sorted(rows)
         ),
     )
 
 
-def _lanes(leaders: Leaders, words: Localizer) -> tuple[tuple[int, float], Markup]:
+def _draw_lanes(leaders: Leaders, words: Localizer) -> tuple[tuple[int, float], Markup]:
     nobody = words.say("charts.nobody")
     left = 12 + max(LEFT - 12, width_of(nobody))
-    scale = Panel(left, WIDTH - RIGHT, 0, 0).over_time(0, leaders.ended_us)
-    names = band_names(leaders.bands, scale, 0)
-    rounds = Panel(left, WIDTH - RIGHT, names.height + TITLE, names.height + TITLE + 50)
-    top = rounds.bottom + 10
+    x_scale = Panel(left, WIDTH - RIGHT, 0, 0).over_time(0, leaders.ended_us)
+    fault_labels = band_names(leaders.bands, x_scale, 0)
+    rounds_panel = Panel(left, WIDTH - RIGHT, fault_labels.height + TITLE, fault_labels.height + TITLE + 50)
+    top = rounds_panel.bottom + 10
     lanes = (*leaders.offices, nobody)
-    panel = Panel(left, WIDTH - RIGHT, top, top + _LANE * len(lanes))
+    panel = Panel(left, WIDTH - RIGHT, top, top + _LANE_HEIGHT * len(lanes))
+
     parts: list[Markup] = [
-        names.svg,
-        shading(leaders.bands, scale, names.height, panel.bottom),
-        time_axis(Panel(panel.left, panel.right, rounds.top, panel.bottom), scale, words.say("charts.time_of_run")),
-        _rounds(leaders, scale, rounds, words),
+        fault_labels.svg,
+        shading(leaders.bands, x_scale, fault_labels.height, panel.bottom),
+        time_axis(
+            Panel(panel.left, panel.right, rounds_panel.top, panel.bottom), x_scale, words.say("charts.time_of_run")
+        ),
+        _draw_rounds(leaders, x_scale, rounds_panel, words),
     ]
     for row, name in enumerate(lanes):
-        y = top + _LANE * (row + 0.5)
-        parts.extend(
-            (line(left, y, panel.right, y, "base"), text(0, y, name, "name" if row < len(lanes) - 1 else "quiet"))
-        )
-    seat = {office: row for row, office in enumerate(leaders.offices)}
-    for led in leaders.reigns:
-        first, last = scale.at(led.since_us), scale.at(led.until_us)
-        y = top + _LANE * (seat[led.office] + 0.5)
-        parts.append(rect(first, y - 10, last - first, 20, "fill s0"))
-        said = fitted(words.number(led.round), last - first - 6)
-        if said == words.number(led.round):
-            parts.append(text((first + last) / 2, y, said, "inside", "middle"))
-    y = top + _LANE * (len(lanes) - 0.5)
+        y = top + _LANE_HEIGHT * (row + 0.5)
+        parts.append(line(left, y, panel.right, y, "base"))
+        parts.append(text(0, y, name, "name" if row < len(lanes) - 1 else "quiet"))
+
+    row_of = {office: row for row, office in enumerate(leaders.offices)}
+    for reign in leaders.reigns:
+        start_x = x_scale.at(reign.since_us)
+        end_x = x_scale.at(reign.until_us)
+        y = top + _LANE_HEIGHT * (row_of[reign.office] + 0.5)
+        parts.append(rect(start_x, y - 10, end_x - start_x, 20, "fill s0"))
+        label = words.number(reign.round)
+        if fitted(label, end_x - start_x - 6) == label:
+            parts.append(text((start_x + end_x) / 2, y, label, "inside", "middle"))
+
+    y = top + _LANE_HEIGHT * (len(lanes) - 0.5)
     parts.extend(
-        rect(scale.at(first), y - 10, scale.at(last) - scale.at(first), 20, "fill s7")
-        for first, last in leaders.vacancies
+        rect(x_scale.at(since_us), y - 10, x_scale.at(until_us) - x_scale.at(since_us), 20, "fill s7")
+        for since_us, until_us in leaders.vacancies
     )
     return (WIDTH, panel.bottom + AXIS), group(parts)
 
 
-def _rounds(leaders: Leaders, scale: Linear, panel: Panel, words: Localizer) -> Markup:
-    """The highest term or view that any office had entered, as a step line."""
-    title = words.say(_SAID[leaders.round_word][2])
+def _draw_rounds(leaders: Leaders, x_scale: Linear, panel: Panel, words: Localizer) -> Markup:
+    """Draw the highest term or view that any office had entered, as a step line."""
+    title = words.say(_ROUND_KEYS[leaders.round_word][2])
     parts = [text(0, panel.top - LINE, title, "quiet")]
     if leaders.rounds.values:
-        high = max(1, leaders.rounds.values[-1])
-        up = Linear(0, high, panel.bottom, panel.top + 6)
-        points = [(scale.at(0), up.at(0))]
+        highest_round = max(1, leaders.rounds.values[-1])
+        y_scale = Linear(0, highest_round, panel.bottom, panel.top + 6)
+        points = [(x_scale.at(0), y_scale.at(0))]
         points += [
-            (scale.at(at), up.at(value)) for at, value in zip(leaders.rounds.at_us, leaders.rounds.values, strict=True)
+            (x_scale.at(at_us), y_scale.at(value))
+            for at_us, value in zip(leaders.rounds.at_us, leaders.rounds.values, strict=True)
         ]
-        points.append((scale.stop, points[-1][1]))
+        points.append((x_scale.stop, points[-1][1]))
         parts.append(element("path", d=steps(points), class_="line s0"))
-        parts.extend(text(panel.left - 6, up.at(value), words.number(value), "tick", "end") for value in (0, high))
+        parts.extend(
+            text(panel.left - 6, y_scale.at(value), words.number(value), "tick", "end") for value in (0, highest_round)
+        )
     return group(parts)

@@ -1,6 +1,6 @@
-"""Markers for events and request outcomes. They differ in shape as well as colour.
+"""Chart markers for events and request outcomes. They differ in shape as well as colour.
 
-Each is a path relative to its centre, about eight units wide.
+Each is an SVG path relative to its centre, about eight units wide.
 """
 
 from types import MappingProxyType
@@ -22,11 +22,11 @@ SHAPES: Final = MappingProxyType(
         "star": "m0-6l1.6 4.2h4.4l-3.5 2.8l1.3 4.4l-3.8-2.6l-3.8 2.6l1.3-4.4l-3.5-2.8h4.4z",
     }
 )
-"""By name; `ring`, `cross`, `plus`, `bar` and `bars` are lines, the others are filled."""
+"""The path of each shape by name. `ring`, `cross`, `plus`, `bar` and `bars` are stroked; the others are filled."""
 
 LINES: Final = frozenset(("ring", "cross", "plus", "bar", "bars"))
 
 
 def class_of(shape: str, colour: str) -> str:
-    """The class of a shape: how it is painted, and its colour."""
+    """Return a marker's CSS classes: stroked or filled, and its colour."""
     return f"{'stroked' if shape in LINES else 'filled'} {colour}"

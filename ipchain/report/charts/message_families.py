@@ -11,7 +11,7 @@ from msgspec import Struct
 
 
 class Family(Struct, frozen=True):
-    """Messages that do one thing. `series` is the number of its colour and dashes."""
+    """Messages with the same purpose. `series` selects the colour and dashes, and `key` is the name's sentence key."""
 
     id: str
     series: int
@@ -29,7 +29,7 @@ FAMILIES: Final = (
     Family("other", 7, "charts.family_other"),
 )
 
-_BY_KIND: Final = MappingProxyType(
+_FAMILY_BY_KIND: Final = MappingProxyType(
     {
         "Relay": "entry",
         "AppendEntries": "proposal",
@@ -73,13 +73,16 @@ _BY_KIND: Final = MappingProxyType(
 
 
 def family_of(kind: str) -> int:
-    """The index in `FAMILIES` for a kind of message."""
-    wanted = _BY_KIND.get(kind, "other")
-    return next(place for place, family in enumerate(FAMILIES) if family.id == wanted)
+    """Return the index in `FAMILIES` of the family that a kind of message belongs to."""
+    family_id = _FAMILY_BY_KIND.get(kind, "other")
+    return next(index for index, family in enumerate(FAMILIES) if family.id == family_id)
 
 
 class Mark(Struct, frozen=True):
-    """Something an office did. `name` is the key of its name, `tells` of a sentence with the facts named in `facts`."""
+    """The marker for an event at an office.
+
+    `name` is the sentence key of its name. `tells` is the key of its description, whose placeholders are `facts`.
+    """
 
     id: str
     shape: str
@@ -105,11 +108,11 @@ MARKS: Final = (
     Mark("rejected", "up", 1, "charts.mark_rejected", "charts.tells_rejected", ("sender", "kind", "reason")),
     Mark("contradicted", "up", 7, "charts.mark_contradicted", "charts.tells_contradicted", ("against",)),
 )
-"""In the order in which the legend shows them; the facts are in the order of `Marks.says`."""
+"""In the order of the legend. Each mark's facts are in the order of `Marks.says`."""
 
 MARK_BY_ID: Final = MappingProxyType({mark.id: mark for mark in MARKS})
 
 STOPS: Final = MappingProxyType({"stopped": "down", "halted": "down", "paused": "down"})
-"""Marks after which an office does nothing, with the class of its lane."""
+"""The marks after which an office is inactive, each with the CSS class of its lane."""
 
 GOES_ON: Final = frozenset(("started", "resumed"))

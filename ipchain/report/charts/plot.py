@@ -19,22 +19,22 @@ from ipchain.report.data.series import Band
 WIDTH: Final = 640
 LEFT: Final = 66
 RIGHT: Final = 30
-"""Room beside a panel: for `1,000` and for half of the last tick's label."""
+"""The margins beside a panel: wide enough for `1,000` on the left, and for half a tick label on the right."""
 
 LINE: Final = 22
 """Height of one line of text."""
 
 TITLE: Final = 34
-"""Height above a panel whose left axis says what it shows."""
+"""Height of the space above a panel for the title of its y axis."""
 
 AXIS: Final = 52
-"""Height of an axis below a panel: its ticks, and a line that says what they are."""
+"""Height of the x axis below a panel: its tick labels and its title."""
 
 TICK: Final = 10
 """The distance from a panel to its tick labels, clear of the left axis's lowest label."""
 
-_BAND_ROWS: Final = 3
-_SAMPLE: Final = 30
+_MAX_LABEL_ROWS: Final = 3
+_SWATCH_WIDTH: Final = 30
 
 
 class Panel(Struct, frozen=True):
@@ -46,130 +46,128 @@ class Panel(Struct, frozen=True):
     bottom: float
 
     def over_time(self, low: Micros, high: Micros) -> Linear:
-        """The scale of moments along this panel."""
+        """Return the scale that maps this time range onto the panel's width."""
         return Linear(low, max(high, low + 1), self.left, self.right)
 
 
-def time_axis(panel: Panel, scale: Linear, says: str) -> Markup:
-    """The time axis: round ticks, grid lines and a title."""
+def time_axis(panel: Panel, scale: Linear, title: str) -> Markup:
+    """Draw a time axis with round ticks, grid lines and a title."""
     low, high = int(scale.low), int(scale.high)
     step = time_step(low, high, 5)
-    return axis_below(panel, scale, [(at, moment(at, step)) for at in time_ticks(low, high, 5)], says)
+    return axis_below(panel, scale, [(at_us, moment(at_us, step)) for at_us in time_ticks(low, high, 5)], title)
 
 
-def axis_below(panel: Panel, scale: Scale, ticks: Sequence[tuple[float, str]], says: str) -> Markup:
-    """Named ticks under the panel, with a grid line each; a name that would touch the one before is left out."""
+def axis_below(panel: Panel, scale: Scale, ticks: Sequence[tuple[float, str]], title: str) -> Markup:
+    """Draw the x axis with its grid lines and title. A tick label that would touch the previous one is omitted."""
     parts: list[Markup] = []
-    free = -float("inf")
-    for value, name in ticks:
-        place = scale.at(value)
-        parts.append(line(place, panel.top, place, panel.bottom, "grid"))
-        half = width_of(name) / 2
-        if place - half >= free and place + half <= WIDTH:
-            parts.append(text(place, panel.bottom + TICK, name, "tick", "middle", "under"))
-            free = place + half + 6
-    parts.extend(
-        (
-            line(panel.left, panel.bottom, panel.right, panel.bottom, "axis"),
-            text(panel.right, panel.bottom + TICK + LINE, says, "quiet", "end", "under"),
-        )
-    )
+    next_free_x = -float("inf")
+    for value, label in ticks:
+        x = scale.at(value)
+        parts.append(line(x, panel.top, x, panel.bottom, "grid"))
+        half_width = width_of(label) / 2
+        if x - half_width >= next_free_x and x + half_width <= WIDTH:
+            parts.append(text(x, panel.bottom + TICK, label, "tick", "middle", "under"))
+            next_free_x = x + half_width + 6
+
+    parts.append(line(panel.left, panel.bottom, panel.right, panel.bottom, "axis"))
+    parts.append(text(panel.right, panel.bottom + TICK + LINE, title, "quiet", "end", "under"))
     return group(parts)
 
 
-def axis_left(panel: Panel, scale: Scale, ticks: Sequence[tuple[float, str]], says: str = "") -> Markup:
-    """The left axis: labelled ticks, grid lines, and a title above the panel."""
+def axis_left(panel: Panel, scale: Scale, ticks: Sequence[tuple[float, str]], title: str = "") -> Markup:
+    """Draw the y axis: labelled ticks, grid lines, and a title above the panel."""
     parts: list[Markup] = []
-    for value, name in ticks:
-        place = scale.at(value)
-        parts.append(line(panel.left, place, panel.right, place, "grid"))
-        parts.append(text(panel.left - 6, place, name, "tick", "end"))
-    if says:
-        parts.append(text(0, panel.top - LINE, says, "quiet"))
+    for value, label in ticks:
+        y = scale.at(value)
+        parts.append(line(panel.left, y, panel.right, y, "grid"))
+        parts.append(text(panel.left - 6, y, label, "tick", "end"))
+    if title:
+        parts.append(text(0, panel.top - LINE, title, "quiet"))
     return group(parts)
 
 
 class Header(Struct, frozen=True):
-    """Names of shaded faults above a panel: the drawing, and its height."""
+    """The labels of the shaded faults above a panel: their SVG and its height."""
 
     svg: Markup
     height: float
 
 
 def band_names(bands: Sequence[Band], scale: Linear, top: float) -> Header:
-    """The name of each fault above the place where it begins, in up to three rows; what finds no room is left out.
+    """Label each fault above its start, in up to three rows. A label that does not fit is omitted.
 
-    A chart says in its note when every fault was in force, so that no name is lost.
+    A chart's note says when the faults were active, so the name still appears there.
     """
-    free = [scale.start] * _BAND_ROWS
+    row_ends = [scale.start] * _MAX_LABEL_ROWS
     parts: list[Markup] = []
-    used = 0
+    rows_used = 0
     for band in bands:
-        if _outside(band, scale):
+        if _is_out_of_range(band, scale):
             continue
         name = fitted(band.fault, (scale.stop - scale.start) / 2)
-        place = min(scale.at(band.since_us), WIDTH - width_of(name))
-        row = next((row for row in range(_BAND_ROWS) if free[row] <= place), None)
+        x = min(scale.at(band.since_us), WIDTH - width_of(name))
+        row = next((row for row in range(_MAX_LABEL_ROWS) if row_ends[row] <= x), None)
         if row is None or not name:
             continue
-        free[row] = place + width_of(name) + 10
-        used = max(used, row + 1)
-        parts.append(text(place, top + row * LINE + LINE / 2, name, "fault"))
-    return Header(group(parts) if parts else EMPTY, used * LINE)
+        row_ends[row] = x + width_of(name) + 10
+        rows_used = max(rows_used, row + 1)
+        parts.append(text(x, top + row * LINE + LINE / 2, name, "fault"))
+    return Header(group(parts) if parts else EMPTY, rows_used * LINE)
 
 
 def shading(bands: Sequence[Band], scale: Linear, top: float, bottom: float) -> Markup:
-    """The time in which each fault was in force, with its edges, so that it shows without colour as well."""
+    """Shade the period of each fault, with edges so that it is also visible without colour."""
     parts: list[Markup] = []
     for band in bands:
-        if _outside(band, scale):
+        if _is_out_of_range(band, scale):
             continue
-        since = scale.at(band.since_us)
-        until = scale.stop if band.until_us is None else scale.at(band.until_us)
-        parts.append(rect(since, top, until - since, bottom - top, "band"))
-        parts.append(line(since, top, since, bottom, "band-edge"))
+        start_x = scale.at(band.since_us)
+        end_x = scale.stop if band.until_us is None else scale.at(band.until_us)
+        parts.append(rect(start_x, top, end_x - start_x, bottom - top, "band"))
+        parts.append(line(start_x, top, start_x, bottom, "band-edge"))
         if band.until_us is not None and band.until_us <= scale.high:
-            parts.append(line(until, top, until, bottom, "band-edge"))
+            parts.append(line(end_x, top, end_x, bottom, "band-edge"))
     return group(parts) if parts else EMPTY
 
 
-def _outside(band: Band, scale: Linear) -> bool:
+def _is_out_of_range(band: Band, scale: Linear) -> bool:
     return band.since_us > scale.high or (band.until_us is not None and band.until_us < scale.low)
 
 
 Sample = Callable[[float, float], Markup]
-"""Draws what a legend explains, 24 units wide, from this left edge, centred at this height."""
+"""Draws a legend's swatch, 24 units wide, given its left edge and its vertical centre."""
 
 
 def legend(entries: Sequence[tuple[Sample, str]], top: float) -> tuple[Markup, float]:
-    """Samples with their names, in as many lines as needed; and the height of it all."""
+    """Draw swatches with their names, on as many lines as needed. Return the SVG and its height."""
     parts: list[Markup] = []
     x, y = 0.0, top
-    for sample, name in entries:
-        wide = _SAMPLE + width_of(name) + 14
-        if x and x + wide > WIDTH:
+    for draw_swatch, name in entries:
+        width = _SWATCH_WIDTH + width_of(name) + 14
+        if x and x + width > WIDTH:
             x, y = 0.0, y + LINE
         middle = y + LINE / 2
-        parts.extend((sample(x, middle), text(x + _SAMPLE, middle, fitted(name, WIDTH - _SAMPLE))))
-        x += wide
-    return group(parts), y + LINE - top if entries else 0.0
+        parts.extend((draw_swatch(x, middle), text(x + _SWATCH_WIDTH, middle, fitted(name, WIDTH - _SWATCH_WIDTH))))
+        x += width
+    height = y + LINE - top if entries else 0.0
+    return group(parts), height
 
 
 def line_sample(class_: str) -> Sample:
-    """A piece of a line of this class."""
+    """Return a swatch that shows a line of this CSS class."""
     return lambda x, y: line(x, y, x + 24, y, class_)
 
 
 def shape_sample(shape: str, colour: str) -> Sample:
-    """One mark of this shape."""
+    """Return a swatch that shows one marker of this shape."""
     return lambda x, y: element("path", d=shapes([(x + 12, y)], SHAPES[shape]), class_=class_of(shape, colour))
 
 
 def dot_sample(colour: str) -> Sample:
-    """One of many dots."""
+    """Return a swatch that shows one dot of a scatter plot."""
     return lambda x, y: element("path", d=dots([(x + 12, y)]), class_=f"dots {colour}")
 
 
 def box_sample(class_: str) -> Sample:
-    """A piece of a bar of this class."""
+    """Return a swatch that shows a bar of this CSS class."""
     return lambda x, y: rect(x, y - 6, 24, 12, class_)

@@ -1,4 +1,7 @@
-"""Bars for each office's share of the votes and two power indices (see `ipchain.governance.power`)."""
+"""A bar chart of each office's share of the votes and its Banzhaf and Shapley-Shubik indices of voting power.
+
+`ipchain.governance.power` computes the indices.
+"""
 
 from collections.abc import Sequence
 from fractions import Fraction
@@ -16,8 +19,8 @@ from ipchain.report.page.words import Localizer
 ROWS: Final = 24
 """The most offices to draw; the most powerful are chosen. The table lists all."""
 
-_ROW: Final = 42
-"""Height of the three bars of an office, with the room between offices."""
+_ROW_HEIGHT: Final = 42
+"""Height of an office's three bars, including the space between offices."""
 
 _BARS: Final = (
     ("share", "fill s6", "charts.power_share"),
@@ -27,7 +30,7 @@ _BARS: Final = (
 
 
 class OfficePower(Struct, frozen=True):
-    """One office: its share of all votes, and two indices; each from 0 to 1, and 1 over all offices together."""
+    """An office's share of the votes and its two power indices. Each measure sums to 1 over all offices."""
 
     office: str
     share: Fraction
@@ -36,55 +39,62 @@ class OfficePower(Struct, frozen=True):
 
     @property
     def gap(self) -> Fraction:
-        """How much more power than votes it has (Banzhaf)."""
+        """How far its Banzhaf index exceeds its share of the votes."""
         return self.banzhaf - self.share
 
 
 def power_bars(id_: str, title: str, offices: Sequence[OfficePower], words: Localizer) -> Figure:
-    """Three bars for each office. `offices` in the order of the body, at least one."""
-    finding = _finding(offices, words)
-    drawn = sorted(offices, key=lambda one: -one.banzhaf)[:ROWS] if len(offices) > ROWS else list(offices)
-    left_out = len(offices) - len(drawn)
-    note = words.say("charts.note_strongest", shown=len(drawn), of=len(offices)) if left_out else ""
+    """Chart three bars for each office. `offices` must not be empty, and is in the voting body's order."""
+    finding = _summarise(offices, words)
+    visible_offices = offices
+    note = ""
+    if len(offices) > ROWS:
+        visible_offices = sorted(offices, key=lambda power: -power.banzhaf)[:ROWS]
+        note = words.say("charts.note_strongest", shown=len(visible_offices), of=len(offices))
+
     head = ("charts.office", "charts.power_share", "charts.power_banzhaf", "charts.power_shapley")
-    table = Table(
-        tuple(words.say(key) for key in head),
-        tuple(
-            (one.office, words.share(one.share), words.share(one.banzhaf), words.share(one.shapley_shubik))
-            for one in offices
-        ),
+    rows = tuple(
+        (power.office, words.share(power.share), words.share(power.banzhaf), words.share(power.shapley_shubik))
+        for power in offices
     )
-    return Figure(id_, title, finding, drawing(id_, title, finding, *_bars(drawn, words)), table, note)
+    table = Table(tuple(words.say(key) for key in head), rows)
+    svg = drawing(id_, title, finding, *_draw_bars(visible_offices, words))
+    return Figure(id_, title, finding, svg, table, note)
 
 
-def _finding(offices: Sequence[OfficePower], words: Localizer) -> str:
-    dummies = tuple(one.office for one in offices if one.share and not one.banzhaf)
-    nothing = words.say("charts.power_dummies", offices=words.list(dummies)) if dummies else ""
-    most = max(offices, key=lambda one: abs(one.gap))
-    if not most.gap:
+def _summarise(offices: Sequence[OfficePower], words: Localizer) -> str:
+    """Name the office whose power differs most from its votes, and the dummies: offices with votes but no power."""
+    dummies = tuple(power.office for power in offices if power.share and not power.banzhaf)
+    dummies_note = words.say("charts.power_dummies", offices=words.list(dummies)) if dummies else ""
+    outlier = max(offices, key=lambda power: abs(power.gap))
+    if not outlier.gap:
         return words.say("charts.power_as_votes")
-    facts = {"office": most.office, "share": words.share(most.share), "power": words.share(most.banzhaf)}
-    said = words.say("charts.power_more" if most.gap > 0 else "charts.power_less", **facts)
-    return words.sentences(said, nothing)
+    facts = {"office": outlier.office, "share": words.share(outlier.share), "power": words.share(outlier.banzhaf)}
+    summary = words.say("charts.power_more" if outlier.gap > 0 else "charts.power_less", **facts)
+    return words.sentences(summary, dummies_note)
 
 
-def _bars(offices: Sequence[OfficePower], words: Localizer) -> tuple[tuple[int, float], Markup]:
-    high = max(float(max(one.share, one.banzhaf, one.shapley_shubik)) for one in offices)
-    ticks = counting_ticks(100 * high, 4)
-    # Names that have no room beside their bars stand above them.
-    above = any(width_of(one.office) > LEFT - 8 for one in offices)
-    headline = LINE if above else 0
-    row = _ROW + headline
-    panel = Panel(0 if above else LEFT, WIDTH - 66, 4, 4 + row * len(offices))
+def _draw_bars(offices: Sequence[OfficePower], words: Localizer) -> tuple[tuple[int, float], Markup]:
+    highest = max(float(max(power.share, power.banzhaf, power.shapley_shubik)) for power in offices)
+    ticks = counting_ticks(100 * highest, 4)
+
+    # Names that do not fit beside their bars go above them.
+    has_names_above = any(width_of(power.office) > LEFT - 8 for power in offices)
+    name_height = LINE if has_names_above else 0
+    row_height = _ROW_HEIGHT + name_height
+    panel = Panel(0 if has_names_above else LEFT, WIDTH - 66, 4, 4 + row_height * len(offices))
     scale = Linear(0, ticks[-1], panel.left, panel.right)
+
     parts = [axis_below(panel, scale, [(tick, plain(tick)) for tick in ticks], words.say("charts.per_cent"))]
-    for place, one in enumerate(offices):
-        top = panel.top + row * place + headline
-        where = top - headline / 2 + 2 if above else top + _ROW / 2
-        parts.append(text(0, where, fitted(one.office, WIDTH), "name"))
-        for number, (name, class_, _) in enumerate(_BARS):
-            value = 100 * float(getattr(one, name))
-            parts.append(rect(panel.left, top + 4 + 11 * number, scale.at(value) - panel.left, 10, class_))
-        parts.append(text(WIDTH, top + _ROW / 2, words.share(one.banzhaf), "value", "end"))
-    keys, height = legend([(box_sample(class_), words.say(key)) for _, class_, key in _BARS], panel.bottom + AXIS + 4)
-    return (WIDTH, panel.bottom + AXIS + 4 + height), group([*parts, keys])
+    for row, power in enumerate(offices):
+        top = panel.top + row_height * row + name_height
+        name_y = top - name_height / 2 + 2 if has_names_above else top + _ROW_HEIGHT / 2
+        parts.append(text(0, name_y, fitted(power.office, WIDTH), "name"))
+        for index, (attribute, class_, _) in enumerate(_BARS):
+            percent = 100 * float(getattr(power, attribute))
+            parts.append(rect(panel.left, top + 4 + 11 * index, scale.at(percent) - panel.left, 10, class_))
+        parts.append(text(WIDTH, top + _ROW_HEIGHT / 2, words.share(power.banzhaf), "value", "end"))
+
+    legend_entries = [(box_sample(class_), words.say(key)) for _, class_, key in _BARS]
+    legend_svg, legend_height = legend(legend_entries, panel.bottom + AXIS + 4)
+    return (WIDTH, panel.bottom + AXIS + 4 + legend_height), group([*parts, legend_svg])

@@ -1,4 +1,7 @@
-"""One figure against another: a point for each cell, with the intervals of both, joined along what is swept."""
+"""A scatter plot of one metric against another, for the cells of a comparison.
+
+Each cell is a point with an interval on both axes. Lines join the points along the swept parameter.
+"""
 
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import cycle, product
@@ -17,17 +20,17 @@ from ipchain.report.document.blocks import Figure, Table
 from ipchain.report.page.words import Localizer
 
 _HEIGHT: Final = 220
-_STEPS: Final = 5
-_MOST_LABELS: Final = 24
-_LONGEST_LABEL: Final = 160
+_TICK_STEPS: Final = 5
+_MAX_LABELS: Final = 24
+_MAX_LABEL_WIDTH: Final = 160
 _SHAPES: Final = ("square", "up", "diamond", "ring", "down", "plus", "right")
-"""Seven shapes and eight colours tell 56 lines apart."""
+"""Seven shapes and eight colours distinguish 56 lines."""
 
 _Box = tuple[float, float, float, float]
 
 
 class Dimension(Struct, frozen=True):
-    """An axis. It is logarithmic only if all its amounts are above zero."""
+    """An axis. `is_log` takes effect only if all its means are positive."""
 
     name: str
     unit: str
@@ -48,7 +51,7 @@ class Range(Struct, frozen=True):
 
 
 class Point(Struct, frozen=True):
-    """A cell. `name` stands in the table, and `label` beside the point where there is room."""
+    """A cell of the comparison. `name` appears in the table, and `label` beside the point if there is room."""
 
     name: str
     label: str
@@ -60,99 +63,120 @@ class Point(Struct, frozen=True):
 def scatter(
     id_: str, title: str, x: Dimension, y: Dimension, lines: Mapping[str, Sequence[Point]], along: str, words: Localizer
 ) -> Figure:
-    """The points of each line are joined in their order; `along` names what changes between them. At least one."""
-    points = [point for own in lines.values() for point in own]
-    left = 12 + max(width_of(name) for _, name in _axis(y, [one.y for one in points], 0, 1, words)[1])
+    """Plot at least one point, joining those of each line in order. `along` names the parameter that varies."""
+    points = [point for line_points in lines.values() for point in line_points]
+    x_ranges = [point.x for point in points]
+    y_ranges = [point.y for point in points]
+
+    # The left margin depends on the tick labels, so the y axis is built once just to measure them.
+    _, y_ticks = _build_axis(y, y_ranges, 0, 1, words)
+    left = 12 + max(width_of(label) for _, label in y_ticks)
     panel = Panel(left, WIDTH - RIGHT, TITLE, TITLE + _HEIGHT)
-    across, x_ticks = _axis(x, [one.x for one in points], panel.left, panel.right, words)
-    up, y_ticks = _axis(y, [one.y for one in points], panel.bottom, panel.top, words)
+    x_scale, x_ticks = _build_axis(x, x_ranges, panel.left, panel.right, words)
+    y_scale, y_ticks = _build_axis(y, y_ranges, panel.bottom, panel.top, words)
+
     parts = [
-        axis_left(panel, up, y_ticks, fitted(y.name, WIDTH)),
-        axis_below(panel, across, x_ticks, fitted(x.name, panel.right)),
+        axis_left(panel, y_scale, y_ticks, fitted(y.name, WIDTH)),
+        axis_below(panel, x_scale, x_ticks, fitted(x.name, panel.right)),
     ]
-    looks = list(zip(cycle(_SHAPES), map(series_class, range(len(lines)))))
-    for (shape, colour), own in zip(looks, lines.values(), strict=True):
-        parts += _line(own, across, up, shape, colour)
-    if len(points) <= _MOST_LABELS:
-        parts += _labels([(one.label, (across.at(one.x.mean), up.at(one.y.mean))) for one in points], panel)
-    samples = [(shape_sample(*look), _short(name)) for look, name in zip(looks, lines, strict=True) if name]
-    if any(one.has_failed for one in points):
-        samples.append((shape_sample("cross", "s7"), words.say("charts.scatter_failed")))
-    key, height = legend(samples, panel.bottom + AXIS)
-    rows = [(one.name, rounded(words, one.x.mean, x.unit, 3), rounded(words, one.y.mean, y.unit, 3)) for one in points]
-    most = max(range(len(points)), key=lambda place: points[place].x.mean)
-    name, across_said, up_said = rows[most]
-    finding = words.say("charts.scatter_finding", cell=name, across=x.name, x=across_said, up=y.name, y=up_said)
+    styles = list(zip(cycle(_SHAPES), map(series_class, range(len(lines)))))
+    for (shape, colour), line_points in zip(styles, lines.values(), strict=True):
+        parts += _draw_series(line_points, x_scale, y_scale, shape, colour)
+    if len(points) <= _MAX_LABELS:
+        labels = [(point.label, (x_scale.at(point.x.mean), y_scale.at(point.y.mean))) for point in points]
+        parts += _draw_labels(labels, panel)
+
+    legend_entries = [
+        (shape_sample(*style), _shorten_for_legend(name)) for style, name in zip(styles, lines, strict=True) if name
+    ]
+    if any(point.has_failed for point in points):
+        legend_entries.append((shape_sample("cross", "s7"), words.say("charts.scatter_failed")))
+    legend_svg, legend_height = legend(legend_entries, panel.bottom + AXIS)
+
+    rows = [
+        (point.name, rounded(words, point.x.mean, x.unit, 3), rounded(words, point.y.mean, y.unit, 3))
+        for point in points
+    ]
+    rightmost = max(range(len(points)), key=lambda index: points[index].x.mean)
+    name, x_text, y_text = rows[rightmost]
+    finding = words.say("charts.scatter_finding", cell=name, across=x.name, x=x_text, up=y.name, y=y_text)
     note = words.sentences(
         words.say("charts.scatter_note"),
         words.say("charts.scatter_along", axis=along) if along else "",
-        words.say("charts.scatter_log") if isinstance(up, Log) else "",
+        words.say("charts.scatter_log") if isinstance(y_scale, Log) else "",
     )
-    svg = drawing(id_, title, finding, (WIDTH, panel.bottom + AXIS + height), *parts, key)
+    svg = drawing(id_, title, finding, (WIDTH, panel.bottom + AXIS + legend_height), *parts, legend_svg)
     return Figure(id_, title, finding, svg, Table((words.say("charts.cell"), x.name, y.name), rows), note)
 
 
-def _short(name: str) -> str:
-    """A name for the legend. If it is too long, each of its parts keeps its beginning."""
-    room, parts = WIDTH - 2 * RIGHT, name.split(" · ")
-    return name if width_of(name) <= room else " · ".join(fitted(part, room / len(parts) - PHONE) for part in parts)
+def _shorten_for_legend(name: str) -> str:
+    """Shorten a name that is too long for the legend, keeping the beginning of each of its parts."""
+    max_width = WIDTH - 2 * RIGHT
+    if width_of(name) <= max_width:
+        return name
+    parts = name.split(" · ")
+    return " · ".join(fitted(part, max_width / len(parts) - PHONE) for part in parts)
 
 
-def _axis(
-    of: Dimension, ranges: Sequence[Range], start: float, stop: float, words: Localizer
+def _build_axis(
+    dimension: Dimension, ranges: Sequence[Range], start: float, stop: float, words: Localizer
 ) -> tuple[Scale, list[tuple[float, str]]]:
-    """A scale between round amounts, and its ticks. A linear one includes zero."""
-    ends = [end for one in ranges for end in (one.mean, *one.ends)]
+    """Return a scale with round bounds, and its labelled ticks. A linear scale includes zero."""
+    ends = [end for range_ in ranges for end in (range_.mean, *range_.ends)]
     scale: Scale
-    if of.is_log and all(one.mean > 0 for one in ranges):
+    if dimension.is_log and all(range_.mean > 0 for range_ in ranges):
         first = floor(log10(min(end for end in ends if end > 0)))
         last = max(ceil(log10(max(ends))), first + 1)
-        ticks = [10.0**power for power in range(first, last + 1, ceil((last - first) / (2 * _STEPS)))]
+        ticks = [10.0**power for power in range(first, last + 1, ceil((last - first) / (2 * _TICK_STEPS)))]
         scale = Log(10.0**first, 10.0**last, start, stop)
     else:
-        low, high = min(0, *(one.mean for one in ranges)), max(0, *ends)
-        step = round_up((high - low) / _STEPS)
+        low = min(0, *(range_.mean for range_ in ranges))
+        high = max(0, *ends)
+        step = round_up((high - low) / _TICK_STEPS)
         first = floor(low / step)
-        ticks = [step * place for place in range(first, max(ceil(high / step), first + 1) + 1)]
+        ticks = [step * multiple for multiple in range(first, max(ceil(high / step), first + 1) + 1)]
         scale = Linear(ticks[0], ticks[-1], start, stop)
-    return scale, [(tick, rounded(words, tick, of.unit, 3, has_zeros=False)) for tick in ticks]
+    return scale, [(tick, rounded(words, tick, dimension.unit, 3, has_zeros=False)) for tick in ticks]
 
 
-def _line(points: Sequence[Point], across: Scale, up: Scale, shape: str, colour: str) -> Iterator[Markup]:
-    places = [(across.at(one.x.mean), up.at(one.y.mean)) for one in points]
-    yield element("path", d=broken_line(places), class_=f"line {colour}")
-    for one, (x, y) in zip(points, places, strict=True):
-        (left, right), (bottom, top) = map(across.at, one.x.ends), map(up.at, one.y.ends)
+def _draw_series(points: Sequence[Point], x_scale: Scale, y_scale: Scale, shape: str, colour: str) -> Iterator[Markup]:
+    """Draw one line with its intervals and markers, and a cross on each failed cell."""
+    positions = [(x_scale.at(point.x.mean), y_scale.at(point.y.mean)) for point in points]
+    yield element("path", d=broken_line(positions), class_=f"line {colour}")
+    for point, (x, y) in zip(points, positions, strict=True):
+        left, right = map(x_scale.at, point.x.ends)
+        bottom, top = map(y_scale.at, point.y.ends)
         yield line(left, y, right, y, f"interval {colour}") + line(x, bottom, x, top, f"interval {colour}")
-    yield element("path", d=shapes(places, SHAPES[shape]), class_=class_of(shape, colour))
-    if failed := [place for one, place in zip(points, places, strict=True) if one.has_failed]:
+    yield element("path", d=shapes(positions, SHAPES[shape]), class_=class_of(shape, colour))
+    if failed := [position for point, position in zip(points, positions, strict=True) if point.has_failed]:
         yield element("path", d=shapes(failed, "m-7-7l14 14m0-14l-14 14"), class_="stroked s7")
 
 
-def _labels(labels: Sequence[tuple[str, XY]], panel: Panel) -> Iterator[Markup]:
-    """Each label at the first corner of its point where it covers no point and no other label. Twins share one."""
-    taken: list[_Box] = [(x - 4, y - 4, x + 4, y + 4) for _, (x, y) in labels]
-    for number, (label, (x, y)) in enumerate(labels):
-        if any(other == label and dist(place, (x, y)) < PHONE / 2 for other, place in labels[:number]):
+def _draw_labels(labels: Sequence[tuple[str, XY]], panel: Panel) -> Iterator[Markup]:
+    """Put each label at the first corner of its point where it covers nothing. Close points share an equal label."""
+    occupied: list[_Box] = [(x - 4, y - 4, x + 4, y + 4) for _, (x, y) in labels]
+    for index, (label, (x, y)) in enumerate(labels):
+        if any(earlier == label and dist(position, (x, y)) < PHONE / 2 for earlier, position in labels[:index]):
             continue
-        words = fitted(label, _LONGEST_LABEL)
-        wide = width_of(words)
-        for top, left in product((y - 5 - PHONE, y + 5), (x - 5 - wide, x + 5)) if words else ():
-            box = (left, top, left + wide, top + PHONE)
-            is_inside = panel.left <= left <= WIDTH - wide and panel.top - PHONE / 2 <= top <= panel.bottom - PHONE
-            if is_inside and not any(_meet(box, other) for other in taken):
-                taken.append(box)
-                is_right, is_above = left > x, top < y
-                yield text(
-                    x + (5 if is_right else -5),
-                    y + (-8 if is_above else 8),
-                    words,
-                    "quiet",
-                    "start" if is_right else "end",
-                    "on" if is_above else "under",
-                )
+        short_label = fitted(label, _MAX_LABEL_WIDTH)
+        if not short_label:
+            continue
+
+        width = width_of(short_label)
+        for top, left in product((y - 5 - PHONE, y + 5), (x - 5 - width, x + 5)):
+            box = (left, top, left + width, top + PHONE)
+            is_inside = panel.left <= left <= WIDTH - width and panel.top - PHONE / 2 <= top <= panel.bottom - PHONE
+            if is_inside and not any(_boxes_overlap(box, occupied_box) for occupied_box in occupied):
+                occupied.append(box)
+                yield _draw_label(short_label, x, y, is_right=left > x, is_above=top < y)
                 break
 
 
-def _meet(one: _Box, other: _Box) -> bool:
-    return one[0] < other[2] and other[0] < one[2] and one[1] < other[3] and other[1] < one[3]
+def _draw_label(label: str, x: float, y: float, *, is_right: bool, is_above: bool) -> Markup:
+    label_x = x + 5 if is_right else x - 5
+    label_y = y - 8 if is_above else y + 8
+    return text(label_x, label_y, label, "quiet", "start" if is_right else "end", "on" if is_above else "under")
+
+
+def _boxes_overlap(first: _Box, second: _Box) -> bool:
+    return first[0] < second[2] and second[0] < first[2] and first[1] < second[3] and second[1] < first[3]

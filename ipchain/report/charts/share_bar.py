@@ -13,64 +13,67 @@ from ipchain.report.document.blocks import Figure, Table
 from ipchain.report.page.words import Localizer
 
 LEAST: Final = 0.005
-"""Parts smaller than this share of the whole are drawn, and named in the table only."""
+"""Portions below this share of the total are drawn, but named only in the table."""
 
 _HEIGHT = 40
 
 
 class Portion(Struct, frozen=True):
-    """One portion of the bar: its name, its amount (0 or more, in any unit), and the amount as text."""
+    """One portion of the bar. `amount` is 0 or more, in any unit, and `says` is that amount as text."""
 
     name: str
     amount: int
     says: str
 
 
-def share_bar(id_: str, title: str, parts: Sequence[Portion], words: Localizer) -> Figure:
-    """One bar, with the largest part first. The total must be positive."""
-    order = sorted(parts, key=lambda part: -part.amount)
-    whole = max(1, sum(part.amount for part in parts))
-    half = _fewest(order, whole)
-    greatest = [part.name for part in order if part.amount == order[0].amount]
-    share = words.share(order[0].amount / whole)
-    if len(greatest) == 1:
-        finding = words.say("charts.shares_finding", name=greatest[0], share=share, count=half)
-    elif len(greatest) == len(order):
-        finding = words.say("charts.shares_even", share=share, count=half)
+def share_bar(id_: str, title: str, portions: Sequence[Portion], words: Localizer) -> Figure:
+    """Chart the portions as one stacked bar, the largest first. Their total must be positive."""
+    largest_first = sorted(portions, key=lambda portion: -portion.amount)
+    total = max(1, sum(portion.amount for portion in portions))
+    majority_count = _count_for_majority(largest_first, total)
+    largest_names = [portion.name for portion in largest_first if portion.amount == largest_first[0].amount]
+    share = words.share(largest_first[0].amount / total)
+
+    if len(largest_names) == 1:
+        finding = words.say("charts.shares_finding", name=largest_names[0], share=share, count=majority_count)
+    elif len(largest_names) == len(largest_first):
+        finding = words.say("charts.shares_even", share=share, count=majority_count)
     else:
-        finding = words.say("charts.shares_several", names=words.list(greatest), share=share, count=half)
+        finding = words.say("charts.shares_several", names=words.list(largest_names), share=share, count=majority_count)
+
     table = Table(
         (words.say("charts.whose"), words.say("charts.amount"), words.say("charts.share")),
-        tuple((part.name, part.says, words.share(part.amount / whole)) for part in order),
+        tuple((portion.name, portion.says, words.share(portion.amount / total)) for portion in largest_first),
     )
-    return Figure(id_, title, finding, drawing(id_, title, finding, *_bar(order, whole)), table)
+    return Figure(id_, title, finding, drawing(id_, title, finding, *_draw_bar(largest_first, total)), table)
 
 
-def _fewest(order: Sequence[Portion], whole: int) -> int:
-    """The smallest number of parts that exceed half of the total."""
-    total = 0
-    for count, part in enumerate(order, start=1):
-        total += part.amount
-        if 2 * total > whole:
+def _count_for_majority(largest_first: Sequence[Portion], total: int) -> int:
+    """Return the smallest number of portions that together exceed half of the total."""
+    running_sum = 0
+    for count, portion in enumerate(largest_first, start=1):
+        running_sum += portion.amount
+        if 2 * running_sum > total:
             return count
-    return len(order)
+    return len(largest_first)
 
 
-def _bar(order: Sequence[Portion], whole: int) -> tuple[tuple[int, float], Markup]:
-    pieces: list[Markup] = []
+def _draw_bar(portions: Sequence[Portion], total: int) -> tuple[tuple[int, float], Markup]:
+    parts: list[Markup] = []
     x = 0.0
-    named = []
-    for number, part in enumerate(order):
-        if not part.amount:
+    legend_entries = []
+    for index, portion in enumerate(portions):
+        if not portion.amount:
             continue
-        wide = WIDTH * part.amount / whole
-        pieces.append(rect(x, 4, wide, _HEIGHT, f"fill {series_class(number)}"))
+        width = WIDTH * portion.amount / total
+        parts.append(rect(x, 4, width, _HEIGHT, f"fill {series_class(index)}"))
         # A gap in the background colour separates neighbours with similar colours.
-        pieces.append(line(x + wide, 4, x + wide, 4 + _HEIGHT, "gap"))
-        if width_of(part.name) + 12 <= wide:
-            pieces.append(text(x + wide / 2, 4 + _HEIGHT / 2, part.name, "inside", "middle"))
-        if part.amount >= LEAST * whole:
-            named.append((box_sample(f"fill {series_class(number)}"), part.name))
-        x += wide
-    keys, height = legend(named, _HEIGHT + 12)
-    return (WIDTH, _HEIGHT + 12 + height), group([*pieces, keys])
+        parts.append(line(x + width, 4, x + width, 4 + _HEIGHT, "gap"))
+        if width_of(portion.name) + 12 <= width:
+            parts.append(text(x + width / 2, 4 + _HEIGHT / 2, portion.name, "inside", "middle"))
+        if portion.amount >= LEAST * total:
+            legend_entries.append((box_sample(f"fill {series_class(index)}"), portion.name))
+        x += width
+
+    legend_svg, legend_height = legend(legend_entries, _HEIGHT + 12)
+    return (WIDTH, _HEIGHT + 12 + legend_height), group([*parts, legend_svg])
